@@ -334,7 +334,8 @@ pub(crate) fn spacetime_with(
     // Footnotes reduce the height of the lanes. Timestamps always need one footnote line.
     let shorter = |by: f32| Grid::new(window, (size.0, size.1 - by), sources);
     let detail = Detail::of(sources, &shorter(LINE + 1.0));
-    let (every, cuts) = (sketch.stride, cuts::visible(&sketch));
+    let every = sketch.stride;
+    let cuts = cuts::visible(&sketch);
     let footnotes = [
         (every > 1).then(|| t!("one arrow for every {every} events", every)),
         (sources.ghost.is_some()).then(|| t!("dashed: the comparison run").into()),
@@ -350,7 +351,8 @@ pub(crate) fn spacetime_with(
     let footnotes = notes::wrap(&Vec::from_iter(footnotes), size);
     let grid = shorter(notes::height(&footnotes));
     sketch.grid = grid.clone();
-    let (mut scene, mut labels) = (Scene::default(), Labels::new(&grid));
+    let mut scene = Scene::default();
+    let mut labels = Labels::new(&grid);
     let names = sketch.draw_bands(&mut scene);
     highlight_selection(&mut scene, sources, &grid);
     draw_lanes(&mut scene, &mut labels, sources, &grid);
@@ -393,13 +395,7 @@ fn highlight_selection(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     for node in ends.unwrap_or([focus.node, None]).into_iter().flatten() {
         let half = (grid.lane_height() / 2.0).clamp(2.0, 13.0);
         let y = grid.y(node);
-        bands::rect(
-            scene,
-            (0.0, y - half),
-            (grid.size.0, y + half),
-            Ink::Wash,
-            1.0,
-        );
+        bands::rect(scene, 0.0, y - half, grid.size.0, y + half, Ink::Wash, 1.0);
     }
     if let Some((_, when)) = focus.event {
         let x = grid.x(when);
@@ -447,9 +443,10 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
         } else if y - last_label_y >= LINE && y + LINE / 4.0 <= grid.size.1 - FOOTER {
             last_label_y = y;
             let name = sources.present.short(actor);
-            let (size, margin) = match width(&name, 12.0, false) <= grid.left() - 9.0 {
-                true => (12.0, 8.0),
-                false => (SMALL, 3.0),
+            let (size, margin) = if width(&name, 12.0, false) <= grid.left() - 9.0 {
+                (12.0, 8.0)
+            } else {
+                (SMALL, 3.0)
             };
             let room = grid.left() - margin;
             let given = sources.present.membership.given_name(node);
@@ -464,7 +461,8 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
 
 /// Draws a node's lifeline, dashed from the crash onwards if the node is down.
 fn lifeline(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor) {
-    let (y, end) = (grid.y(actor.id), grid.size.0);
+    let y = grid.y(actor.id);
+    let end = grid.size.0;
     let known = sources.visibility.shows_node(actor.id);
     let crash = actor.status.crashed.filter(|_| known);
     let crash = crash.and_then(|id| sources.event_log.event(id));

@@ -14,7 +14,8 @@ use crate::run::present::Present;
 /// Draws the stage.
 #[must_use]
 pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> Scene {
-    let (mut scene, mut top) = (Scene::default(), Scene::default());
+    let mut scene = Scene::default();
+    let mut top = Scene::default();
     if layout.nodes.len() != present.actors.len() {
         return scene;
     }
@@ -34,7 +35,8 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     let drawn = draw_nodes(
         [&mut scene, &mut messages, &mut top],
         present,
-        (layout, view),
+        layout,
+        view,
         &mut taken,
     );
     if let Some(painter) = conflict::painter().filter(|_| view.viewpoint.is_none()) {
@@ -53,8 +55,9 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
         links::draw_selected(&mut scene, layout, link);
     }
     traffic::ghosts(&mut scene, present, layout, view);
-    let (mut losses, mut crosses) = (Scene::default(), Vec::new());
-    traffic::flashes(&mut losses, present, (layout, view), &mut crosses);
+    let mut losses = Scene::default();
+    let mut crosses = Vec::new();
+    traffic::flashes(&mut losses, present, layout, view, &mut crosses);
     // A figure rests, so a cross would stay on a label. Elsewhere, giving way would make it flicker.
     if view.is_figure {
         taken.append(&mut crosses);
@@ -115,7 +118,8 @@ fn draw_stroke(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
 fn draw_nodes(
     [scene, messages, top]: [&mut Scene; 3],
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
     taken: &mut Vec<Rect>,
 ) -> Drawn {
     let mut drawn = Drawn::default();

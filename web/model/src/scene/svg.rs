@@ -35,7 +35,8 @@ pub const CAPTION_HEIGHT: f32 = 40.0;
 /// Renders a scene as an SVG document.
 #[must_use]
 pub fn svg(scene: &Scene, style: &Style) -> String {
-    let ((w, h), colour) = (style.size, style.colour);
+    let (w, h) = style.size;
+    let colour = style.colour;
     let total_height = match style.caption {
         "" => h,
         _ => h + CAPTION_HEIGHT,
@@ -65,8 +66,9 @@ pub fn svg(scene: &Scene, style: &Style) -> String {
 
 /// Joins SVG documents of equal size horizontally.
 #[must_use]
-pub fn side_by_side(documents: &[String], (w, h): (f32, f32)) -> String {
-    let (total_width, mut all) = (documents.len() as f32 * w, String::new());
+pub fn side_by_side(documents: &[String], w: f32, h: f32) -> String {
+    let total_width = documents.len() as f32 * w;
+    let mut all = String::new();
     for (index, document) in documents.iter().enumerate() {
         let left = index as f32 * w;
         let _ = writeln!(all, "<g transform=\"translate({left})\">\n{document}</g>");
@@ -93,7 +95,8 @@ pub(crate) fn draw_portably(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) 
         return draw(out, mark, colour);
     };
     let [x, y] = [at.x, at.y + BASELINE * size].map(round_to_hundredths);
-    let (weight, anchor) = (if *bold { "bold" } else { "normal" }, anchor(*align));
+    let weight = if *bold { "bold" } else { "normal" };
+    let anchor = anchor(*align);
     let start = format!(
         "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\""
     );
@@ -188,7 +191,8 @@ fn element(segs: &[Seg]) -> String {
     let [Seg::Arc(last, r, ..), _, Seg::Arc(first, ..), _, Seg::Close] = *segs else {
         return format!("path d=\"{}\"", path(segs));
     };
-    let (w, h) = (last.x - first.x + 2.0 * r, last.y - first.y + 2.0 * r);
+    let w = last.x - first.x + 2.0 * r;
+    let h = last.y - first.y + 2.0 * r;
     let [x, y, w, h, r] = [first.x - r, first.y - r, w, h, r].map(round_to_hundredths);
     format!("rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"{r}\"")
 }
@@ -287,7 +291,8 @@ mod tests {
 
     #[test]
     fn a_file_draws_text_over_its_halo_without_the_attributes_that_slide_programs_ignore() {
-        let (mut scene, mut out) = (Scene::default(), String::new());
+        let mut scene = Scene::default();
+        let mut out = String::new();
         scene.text(at(5.0, 10.0), "a", 20.0, Ink::Bad, Align::Start);
         draw_portably(&mut out, &scene.marks[0], &|ink| format!("{ink:?}"));
         let [halo, text] = Vec::from_iter(out.lines())[..] else {

@@ -109,13 +109,14 @@ impl<'a> Token<'a> {
         flight: &'a InFlight,
         hue: u8,
         present: &Present,
-        (layout, view): (&Layout, &StageView<'_>),
+        layout: &Layout,
+        view: &StageView<'_>,
     ) -> Option<Self> {
         let transit = flight.transit;
         let lane = Lane::between(layout, transit.from, transit.to)?;
         Some(Self {
             flight,
-            fraction: progress(flight, (&lane, (present, layout)), view),
+            fraction: progress(flight, &lane, (present, layout), view),
             lane,
             hue,
             shape: style(present.spec, transit.kind).1,

@@ -37,7 +37,8 @@ pub(super) fn flight_hue(present: &Present, index: usize) -> u8 {
 /// staggered positions.
 pub(super) fn progress(
     flight: &InFlight,
-    (lane, stage): (&Lane, Stage<'_>),
+    lane: &Lane,
+    stage: Stage<'_>,
     view: &StageView<'_>,
 ) -> f32 {
     let is_blocked = flight.lost == Some(DropReason::Partition) || flight.arrives_at == Time::NEVER;
@@ -46,9 +47,10 @@ pub(super) fn progress(
         || unhindered(flight, flight.lost.map_or(1.0, drop_progress), view),
         |wall| unhindered(flight, wall, view).min(wall),
     );
-    match is_covered(flight, stage.0) {
-        true => fraction + 1.4 * fraction * (1.0 - fraction) * (1.0 - fraction),
-        false => fraction,
+    if is_covered(flight, stage.0) {
+        fraction + 1.4 * fraction * (1.0 - fraction) * (1.0 - fraction)
+    } else {
+        fraction
     }
 }
 
@@ -93,9 +95,10 @@ fn unhindered(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32
     let stagger = (flight.transit.message.0 % 5) as f32;
     if flight.arrives_at == Time::NEVER {
         // What waits for a paused node has arrived. A partition holds a message on its way.
-        return match flight.waits {
-            true => max_progress.min(1.0) - 0.04 * stagger,
-            false => 0.26 + 0.06 * stagger,
+        return if flight.waits {
+            max_progress.min(1.0) - 0.04 * stagger
+        } else {
+            0.26 + 0.06 * stagger
         };
     }
     if flight.waits {
@@ -106,10 +109,11 @@ fn unhindered(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32
     }
     let duration = flight.arrives_at.since(flight.transit.sent).0.max(1) as f32;
     let elapsed = view.now.since(flight.transit.sent).0 as f32;
-    let time = match view.is_resting {
+    let time = if view.is_resting {
         // Clear of both ends, and still in their order.
-        true => 0.5 + 0.35 * elapsed / duration,
-        false => elapsed / duration,
+        0.5 + 0.35 * elapsed / duration
+    } else {
+        elapsed / duration
     };
     travelled(time).min(max_progress)
 }
@@ -136,10 +140,8 @@ pub(super) fn ghosts(scene: &mut Scene, present: &Present, layout: &Layout, view
     for ghost in present.ghosts.iter().filter(|_| view.viewpoint.is_none()) {
         if let Some(lane) = lane(layout, &ghost.transit) {
             let (hue, outline) = style(present.spec, ghost.transit.kind);
-            let (fraction, ink) = (
-                progress(ghost, (&lane, (present, layout)), view),
-                Ink::Kind(hue),
-            );
+            let fraction = progress(ghost, &lane, (present, layout), view);
+            let ink = Ink::Kind(hue);
             if present.ghosts.len() > MAX_LARGE {
                 scene
                     .disc(lane.at(fraction), 2.5, None, Some((ink, 1.0)))
@@ -180,7 +182,8 @@ pub(super) fn selected_path(
     let target = Target::Message(transit.message, transit.to);
     scene.hit_disc(centre, 12.0, target);
     let (hue, outline) = style(present.spec, transit.kind);
-    let (ink, outline) = (Ink::Kind(hue), shape(outline));
+    let ink = Ink::Kind(hue);
+    let outline = shape(outline);
     scene.polygon(centre, 8.5, &outline, Some(Ink::Paper), Some((ink, 2.0)));
 }
 
@@ -198,7 +201,8 @@ fn resting_progress(view: &StageView<'_>, transit: &Transit) -> f32 {
 pub(super) fn flashes(
     scene: &mut Scene,
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
     taken: &mut Vec<Rect>,
 ) {
     if view.viewpoint.is_some() || present.is_dense() {

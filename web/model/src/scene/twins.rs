@@ -60,14 +60,15 @@ impl Halves {
             (false, false) => (13.0, 22.0),
         };
         let half = |index: f32| {
-            let area = match is_beside {
-                true => rect(
+            let area = if is_beside {
+                rect(
                     index * width / 2.0,
                     (height - used) / 2.0,
                     width / 2.0,
                     used,
-                ),
-                false => rect(0.0, index * height / 2.0, width, height / 2.0),
+                )
+            } else {
+                rect(0.0, index * height / 2.0, width, height / 2.0)
             };
             let head = rect(area.x + MARGIN, area.y, area.w - 2.0 * MARGIN, line);
             let shares_line = is_wide && stacks;
@@ -97,9 +98,10 @@ impl Halves {
         };
         Self {
             halves: [half(0.0), half(1.0)],
-            divider: match is_beside {
-                true => [at(width / 2.0, MARGIN), at(width / 2.0, height - MARGIN)],
-                false => [at(0.0, height / 2.0), at(width, height / 2.0)],
+            divider: if is_beside {
+                [at(width / 2.0, MARGIN), at(width / 2.0, height - MARGIN)]
+            } else {
+                [at(0.0, height / 2.0), at(width, height / 2.0)]
             },
             text_size,
         }
@@ -162,7 +164,8 @@ pub(crate) fn absent(reason: &str, (width, height): (f32, f32)) -> Scene {
     scene.plain_text(
         at(width / 2.0, height / 2.0),
         reason,
-        (13.0, false),
+        13.0,
+        false,
         Ink::Muted,
     );
     scene

@@ -55,7 +55,8 @@ impl Sheet {
         };
         let gap = (self.strip_height() - above - 4.0).max(1.0)
             / f32::from(membership.services().end.max(1));
-        let (from, span) = (from.0 as f64, self.span.0 as f64);
+        let from = from.0 as f64;
+        let span = self.span.0 as f64;
         Grid {
             lanes: space_time::Grid {
                 from,
@@ -103,7 +104,8 @@ impl Sheet {
             .iter()
             .filter(|marker| (from..=to).contains(&marker.marker.at))
         {
-            let (marker, (corners, radius, ink)) = (&item.marker, marker_style(item.marker.kind));
+            let marker = &item.marker;
+            let (corners, radius, ink) = marker_style(item.marker.kind);
             let radius = match marker.kind {
                 Kind::Reached(_) | Kind::Final(_) | Kind::Noted | Kind::Entered(_) => continue,
                 Kind::Answered | Kind::Violated | Kind::Action => radius,
@@ -117,7 +119,8 @@ impl Sheet {
                 .faded(item.alpha);
         }
         if (from..=to).contains(&sources.now) {
-            let (x, bottom) = (grid.x(sources.now), top + self.strip_height() - 3.0);
+            let x = grid.x(sources.now);
+            let bottom = top + self.strip_height() - 3.0;
             scene.line(
                 at(x, grid.lanes.top as f32 - 4.0),
                 at(x, bottom),
@@ -142,7 +145,8 @@ impl Sheet {
         const FONT: (f32, bool) = (12.0, true);
         let right = if self.is_wide() { TITLES } else { self.size.0 };
         let title = abridged(&strip.title, FONT, right - MARGIN).unwrap_or_default();
-        let (mut anchor, mut last) = (at(MARGIN, top + 11.0), width(&title, FONT.0, FONT.1));
+        let mut anchor = at(MARGIN, top + 11.0);
+        let mut last = width(&title, FONT.0, FONT.1);
         scene.bold(anchor.offset(last / 2.0, 0.0), title, FONT.0, Ink::Ink);
         for text in &strip.figures {
             let next = if self.is_wide() {
@@ -161,15 +165,14 @@ impl Sheet {
 
 /// A line for each node, with its name where there is room.
 fn draw_lanes(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
-    let (present, mut free) = (sources.present, f32::MIN);
+    let present = sources.present;
+    let mut free = f32::MIN;
     let stride = (3.0 / grid.lane_height()).ceil().max(1.0) as usize;
     let lanes = present.membership.lanes().step_by(stride);
     for actor in lanes.filter_map(|node| present.actors.get(node.index())) {
         lifeline(scene, sources, grid, actor);
-        let (y, name) = (
-            grid.y(actor.id),
-            abridged(&present.short(actor), (SMALL, false), NAMES),
-        );
+        let y = grid.y(actor.id);
+        let name = abridged(&present.short(actor), (SMALL, false), NAMES);
         if let Some(name) = name.filter(|_| y >= free) {
             scene.text(
                 at(grid.left() - 4.0, y),

@@ -50,17 +50,18 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
         }
         let (hue, shape) = style(sketch.sources.present.spec, kind);
         let ink = Ink::Kind(hue);
-        let (top, bottom) = (HEADER, sketch.grid.size.1 - FOOTER);
+        let top = HEADER;
+        let bottom = sketch.grid.size.1 - FOOTER;
         // Phases overlap: each has a bar of its own.
         let free = lanes.iter().position(|end| *end <= left);
         let lane = free.unwrap_or(0);
         // The tints of many concurrent requests would add up, and hide the arrows.
         if free.is_some() {
-            rect(scene, (left, top), (right, bottom), ink, 0.07);
+            rect(scene, left, top, right, bottom, ink, 0.07);
             lanes[lane] = right;
         }
         let bar = top - BAR_HEIGHT * (lane + 1) as f32;
-        rect(scene, (left, bar), (right, bar + BAR_HEIGHT), ink, 0.95);
+        rect(scene, left, bar, right, bar + BAR_HEIGHT, ink, 0.95);
         let text = t(title);
         // Each kind is named once. Its label may give way to the previous one, but stays on its bar.
         let free = left.max(label_end);
@@ -89,7 +90,7 @@ pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect
     } in names
     {
         let anchor = at(left + SWATCH, HEADER - 16.0);
-        let area = bounds(anchor, text, (11.0, false), Align::Start);
+        let area = bounds(anchor, text, 11.0, false, Align::Start);
         if !taken.iter().any(|it| it.intersects(area.inflate(1.0))) {
             scene.polygon(
                 at(left + 3.0, anchor.y),
@@ -104,8 +105,10 @@ pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect
 }
 
 pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
-    let (sources, mut bands) = (&sketch.sources, Vec::<Band>::new());
-    let (index, present) = (&sources.marks.phases, sources.present);
+    let sources = &sketch.sources;
+    let mut bands = Vec::<Band>::new();
+    let index = &sources.marks.phases;
+    let present = sources.present;
     if sources.shows_faults() && !index.stretches.is_empty() {
         let phases = systems::phases(present.spec.name);
         let begun = &index.stretches[..index.begun(present.position())];
@@ -115,7 +118,8 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
             .iter()
             .take_while(|begun| sketch.grid.x(begun.from) < sketch.grid.size.0);
         for it in visible {
-            let (title, to) = (phases[it.phase].title, it.to.min(sources.now));
+            let title = phases[it.phase].title;
+            let to = it.to.min(sources.now);
             match bands
                 .last_mut()
                 .filter(|last| (last.2, last.3) == (it.from, title))
@@ -132,7 +136,8 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
     for arrow in sketch.arrows.iter().filter(happened) {
         let label = arrow.transit.label;
         let key = (arrow.transit.kind, label.sequence, label.view);
-        let (from, to) = (arrow.transit.sent, arrow.arrival.min(sketch.sources.now));
+        let from = arrow.transit.sent;
+        let to = arrow.arrival.min(sketch.sources.now);
         match bands.iter_mut().rev().find(|band| band.0 == key) {
             Some(band) => (band.1, band.2) = (band.1.min(from), band.2.max(to)),
             None => bands.push((
@@ -153,8 +158,10 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
 /// A tinted rectangle from its top left to its bottom right.
 pub(super) fn rect(
     scene: &mut Scene,
-    (left, top): (f32, f32),
-    (right, bottom): (f32, f32),
+    left: f32,
+    top: f32,
+    right: f32,
+    bottom: f32,
     ink: Ink,
     alpha: f32,
 ) {

@@ -15,12 +15,14 @@ const SEARCH_RANGE: usize = 4_000;
 /// faults are hidden.
 pub(super) fn visible(sketch: &Sketch<'_>) -> Cuts {
     let sources = sketch.sources;
-    let (events, window) = (&sources.event_log.events, sketch.window(sources.event_log));
+    let events = &sources.event_log.events;
+    let window = sketch.window(sources.event_log);
     let end = (window.end + SEARCH_RANGE).min(event_index(events, sources.present.events));
     let events = &events[window.start.saturating_sub(SEARCH_RANGE).min(end)..end];
-    match sources.shows_faults() && window.len() <= SEARCH_RANGE {
-        true => Cuts::of(events, sources.scenario),
-        false => Cuts::default(),
+    if sources.shows_faults() && window.len() <= SEARCH_RANGE {
+        Cuts::of(events, sources.scenario)
+    } else {
+        Cuts::default()
     }
 }
 

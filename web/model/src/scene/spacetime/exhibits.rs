@@ -43,7 +43,8 @@ impl Window {
                     .chain(exhibit.interval.map(|interval| interval.1))
             })
         };
-        let (first, last) = (times().min()?, times().max()?);
+        let first = times().min()?;
+        let last = times().max()?;
         if !(first..=last.max(stop)).contains(&now) {
             return None;
         }
@@ -157,7 +158,8 @@ pub(super) fn intervals(
         .iter()
         .filter_map(|exhibit| Some((exhibit, exhibit.interval?)))
     {
-        let (left, right) = (grid.x(from).max(grid.left()), grid.x(to).min(grid.size.0));
+        let left = grid.x(from).max(grid.left());
+        let right = grid.x(to).min(grid.size.0);
         if left > right {
             continue;
         }

@@ -112,11 +112,9 @@ impl Window {
             return self;
         };
         let max_of = |of: fn(&Extent) -> f64| runs.iter().map(of).fold(0.0, f64::max);
-        let (now, end, fill_time) = (
-            now.0 as f64,
-            max_of(|run| run.end),
-            max_of(|run| run.fill_time),
-        );
+        let now = now.0 as f64;
+        let end = max_of(|run| run.end);
+        let fill_time = max_of(|run| run.fill_time);
         let base = base.max(SPAN_LIMITS.0);
         let width = fill_time.clamp(base, base * MAX_GROWTH);
         let ahead = base * (1.0 - Self::PLAYHEAD);
@@ -130,9 +128,10 @@ impl Window {
         } else {
             base
         };
-        let mut right = match end > 0.0 {
-            true => (now + ahead).max(least).min(limit),
-            false => base,
+        let mut right = if end > 0.0 {
+            (now + ahead).max(least).min(limit)
+        } else {
+            base
         };
         let mut from = (right - width * (1.0 + MARGIN)).max(0.0);
         for run in runs.iter().filter(|_| paused) {
@@ -159,7 +158,8 @@ mod tests {
 
     fn precomputed(preset: &str) -> (Session, Window) {
         let scenario = presets::find(preset).expect("a preset").scenario();
-        let (mut session, mut slices) = (Session::open(&scenario), 0);
+        let mut session = Session::open(&scenario);
+        let mut slices = 0;
         session.precompute(&mut || {
             slices += 1;
             slices < 20

@@ -14,9 +14,10 @@ use quorumscope_engine::trace::Event;
 /// The radius of event dots in systems whose events are scripted one by one, such as logical
 /// clocks; otherwise 0.
 pub(super) fn event_radius(sketch: &Sketch<'_>) -> f32 {
-    match sketch.sources.scenario.spec.uses.events {
-        true => (sketch.grid.lane_height() / 6.0).min(5.5),
-        false => 0.0,
+    if sketch.sources.scenario.spec.uses.events {
+        (sketch.grid.lane_height() / 6.0).min(5.5)
+    } else {
+        0.0
     }
 }
 
@@ -31,7 +32,8 @@ fn position(sketch: &Sketch<'_>, marker: &Marker) -> Option<Point> {
 }
 
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
-    let (marker, grid) = (&item.marker, &sketch.grid);
+    let marker = &item.marker;
+    let grid = &sketch.grid;
     let Some(point) = position(sketch, marker) else {
         return;
     };
@@ -117,7 +119,8 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
     const MIN_SPACING: f32 = 7.0;
     const CROWD_WIDTH: f32 = 100.0;
     const LOW_LANE: f32 = 28.0;
-    let (sources, grid) = (sketch.sources, &sketch.grid);
+    let sources = sketch.sources;
+    let grid = &sketch.grid;
     if grid.lane_height() < 14.0 || sketch.markers.len() as f32 * MIN_SPACING > grid.size.0 {
         return;
     }
@@ -128,7 +131,8 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
     let mut events = past.filter_map(|marker| sources.event_log.event(marker.marker.event));
     let all = space_time::stage_labels(&mut events, sources.scenario);
     for (index, (event, text)) in all.iter().enumerate() {
-        let (point, width) = (grid.point(event.at, event.node), width(text, 11.0, false));
+        let point = grid.point(event.at, event.node);
+        let width = width(text, 11.0, false);
         // Between low lanes, a crowd of equal labels would hide the arrows, so the first stands for all.
         let is_twin = |it: &&(&Event, String)| {
             it.1 == *text && (grid.x(it.0.at) - point.x).abs() < CROWD_WIDTH
@@ -177,9 +181,10 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
 pub(super) fn label_events(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) {
     let sources = sketch.sources;
     for faults in [true, false] {
-        let room = match faults {
-            true => sketch.labels_actions(),
-            false => sketch.grid.lane_height() > 11.0,
+        let room = if faults {
+            sketch.labels_actions()
+        } else {
+            sketch.grid.lane_height() > 11.0
         };
         for LaneMarker { marker, .. } in sketch.markers.iter().filter(|_| room) {
             let wanted = match marker.kind {

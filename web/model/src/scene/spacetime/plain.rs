@@ -151,7 +151,8 @@ fn names_width(sources: &Sources<'_>, size: (f32, f32)) -> f32 {
 
 /// A node's name and its line, which is dashed while it is down.
 fn draw_lane(scene: &mut Scene, sketch: &Sketch<'_>, node: NodeId) {
-    let (grid, sources) = (&sketch.grid, sketch.sources);
+    let grid = &sketch.grid;
+    let sources = sketch.sources;
     let y = grid.y(node);
     let title = sources.present.names().title(&[node]);
     let name = abridged(&title.full, (SIZE, false), grid.left() - 2.0 * MARGIN + 1.0);
@@ -165,7 +166,8 @@ fn draw_lane(scene: &mut Scene, sketch: &Sketch<'_>, node: NodeId) {
         .filter(|past| past.node == node && past.at <= sources.now)
         .filter(|past| matches!(past.annotation, Annotation::Down | Annotation::Up))
         .map(|past| (grid.x(past.at), past.annotation == Annotation::Up));
-    let (mut from, mut is_up) = (grid.left(), true);
+    let mut from = grid.left();
+    let mut is_up = true;
     for (x, will_be_up) in changes.chain([(grid.size.0, true)]) {
         let to = x.clamp(from, grid.size.0);
         if to > from {

@@ -217,7 +217,7 @@ impl<'a> Sketch<'a> {
                 .take_while(|cause| cause.at == at)
                 .find_map(space_time::Arrow::of);
             if let Some(arrow) = arrival.filter(|_| !is_ghost) {
-                self.add_arrow(arrow.transit, at, (None, true), alpha);
+                self.add_arrow(arrow.transit, at, None, true, alpha);
             }
         }
     }
@@ -243,7 +243,7 @@ impl<'a> Sketch<'a> {
         }
         for event in events {
             if let (EventKind::Delivered(transit), Some(alpha)) = (&event.kind, self.alpha(event)) {
-                self.add_arrow(*transit, event.at, (None, true), alpha);
+                self.add_arrow(*transit, event.at, None, true, alpha);
             }
         }
     }
@@ -270,7 +270,7 @@ impl<'a> Sketch<'a> {
             };
             let visible = self.shows(event) && !self.is_trigger(event);
             if let Some(arrow) = self.visible_arrow(event) {
-                self.add_arrow(arrow.transit, arrow.ended, (arrow.lost, true), alpha);
+                self.add_arrow(arrow.transit, arrow.ended, arrow.lost, true, alpha);
             } else if let Some(marker) = Marker::of(event, self.sources.scenario)
                 && visible
             {
@@ -285,7 +285,8 @@ impl<'a> Sketch<'a> {
 
     /// Adds the violations that have no marker yet, because they have no event of their own.
     fn add_violations(&mut self) {
-        let (sources, from) = (self.sources, Time(self.grid.lanes.from as u64));
+        let sources = self.sources;
+        let from = Time(self.grid.lanes.from as u64);
         let events = &sources.event_log.events;
         let all = sources
             .marks
@@ -297,7 +298,8 @@ impl<'a> Sketch<'a> {
         let logged = Vec::from_iter(logged.map(|it| it.marker.at));
         let mut last_x = f32::NEG_INFINITY;
         for (at, node) in all.filter(|(at, _)| sources.shows_faults() && !logged.contains(at)) {
-            let (x, is_past) = (self.grid.x(at), at <= sources.now);
+            let x = self.grid.x(at);
+            let is_past = at <= sources.now;
             // A click on the marker selects the last event by then.
             let event = events[..events.partition_point(|event| event.at <= at)].last();
             let is_shown = (x - last_x).abs() >= MIN_VIOLATION_GAP
@@ -364,7 +366,7 @@ impl<'a> Sketch<'a> {
         let is_sampled =
             |transit: &Transit| (transit.message.0 + u64::from(transit.to.0)).is_multiple_of(every);
         for flight in flights.iter().filter(|flight| is_sampled(&flight.transit)) {
-            self.add_arrow(flight.transit, flight.arrives_at, (None, false), 1.0);
+            self.add_arrow(flight.transit, flight.arrives_at, None, false, 1.0);
         }
     }
 
@@ -373,7 +375,8 @@ impl<'a> Sketch<'a> {
         &mut self,
         transit: Transit,
         arrival: Time,
-        (lost, ended): (Option<DropReason>, bool),
+        lost: Option<DropReason>,
+        ended: bool,
         alpha: f32,
     ) {
         let delivered = ended && lost.is_none();

@@ -14,7 +14,8 @@ const SEARCH_RANGE: usize = 20_000;
 /// reveal a crash.
 pub(super) fn visible(sketch: &Sketch<'_>) -> Vec<Stay> {
     let sources = sketch.sources;
-    let (events, window) = (&sources.event_log.events, sketch.window(sources.event_log));
+    let events = &sources.event_log.events;
+    let window = sketch.window(sources.event_log);
     if !sources.shows_faults() || window.len() > SEARCH_RANGE {
         return Vec::new();
     }

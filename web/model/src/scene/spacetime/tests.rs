@@ -171,7 +171,8 @@ fn zooming_keeps_the_instant_under_the_pointer() {
         follow: false,
         default_span: None,
     };
-    let (x, width) = (GUTTER + 300.0, GUTTER + 1_000.0);
+    let x = GUTTER + 300.0;
+    let width = GUTTER + 1_000.0;
     let before = window.time_at(
         Window::fraction(x, width, &Membership::EMPTY),
         &TimeScale::default(),

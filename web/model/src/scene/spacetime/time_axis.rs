@@ -26,7 +26,8 @@ pub(super) fn breaks(grid: &Grid) -> impl Iterator<Item = Break> {
 
 /// Draws round instants between the breaks, and each break with its length.
 pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
-    let (top, base) = (HEADER.min(grid.lanes.top as f32), grid.size.1 - FOOTER);
+    let top = HEADER.min(grid.lanes.top as f32);
+    let base = grid.size.1 - FOOTER;
     let mut taken: Vec<(f32, f32)> = Vec::new();
     let mut label = |scene: &mut Scene, x: f32, text: String| {
         let half = width(&text, SIZE, false) / 2.0;
@@ -36,13 +37,15 @@ pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
             scene.text(at(x, base + 10.0), text, SIZE, Ink::Muted, Align::Middle);
         }
     };
-    let (mut from, mut stretches) = (grid.lanes.from, Vec::new());
+    let mut from = grid.lanes.from;
+    let mut stretches = Vec::new();
     for it in breaks(grid) {
         stretches.push((from, it.from.0 as f64));
         from = it.to.0 as f64;
-        let (left, right) = (grid.x(it.from).max(grid.left()), grid.x(it.to));
+        let left = grid.x(it.from).max(grid.left());
+        let right = grid.x(it.to);
         let middle = left.midpoint(right.min(grid.size.0));
-        bands::rect(scene, (left, HEADER), (right, base), Ink::Line, 0.35);
+        bands::rect(scene, left, HEADER, right, base, Ink::Line, 0.35);
         zigzag(scene, middle, base);
         let span = it.span().0 as f64;
         label(
@@ -72,7 +75,8 @@ pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
 
 /// Draws the line that marks a break in an axis.
 fn zigzag(scene: &mut Scene, x: f32, base: f32) {
-    let (mut y, mut side) = (HEADER, 2.5);
+    let mut y = HEADER;
+    let mut side = 2.5;
     while y + ZIGZAG <= base + 3.0 {
         scene.line(at(x - side, y), at(x + side, y + ZIGZAG), Ink::Edge, 1.0);
         (y, side) = (y + ZIGZAG, -side);

@@ -60,7 +60,8 @@ impl Detail {
         } else {
             1.0
         };
-        let (mut count, mut vectors) = (0, grid.lane_height() >= ONE_SIDE);
+        let mut count = 0;
+        let mut vectors = grid.lane_height() >= ONE_SIDE;
         for actor in &sources.present.actors {
             let lane = visible_timestamps(stamps, grid, actor.id);
             count += lane.partition_point(|stamp| stamp.at <= sources.now);
@@ -171,17 +172,19 @@ impl Label {
                 }
                 // Mask the playhead behind the label.
                 if area.contains(at(anchor.playhead, middle.y)) {
-                    let (x, top, bottom) = (anchor.playhead, area.y, area.bottom());
-                    bands::rect(scene, (x - 1.5, top), (x + 1.5, bottom), Ink::Paper, 1.0);
+                    let x = anchor.playhead;
+                    let top = area.y;
+                    let bottom = area.bottom();
+                    bands::rect(scene, x - 1.5, top, x + 1.5, bottom, Ink::Paper, 1.0);
                 }
-                self.write_at(scene, middle, (shift, side), ink);
+                self.write_at(scene, middle, shift, side, ink);
                 return true;
             }
         }
         false
     }
 
-    fn write_at(&self, scene: &mut Scene, middle: Point, (shift, side): (f32, f32), ink: Ink) {
+    fn write_at(&self, scene: &mut Scene, middle: Point, shift: f32, side: f32, ink: Ink) {
         let (number, vector) = self.widths();
         let (number_at, vector_at) = match (self.stacked, self.vector.is_empty()) {
             // Keep the Lamport timestamp next to its event, even if the vector is shifted.

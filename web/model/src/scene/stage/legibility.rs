@@ -43,12 +43,15 @@ const DIAGRAMS: [(f32, f32); 3] = [(940.0, 165.0), (640.0, 120.0), (390.0, 200.0
 
 /// Six states from the precomputed part of a run, and the problems of its diagram.
 fn sample_states(scenario: &Scenario) -> ([Present; 6], Vec<String>) {
-    let (mut session, mut slices) = (Session::open(scenario), 0);
+    let mut session = Session::open(scenario);
+    let mut slices = 0;
     session.precompute(&mut || {
         slices += 1;
         slices < 30
     });
-    let (end, mut marks, mut found) = (session.horizon().0.0, Marks::default(), Vec::new());
+    let end = session.horizon().0.0;
+    let mut marks = Marks::default();
+    let mut found = Vec::new();
     let states = [5, 17, 40, 63, 90, 100].map(|percent| {
         let present = seek(&mut session, Time(end / 100 * percent));
         marks.update(&session.reader());
@@ -106,7 +109,8 @@ fn inside(inner: Rect, outer: Rect) -> bool {
 
 /// Lists the texts of any picture that are too small, cut off or overlapping.
 pub(crate) fn text_problems(scene: &Scene, size: (f32, f32)) -> Vec<String> {
-    let (picture, mut texts) = (rect(0.0, 0.0, size.0, size.1), texts(scene));
+    let picture = rect(0.0, 0.0, size.0, size.1);
+    let mut texts = texts(scene);
     texts.retain(|text| !text.0.is_empty());
     let mut problems = Vec::new();
     for (index, (text, size, place)) in texts.iter().enumerate() {
@@ -124,7 +128,8 @@ pub(crate) fn text_problems(scene: &Scene, size: (f32, f32)) -> Vec<String> {
 
 /// Lists the texts outside cards on which a later shape lies, such as a message or its label.
 pub(in crate::scene) fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
-    let (mut earlier, mut problems) = (Vec::<(&str, Rect)>::new(), Vec::new());
+    let mut earlier = Vec::<(&str, Rect)>::new();
+    let mut problems = Vec::new();
     for mark in &scene.marks {
         match (mark, mark.text_bounds()) {
             (Mark::Text { text, .. }, Some(place))
@@ -171,7 +176,9 @@ pub(in crate::scene) fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
 
 /// Lists the roles whose cards mix full names, such as `Replica 0`, with short ones, such as `R1`.
 fn mixed_names(present: &Present, layout: &Layout, scene: &Scene) -> Vec<String> {
-    let (texts, board, mut forms) = (texts(scene), &present.board, Vec::new());
+    let texts = texts(scene);
+    let board = &present.board;
+    let mut forms = Vec::new();
     for ((slot, card), place) in board
         .arrangement
         .slots()
@@ -241,12 +248,13 @@ fn no_text_overlaps_is_clipped_or_is_small_and_no_card_moves() {
                     .map(|fault| format!("{place}: {fault}")),
             );
         }
-        let (first, buffers) = (&all[0], |present: &Present| {
+        let first = &all[0];
+        let buffers = |present: &Present| {
             let queues = present.actors.iter().map(|actor| actor.status);
             queues
                 .filter(|node| node.arriving.or(node.leaving).is_some())
                 .count()
-        });
+        };
         for later in all.iter().filter(|later| buffers(later) == buffers(first)) {
             assert_eq!(
                 later.board.arrangement, first.board.arrangement,
@@ -342,7 +350,8 @@ fn opening_runs_show_card_data_and_metrics() {
         );
         for size in STAGES {
             let (layout, scene) = render(&present, size);
-            let (texts, board) = (texts(&scene), &present.board);
+            let texts = texts(&scene);
+            let board = &present.board;
             let placement = board.illustration.as_ref().map(|it| &it.placement);
             if let Some(Placement::Ring(_) | Placement::Angles(_)) = placement {
                 for place in &layout.nodes {

@@ -119,9 +119,10 @@ fn drops_are_marked_where_they_occur() {
                 crosses.map(|cross| place.bounds().gap(Rect::from_center(cross, (0.0, 0.0))));
             near.fold(f32::MAX, f32::min)
         };
-        let (own, other) = match at_sender {
-            true => (distance(transit.from), distance(transit.to)),
-            false => (distance(transit.to), distance(transit.from)),
+        let (own, other) = if at_sender {
+            (distance(transit.from), distance(transit.to))
+        } else {
+            (distance(transit.to), distance(transit.from))
         };
         assert!(
             own < 30.0 && own < other,

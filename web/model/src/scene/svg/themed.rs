@@ -94,7 +94,8 @@ pub(crate) fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
         sheet.draw_all(&mut body, &drawing.scenes);
         body.push_str("</svg>");
         if let Some(wider) = wider.replace(width) {
-            let (before, limit) = (index - 1, (wider * LEAST_SCALE).round());
+            let before = index - 1;
+            let limit = (wider * LEAST_SCALE).round();
             let _ = write!(
                 switches,
                 ".d{index}{{display:none}}@media(max-width:{limit}px){{.d{before}{{display:none}}.d{index}{{display:inline}}}}"
@@ -110,16 +111,15 @@ pub(crate) fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
 /// An image as a file of its drawing's size. `title` is its text, in the language of that code.
 ///
 /// It has one line and no line ending, which version control might convert.
-pub(crate) fn file(
-    drawing: &Drawing,
-    theme: Option<Theme>,
-    (title, language): (&str, &str),
-) -> String {
+pub(crate) fn file(drawing: &Drawing, theme: Option<Theme>, title: &str, language: &str) -> String {
     let mut sheet = Sheet::default();
     let mut body = sheet.background();
     sheet.draw_all(&mut body, &drawing.scenes);
-    let (width, height, style) = (drawing.width, drawing.height, sheet.css(theme));
-    let (title, language) = (inert(title), inert(language));
+    let width = drawing.width;
+    let height = drawing.height;
+    let style = sheet.css(theme);
+    let title = inert(title);
+    let language = inert(language);
     format!(
         "{ROOT} {FILE_MARK} xml:lang='{language}' width='{width}' height='{height}' \
          viewBox='0 0 {width} {height}'><title>{title}</title><style>{style}</style>{body}</svg>"

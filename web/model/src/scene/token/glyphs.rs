@@ -160,7 +160,7 @@ fn sort_out_crowd<'a>(
     for (faint, count) in [(false, notable), (true, all)] {
         for &index in shown.iter().filter(|index| is_faint(**index) == faint) {
             let hue = token_hue(present, conflict, index);
-            let Some(mut token) = Token::new(&flights[index], hue, present, (layout, view)) else {
+            let Some(mut token) = Token::new(&flights[index], hue, present, layout, view) else {
                 continue;
             };
             token.faint = faint;
@@ -197,7 +197,7 @@ fn sort_out_crowd<'a>(
         };
         let hue = token_hue(present, conflict, twin);
         if !indices[..sampled].contains(&index)
-            && let Some(token) = Token::new(flight, hue, present, (layout, view))
+            && let Some(token) = Token::new(flight, hue, present, layout, view)
         {
             indices.push(index);
             tokens.push(token);

@@ -63,7 +63,8 @@ fn heads(scene: &Scene) -> usize {
 #[test]
 fn much_traffic_takes_few_paths_and_the_selected_message_stays_a_glyph() {
     for mut present in first_messages() {
-        let (name, mut flight) = (present.spec.name, present.flights[0]);
+        let name = present.spec.name;
+        let mut flight = present.flights[0];
         // The messages go to a crashed node, because those to the followed server stay glyphs.
         flight.transit.from = NodeId(present.actors.len() as u16 - 1);
         flight.transit.to = NodeId(0);
@@ -108,8 +109,10 @@ fn nodes_lie_above_messages() {
 #[test]
 fn a_large_idle_mesh_is_not_drawn_but_can_be_selected() {
     for present in first_messages() {
-        let (it, name) = (&present.board.arrangement, present.spec.name);
-        let (layout, mut scene) = (Layout::of(STAGES[0], &present), Scene::default());
+        let it = &present.board.arrangement;
+        let name = present.spec.name;
+        let layout = Layout::of(STAGES[0], &present);
+        let mut scene = Scene::default();
         let view = StageView::still(present.now);
         links::draw(&mut scene, &present, (&layout, &view), &mut Vec::new());
         if it.links.is_none() {
@@ -188,7 +191,7 @@ fn no_message_passes_the_line_of_a_partition() {
                 .filter(|flight| flight.lost.is_some())
             {
                 let lane = lane(&layout, &flight.transit).unwrap();
-                let end = progress(flight, (&lane, (&present, &layout)), &view);
+                let end = progress(flight, &lane, (&present, &layout), &view);
                 let gap = |fraction| {
                     let gaps = border
                         .pieces

@@ -82,7 +82,8 @@ fn draw_history(
     sketch: &Sketch<'_>,
     labels: &mut Vec<Label>,
 ) -> Vec<Time> {
-    let (grid, sources) = (&sketch.grid, sketch.sources);
+    let grid = &sketch.grid;
+    let sources = sketch.sources;
     let history = sources.event_log.history.iter();
     let mut open: Vec<(NodeId, NodeId)> = Vec::new();
     let mut suspicions = Vec::new();
@@ -122,7 +123,8 @@ fn draw_history(
 /// The bar grows with the playhead.
 fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) -> Option<Label> {
     const HEIGHT: f32 = 6.0;
-    let (grid, sources) = (&sketch.grid, sketch.sources);
+    let grid = &sketch.grid;
+    let sources = sketch.sources;
     let Annotation::Suspects(peer, true) = past.annotation else {
         return None;
     };
@@ -146,7 +148,8 @@ fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) 
 /// The mark of a crash or a loss.
 pub(super) fn cross(scene: &mut Scene, middle: Point, radius: f32, alpha: f32) {
     for y in [radius, -radius] {
-        let (from, to) = (middle.offset(-radius, -y), middle.offset(radius, y));
+        let from = middle.offset(-radius, -y);
+        let to = middle.offset(radius, y);
         scene.line(from, to, Ink::Bad, 2.2).faded(alpha);
     }
 }

@@ -13,7 +13,8 @@ const SPACE: f32 = 4.0;
 
 /// Draws the phases so far, and says whether the system has any.
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> bool {
-    let (grid, sources) = (&sketch.grid, sketch.sources);
+    let grid = &sketch.grid;
+    let sources = sketch.sources;
     if sources.marks.phases.stretches.is_empty() {
         return false;
     }
@@ -26,14 +27,8 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> bool {
             continue;
         }
         let ink = Ink::Kind(style(sources.present.spec, kind).0);
-        bands::rect(
-            scene,
-            (left, HEADER),
-            (right, grid.size.1 - FOOTER),
-            ink,
-            0.08,
-        );
-        bands::rect(scene, (left, HEADER), (right, HEADER + 3.0), ink, 0.95);
+        bands::rect(scene, left, HEADER, right, grid.size.1 - FOOTER, ink, 0.08);
+        bands::rect(scene, left, HEADER, right, HEADER + 3.0, ink, 0.95);
         // A title that is wider than its column moves up a row, past its neighbour's.
         let text = t(title);
         let extent = (width(text, size, false), size);
@@ -52,7 +47,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> bool {
         };
         if let Some(area) = [18.5, 6.25].map(row).into_iter().find(is_free) {
             titles.push(area);
-            scene.plain_text(area.center(), text, (size, false), Ink::Ink);
+            scene.plain_text(area.center(), text, size, false, Ink::Ink);
         }
     }
     true

@@ -102,8 +102,10 @@ impl Placing {
 
 /// Whether an arrow, which never points to the left, passes through an area.
 fn crosses((from, to): (Point, Point), area: Rect) -> bool {
-    let (left, right) = (from.x.max(area.x), to.x.min(area.right()));
+    let left = from.x.max(area.x);
+    let right = to.x.min(area.right());
     let on_arrow = |x: f32| from.lerp(to, (x - from.x) / (to.x - from.x).max(0.01));
-    let (first, last) = (on_arrow(left), on_arrow(right));
+    let first = on_arrow(left);
+    let last = on_arrow(right);
     left <= right && first.y.min(last.y) <= area.bottom() && first.y.max(last.y) >= area.y
 }

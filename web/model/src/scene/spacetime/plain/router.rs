@@ -35,7 +35,8 @@ pub(super) struct Router {
 impl Router {
     /// That of a run in which its queue is the only fault.
     pub(super) fn of(sketch: &Sketch<'_>) -> Option<Self> {
-        let (scenario, present) = (sketch.sources.scenario, sketch.sources.present);
+        let scenario = sketch.sources.scenario;
+        let present = sketch.sources.present;
         let Latency::Constant(delay) = scenario.latency else {
             return None;
         };
@@ -67,8 +68,10 @@ impl Router {
     ) -> Option<Label> {
         let is_own = |arrow: &mut Arrow| arrow.transit.from == self.sender;
         let own = Vec::from_iter(sketch.arrows.extract_if(.., is_own));
-        let (grid, now) = (&sketch.grid, sketch.sources.now);
-        let (top, bottom) = (grid.y(self.sender), grid.y(NodeId(1)));
+        let grid = &sketch.grid;
+        let now = sketch.sources.now;
+        let top = grid.y(self.sender);
+        let bottom = grid.y(NodeId(1));
         let exit = top + (bottom - top) * EXIT;
         let y = |place: usize| exit - self.place_height * (place + 1) as f32;
         let entry = y(self.places as usize - 1);
@@ -107,7 +110,8 @@ impl Router {
             // It moves up one place each time that a message leaves.
             let mut from = sent;
             for (place, to) in (0..turns.len()).rev().zip(turns) {
-                let (left, right) = (grid.x(from), grid.x(to.min(now)));
+                let left = grid.x(from);
+                let right = grid.x(to.min(now));
                 if right - left > 2.0 {
                     let stay = rect(
                         left,

@@ -90,7 +90,8 @@ fn lines(preset: &str, ms: u64, named: &dyn Fn(&Present) -> Spotlight) -> (Vec<(
             spotlight: Some(&named),
             ..Sources::plain((&scenario, &present), (event_log, &marks), present.now)
         };
-        let (replay, size) = (Time::ZERO..Time(900_000), (640.0, 296.0));
+        let replay = Time::ZERO..Time(900_000);
+        let size = (640.0, 296.0);
         let playhead = grid(
             &sources,
             range(&sources, &replay),

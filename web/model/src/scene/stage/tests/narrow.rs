@@ -39,7 +39,8 @@ fn no_message_of_a_single_tier_passes_behind_a_card() {
     });
     for scenario in documents.flat_map(|document| Scenario::parse(&document)) {
         let present = Session::open(&scenario).present(Span::ZERO);
-        let (spec, layout) = (scenario.spec, legibility::render(&present, NARROW_FRAME).0);
+        let spec = scenario.spec;
+        let layout = legibility::render(&present, NARROW_FRAME).0;
         let mut cards = layout.nodes.iter().map(|node| node.card);
         if !cards.all(|card| card.is_some_and(|card| card.single_tier)) {
             continue;

@@ -12,7 +12,8 @@ use quorumscope_systems::presets;
 
 fn preset_at(name: &str, ms: u64) -> (Present, Scene) {
     let mut session = Session::open(&presets::find(name).expect("a preset").scenario());
-    let (present, mut marks) = (seek(&mut session, Time(ms * 1000)), Marks::default());
+    let present = seek(&mut session, Time(ms * 1000));
+    let mut marks = Marks::default();
     marks.update(&session.reader());
     let scene = diagram(&session, &marks, &present, (940.0, 165.0));
     (present, scene)

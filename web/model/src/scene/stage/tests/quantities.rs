@@ -29,7 +29,8 @@ impl Written {
         let mut words = text
             .split(' ')
             .map(|part| part.trim_end_matches([',', '.']));
-        let (number, unit) = (words.next()?, words.next().unwrap_or_default());
+        let number = words.next()?;
+        let unit = words.next().unwrap_or_default();
         let (scale, unit) = match unit {
             "ms" => (1.0, Unit::Ms),
             "s" => (1e3, Unit::Ms),
@@ -91,7 +92,8 @@ fn in_caption(caption: &str, name: &str, unit: Unit) -> Option<Written> {
 
 #[test]
 fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
-    let (mut differences, mut compared) = (BTreeSet::new(), BTreeSet::new());
+    let mut differences = BTreeSet::new();
+    let mut compared = BTreeSet::new();
     for preset in presets::known() {
         let mut world = open(&preset.scenario());
         let system = world.scenario().spec.name;
@@ -113,7 +115,9 @@ fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
                 for (place, other) in others.chain([("tile", on_tile(&*world, name, shown))]) {
                     compared.extend(other.map(|_| (system, format!("{name}, {place}"))));
                     if let Some(other) = other.filter(|it| !it.agrees(shown)) {
-                        let (preset, shown, other) = (preset.name, shown.value, other.value);
+                        let preset = preset.name;
+                        let shown = shown.value;
+                        let other = other.value;
                         differences.insert(format!(
                             "{preset} at {ms} ms: {name} {shown}, {place} {other}"
                         ));
