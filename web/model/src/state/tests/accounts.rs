@@ -87,7 +87,8 @@ fn every_ending_is_refused_for_some_preset() {
 fn the_caption_the_figure_and_the_strip_read_one_account() {
     for (quorum, value) in [(1, "a stale value"), (2, "the latest value")] {
         let run = restart(|document| document["settings"]["r"] = json!(quorum));
-        let (point, stills) = (figure(&run), strip(&run, false));
+        let point = figure(&run);
+        let stills = strip(&run, false);
         assert!(point.contains(value), "{point}");
         assert_eq!(stills.len(), 4, "{stills:?}");
         assert!(stills[1].starts_with("A write completes without replica 0"));

@@ -22,7 +22,8 @@ fn with_charts(mut page: Page) -> Page {
 /// What is on the screen, one part in each line.
 fn screen(page: &Page) -> Vec<String> {
     let view = &page.state.view;
-    let (ui, second) = (&view.ui, view.comparison.as_ref());
+    let ui = &view.ui;
+    let second = view.comparison.as_ref();
     let study = ui.place.study.as_ref();
     macro_rules! lines {
         ($($part:expr),*) => { vec![$(format!("{}: {:?}", stringify!($part), $part)),*] };

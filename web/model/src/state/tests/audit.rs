@@ -16,7 +16,8 @@ fn marks_a_traitor(page: &Page) -> bool {
 fn the_audit_hides_the_marks_until_it_is_closed_or_undone() {
     let mut page = Page::open("?preset=two-of-four&autoplay=0");
     page.finish(Navigation::End);
-    let (now, hash) = (page.now(), page.state.view.present.hash);
+    let now = page.now();
+    let hash = page.state.view.present.hash;
     page.finish(Change::Audit(false));
     assert!(is_on(&page.state.view.scenario.settings) && !marks_a_traitor(&page));
     assert_eq!((page.now(), page.state.view.present.hash), (now, hash));

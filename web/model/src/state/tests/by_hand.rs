@@ -123,7 +123,8 @@ fn a_paused_primary_is_taken_for_dead_and_carries_on_when_it_resumes() {
 
 #[test]
 fn a_traitor_made_by_hand_is_that_of_the_slider() {
-    let (mut by_hand, mut slid) = (Page::played("?latency=40"), Page::played("?latency=40"));
+    let mut by_hand = Page::played("?latency=40");
+    let mut slid = Page::played("?latency=40");
     by_hand.break_node(0, "Make traitor");
     slid.finish(Action::Edit(Edit::moving("traitors", Move::Traitors(1))));
     assert_eq!(

@@ -66,9 +66,11 @@ impl Page {
                 }));
                 break;
             }
-            let (view, stage) = (&self.state.view, &self.state.track.present);
+            let view = &self.state.view;
+            let stage = &self.state.track.present;
             let line = view.caption.as_ref().expect("a caption");
-            let (text, at) = (line.titled(), stage.now);
+            let text = line.titled();
+            let at = stage.now;
             assert_is_a_sentence(&text, at);
             let topic = self.state.track.features.captions.topic();
             let is_written = topic.is_some_and(|(_, name, _)| name == WRITTEN);

@@ -24,7 +24,9 @@ fn offered(run: &Scenario) -> Vec<(String, Edit)> {
             _ => Vec::new(),
         };
         for value in values {
-            let (name, spec, mut next) = (parameter.name, run.spec, run.clone());
+            let name = parameter.name;
+            let spec = run.spec;
+            let mut next = run.clone();
             let what = format!("{name} = {value:?}");
             match field {
                 Field::System(_) => next.settings = spec.with(&run.settings, name, Some(value)),

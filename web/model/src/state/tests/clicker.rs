@@ -130,7 +130,8 @@ fn a_remark_is_one_more_stop_and_an_authors_notes_are_the_only_ones() {
 fn it_steps_by_phase_in_an_exercise_and_without_a_projector() {
     for query in ["&reveal=0", "&projector=0"] {
         let open = || projected(&Rc::default(), &format!("&preset=crashed-primary{query}"));
-        let (mut clicked, mut stepped) = (open(), open());
+        let mut clicked = open();
+        let mut stepped = open();
         for _ in 0..4 {
             stepped.finish(Navigation::Step(StepUnit::Phase, Forward, 1));
             assert_eq!(click(&mut clicked, Forward), shown(&stepped), "{query}");

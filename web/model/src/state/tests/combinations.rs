@@ -98,7 +98,8 @@ fn a_button_drops_the_later_faults_of_every_opening_run_and_undo_restores_them()
     let mut count = 0;
     for system in systems::LISTED.iter().map(|listed| listed.name) {
         let mut page = Page::chosen(system, 5);
-        let (before, now) = (Rc::clone(&page.state.view.scenario), page.now());
+        let before = Rc::clone(&page.state.view.scenario);
+        let now = page.now();
         if before
             .script
             .iter()

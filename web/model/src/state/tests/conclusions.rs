@@ -102,7 +102,9 @@ fn in_figures(result: &str) -> String {
 
 /// What is wrong with the caption at the end of a run, and with its bare result.
 fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
-    let (mut page, world, mut faults) = (paused(scenario), finished(scenario), Vec::new());
+    let mut page = paused(scenario);
+    let world = finished(scenario);
+    let mut faults = Vec::new();
     page.finish(Navigation::End);
     let view = &page.state.view;
     if !view.pending_choices().is_empty() {
@@ -209,7 +211,8 @@ fn the_reply_to_a_heartbeat_is_no_log_entry() {
         page.finish(Navigation::Seek(Time(ms * 1_000)));
         let view = &page.state.view;
         let lines: Vec<_> = view.reader.event_log(|log| {
-            let (narrator, end) = (view.narrator().with_log(log), view.present.events as usize);
+            let narrator = view.narrator().with_log(log);
+            let end = view.present.events as usize;
             let events = log.events[end - 5..end].iter();
             events
                 .filter_map(|event| {

@@ -95,7 +95,8 @@ fn a_demo_changes_the_controls_and_not_the_run() {
 
 #[test]
 fn a_demo_makes_its_point_within_twenty_seconds() {
-    let (mut lines, mut faults) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut faults = Vec::new();
     let mut watch = |page: &mut Page, title: String, most: f64| {
         let story = page.story();
         let seconds: f64 = story.iter().map(|it| it.seconds).sum();
@@ -115,7 +116,8 @@ fn a_demo_makes_its_point_within_twenty_seconds() {
         ));
     };
     for demo in demos() {
-        let (mut page, slider) = (Page::of_demo(demo), &demo.sliders[0]);
+        let mut page = Page::of_demo(demo);
+        let slider = &demo.sliders[0];
         watch(&mut page, demo.name.into(), 20.0);
         for value in slider.values.iter().skip(1).take(3) {
             page.set(demo, 0, *value);

@@ -97,7 +97,7 @@ fn breach(page: &Page, experiment: &Experiment, origin: &Scenario) -> Option<Str
 }
 
 /// Plays each experiment that the page offers, and `depth` - 1 more after it.
-fn play_all(page: &mut Page, (percent, depth): (u64, u32), path: &str, findings: &mut Findings) {
+fn play_all(page: &mut Page, percent: u64, depth: u32, path: &str, findings: &mut Findings) {
     let scenario = Rc::clone(&page.state.view.scenario);
     for experiment in fitting(&scenario) {
         let path = format!("{path} > {}", experiment.title);
@@ -106,7 +106,7 @@ fn play_all(page: &mut Page, (percent, depth): (u64, u32), path: &str, findings:
         let breach = breach(page, experiment, &scenario);
         (findings.broken).extend(breach.map(|it| format!("{path}: {it}")));
         if depth > 1 {
-            play_all(page, (percent, depth - 1), &path, findings);
+            play_all(page, percent, depth - 1, &path, findings);
         }
         page.finish(crate::action::History::Undo);
         assert_eq!(page.state.view.scenario, scenario, "{path}: Undo");
@@ -145,7 +145,7 @@ fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
             assert_eq!(fitting(&run).len(), 3, "{name}");
             for percent in sample::part(name, MOMENTS) {
                 let path = format!("{name} at {percent} %");
-                play_all(&mut page, (percent, depth), &path, &mut findings);
+                play_all(&mut page, percent, depth, &path, &mut findings);
             }
         }
         (name, findings)
@@ -172,7 +172,8 @@ fn every_experiment_promises_more_than_its_own_action() {
 #[test]
 #[ignore = "slow tier"]
 fn every_experiment_keeps_its_promise_at_any_time_and_after_another() {
-    let (mut broken, mut recoveries) = (Vec::new(), BTreeSet::new());
+    let mut broken = Vec::new();
+    let mut recoveries = BTreeSet::new();
     for (name, mut findings) in play_openings(2) {
         let starts = expected(name).experiment_presets;
         for experiment in systems::experiments(name) {

@@ -30,7 +30,8 @@ fn question(page: &Page) -> Question {
 
 /// What must hold of any table.
 fn check(start: &Scenario) {
-    let (table, system) = (table(start), start.spec.name);
+    let table = table(start);
+    let system = start.spec.name;
     let crash = &table.rows[1];
     for row in &table.rows {
         let place = format!("{system}, {:?}", row.class);

@@ -221,7 +221,8 @@ fn a_title_and_notes_hold_for_the_authors_run_alone() {
 #[test]
 fn a_broken_node_plays_to_the_new_rest_and_reset_restores_the_figure() {
     let mut page = open("?figure=latency&preset=normal-case");
-    let (first, original) = (instant(&page), page.state.view.scenario.clone());
+    let first = instant(&page);
+    let original = page.state.view.scenario.clone();
     page.act(Change::ByHand(Intervention::Insert(
         json!({ "do": "crash", "node": 0 }),
     )));

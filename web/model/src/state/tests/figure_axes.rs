@@ -11,7 +11,8 @@ use quorumscope_engine::base::time::Time;
 
 /// The numbers on the axes, and the other marks.
 fn chart(page: &Page) -> (Vec<Mark>, Vec<Mark>) {
-    let (plot, axes) = (page.state.view.plot.as_ref(), axes_partner(&page.state));
+    let plot = page.state.view.plot.as_ref();
+    let axes = axes_partner(&page.state);
     let scene = plot.map(|plot| compared_chart(plot, axes.as_deref(), (640.0, 296.0), None));
     let is_number = |mark: &Mark| matches!(mark, Mark::Text { text, .. } if text.starts_with(|first: char| first.is_ascii_digit()));
     scene

@@ -54,7 +54,8 @@ fn every_button_is_told_from_its_action_on_and_reset_takes_it_back() {
             let first = instant(&page);
             press(&mut page);
             let told = page.follow_steps();
-            let (changed, found) = (page.state.view.scenario.clone(), instant(&page));
+            let changed = page.state.view.scenario.clone();
+            let found = instant(&page);
             assert_ne!(*changed, run, "{label}");
             assert_eq!(page.now(), found.at, "{label}");
             if let Some(Plan::Inject(_)) = button.plan(&run) {

@@ -20,7 +20,8 @@ fn figure(query: &str) -> Page {
 #[test]
 fn a_figure_at_rest_quiets_what_its_sentence_leaves_out() {
     let page = figure("?preset=read-after-restart&figure");
-    let (present, own) = (&page.state.view.present, page.state.stage_view());
+    let present = &page.state.view.present;
+    let own = page.state.stage_view();
     let layout = Layout::of((640.0, 296.0), present);
     let whole = StageView {
         spotlight: None,

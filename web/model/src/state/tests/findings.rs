@@ -70,7 +70,8 @@ fn count_of(sentence: &str, verb: &str) -> Option<u64> {
 /// What the picture of a figure has that its sentence does not tell, or lacks although that does.
 fn contradictions(preset: &str) -> Vec<String> {
     let (page, instant) = open_alike(preset);
-    let (view, sentence) = (&page.state.view, &*instant.sentence);
+    let view = &page.state.view;
+    let sentence = &*instant.sentence;
     let mut found = Vec::new();
     // A system that writes the sentence also answers for the picture.
     if instant.callouts == Callouts::Any {
@@ -115,7 +116,8 @@ fn no_preset_marks_an_untold_violation_or_counts_what_is_yet_to_come() {
 fn the_callouts_have_the_values_of_the_sentence() {
     for preset in ["two-primaries", "all-forget"] {
         let (page, instant) = open_alike(preset);
-        let (marked, told) = (callouts(&page).join(" "), numbers(&instant.sentence));
+        let marked = callouts(&page).join(" ");
+        let told = numbers(&instant.sentence);
         let last = callouts(&page).into_iter().map(|text| numbers(text).pop());
         let values = Vec::from_iter(last.flatten().filter(|value| *value > 0));
         assert!(!values.is_empty(), "{preset}");

@@ -121,16 +121,15 @@ fn latency_keeps_the_speed_and_the_axis_up_to_three_times() {
     for name in systems::LISTED.iter().map(|listed| listed.name) {
         let mut page = Page::open_in(&Browser::slow(), "");
         page.act(Change::System(name.into()));
-        let (usual, mean) = (
-            look(&page),
-            latency::mean(&page.state.view.scenario.latency),
-        );
+        let usual = look(&page);
+        let mean = latency::mean(&page.state.view.scenario.latency);
         for micros in [mean.0 / 2, mean.0 * 2] {
             slide(&mut page, Move::Latency(Span(micros)));
             assert_eq!(look(&page), usual, "{name}");
         }
         slide(&mut page, Move::Latency(Span(mean.0 * 9)));
-        let (far, clock) = (look(&page), page.state.view.clock);
+        let far = look(&page);
+        let clock = page.state.view.clock;
         assert!(far.1 > usual.1 && far.0 < usual.0 * 9.0, "{name}");
         assert_eq!(clock.is_adjusted, far.0 > usual.0, "{name}");
         assert_eq!(look(&page.reload()), far, "{name}");

@@ -151,7 +151,8 @@ fn a_figure_at_a_moment_has_the_written_step_of_that_moment() {
 #[ignore = "slow tier"]
 fn the_times_of_no_strip_run_backwards() {
     for preset in sample::presets() {
-        let (name, all) = (preset.name, stills(&preset.scenario(), false));
+        let name = preset.name;
+        let all = stills(&preset.scenario(), false);
         assert!(all.is_sorted_by_key(|still| still.told), "{name}: {all:?}");
         assert!(all.is_sorted_by_key(|still| still.at), "{name}: {all:?}");
     }

@@ -77,11 +77,11 @@ impl Drop for Journey {
 impl Journey {
     fn make(&mut self, next: &Move) {
         let page = &mut self.page;
-        let (before, run, entry) = (page.sight(), page.run(), page.browser.current.get());
-        let (section, depth) = (
-            page.state.ui.place.section(),
-            page.state.track.session.last_change().depth,
-        );
+        let before = page.sight();
+        let run = page.run();
+        let entry = page.browser.current.get();
+        let section = page.state.ui.place.section();
+        let depth = page.state.track.session.last_change().depth;
         let draft = match next {
             Move::Stay(Action::Ui(UiAction::SaveDraft(text))) => Rc::clone(text),
             _ => Rc::clone(&page.state.ui.dialogs.draft),
@@ -95,7 +95,8 @@ impl Journey {
         secrets::check(page);
         page.frame();
         assert_eq!(page.state.ui.dialogs.draft, draft, "a draft is kept");
-        let (after, current) = (page.sight(), page.browser.current.get());
+        let after = page.sight();
+        let current = page.browser.current.get();
         match next {
             Move::Reload | Move::Traverse(_) => {
                 assert_eq!(after, self.entries[&current], "an entry is restored");
@@ -152,7 +153,8 @@ impl Journey {
 
     /// Checks what must hold after any move, and takes note of the place.
     fn observe(&mut self) {
-        let (page, sight) = (&self.page, self.page.sight());
+        let page = &self.page;
+        let sight = self.page.sight();
         secrets::check(page);
         let other_tab = Page::open(&page.browser.address()[SITE.len()..]);
         assert_eq!(other_tab.sight(), sight, "the address opens the same place");

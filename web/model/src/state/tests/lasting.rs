@@ -102,7 +102,8 @@ fn objection(page: &mut Page, change: Move) -> Option<String> {
     if page.reload().state.view.scenario != run {
         return Some("its link opens another run".into());
     }
-    let (struck, verdict) = (crashed(&run), page.state.view.verdict());
+    let struck = crashed(&run);
+    let verdict = page.state.view.verdict();
     let world = finished(&run);
     let has_spare = (run.membership.peers()).any(|node| world.node_status(NodeId(node)).up);
     // A cluster that is smaller than the number of crashes has lost all that it can.
@@ -119,7 +120,8 @@ fn objection(page: &mut Page, change: Move) -> Option<String> {
 fn two_faults_outlast_each_slider_at_both_ends() {
     let openings = systems::LISTED.iter().map(|system| opening(system.name));
     let of_demos = demos().map(|demo| presets::find(demo.name).unwrap().scenario());
-    let (mut objections, mut struck) = (Vec::new(), 0);
+    let mut objections = Vec::new();
+    let mut struck = 0;
     for run in sample::part(sample::MIXED, openings.chain(of_demos)) {
         for prefers_leader in [true, false] {
             let mut page = with_two_crashes(&run, prefers_leader);
@@ -152,7 +154,8 @@ fn two_crashed_primaries_end_as_the_quorum_predicts() {
     for (size, latency) in [(4, 60), (4, 1), (4, 2_000), (7, 2_000), (7, 1), (5, 60)] {
         page.move_slider(Move::Size(size));
         page.move_slider(Move::Latency(Span::from_ms(latency)));
-        let (run, verdict) = (&page.state.view.scenario, page.state.view.verdict());
+        let run = &page.state.view.scenario;
+        let verdict = page.state.view.verdict();
         assert_eq!(crashed(run), 2, "n = {size}, {latency} ms");
         let lacks_quorum = verdict.text == "No quorum";
         assert_eq!(

@@ -155,7 +155,8 @@ fn check_page(breaches: &mut Breaches, scenario: &Scenario, outcome: &Outcome) {
     let mut page = Page::open("?autoplay=0");
     page.finish(Change::Watch(Rc::new(scenario.clone())));
     page.finish(Navigation::End);
-    let (view, is_done) = (&page.state.view, outcome.grade() > Grade::Failed);
+    let view = &page.state.view;
+    let is_done = outcome.grade() > Grade::Failed;
     let verdict = view.verdict();
     let is_same = verdict.grade == outcome.grade() || is_done && verdict.grade == Grade::Unchecked;
     breaches.require(
@@ -179,7 +180,8 @@ fn check_page(breaches: &mut Breaches, scenario: &Scenario, outcome: &Outcome) {
 #[test]
 #[ignore = "slow tier"]
 fn all_views_of_a_run_agree() {
-    let (mut breaches, mut kinds) = (Breaches::default(), BTreeSet::new());
+    let mut breaches = Breaches::default();
+    let mut kinds = BTreeSet::new();
     for case in cases(sample::count(sample::MIXED, 3)) {
         let Some(mut scenario) = case.with(&case.start, case.random_fault()) else {
             continue;
@@ -235,7 +237,8 @@ fn silence_is_never_judged_worse_than_a_crash() {
 
 #[test]
 fn what_tolerates_a_traitor_tolerates_any_fault_of_one_node() {
-    let (mut breaches, mut tried) = (Breaches::default(), 0);
+    let mut breaches = Breaches::default();
+    let mut tried = 0;
     for case in cases(16)
         .iter()
         .filter(|case| !case.start.spec.is_programmable())
@@ -280,7 +283,8 @@ fn decisions(scenario: &Scenario, except: u16) -> BTreeSet<(NodeId, u8, u64)> {
 #[test]
 #[ignore = "slow tier"]
 fn a_masked_fault_changes_no_decision_and_loses_no_request() {
-    let (mut breaches, mut masked) = (Breaches::default(), 0);
+    let mut breaches = Breaches::default();
+    let mut masked = 0;
     for case in cases(4) {
         let Some(scenario) = case.with_only(case.random_fault()) else {
             continue;
@@ -303,7 +307,8 @@ fn a_masked_fault_changes_no_decision_and_loses_no_request() {
 #[test]
 #[ignore = "slow tier"]
 fn a_named_fault_is_necessary_and_sufficient_and_its_figure_is_that_of_its_replay() {
-    let (mut breaches, mut named) = (Breaches::default(), 0);
+    let mut breaches = Breaches::default();
+    let mut named = 0;
     for pair in cases(8).as_chunks::<2>().0 {
         let both = pair.iter().try_fold(pair[0].start.baseline(), |run, case| {
             case.with(&run, case.random_fault())

@@ -237,7 +237,8 @@ fn an_inherited_run_is_hidden_until_the_step_that_hides_it_reveals_it() {
                         page.learn(CourseAction::Choose(0));
                     }
                     page.finish(Navigation::End);
-                    let (ui, is_hidden) = (&page.state.ui, is_secret && index < 6);
+                    let ui = &page.state.ui;
+                    let is_hidden = is_secret && index < 6;
                     assert_eq!(!ui.allows(Fact::Faults), is_hidden, "{task}: {index}");
                     assert_eq!(ui.selection.viewpoint, viewpoint.filter(|_| is_hidden));
                 }

@@ -267,7 +267,8 @@ fn notes_tell_only_of_the_run_that_they_were_written_for() {
     let link = link_to(&document, &LinkExtras::default());
     // Those shown, those shared, and those kept.
     let counts = |page: &Page| {
-        let (view, shared) = (&page.state.view, address::read(&page.state.view.link));
+        let view = &page.state.view;
+        let shared = address::read(&page.state.view.link);
         let kept = [&shared.unwrap().scenario, &*view.scenario].map(|run| run.notes().len());
         (view.notes.len(), kept[0], kept[1])
     };

@@ -14,7 +14,8 @@ use quorumscope_systems as systems;
 
 /// Whether a text has these whole words, in either case.
 fn has_words(text: &str, words: &str) -> bool {
-    let (text, words) = (text.to_lowercase(), words.to_lowercase());
+    let text = text.to_lowercase();
+    let words = words.to_lowercase();
     let is_letter = |letter: char| letter.is_alphanumeric();
     text.match_indices(&words).any(|(start, _)| {
         !text[..start].ends_with(is_letter) && !text[start + words.len()..].starts_with(is_letter)
@@ -23,7 +24,8 @@ fn has_words(text: &str, words: &str) -> bool {
 
 /// The names that the core has for the nodes whose boxes say something else.
 fn undrawn_names(present: &Present) -> Vec<String> {
-    let (board, membership) = (&present.board, &present.membership);
+    let board = &present.board;
+    let membership = &present.membership;
     let mut names = Vec::new();
     for (slot, card) in board.arrangement.slots().zip(&board.cards) {
         for node in &slot.nodes {

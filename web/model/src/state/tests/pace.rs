@@ -183,7 +183,8 @@ fn a_deadline_drops_whole_captions_and_a_pause_lifts_it() {
 fn every_experiment_rests_with_a_reason_within_40_seconds_of_playing_and_reading() {
     for system in systems::LISTED {
         for experiment in fitting(&Page::of_system(system.name).state.view.scenario) {
-            let (mut page, title) = (Page::of_system(system.name), experiment.title);
+            let mut page = Page::of_system(system.name);
+            let title = experiment.title;
             let seconds = page.try_out(title);
             println!("{seconds:.1} s: {}, {title}", system.name);
             // A run that plays whole has its conclusion in the caption, and its reason on request.

@@ -12,7 +12,8 @@ use quorumscope_systems as systems;
 fn active_phases(document: &str, until_ms: u64) -> String {
     let mut session = Session::open(&Scenario::parse(document).unwrap());
     session.precompute(&mut || true);
-    let (mut titles, mut marks) = (Vec::new(), crate::run::marks::Marks::default());
+    let mut titles = Vec::new();
+    let mut marks = crate::run::marks::Marks::default();
     marks.update(&session.reader());
     for ms in (1..until_ms).step_by(4) {
         session.advance(Time(ms * 1000), &mut || true);

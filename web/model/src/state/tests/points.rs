@@ -104,7 +104,8 @@ fn fault_of_violation(statement: Statement, preset: &str, world: &dyn World) -> 
 /// What is wrong with a point.
 pub(crate) fn fault(point: &PresetPoint) -> Option<String> {
     let preset = presets::find(point.preset)?;
-    let (scenario, world) = (preset.scenario(), run_to(preset, Time::NEVER));
+    let scenario = preset.scenario();
+    let world = run_to(preset, Time::NEVER);
     match Snippet::of(&scenario, &point.link()) {
         Ok(snippet) if snippet.warnings().is_empty() => {}
         Ok(snippet) => return Some(snippet.warnings().join(" ")),

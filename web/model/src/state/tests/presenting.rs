@@ -49,7 +49,8 @@ fn one_key_goes_through_every_step_and_then_asks_for_the_next_figure() {
             format!("preset={name}")
         });
         let mut page = open(&format!("?figure&present&{run}"));
-        let (told, name) = (instant(&page), spec.name);
+        let told = instant(&page);
+        let name = spec.name;
         page.turn(Back);
         assert_eq!(page.presented().exit, Some((Back, 0)), "{name}");
         for (index, step) in told.lead.iter().enumerate() {

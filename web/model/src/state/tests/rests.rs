@@ -34,7 +34,8 @@ pub(super) fn ending(page: &Page) -> String {
 
 /// The claims about requests that are false of the instant on the stage.
 pub(super) fn false_claims(page: &Page, case: &str) -> Vec<String> {
-    let (view, text) = (&page.state.view, ending(page));
+    let view = &page.state.view;
+    let text = ending(page);
     if view.scenario.spec.is_programmable() {
         return Vec::new();
     }
@@ -117,7 +118,8 @@ fn every_experiment_of_a_demo_ends_on_its_lesson() {
 #[test]
 #[ignore = "slow tier"]
 fn a_fault_of_each_node_of_a_demo_rests_on_what_the_stage_shows() {
-    let (mut lines, mut faults) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut faults = Vec::new();
     for (demo, problem) in demos() {
         let cure = cured(demo, &problem);
         for (title, run, percent) in [

@@ -12,7 +12,8 @@ const SERVICE: NodeId = NodeId(6);
 fn a_service_has_a_name_and_no_faults() {
     let mut page = Page::open("?preset=own-seq-kv&autoplay=0");
     page.finish(Pointer::Press(SERVICE));
-    let (view, target) = (&page.state.view, Some(Target::Node(SERVICE)));
+    let view = &page.state.view;
+    let target = Some(Target::Node(SERVICE));
     assert_eq!(view.ui.selection.current, target);
     assert_eq!(view.name(SERVICE), "seq-kv");
     assert!(common(target, &view.scenario, &view.present.actors).is_empty());
@@ -23,10 +24,8 @@ fn a_service_has_a_name_and_no_faults() {
 fn a_drawn_partition_leaves_the_service_out() {
     let mut page = Page::open("?preset=own-seq-kv&autoplay=0");
     page.settle();
-    let (nodes, scale) = (
-        page.state.view.layout().nodes,
-        page.state.view.ui.viewport.scale,
-    );
+    let nodes = page.state.view.layout().nodes;
+    let scale = page.state.view.ui.viewport.scale;
     let y = f32::midpoint(nodes[0].at.y, nodes[1].at.y) * scale;
     for (phase, x) in [
         (PointerPhase::Down, 1.0),

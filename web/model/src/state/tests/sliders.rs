@@ -254,7 +254,8 @@ fn the_limit_does_not_depend_on_the_timing() {
 
 /// The run with another value of a setting of its system or workload.
 fn with_value(run: &Scenario, field: Field, value: Option<parameter::Value>) -> Scenario {
-    let (spec, name) = (run.spec, field.name(run.spec));
+    let spec = run.spec;
+    let name = field.name(run.spec);
     let mut next = run.clone();
     match field {
         Field::Workload(_) => {
@@ -267,7 +268,8 @@ fn with_value(run: &Scenario, field: Field, value: Option<parameter::Value>) -> 
 
 /// The positions of a main setting: all of a short range, and samples of a long one with its ends.
 fn positions(run: &Scenario, field: Field) -> Vec<Move> {
-    let (spec, name) = (run.spec, field.name(run.spec));
+    let spec = run.spec;
+    let name = field.name(run.spec);
     let takes = match field {
         Field::Count(role) => {
             let (min, max) = spec.roles[role].bounds;
@@ -360,7 +362,8 @@ fn moved(setup: Option<&Setup>, run: &Scenario, change: &Move) -> (Setup, Scenar
         ..Sliders::default()
     };
     let edited = sliders.moved(run, change).unwrap();
-    let (mut setup, mut run) = (edited.setup.unwrap(), edited.scenario);
+    let mut setup = edited.setup.unwrap();
+    let mut run = edited.scenario;
     run.until = edited.search.map_or(run.until, finish);
     setup.limit.until = run.until;
     (setup, run)
@@ -521,7 +524,8 @@ fn a_setting_that_the_run_never_uses_is_no_main_setting_but_a_link_can_name_it()
 #[test]
 fn the_setting_that_has_the_bound_stays_in_view() {
     let page = Page::open("?preset=nakamoto-attacker&attacker=1");
-    let (run, bound) = (&page.state.view.scenario, page.state.view.bound().unwrap());
+    let run = &page.state.view.scenario;
+    let bound = page.state.view.bound().unwrap();
     assert!(bound.description.contains("which is honest"), "{bound:?}");
     let mut names = Field::primary(run).into_iter();
     assert!(names.any(|field| field.name(run.spec) == bound.setting));

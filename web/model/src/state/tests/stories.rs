@@ -255,7 +255,8 @@ fn timers_run_down_on_every_node_that_waits() {
                 .timeouts
                 .clone()
         };
-        let (early, late) = (left(1700), left(2100));
+        let early = left(1700);
+        let late = left(2100);
         assert_eq!(late[0], None, "a crashed node has no timer");
         for backup in 1..usize::from(nodes) {
             assert!(

@@ -21,7 +21,8 @@ fn presentation(page: &Page) -> (f64, crate::ui::BottomPanel) {
 
 /// An edit for each option of a field that is a list.
 fn choices(scenario: &Scenario, field: Field) -> Vec<(parameter::Value, Edit)> {
-    let (spec, name) = (scenario.spec, field.name(scenario.spec));
+    let spec = scenario.spec;
+    let name = field.name(scenario.spec);
     let takes = match field {
         Field::Workload(index) => &spec.workload[index].value_type,
         Field::System(index) => &spec.parameters[index].value_type,
@@ -35,7 +36,8 @@ fn choices(scenario: &Scenario, field: Field) -> Vec<(parameter::Value, Edit)> {
     };
     let edit = |value: parameter::Value| {
         Edit::standalone(move |before| {
-            let (mut next, value) = (before.clone(), Some(value.clone()));
+            let mut next = before.clone();
+            let value = Some(value.clone());
             match field {
                 Field::Fifo => next.set_fifo(value == Some(parameter::Value::Flag(true))),
                 Field::Workload(_) => {
@@ -82,7 +84,8 @@ fn another_system_starts_clean_and_undo_brings_the_run_back() {
         (1, "", true)
     );
     page.act(Change::System("store".into()));
-    let (view, fresh) = (&page.state.view, chosen("store"));
+    let view = &page.state.view;
+    let fresh = chosen("store");
     assert_eq!(view.scenario, fresh.state.view.scenario);
     assert!(view.clock.playing && view.comparison.is_none() && view.ui.selection.current.is_none());
     assert_eq!(presentation(&page), presentation(&fresh));

@@ -68,7 +68,8 @@ fn each_step_adds_one_row_of_the_table_and_says_its_result() {
     for (step, row) in table.shown_rows().enumerate() {
         page.finish(UiAction::ShowStep(StepChoice::At(step)));
         let figure = page.state.view.figure.as_ref().unwrap();
-        let (says, words) = (figure.sentence(), &row.cells[0].words);
+        let says = figure.sentence();
+        let words = &row.cells[0].words;
         assert!(says.ends_with(&format!("Result: {words}.")), "{says}");
         let is_alike = row.is_like_crash && row.class != Class::FailStop;
         assert_eq!(says.contains("like a crash"), is_alike, "{says}");

@@ -187,7 +187,8 @@ fn the_same_traitors_act_in_each_and_fork_all_beyond_the_bound() {
         ] {
             let mut page = open_three(first, &format!("traitors={count}&behaviour={behaviour}"));
             page.finish(Navigation::End);
-            let (view, case) = (&page.state.view, format!("{first}: {count} {behaviour}"));
+            let view = &page.state.view;
+            let case = format!("{first}: {count} {behaviour}");
             for run in runs(view) {
                 let name = run.map(|run| &run.title);
                 assert!(!is_unattacked(view, run), "{case} in {name:?}");

@@ -37,12 +37,11 @@ fn stars_at(page: &mut Page, at: Time) -> usize {
 #[test]
 #[ignore = "slow tier"]
 fn a_run_has_one_length_and_marks_every_violation() {
-    let (mut runs, mut without_event) = (0, 0);
+    let mut runs = 0;
+    let mut without_event = 0;
     for (name, mut page) in complete_presets() {
-        let (timeline, ticks) = (
-            page.state.view.timeline.clone(),
-            page.state.view.ticks.clone(),
-        );
+        let timeline = page.state.view.timeline.clone();
+        let ticks = page.state.view.ticks.clone();
         page.finish(Navigation::Seek(page.state.view.scenario.until));
         let view = Rc::clone(&page.state.view);
         assert_eq!(view.timeline, timeline, "{name}");

@@ -66,7 +66,8 @@ fn one_server_answers_unless_it_crashes() {
 #[test]
 fn each_lie_has_the_result_that_its_text_states() {
     for (step, traitors, quorum) in [(2, 1, 0), (3, 1, 3), (4, 2, 3)] {
-        let (mut page, correct) = (screen(step), 4 - traitors);
+        let mut page = screen(step);
+        let correct = 4 - traitors;
         for choice in 0..1 << correct {
             let text = page.try_choice(choice);
             let view = &page.state.view;
@@ -99,7 +100,8 @@ fn each_lie_has_the_result_that_its_text_states() {
 
 #[test]
 fn every_pair_shows_both_attacks_and_only_the_least_that_survives_has_the_formula() {
-    let (mut page, mut second) = (screen(5), plain::SecondRun::default());
+    let mut page = screen(5);
+    let mut second = plain::SecondRun::default();
     let paid = |cards: &[Card]| {
         let names = cards
             .iter()
@@ -108,9 +110,11 @@ fn every_pair_shows_both_attacks_and_only_the_least_that_survives_has_the_formul
     };
     let mut is_solved = false;
     for choice in 0..12 {
-        let (nodes, quorum) = (6 + choice % 3, 3 + choice / 3);
+        let nodes = 6 + choice % 3;
+        let quorum = 3 + choice / 3;
         let text = page.try_choice(choice);
-        let (study, offer) = (page.study(), page.state.view.ui.screen().unwrap());
+        let study = page.study();
+        let offer = page.state.view.ui.screen().unwrap();
         let (run, present) = second.at(study.runs.screen.second.as_ref().unwrap(), page.now());
         let [_, silence] = run.cards(&present, &offer.details, true);
         let [_, lies] = page.cards();

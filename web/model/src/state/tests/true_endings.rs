@@ -33,9 +33,10 @@ fn assert_lie_costs_one_view_change(sizes: impl Iterator<Item = u16>) {
                 .map(NodeId)
                 .filter(|node| world.node_status(*node).honest);
             let view = honest.map(|node| world.summary(node).round).max().unwrap();
-            let is_right = match traitors <= bound {
-                true => grade == Grade::Good && view <= 1,
-                false => grade != Grade::Good,
+            let is_right = if traitors <= bound {
+                grade == Grade::Good && view <= 1
+            } else {
+                grade != Grade::Good
             };
             wrong.extend((!is_right).then(|| format!("n={nodes} f={traitors}: {grade:?}, {view}")));
         }
@@ -117,10 +118,8 @@ fn after_each_crash_requests_fail_exactly_if_the_capacity_is_below_the_load() {
             press_at_end(&mut page, title);
             let run = (*page.state.view.scenario).clone();
             let world = finished(&run);
-            let (failed, ending) = (
-                Requests::of(&*world).failed,
-                super::experiments::ending(world.scenario()),
-            );
+            let failed = Requests::of(&*world).failed;
+            let ending = super::experiments::ending(world.scenario());
             assert_eq!(failed > 0, 5 * servers < 14, "{servers}: {ending}");
             assert_eq!(ending.contains("cannot keep up"), failed > 0, "{ending}");
             for rate in [8, 14, 40] {
@@ -175,10 +174,8 @@ fn without_a_fault_no_position_of_a_demos_sliders_fails_for_an_unnamed_cause() {
                     continue;
                 }
                 let world = finished(&run);
-                let (requests, ending) = (
-                    Requests::of(&*world),
-                    super::experiments::ending(world.scenario()),
-                );
+                let requests = Requests::of(&*world);
+                let ending = super::experiments::ending(world.scenario());
                 let bound = systems::bound(&run);
                 let is_overloaded = bound.is_some_and(|bound| !bound.holds);
                 let is_named = ending.contains("waits only")

@@ -74,7 +74,8 @@ fn every_account_of_twins_fits_its_presets_in_either_order() {
     assert!(!pairs.is_empty());
     for [first, second] in pairs {
         let link = format!("?figure&preset={first}&twin={second}");
-        let (page, instant) = (open(&link), told(&link));
+        let page = open(&link);
+        let instant = told(&link);
         assert_eq!(shown(&page), instant, "{link}");
         assert!(holds(&instant).is_some(), "{link}");
         assert!((2..=3).contains(&instant.lead.len()), "{link}");
@@ -175,7 +176,8 @@ fn the_controls_move_both_runs() {
     assert_eq!(holds(&shown(&page)), Some([false, true]));
     let mut go = |name, change| {
         page.finish(Action::Edit(Edit::moving(name, change)));
-        let (first, twin) = (&page.state.view.scenario, second(&page));
+        let first = &page.state.view.scenario;
+        let twin = second(&page);
         assert_eq!(
             (first.votes(), &first.latency),
             (twin.votes(), &twin.latency)

@@ -75,7 +75,8 @@ fn after(run: &Scenario, indices: &[usize]) -> (Page, String) {
 #[ignore = "slow tier"]
 fn the_second_action_ends_on_what_the_stage_shows() {
     let of_demos = demos().map(|demo| presets::find(demo.name).unwrap().scenario());
-    let (mut lines, mut faults) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut faults = Vec::new();
     for run in of_demos.chain([opening("pbft")]) {
         lines.push(format!(
             "\n# {}",

@@ -30,7 +30,8 @@ fn no_system_is_green_without_evidence() {
         .filter(|it| !it.is_programmable())
     {
         let mut session = Session::with_budget(crate::run::memory::budget(), &Scenario::of(spec));
-        let (mut was_checked, mut was_green) = (false, false);
+        let mut was_checked = false;
+        let mut was_green = false;
         for _ in 0..400 {
             let present = session.present(Span::ZERO);
             let Verdict { grade, text, .. } = verdict_so_far(&session, &present);

@@ -30,7 +30,8 @@ fn received(page: &Page, frame: Option<&Frame>) -> Page {
 /// What a frame shows too. It is read from the page, and not from the description under test.
 fn stage(page: &Page) -> String {
     let view = &page.state.view;
-    let (clock, ui) = (&view.clock, &view.ui);
+    let clock = &view.clock;
+    let ui = &view.ui;
     let run = (page.now(), view.present.hash, view.is_resting);
     let focus = (ui.selection.current, ui.selection.viewpoint);
     let pacing = (clock.speed, clock.pace, clock.playing);
@@ -41,7 +42,8 @@ fn stage(page: &Page) -> String {
 }
 
 fn bottom(page: &Page) -> String {
-    let (view, window) = (&page.state.view, window(&page.state));
+    let view = &page.state.view;
+    let window = window(&page.state);
     let panel = view.ui.bottom.panel;
     let is_zoomed = window.default_span.is_none() || !window.follow;
     let from = (!window.follow).then_some(window.from.round());
@@ -68,7 +70,8 @@ fn assert_restored(page: &Page, case: &str) {
     }
     let frame = received(page, Some(&Frame::default()));
     assert_eq!((stage(&frame), frame.notice()), (stage(page), ""), "{case}");
-    let (sent, got) = (&page.state.view, &frame.state.view);
+    let sent = &page.state.view;
+    let got = &frame.state.view;
     let usual = [BottomPanel::of(&sent.scenario), BottomPanel::Hidden];
     if !usual.contains(&sent.ui.bottom.panel) || !got.ui.mode.hides_bottom {
         assert_eq!(

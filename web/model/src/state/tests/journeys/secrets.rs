@@ -14,7 +14,8 @@ fn script_in(link: &str) -> String {
 }
 
 pub(super) fn check(page: &Page) {
-    let (state, view) = (&page.state, &page.state.view);
+    let state = &page.state;
+    let view = &page.state.view;
     let runs = view
         .compared_runs()
         .map(|run| &run.scenario)

@@ -47,7 +47,8 @@ fn an_event_whose_time_the_explanation_gives_is_in_the_window() {
 #[ignore = "slow tier"]
 fn every_event_that_a_step_names_is_in_its_diagram() {
     let course = Shared::new(library::course());
-    let (mut count, mut outside) = (0, Vec::new());
+    let mut count = 0;
+    let mut outside = Vec::new();
     for (lesson, entry) in course.lessons.iter().enumerate() {
         for (index, step) in entry.lesson.steps.iter().enumerate() {
             if step
@@ -118,7 +119,8 @@ fn tells_answer(page: &Page) -> bool {
 #[ignore = "slow tier"]
 fn every_step_stops_on_a_caption_about_its_answer() {
     let course = Shared::new(library::course());
-    let (mut lines, mut faults) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut faults = Vec::new();
     for (lesson, entry) in course.lessons.iter().enumerate() {
         let steps = entry.lesson.steps.iter().enumerate();
         // An essay has no answer in the run, and cards have no caption.

@@ -42,8 +42,10 @@ fn combinations(figure: &Figure) -> Vec<Positions> {
 
 /// The phrases that a sentence may have, and whether each is true of the run.
 fn laws(figure: &Figure) -> Vec<(&'static str, bool)> {
-    let (world, scenario) = (figure.finished(), figure.scenario());
-    let (requests, violated) = (Requests::of(&*world), broken(&*world));
+    let world = figure.finished();
+    let scenario = figure.scenario();
+    let requests = Requests::of(&*world);
+    let violated = broken(&*world);
     let n = u32::from(scenario.servers());
     let is_within = n > 3 * byzantine_nodes(scenario).len() as u32;
     let has_split = violated.contains(&"agreement");
@@ -116,7 +118,8 @@ fn each_sentence_is_true_and_each_link_opens_its_run_in_every_combination() {
             for (control, value) in &positions {
                 figure = figure.with(control, value);
             }
-            let (sentence, change) = (figure.sentence(), figure.change());
+            let sentence = figure.sentence();
+            let change = figure.change();
             let case = format!("{} {positions:?}: {sentence} {change}", section.anchor);
             let moves = positions
                 .iter()

@@ -60,13 +60,15 @@ fn has_view_change(world: &dyn World, request: &RequestRecord) -> bool {
     })
 }
 
-fn check_bound(world: &dyn World, (n, f): (u32, u32), says: &str) {
-    let (tolerated, quorum) = ((n - 1) / 3, world.scenario().votes().quorum);
+fn check_bound(world: &dyn World, n: u32, f: u32, says: &str) {
+    let tolerated = (n - 1) / 3;
+    let quorum = world.scenario().votes().quorum;
     let most = ["", "one traitor", "2 traitors", "3 traitors"][tolerated as usize];
     let actual = ["", "is one", "are 2", "are 3"][f as usize];
-    let bound = match f <= tolerated {
-        true => format!("{n} replicas tolerate {most}, and there {actual}."),
-        false => format!("{n} replicas tolerate only {most}, but there {actual}."),
+    let bound = if f <= tolerated {
+        format!("{n} replicas tolerate {most}, and there {actual}.")
+    } else {
+        format!("{n} replicas tolerate only {most}, but there {actual}.")
     };
     assert!(says.starts_with(&bound));
     assert_eq!(says.contains("are split"), is_split(world));
@@ -93,13 +95,14 @@ fn check_delay(world: &dyn World, says: &str) {
     }
 }
 
-fn check(figure: &Figure, (n, f): (u32, u32)) {
-    let (world, says) = (&*figure.finished(), figure.sentence());
+fn check(figure: &Figure, n: u32, f: u32) {
+    let world = &*figure.finished();
+    let says = figure.sentence();
     let written = super::super::experiments::written(world.scenario()).expect("a written account");
     assert_eq!(written.point.at, figure.now());
     assert!(says.chars().count() <= MAX_LENGTH && !says.contains("null"));
     if f > 0 {
-        check_bound(world, (n, f), says);
+        check_bound(world, n, f, says);
     }
     if says.contains(" takes ") && f > 0 || says.contains("delays") || says.contains("answered in")
     {
@@ -133,7 +136,7 @@ fn check_all(link: &str) {
             let figure = figure.with("latency", latency);
             let case = format!("n = {n}, f = {f}, {latency} ms: {}", figure.sentence());
             println!("{case}");
-            let checked = std::panic::AssertUnwindSafe(|| check(&figure, (n, f)));
+            let checked = std::panic::AssertUnwindSafe(|| check(&figure, n, f));
             faults.extend(std::panic::catch_unwind(checked).err().map(|_| case));
         }
     }

@@ -180,7 +180,8 @@ fn late_heartbeats_look_like_a_crash_at_every_timeout() {
         Figure::at_link("late", &link)
     };
     for timeout in Figure::of("timing").ends("timeout_ms") {
-        let (both, late) = (Figure::at("timing", &timeout), late(&timeout));
+        let both = Figure::at("timing", &timeout);
+        let late = late(&timeout);
         assert_eq!(suspicions(&late), suspicions(&both));
         let (at, ..) = suspicions(&both)[0];
         assert_eq!(heard(&late, at), heard(&both, at));
@@ -311,7 +312,8 @@ fn three_generals_cannot_outvote_a_liar_and_four_can() {
 fn pbft_has_two_rounds_of_all_to_all_and_twice_the_replicas_send_four_times_as_much() {
     let [few, many] = Figure::at_ends("pbft-phases");
     let totals = [few, Figure::at("pbft-phases", 8), many].map(|figure| {
-        let (world, n) = (figure.finished(), u64::from(figure.scenario().servers()));
+        let world = figure.finished();
+        let n = u64::from(figure.scenario().servers());
         let counts = ["pre-prepare", "prepare", "commit"].map(|kind| sent(&*world, kind));
         assert_eq!(counts, [n - 1, (n - 1) * (n - 1), n * (n - 1)]);
         let drawn = arrows(&figure).len();
@@ -394,12 +396,14 @@ fn pbft_agrees_within_the_bound_at_any_latency_and_not_beyond() {
         "4 replicas tolerate one traitor, and there is one",
     );
     let range = |name| untouched.ends(name).map(|end| end.parse::<u16>().unwrap());
-    let ([min_n, max_n], [min_f, max_f]) = (range("n"), range("f"));
+    let [min_n, max_n] = range("n");
+    let [min_f, max_f] = range("f");
     for latency in range("latency") {
         for (n, f) in (min_n..=max_n).flat_map(|n| (min_f..=max_f).map(move |f| (n, f))) {
             let figure = Figure::of("pbft-sandbox").with("f", f).with("n", n);
             let figure = figure.with("latency", latency);
-            let (is_within, has_split) = (n > 3 * f, violates(&figure, "agreement"));
+            let is_within = n > 3 * f;
+            let has_split = violates(&figure, "agreement");
             let case = format!("n = {n}, f = {f}, {latency} ms: {}", figure.sentence());
             assert!(!(is_within && has_split), "{case}");
             assert!(has_split || (n, f) != (4, 2), "{case}");

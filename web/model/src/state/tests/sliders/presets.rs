@@ -4,9 +4,11 @@ use super::*;
 
 #[test]
 fn f_in_a_link_or_a_file_moves_the_slider_of_a_preset_with_traitors() {
-    let (mut tried, mut wrong) = (0, Vec::new());
+    let mut tried = 0;
+    let mut wrong = Vec::new();
     for preset in systems::presets::known() {
-        let (run, name) = (preset.scenario(), preset.name);
+        let run = preset.scenario();
+        let name = preset.name;
         let own = byzantine_nodes(&run).len();
         if own == 0 {
             continue;
