@@ -49,7 +49,9 @@ fn an_exercise_gives_no_fault_and_no_future() {
 
 #[test]
 fn a_viewpoint_gives_only_what_its_node_knows() {
-    let (mut page, own, other) = (after_the_crash(""), NodeId(1), NodeId(2));
+    let mut page = after_the_crash("");
+    let own = NodeId(1);
+    let other = NodeId(2);
     let all = readable(&page.state.view);
     let crash = all.iter().rfind(|it| reveals_fault(it)).unwrap().id;
     page.finish(UiAction::Viewpoint(Some(own)));

@@ -43,7 +43,8 @@ fn has_long_time(text: &str) -> bool {
 
 /// What is not plain at some instants of a run.
 fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
-    let (mut page, mut faults) = (paused(scenario), Vec::new());
+    let mut page = paused(scenario);
+    let mut faults = Vec::new();
     page.finish(Navigation::End);
     let end = page.now();
     let mut instants = vec![end, Time::ZERO, Time(end.0 / 7), Time(end.0 / 2)];

@@ -93,7 +93,8 @@ fn a_lost_last_messenger_is_told_up_to_the_lone_attack() {
 #[test]
 fn a_lost_vote_and_a_lie_rest_on_what_their_recipient_has_counted() {
     for is_lie in [false, true] {
-        let (run, now) = (opening("pbft"), Time(90_000));
+        let run = opening("pbft");
+        let now = Time(90_000);
         let mut page = paused(&run);
         page.finish(Navigation::PauseAt(now));
         let mut all = page
@@ -104,9 +105,10 @@ fn a_lost_vote_and_a_lie_rest_on_what_their_recipient_has_counted() {
             .iter()
             .map(|flight| flight.transit);
         let vote = all.find(|vote| (vote.from.0, vote.to.0) == (1, 3)).unwrap();
-        let mut offers = match is_lie {
-            true => lies(vote, &run),
-            false => of_network(vote, Some(now), &run),
+        let mut offers = if is_lie {
+            lies(vote, &run)
+        } else {
+            of_network(vote, Some(now), &run)
         };
         page.state.playback.apply(Command::Play);
         page.act(Change::ByHand(offers.remove(0).intervention));
