@@ -62,7 +62,8 @@ pub async fn frames(
     match point {
         Some(point) => {
             let caption = super::strip::titled(&point);
-            let (at, ms) = (point.at, reading_ms(&caption));
+            let at = point.at;
+            let ms = reading_ms(&caption);
             let caption = caption.into();
             camera.frames.push(Frame { at, ms, caption });
         }
@@ -89,7 +90,8 @@ impl Camera {
         loop {
             self.advance(0);
             pause().await;
-            let (features, session) = (&self.state.track.features, &self.state.track.session);
+            let features = &self.state.track.features;
+            let session = &self.state.track.session;
             let is_replaying = features.outcomes.is_working()
                 || features.stories.is_working()
                 || features.account.is_working();
@@ -116,7 +118,8 @@ impl Camera {
                 played += FRAME_MS;
             } else {
                 // The page waits for a press at an author's note, and where a traitor is to choose.
-                let (view, last) = (&self.state.view, self.frames.last());
+                let view = &self.state.view;
+                let last = self.frames.last();
                 let is_stuck =
                     last.is_some_and(|last| last.at == view.present.now && last.ms >= READING_MS.0);
                 if is_resting || self.state.has_reached(Time::NEVER) || is_stuck {
@@ -135,7 +138,8 @@ impl Camera {
 
     /// The next fault or repair.
     fn next_action(&self) -> Option<usize> {
-        let (all, now) = (stories::told(&self.state), self.state.track.session.now());
+        let all = stories::told(&self.state);
+        let now = self.state.track.session.now();
         let later = all.iter().filter(|story| story.start() > now);
         later.flat_map(|story| &story.actions).next().copied()
     }
@@ -147,7 +151,8 @@ impl Camera {
             .caption
             .as_deref()
             .map_or_else(String::new, Line::titled);
-        let (at, caption) = (view.present.now, view.with_operations(&text).into());
+        let at = view.present.now;
+        let caption = view.with_operations(&text).into();
         match self.frames.last_mut() {
             Some(last) if (last.at, &last.caption) == (at, &caption) => last.ms += ms,
             _ => self.frames.push(Frame { at, ms, caption }),

@@ -313,7 +313,8 @@ impl Course<'_> {
         let Some(index) = found.or(study.is_single().then_some(0)) else {
             return self.open_page(study, CoursePage::Contents);
         };
-        let (lesson, progress) = (&study.curriculum.lessons[index].lesson, &study.progress);
+        let lesson = &study.curriculum.lessons[index].lesson;
+        let progress = &study.progress;
         let resumes = step == 0 && self.library.resumes() && progress.done_in(lesson) > 0;
         let unfinished = lesson
             .steps

@@ -73,7 +73,8 @@ fn open_case(state: &mut State, number: u64) {
 /// Builds a sweep from the URL parameters `vary`, `seeds` and `metric`. The
 /// fragment holds the sweep from then on.
 fn sweep_parameters(state: &State) -> Option<Value> {
-    let (mut document, mut vary) = (json!({}), Vec::new());
+    let mut document = json!({});
+    let mut vary = Vec::new();
     for (name, text) in query_of(&state.environment.address()) {
         match &*name.to_ascii_lowercase() {
             "vary" => vary.push(match text.split_once('=') {

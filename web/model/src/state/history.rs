@@ -186,11 +186,9 @@ pub(super) fn write_address(state: &mut State) {
 /// The address of the place. It holds the visitor's run as a person would type it, if that
 /// restores all of it, and otherwise `link`. A packed link that was opened stays packed.
 fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) -> String {
-    let (url, run, typed) = (
-        &state.address.url,
-        &*state.track.scenario,
-        now.run.1.typed(),
-    );
+    let url = &state.address.url;
+    let run = &*state.track.scenario;
+    let typed = now.run.1.typed();
     let with = |link: &str, keeps_query| address::of_place(url, &now.tool, link, keeps_query);
     let is_as_opened = same_run && !state.address.was_typed;
     let is_own = state.workspaces.owner == Owner::Visitor && state.ui.place.study.is_none();
@@ -199,7 +197,8 @@ fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) ->
     if !is_plain || is_as_opened && find_in(url).is_some() {
         return with(link, is_as_opened);
     }
-    let (moment, unchanged) = (typed.unwrap_or_default(), with("", true));
+    let moment = typed.unwrap_or_default();
+    let unchanged = with("", true);
     if is_as_opened
         && moment.is_empty()
         && address::read(&unchanged).is_ok_and(|it| it.scenario.canonical() == run.canonical())
@@ -214,7 +213,8 @@ fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) ->
 }
 
 fn to_write(state: &State) -> Written {
-    let (place, run) = (&state.ui.place, &state.track.visible_scenario);
+    let place = &state.ui.place;
+    let run = &state.track.visible_scenario;
     let link = state.track.features.link.fragment();
     Written {
         name: place.name(run),
@@ -235,7 +235,8 @@ fn to_write(state: &State) -> Written {
 
 /// Updates the link out and the bookmark of the visitor's run. Returns the address's link.
 fn update_links(state: &mut State, written: &Written) -> Rc<str> {
-    let ((run, view), key) = (&written.run, Bookmarks::key(Section::Explore));
+    let (run, view) = &written.run;
+    let key = Bookmarks::key(Section::Explore);
     if state.workspaces.owner == Owner::Visitor {
         state
             .bookmarks

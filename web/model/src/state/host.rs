@@ -16,7 +16,8 @@ fn has_secret(state: &State) -> bool {
 /// The reply to `getScenario`.
 #[must_use]
 pub fn scenario_for_host(state: &State) -> Value {
-    let (track, fragment) = (&state.track, state.track.features.link.fragment());
+    let track = &state.track;
+    let fragment = state.track.features.link.fragment();
     let (scenario, link) = if has_secret(state) {
         (&track.visible_scenario, "")
     } else {
@@ -31,9 +32,10 @@ pub fn export_for_host(
     state: &State,
     format: &'static str,
 ) -> Option<(Rc<Scenario>, &'static str)> {
-    let format = match state.ui.allows(Fact::Script) {
-        true => format,
-        false => exercise::variant_of(format)?,
+    let format = if state.ui.allows(Fact::Script) {
+        format
+    } else {
+        exercise::variant_of(format)?
     };
     let run = Rc::clone(&state.track.scenario);
     Some((for_export(run, &state.track.annotated, format), format))

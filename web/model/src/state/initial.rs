@@ -26,11 +26,9 @@ impl State {
     /// Continues the run that the page started with. The first update completes the view.
     #[must_use]
     pub fn new(startup: Startup, environment: Rc<dyn Environment>) -> Self {
-        let (mut track, playback, options) = (
-            Track::of(startup.session),
-            startup.playback,
-            startup.options,
-        );
+        let mut track = Track::of(startup.session);
+        let playback = startup.playback;
+        let options = startup.options;
         track.baseline.speed = startup.requested.speed.unwrap_or(track.baseline.speed);
         track.annotated = startup
             .requested

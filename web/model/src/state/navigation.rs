@@ -61,7 +61,8 @@ impl State {
                 self.track.session.seek(at);
             }
             Navigation::End => {
-                let (now, until) = (self.track.session.now(), self.track.scenario.until);
+                let now = self.track.session.now();
+                let until = self.track.scenario.until;
                 let since = self.track.steady_since().filter(|since| now < *since);
                 self.track.session.seek(since.unwrap_or(until));
             }

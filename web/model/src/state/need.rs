@@ -80,7 +80,8 @@ impl State {
     /// partition, or the comparison with the run before the last change.
     #[must_use]
     pub fn shows_editing_tools(&self) -> bool {
-        let (view, mode) = (&self.view, &self.ui.mode);
+        let view = &self.view;
+        let mode = &self.ui.mode;
         let has_handles = !view.scenario.script.is_empty() && self.ui.allows(Fact::Future)
             || self.ui.side.panel == Panel::Faults;
         let has_button = view.present.is_partitioned() || self.ui.tools.menu.is_some();

@@ -58,7 +58,8 @@ pub(super) fn show_panel(state: &mut State, panel: Panel) {
 
 /// Returns to the overview if the inspector has replaced it for a selection that is now gone.
 pub(super) fn leave_empty_inspector(state: &mut State) {
-    let (side, selected) = (&state.ui.side, state.ui.selection.current);
+    let side = &state.ui.side;
+    let selected = state.ui.selection.current;
     if side.returns_to_overview && side.panel == Panel::Inspect && selected.is_none() {
         open_panel(state, Panel::Overview);
     }

@@ -112,7 +112,8 @@ fn continue_stroke(state: &mut State, phase: PointerPhase, x: f32, y: f32) -> bo
 fn move_to_region(state: &mut State, stroke: Stroke) -> Option<()> {
     let layout = state.view.layout();
     let atlas = layout.atlas.as_ref()?;
-    let (from, to) = (atlas.region_at(stroke.from)?, atlas.region_at(stroke.to)?);
+    let from = atlas.region_at(stroke.from)?;
+    let to = atlas.region_at(stroke.to)?;
     let may_link = state.ui.tools.partitioning || !layout.has_pins();
     let links = may_link && layout.node_at(stroke.to).is_some();
     if from == to || links {
@@ -284,10 +285,8 @@ pub(super) fn window(state: &State) -> Window {
 /// Scales the diagram's window, around a horizontal position or the current instant.
 pub(crate) fn zoom(state: &mut State, factor: f64, around: Option<f32>) {
     let current = window(state);
-    let (width, membership) = (
-        state.pictures.diagram_width,
-        &state.track.scenario.membership,
-    );
+    let width = state.pictures.diagram_width;
+    let membership = &state.track.scenario.membership;
     let anchor =
         around.map(|x| Window::fraction(x / state.ui.viewport.text_scale, width, membership));
     state.ui.bottom.window = Window {

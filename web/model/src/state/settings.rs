@@ -68,7 +68,8 @@ fn setup(state: &State) -> Option<&Setup> {
 
 /// Takes the settings from the address, whose run is on the stage.
 pub(super) fn read_address(state: &mut State) {
-    let (query, run) = (query_of(&state.address.url), &*state.track.scenario);
+    let query = query_of(&state.address.url);
+    let run = &*state.track.scenario;
     let is_packed = find_in(&state.address.url).is_some();
     let setup = if is_packed {
         None

@@ -191,7 +191,8 @@ impl Snippet {
         }
         let link = escape(&self.link(&format!("{folder}{file}"), language));
         let script = escape(&format!("{folder}embed.js"));
-        let (run, title) = (escape(&self.run), inert(&still.title));
+        let run = escape(&self.run);
+        let title = inert(&still.title);
         let content = self.content(still, &link, language);
         let (width, height) = (SIZE.0, self.height());
         // Markdown keeps a block of HTML whole up to its first blank line.
@@ -290,12 +291,15 @@ impl Snippet {
         let picture = by_width(narrow, wide);
         let alt = inert(&still.description);
         let image = image_url(&still.drawings, self.theme);
-        let (open, title) = (t!("Open"), inert(&still.title));
-        let (size, line) = match sentence.chars().count() > LONG_SENTENCE {
-            true => (by_width(12.0, 13.0), by_width(12.6, 16.9)),
-            false => (by_width(13.0, 15.0), by_width(15.0, 19.5)),
+        let open = t!("Open");
+        let title = inert(&still.title);
+        let (size, line) = if sentence.chars().count() > LONG_SENTENCE {
+            (by_width(12.0, 13.0), by_width(12.6, 16.9))
+        } else {
+            (by_width(13.0, 15.0), by_width(15.0, 19.5))
         };
-        let (sentence, language) = (inert(sentence), escape(language));
+        let sentence = inert(sentence);
+        let language = escape(language);
         format!(
             "<div lang=\"{language}\" style=\"display:flex;flex-direction:column;height:100%;container-type:inline-size;\
              color-scheme:{scheme};{background}{ink}font:15px/1.3 system-ui,sans-serif;-webkit-print-color-adjust:exact;print-color-adjust:exact\">\n\
@@ -321,9 +325,10 @@ impl Snippet {
 /// A length in pixels for a figure up to 480 pixels wide, and one for a wider figure. An inline
 /// style can have no media query.
 fn by_width(narrow: f32, wide: f32) -> String {
-    match narrow <= wide {
-        true => format!("clamp({narrow}px,(100cqw - 480px)*999,{wide}px)"),
-        false => format!("clamp({wide}px,(481px - 100cqw)*999,{narrow}px)"),
+    if narrow <= wide {
+        format!("clamp({narrow}px,(100cqw - 480px)*999,{wide}px)")
+    } else {
+        format!("clamp({wide}px,(481px - 100cqw)*999,{narrow}px)")
     }
 }
 
@@ -336,7 +341,8 @@ const fn theme_name(theme: Theme) -> &'static str {
 
 /// The names of a figure's settings, so that it keeps them if a later version lists others first.
 fn settings(figure: &Figure, scenario: &Scenario) -> Result<String, String> {
-    let (all, offered) = (choices(scenario), figure.offered(scenario)?);
+    let all = choices(scenario);
+    let offered = figure.offered(scenario)?;
     let named = offered.iter().filter_map(|setting| {
         let (name, _) = all.iter().find(|(_, field)| *field == setting.field)?;
         Some(match setting.range {

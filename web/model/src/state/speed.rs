@@ -55,7 +55,8 @@ impl Baseline {
     /// The extent that puts a run on the axis that it had before its latency changed. That is
     /// estimated if the diagram has not shown it.
     pub(crate) fn keep_axis(&mut self, extent: Extent, scenario: &Scenario) -> Extent {
-        let (nodes, stretch) = (scenario.total_nodes(), self.stretch(scenario));
+        let nodes = scenario.total_nodes();
+        let stretch = self.stretch(scenario);
         if self.fits(scenario) {
             self.drawn = Some((nodes, extent));
         }
@@ -101,7 +102,8 @@ pub(crate) fn fit_speed(state: &mut State) {
 
 /// Sets the axis for this run, and the speed unless the user or the URL has set one.
 pub(crate) fn set_baseline(state: &mut State, baseline: Baseline) {
-    let (scenario, window) = (&state.track.scenario, &mut state.ui.bottom.window);
+    let scenario = &state.track.scenario;
+    let window = &mut state.ui.bottom.window;
     let before = std::mem::replace(&mut state.track.baseline, baseline);
     if window.default_span.is_some() || (before.latency - baseline.latency).abs() >= 1.0 {
         let latency = mean_latency(scenario) / baseline.stretch(scenario);

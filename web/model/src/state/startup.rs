@@ -142,7 +142,8 @@ fn ignored_notice(errors: &[String], requested: &RequestedRun) -> Option<Notice>
 
 /// The [`exact_speed`], rounded to one digit.
 pub(crate) fn default_speed(scenario: &Scenario) -> f64 {
-    let (ms, mut unit) = (exact_speed(scenario), 1e-3);
+    let ms = exact_speed(scenario);
+    let mut unit = 1e-3;
     while unit * 10.0 <= ms {
         unit *= 10.0;
     }

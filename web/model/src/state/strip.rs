@@ -93,7 +93,8 @@ impl Strip {
     /// steps would give its faults away. An author's notes stay.
     async fn conceal(&mut self, scenario: &Scenario) {
         self.state.install(0, &Captions);
-        let (end, mut steps) = (self.account.point.at, Vec::new());
+        let end = self.account.point.at;
+        let mut steps = Vec::new();
         for part in 1..=PLAIN_STILLS {
             let at = Time(end.0 * part / PLAIN_STILLS);
             still::seek(&mut self.state, at).await;
@@ -140,7 +141,8 @@ impl Strip {
             } else {
                 (shown.at, step.at)
             };
-            let (caption, spotlight) = (titled(step), shown.spotlight);
+            let caption = titled(step);
+            let spotlight = shown.spotlight;
             stills.push((
                 is_phase(step),
                 Still {
@@ -203,17 +205,20 @@ impl Strip {
         }
         let mut heading = Scene::default();
         let short = abridged(title, (13.0, true), width - 2.0 * GAP).unwrap_or_default();
-        write(&mut heading, (GAP, TITLE / 2.0), short, (13.0, true));
-        let (mut scenes, mut y) = (vec![(heading, (0.0, 0.0))], TITLE);
+        write(&mut heading, (GAP, TITLE / 2.0), short, 13.0, true);
+        let mut scenes = vec![(heading, (0.0, 0.0))];
+        let mut y = TITLE;
         for (index, (still, caption)) in stills.iter().zip(captions).enumerate() {
-            let (column, below) = (index % columns, heights[index / columns]);
+            let column = index % columns;
+            let below = heights[index / columns];
             if index + 1 == stills.len() && !is_cramped {
                 self.state.track.session.set_callouts(self.account.callouts);
             }
             still::seek(&mut self.state, still.at).await;
-            let layout = match has_headlines {
-                true => Layout::of(stage, &self.state.view.present),
-                false => Layout::without_headline(stage, &self.state.view.present),
+            let layout = if has_headlines {
+                Layout::of(stage, &self.state.view.present)
+            } else {
+                Layout::without_headline(stage, &self.state.view.present)
             };
             scenes.push((
                 self.draw((still, &layout), stage, caption, below),
@@ -295,7 +300,8 @@ impl Strip {
                 &mut scene,
                 (GAP, h + GAP + LINE * (row as f32 + 0.5)),
                 line,
-                (TEXT, false),
+                TEXT,
+                false,
             );
         }
         scene
@@ -317,9 +323,10 @@ fn is_cramped(layout: &Layout) -> bool {
 /// A still's number and caption, and perhaps its time.
 fn caption(number: usize, still: &Still, is_dated: bool) -> String {
     let time = duration(Span(still.told.0)).replace(' ', "\u{a0}");
-    match is_dated {
-        true => format!("{number}. {} ({time})", still.caption),
-        false => format!("{number}. {}", still.caption),
+    if is_dated {
+        format!("{number}. {} ({time})", still.caption)
+    } else {
+        format!("{number}. {}", still.caption)
     }
 }
 
@@ -332,7 +339,7 @@ fn lines(caption: &str, width: f32) -> Vec<String> {
     lines
 }
 
-fn write(scene: &mut Scene, (x, y): (f32, f32), text: String, (size, bold): (f32, bool)) {
+fn write(scene: &mut Scene, (x, y): (f32, f32), text: String, size: f32, bold: bool) {
     scene.marks.push(Mark::Text {
         at: at(x, y),
         text,

@@ -95,7 +95,8 @@ impl Track {
 
     /// Keeps how this run is shown, for an undo or a redo that returns to it.
     pub(crate) fn keep_for_undo(&mut self, comparison: Option<&Variation>) {
-        let (depth, baseline) = (self.session.last_change().depth, self.baseline);
+        let depth = self.session.last_change().depth;
+        let baseline = self.baseline;
         let kept = |comparison| Kept {
             comparison,
             baseline,

@@ -27,7 +27,8 @@ impl State {
         self.update_focus();
         self.signal(Signal::Refreshing);
         let features = &self.track.features;
-        let (track, timeline) = (&self.track, self.timeline());
+        let track = &self.track;
+        let timeline = self.timeline();
         let (can_undo, can_redo) = track.session.can_undo_redo();
         let is_edit = self.edits.injected_at.is_some()
             && self.edits.injected_at == features.captions.action_time();
@@ -145,7 +146,8 @@ impl State {
 }
 
 fn clock(track: &Track, playback: &Playback) -> Clock {
-    let (session, steady) = (&track.session, track.steady_since());
+    let session = &track.session;
+    let steady = track.steady_since();
     let (horizon, complete) = session.horizon();
     // Without its event, a link to the first instant would play from there.
     let is_at_start = playback.has_stepped() && session.now() == Time::ZERO;

@@ -71,7 +71,8 @@ pub(crate) fn fingerprint(state: &State, step: &Step) -> Option<String> {
 
 /// Records an answer to the open step with its fingerprint.
 pub(crate) fn record_answer(state: &mut State, step: &Step, answer: &dyn Fn(&mut Progress)) {
-    let (name, asked) = (&step.name, fingerprint(state, step));
+    let name = &step.name;
+    let asked = fingerprint(state, step);
     state.record(|progress| {
         let was_done = progress.is_done(name);
         answer(progress);

@@ -41,7 +41,8 @@ fn nearest_page(study: &Study, page: CoursePage) -> CoursePage {
 
 /// Whether a step is still as it was left: the same lessons, learner, record and run.
 fn is_unchanged(left: &Study, now: &Study, step: &Step, given: &Scenario) -> bool {
-    let (then, progress) = (&left.progress, &now.progress);
+    let then = &left.progress;
+    let progress = &now.progress;
     left.own == now.own
         && then.who == progress.who
         && then.steps.get(&step.name) == progress.steps.get(&step.name)

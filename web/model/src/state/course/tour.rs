@@ -91,10 +91,8 @@ pub fn advance_tour(state: &mut State) {
 
 /// Opens the nearest step that exists; `None` if that waits for a download.
 fn open_tour(state: &mut State, wanted: CourseAction, source: Source) -> Option<()> {
-    let (number, is_return) = (
-        tour_step(&wanted)?,
-        matches!(wanted, CourseAction::Follow(_)),
-    );
+    let number = tour_step(&wanted)?;
+    let is_return = matches!(wanted, CourseAction::Follow(_));
     state.workspaces.wanted = Some(wanted);
     let mut study = Study::new(Shared::new(source()?));
     let steps = study.curriculum.lessons[0].lesson.steps.len();

@@ -128,7 +128,8 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
 /// Adds an action on one message, and plays on from its instant. The rest of the script stays.
 fn change_message(state: &mut State, mut entry: Value, transit: Transit, at: Time) {
     add_message_signature(&mut entry, [transit], state.track.present.kinds);
-    let (entries, before) = ([entry], Rc::clone(&state.track.scenario));
+    let entries = [entry];
+    let before = Rc::clone(&state.track.scenario);
     let actions = match parse_actions(&entries, &before) {
         Ok(actions) if state.ui.is_own_run() => actions,
         _ => return editing::inject(state, &entries),

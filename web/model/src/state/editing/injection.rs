@@ -52,7 +52,8 @@ fn pick_node(state: &mut State, fault: &'static Fault, list: &Parameter, hits: &
     let Some(node) = hits.iter().find_map(node) else {
         return;
     };
-    let (scenario, selected) = (&state.track.scenario, state.ui.selection.current);
+    let scenario = &state.track.scenario;
+    let selected = state.ui.selection.current;
     let draft = state
         .ui
         .tools
@@ -89,7 +90,8 @@ pub(crate) fn drop_fault(state: &mut State, fault: &'static str, position: Optio
 
 /// Injects a form's fault now, or opens the form if arguments are missing.
 fn inject_draft(state: &mut State, fault: &'static Fault, draft: Draft) {
-    let (scenario, now) = (&state.track.scenario, state.track.session.now());
+    let scenario = &state.track.scenario;
+    let now = state.track.session.now();
     let entry = forms::entry(fault, &draft, scenario.spec, now).ok();
     let is_valid = |entry: &Value| parse_actions(std::slice::from_ref(entry), scenario).is_ok();
     match entry.filter(is_valid) {
@@ -138,7 +140,8 @@ pub(crate) fn announce_undo(state: &mut State, previous: &Scenario, is_undo: boo
         }
         describe_added_actions(state, one, other)
     };
-    let (removed, added) = (describe(previous, &current), describe(&current, previous));
+    let removed = describe(previous, &current);
+    let added = describe(&current, previous);
     let text = match (is_undo, removed, added) {
         (true, Some(removed), _) => t!("Undone: {gone}", gone = removed),
         (true, None, Some(added)) => t!("Undone. Restored: {came}", came = added),

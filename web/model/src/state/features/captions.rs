@@ -433,7 +433,8 @@ fn full_caption(
             let mut line = violation?.line.clone();
             // Steps that have led to a violation end on their own point.
             if let Some(account) = accounts::told(state).filter(|own| own.point.at == present.now) {
-                let (tone, point) = (line.tone, written::point(account, present));
+                let tone = line.tone;
+                let point = written::point(account, present);
                 return Some(Line { tone, ..point });
             }
             let cause = beyond_bound.filter(|account| account.point.at == present.now);
@@ -457,9 +458,10 @@ fn paused_beat(state: &State) -> Option<Line> {
     }
     let stories = stories::told(state);
     let of_account = accounts::told(state).and_then(|account| {
-        match follow::is_resting(state) || present.now == account.point.at {
-            true => Some(written::point(account, present)),
-            false => written::line(account, stories, present),
+        if follow::is_resting(state) || present.now == account.point.at {
+            Some(written::point(account, present))
+        } else {
+            written::line(account, stories, present)
         }
     });
     let beat = || Position::of(stories, present.now).main_beat();

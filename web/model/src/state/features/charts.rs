@@ -167,7 +167,8 @@ fn move_to_point(state: &State) -> Option<Edit> {
     let may_edit =
         state.shows_main_settings() && !state.ui.mode.locked && state.ui.place.study.is_none();
     shown_chart(state).filter(|chart| may_edit && chart.name == curve::NAME)?;
-    let (plot, scenario) = (state.track.features.chart.plot()?, &state.track.scenario);
+    let plot = state.track.features.chart.plot()?;
+    let scenario = &state.track.scenario;
     let slider = curve::slider(scenario, state.edits.last_slider);
     let (across, down) = state.ui.bottom.cursor?;
     let nearest = match &plot.shape {
@@ -218,7 +219,8 @@ fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
         }
         return plot_sweep(state, chart.name, sweep);
     }
-    let (stop, track) = (state.deadline(SLOW_PLOT_MS), &mut state.track);
+    let stop = state.deadline(SLOW_PLOT_MS);
+    let track = &mut state.track;
     let run = Run {
         reader: track.session.reader(),
         progress: track.present.progress(),
@@ -230,10 +232,8 @@ fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
 
 /// Continues a chart's background runs; restarts them if the scenario has changed.
 fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
-    let (stop, scenario) = (
-        state.background_deadline(),
-        Rc::clone(&state.track.scenario),
-    );
+    let stop = state.background_deadline();
+    let scenario = Rc::clone(&state.track.scenario);
     let old = state
         .track
         .features
@@ -266,9 +266,10 @@ fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
         runs.adopt(earlier);
     }
     let is_curve = shown_chart(state).is_some_and(|chart| chart.name == curve::NAME);
-    let mut runs = Box::new(match is_curve {
-        true => runs.extending_limits(),
-        false => runs,
+    let mut runs = Box::new(if is_curve {
+        runs.extending_limits()
+    } else {
+        runs
     });
     runs.resume(&mut || !stop.passed());
     state.track.features.chart.plotted = Some(Plotted {

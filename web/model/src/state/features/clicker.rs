@@ -77,9 +77,10 @@ pub fn follows_account(state: &State) -> bool {
 
 /// Steps by phase, or hands the press to the controller that has the replays.
 pub(crate) fn dispatch(state: &mut State, direction: StepDirection) {
-    match follows_account(state) {
-        true => state.delegate(UiAction::Clicker(direction).into()),
-        false => state.navigate(&Navigation::Step(StepUnit::Phase, direction, 1)),
+    if follows_account(state) {
+        state.delegate(UiAction::Clicker(direction).into())
+    } else {
+        state.navigate(&Navigation::Step(StepUnit::Phase, direction, 1))
     }
 }
 
@@ -120,16 +121,19 @@ pub(super) fn press(state: &mut State, direction: StepDirection) {
     if state.playback.is_playing() {
         state.playback.apply(Command::Pause(Pause::User));
     }
-    let (scenario, notes) = (Rc::clone(&state.track.scenario), &state.narration.notes);
+    let scenario = Rc::clone(&state.track.scenario);
+    let notes = &state.narration.notes;
     let clicker = &mut state.track.features.clicker;
     clicker.presses.push(direction);
     if clicker.stops.is_empty() && !clicker.is_working() {
         let added = state.playback.rest().and_then(Rest::action);
-        let (all, narrate) = (Rc::clone(&notes.all), notes.narrate());
+        let all = Rc::clone(&notes.all);
+        let narrate = notes.narrate();
         clicker.work = Some(Box::pin(async move {
-            match narrate {
-                true => with_notes(Vec::new(), &all),
-                false => with_notes(steps(&scenario.without_commentary(), added).await, &all),
+            if narrate {
+                with_notes(Vec::new(), &all)
+            } else {
+                with_notes(steps(&scenario.without_commentary(), added).await, &all)
             }
         }));
     }
@@ -149,7 +153,8 @@ async fn steps(run: &Scenario, added: Option<usize>) -> Vec<Stop> {
 /// Adds a stop for each instant that has notes.
 fn with_notes(mut stops: Vec<Stop>, notes: &[Note]) -> Vec<Stop> {
     for together in notes.chunk_by(|one, next| one.at == next.at) {
-        let (at, says) = (together[0].at, Says::Note);
+        let at = together[0].at;
+        let says = Says::Note;
         stops.insert(
             stops.partition_point(|stop| stop.at <= at),
             Stop { at, says },

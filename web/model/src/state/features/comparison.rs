@@ -377,7 +377,8 @@ pub(crate) fn sync_comparison(state: &mut State) {
 
 /// Gives the two runs of a lesson's step or of a figure one layout, if they are of one system and shape.
 fn share_layout(state: &mut State) {
-    let (first, runs) = (&mut state.track.present, &mut state.compared.runs);
+    let first = &mut state.track.present;
+    let runs = &mut state.compared.runs;
     let second = runs
         .first_mut()
         .filter(|run| matches!(run.origin, Origin::Given(..)));

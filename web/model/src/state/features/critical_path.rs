@@ -62,7 +62,8 @@ impl Controller for CriticalPaths {
 }
 
 fn run_trials(state: &mut State) {
-    let (stop, kept) = (state.background_deadline(), &mut state.track.features.path);
+    let stop = state.background_deadline();
+    let kept = &mut state.track.features.path;
     while let Some(trials) = &mut kept.trials {
         if let Poll::Ready(found) = advance(trials) {
             (kept.trials, kept.placement) = (None, found.map(Rc::new));
@@ -74,7 +75,8 @@ fn run_trials(state: &mut State) {
 
 /// The panel; `None` if it is closed, or would reveal what is hidden.
 fn refresh(state: &mut State) -> Option<PathPanel> {
-    let (ui, track) = (&state.ui, &mut state.track);
+    let ui = &state.ui;
+    let track = &mut state.track;
     if ui.bottom.panel != BottomPanel::Path || !ui.allows(Fact::Chart) {
         track.features.path = PathState::default();
         return None;
@@ -86,7 +88,8 @@ fn refresh(state: &mut State) -> Option<PathPanel> {
     }
     kept.is_measuring = kept.trials.is_some();
     let panel = (track.session.reader()).with_world(|world| panel(state, world));
-    let (kept, path) = (&mut state.track.features.path, panel.path.clone().ok());
+    let kept = &mut state.track.features.path;
+    let path = panel.path.clone().ok();
     if kept.shown.as_ref().map(|it| it.0.op) != path.as_ref().map(|path| path.op) {
         kept.shown = path.clone().map(|path| (path, state.environment.now_ms()));
     }
@@ -120,7 +123,8 @@ fn responses<'a>(
 }
 
 fn panel(state: &State, world: &dyn World) -> PathPanel {
-    let (kept, now) = (&state.track.features.path, state.track.session.now());
+    let kept = &state.track.features.path;
+    let now = state.track.session.now();
     let all = responses(state, world);
     let wanted = match &kept.shown {
         Some((path, since))
@@ -145,10 +149,8 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         _ if world.scenario().membership.clients() == 0 => Err(t!("This run has no clients, so it has no responses.")),
         _ => Err(t!("No request has a response so far.")),
     };
-    let (chosen, keys) = (
-        chosen.map(|it| it.0),
-        all.clone().map(|response| response.0),
-    );
+    let chosen = chosen.map(|it| it.0);
+    let keys = all.clone().map(|response| response.0);
     let slowest = all.max_by_key(|(response, record)| response.0.since(record.at));
     let is_over = world.ended() || state.track.steady_since().is_some_and(|it| it <= now);
     let is_lost = |request: &&RequestRecord| {

@@ -32,7 +32,8 @@ impl Controller for Diagram {
 
 /// Chooses the diagram's scale. It is linear where two runs share it, or a lesson measures on it.
 fn compress_idle_time(state: &mut State) {
-    let (ui, session) = (&state.ui, &state.track.session);
+    let ui = &state.ui;
+    let session = &state.track.session;
     let is_shared = state.compared.second().is_some() || session.shown_ghost().is_some();
     let measures = ui.exhibits()[0]
         .iter()
@@ -50,7 +51,8 @@ fn compress_idle_time(state: &mut State) {
 
 /// Fits the diagram's time range to the events that a lesson step highlights, or else to the runs.
 fn fit_window(state: &mut State) {
-    let (ui, track) = (&mut state.ui, &mut state.track);
+    let ui = &mut state.ui;
+    let track = &mut state.track;
     let interval = track.features.path.overlay().map(Overlay::interval);
     if let Some(window) =
         interval.and_then(|interval| ui.bottom.window.framing(interval, &track.marks.scale))
@@ -70,7 +72,8 @@ fn fit_window(state: &mut State) {
         ui.bottom.window = window.on(&track.marks.scale);
         return;
     }
-    let (hidden, scale) = (!ui.allows(Fact::Outcome), &track.marks.scale);
+    let hidden = !ui.allows(Fact::Outcome);
+    let scale = &track.marks.scale;
     let first = Extent::of(&track.session, &track.present, hidden).on(scale);
     let first = if hidden {
         first
@@ -93,7 +96,8 @@ fn fit_window(state: &mut State) {
 
 /// Widens the time range to the events that an answered step names, while its run rests.
 fn include_named_events(state: &mut State) {
-    let (now, ui) = (state.track.session.now(), &mut state.ui);
+    let now = state.track.session.now();
+    let ui = &mut state.ui;
     let study = ui
         .place
         .study
@@ -118,17 +122,19 @@ pub fn scene(state: &State, size: (f32, f32)) -> Scene {
     let figure = state.track.features.figure.shown();
     let instant = figure.as_ref().and_then(|figure| figure.instant.as_ref());
     let spotlight = figure.as_deref().and_then(FigureView::spotlight);
-    scene_resting_at(state, (instant, spotlight), size)
+    scene_resting_at(state, instant, spotlight, size)
 }
 
 /// Draws the diagram: that of a figure, if it has a telling instant.
 pub(crate) fn scene_resting_at(
     State { track, ui, .. }: &State,
-    (instant, spotlight): (Option<&TellingInstant>, Option<&Spotlight>),
+    instant: Option<&TellingInstant>,
+    spotlight: Option<&Spotlight>,
     size: (f32, f32),
 ) -> Scene {
     let session = &track.session;
-    let (ghost, diverged) = (session.shown_ghost(), session.diverged_at());
+    let ghost = session.shown_ghost();
+    let diverged = session.diverged_at();
     let is_before_rest = instant.is_some_and(|instant| session.now() < instant.at);
     let draw = |ghost: Option<&EventLog>| {
         session.reader().event_log(|event_log| {

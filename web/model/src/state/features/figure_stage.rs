@@ -29,9 +29,10 @@ pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, St
     }
     let has_votes = scenario.spec.has_votings;
     if figure.shows_votes {
-        return match has_votes {
-            true => Ok(Staging::Votes),
-            false => Err(t!("view=votes needs a system that counts votes.").into()),
+        return if has_votes {
+            Ok(Staging::Votes)
+        } else {
+            Err(t!("view=votes needs a system that counts votes.").into())
         };
     }
     // Without an author's range, the slider reaches sizes that only dots can show.

@@ -35,7 +35,8 @@ impl Controller for Inspector {
 }
 
 fn look_up(track: &mut Track, target: Target) -> Option<MessageDetails> {
-    let (focus, reader) = (track.selection(Some(target)), track.session.reader());
+    let focus = track.selection(Some(target));
+    let reader = track.session.reader();
     let fresh = reader.event_log(|log| MessageDetails::open(&focus, log, track.present.events))?;
     // The contents never change, and finding them may take a replay, so reuse them.
     if let Some(known) = &track.features.inspector.details

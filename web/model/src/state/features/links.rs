@@ -204,10 +204,8 @@ fn restore(state: &mut State, requested: &RequestedRun) {
 /// The language that the address names, or else the one that the user has chosen.
 fn chosen_language(state: &State) -> Option<&'static str> {
     let named = options(&query_of(&state.address.url)).view.language;
-    let (stored, mut codes) = (
-        state.stored(LANGUAGE_KEY),
-        LANGUAGES.iter().map(|language| language.0),
-    );
+    let stored = state.stored(LANGUAGE_KEY);
+    let mut codes = LANGUAGES.iter().map(|language| language.0);
     named.or_else(|| codes.find(|code| stored.as_deref() == Some(code)))
 }
 
@@ -242,7 +240,8 @@ fn restore_bookmarks(state: &mut State) {
 
 /// Goes to the place that the address names: after Back, Forward, or a new fragment.
 fn follow_address(state: &mut State) {
-    let (address, entry) = (state.environment.address(), state.environment.entry_state());
+    let address = state.environment.address();
+    let entry = state.environment.entry_state();
     let is_return = entry.is_some();
     state.address.url.clone_from(&address);
     state.workspaces.wanted = None;
@@ -330,7 +329,8 @@ fn verify_trace(state: &mut State) {
     }
     let reader = state.track.session.reader();
     let divergence = |trail: Trail| reader.event_log(|run| trail.divergence(&run.events));
-    let (then, now) = (expected.engine, quorumscope_export::link::ENGINE);
+    let then = expected.engine;
+    let now = quorumscope_export::link::ENGINE;
     let mut text = t!(
         "This link was made with version {then}. In this version, {now}, the run turns out differently.",
         then,

@@ -17,7 +17,8 @@ pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
         return None;
     }
     let track = &state.track;
-    let (now, reported) = (track.session.now(), track.features.captions.action_time());
+    let now = track.session.now();
+    let reported = track.features.captions.action_time();
     let over = track.present.ended || track.steady_since().is_some_and(|since| now >= since);
     let start_or_end = now == Time::ZERO || over;
     let text = track.session.reader().with_world(|world| {
@@ -30,7 +31,8 @@ pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
                 || over && injection.must_act && !injection.is_resolved()
         });
         current.chain(never).find_map(|(index, injection)| {
-            let (at, warning) = (injection.at, warning(world, index)?);
+            let at = injection.at;
+            let warning = warning(world, index)?;
             // The caption already states this action.
             if Some(at) == reported && script().filter(|action| action.1.at == at).count() == 1 {
                 return Some(warning);

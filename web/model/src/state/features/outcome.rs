@@ -252,7 +252,8 @@ fn announce_result(state: &mut State) {
         return state.narration.announcer.forget_result();
     };
     if !state.playback.is_playing() && !follow::may_jump(state) && state.ui.place.study.is_none() {
-        let (bound, outcome) = (announcer::spoken_bound(state), &explanation.outcome);
+        let bound = announcer::spoken_bound(state);
+        let outcome = &explanation.outcome;
         let title = outcome.heading(state.track.present.spec);
         let says = state.track.present.names().sentence(&outcome.says());
         let text = format!("{bound} {title}. {says}");
@@ -262,7 +263,8 @@ fn announce_result(state: &mut State) {
 
 /// The explanation of the present instant; it changes only with the gravest violation.
 fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
-    let (track, ui) = (&state.track, &state.ui);
+    let track = &state.track;
+    let ui = &state.ui;
     if !ui.allows(Fact::Outcome)
         || !ui.mode.abilities().has_timeline
         || state.has_comparison()
@@ -271,7 +273,8 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
     {
         return None;
     }
-    let (reader, present) = (track.session.reader(), &track.present);
+    let reader = track.session.reader();
+    let present = &track.present;
     let violation = reader.with_world(outcome::violation);
     let is_steady = track.steady_since().is_some_and(|at| present.now >= at);
     let is_asking = present
@@ -322,7 +325,8 @@ fn explain_compared(state: &mut State) {
     let own = &mut state.track.features.outcomes;
     let mut known = std::mem::take(&mut own.compared);
     own.shown_compared = Default::default();
-    let (track, ui) = (&state.track, &state.ui);
+    let track = &state.track;
+    let ui = &state.ui;
     let is_over = track.present.ended
         || track
             .steady_since()
@@ -409,10 +413,8 @@ fn explain_rest(state: &State) -> Option<Rc<Explanation>> {
 
 /// Gives the replays their share of a frame.
 fn continue_explaining(state: &mut State) {
-    let (stop, scenario) = (
-        state.background_deadline(),
-        Rc::clone(&state.track.scenario),
-    );
+    let stop = state.background_deadline();
+    let scenario = Rc::clone(&state.track.scenario);
     // A read-only page offers no next step.
     let editable = (!state.ui.mode.locked).then_some(&scenario);
     for explained in state.track.features.outcomes.of_main_run() {

@@ -81,9 +81,10 @@ fn requested(state: &State) -> Option<&String> {
 pub(super) fn current(state: &State) -> Poll<Option<Rc<TwinRun>>> {
     let own = &state.track.features.twin;
     let is_current = (own.first.as_ref()).is_some_and(|run| Rc::ptr_eq(run, &state.track.scenario));
-    match is_current || !is_requested(state) {
-        true => Poll::Ready(own.run.as_ref().map(|(run, _)| Rc::clone(run))),
-        false => Poll::Pending,
+    if is_current || !is_requested(state) {
+        Poll::Ready(own.run.as_ref().map(|(run, _)| Rc::clone(run)))
+    } else {
+        Poll::Pending
     }
 }
 

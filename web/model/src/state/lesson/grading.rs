@@ -60,7 +60,8 @@ fn recorded_stars(study: &Study, step: &Rc<Step>) -> Option<u8> {
     if step.is_lab() {
         return study.runs.recorded_stars;
     }
-    let (progress, run) = (&study.progress, recorded_run(study, step)?);
+    let progress = &study.progress;
+    let run = recorded_run(study, step)?;
     let is_personal = step.has_personal_seed() && progress.seed(&step.name).is_some();
     let outcome = Evaluation::of_changed_run(step, &run).ok()?.finish().ok()?;
     match outcome.verdict? {
@@ -270,7 +271,8 @@ pub(crate) fn accuse(state: &mut State, written: &Rc<str>) {
 /// Records an answer, then plays the step's original scenario up to the moment that shows the
 /// result.
 fn grade(state: &mut State, step: &Step, study: &Study, answer: Answer) {
-    let (runs, name) = (&study.runs, &step.name);
+    let runs = &study.runs;
+    let name = &step.name;
     let accused = Accusation::read(&runs.typed).unwrap_or_default();
     if step.withheld && answer == Answer::Ungraded {
         return set_phase(state, Phase::Open);

@@ -54,12 +54,11 @@ impl TestOrder {
 
 /// Takes the reports of a lab's tests. Returns an order if they are still to be started.
 pub fn advance_lab_tests(state: &mut State) -> Option<TestOrder> {
-    let (running, study) = (
-        state.lesson.evaluation.as_mut()?,
-        state.ui.place.study.as_mut()?,
-    );
+    let running = state.lesson.evaluation.as_mut()?;
+    let study = state.ui.place.study.as_mut()?;
     if running.is::<TestRequest>() {
-        let (step, inbox) = (study.step()?, Rc::<Cell<TestInbox>>::default());
+        let step = study.step()?;
+        let inbox = Rc::<Cell<TestInbox>>::default();
         let recorded = step
             .goal()?
             .score

@@ -75,10 +75,8 @@ pub(crate) fn stage_runs(state: &mut State, step: &Step, scenarios: &[Scenario],
             Task::OwnWords => before.or(step.view.as_ref()),
             _ => step.view.as_ref().or(before),
         };
-        let (panel, predicts) = (
-            view.and_then(|view| bottom_panel_of(view, first)),
-            study.predicts,
-        );
+        let panel = view.and_then(|view| bottom_panel_of(view, first));
+        let predicts = study.predicts;
         study.runs.start_view = panel;
         study.runs.given = Some(Shared::new(first.clone()));
         // The summary level merges events of several nodes, so a single one could not be selected.
@@ -99,7 +97,8 @@ pub(crate) fn begin_step(state: &mut State, step: &Step, outcome: Outcome) {
     };
     // A second run is shown after its events at time zero, so the first must be too.
     let earliest = Time(step.beside().is_some().into());
-    let (start, stop) = (outcome.start.max(earliest), outcome.stop);
+    let start = outcome.start.max(earliest);
+    let stop = outcome.stop;
     study.runs.outcome = Some(Shared::new(outcome));
     if study.runs.given.is_none() {
         return;
@@ -151,7 +150,8 @@ pub(crate) fn show_answer_view(state: &mut State, step: &Step) {
 /// Plays to the step's stop time. For a question, it speeds up or skips so as to arrive within
 /// a few seconds.
 pub(crate) fn play_to_stop(state: &mut State, step: &Step, outcome: &Outcome) {
-    let (stop, now) = (outcome.stop, state.track.session.now());
+    let stop = outcome.stop;
+    let now = state.track.session.now();
     let mut from = if now < stop { now } else { outcome.start };
     if !matches!(step.task, Task::Read) {
         // The numbers in the explanation include the final steady state, so do not stop before

@@ -107,11 +107,13 @@ pub(crate) fn update_min_end(state: &mut State) {
 
 /// Chooses the author's note to show at the current time, unless a seek is in progress.
 pub(crate) fn sync_notes(state: &mut State) {
-    let (session, notes) = (&state.track.session, &mut state.narration.notes);
+    let session = &state.track.session;
+    let notes = &mut state.narration.notes;
     if session.busy() {
         return;
     }
-    let (now, playing) = (session.now(), state.playback.is_playing());
+    let now = session.now();
+    let playing = state.playback.is_playing();
     if notes.cursor.update(&notes.all, now, notes.linger, playing) {
         state.playback.apply(Command::Pause(Pause::Automatic));
     }

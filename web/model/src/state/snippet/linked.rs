@@ -55,13 +55,13 @@ impl Snippet {
         drawing.scenes.push((band, top));
         let size = (SIZE.0, self.height());
         Drawn {
-            svg: themed::file(&drawing, self.theme, (&still.sentence, language)),
+            svg: themed::file(&drawing, self.theme, &still.sentence, language),
             run: self.run_name(),
             name: self.file_name(&link),
             is_in_gallery: self.is_in_gallery(),
             drawing_height: top as u16,
             html: self.html_around(&still, page, language),
-            iframe: format_link(Format::WebPage, &link, (&still.title, ""), size, None),
+            iframe: format_link(Format::WebPage, &link, &still.title, "", size, None),
             link,
             sentence: still.sentence,
             title: still.title,

@@ -149,7 +149,8 @@ async fn page_at(snippet: &Snippet, instant: &TellingInstant) -> State {
         drop(update(&mut state, External::Frame(0.0).into()));
         state.refresh();
         pause().await;
-        let (session, features) = (&state.track.session, &state.track.features);
+        let session = &state.track.session;
+        let features = &state.track.features;
         let is_working = session.busy() || session.is_precomputing() || features.has_news();
         let is_working = is_working || comparison_lags(&state);
         idle_frames = if is_working { 0 } else { idle_frames + 1 };
@@ -163,7 +164,8 @@ fn draw(state: &State, instant: &TellingInstant, (width, height): (f32, f32)) ->
     if state.ui.bottom.panel == BottomPanel::SpaceTime {
         let scene = diagram::scene_resting_at(
             state,
-            (Some(instant), Some(&instant.spotlight)),
+            Some(instant),
+            Some(&instant.spotlight),
             (width, height),
         );
         return vec![(scene, 0.0)];

@@ -67,7 +67,8 @@ fn every_system_has_a_small_still_of_each_view() {
             .chain(charts)
         {
             let link = link.as_str();
-            let (html, name) = (html_of(&scenario, link), format!("{}{link}", spec.name));
+            let html = html_of(&scenario, link);
+            let name = format!("{}{link}", spec.name);
             assert_is_whole(&html, &name);
             assert!(html.len() < 200_000, "{name}: {} bytes", html.len());
             assert!(attribute(&html, "alt").unwrap().len() > 20, "{name}");
@@ -228,7 +229,8 @@ fn the_element_gives_a_picture_the_same_height_on_a_phone() {
         snippet.settings = settings.into();
         f32::from(SIZE.1 - SENTENCE) - snippet.picture_heights()[1]
     });
-    let (room, row) = (SIZE.1 - SENTENCE, three - two);
+    let room = SIZE.1 - SENTENCE;
+    let row = three - two;
     let base = two - row - row;
     let formula = format!("=> {room} - ([{none}, {one}][settings] ?? {base} + {row} * settings);");
     let script = include_str!("../../../../../static/embed-figure.js");

@@ -38,7 +38,8 @@ pub(super) fn follow(state: &mut State, chart: Option<&'static Chart>) {
     };
     if !axes.source.as_ref().is_some_and(is_known) {
         axes.source = Some(source.clone());
-        let (ranges, (runs, rest)) = (figure.ranges.clone(), source);
+        let ranges = figure.ranges.clone();
+        let (runs, rest) = source;
         axes.work = Some(Box::pin(async move {
             widest(chart, &runs, rest, &ranges).await
         }));

@@ -124,10 +124,8 @@ impl Alignment {
     /// The latest request that all runs have issued, or else the interval with the latest message.
     #[must_use]
     pub fn of(view: &View) -> Self {
-        let (runs, span) = (
-            Run::all(view),
-            view.scenario.latency.sampled_mean().times(DELAYS),
-        );
+        let runs = Run::all(view);
+        let span = view.scenario.latency.sampled_mean().times(DELAYS);
         let selected = view
             .focus
             .node
@@ -156,11 +154,10 @@ impl Alignment {
             |run: &Run<'_>| run.requests(client, |all| all.partition_point(|it| it.at <= run.now));
         let index = runs.iter().map(issued).min()?.saturating_sub(1);
         let request = |run: &Run<'_>| run.requests(client, |all| all.get(index).copied());
-        let (first, strips) = (
-            &runs[0],
-            runs.iter()
-                .map(|run| Some(run.strip(&request(run)?, least))),
-        );
+        let first = &runs[0];
+        let strips = runs
+            .iter()
+            .map(|run| Some(run.strip(&request(run)?, least)));
         let op = request(first)?.op;
         Some(Self {
             request: Some(
@@ -198,7 +195,8 @@ pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
     for run in &mut state.compared.runs {
         run.marks.update(&run.session.reader());
     }
-    let (Alignment { request, strips }, track) = (Alignment::of(&state.view), &state.track);
+    let Alignment { request, strips } = Alignment::of(&state.view);
+    let track = &state.track;
     let longest = strips
         .iter()
         .map(|strip| strip.interval.1.since(strip.interval.0).0)
@@ -208,10 +206,8 @@ pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
         strips: strips.len(),
         span: Span(longest + longest / 25),
     };
-    let (mut scene, origin) = (
-        Scene::default(),
-        request.map_or(strips[0].interval.0, |_| Time::ZERO),
-    );
+    let mut scene = Scene::default();
+    let origin = request.map_or(strips[0].interval.0, |_| Time::ZERO);
     sheet.draw_axis(&mut scene, origin, track.present.membership);
     let first = (
         &track.session,

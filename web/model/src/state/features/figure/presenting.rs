@@ -68,7 +68,8 @@ pub(super) fn note_change(state: &mut State) -> Option<()> {
 pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
     let shown = current(state)?;
     let instant = shown.current()?;
-    let (point, figure) = (instant.lead.len(), &mut state.track.features.figure);
+    let point = instant.lead.len();
+    let figure = &mut state.track.features.figure;
     let request = figure.request.as_ref()?;
     let presentation = &mut figure.presentation;
     let restored = presentation.restoring.take();

@@ -66,7 +66,8 @@ impl Replays for Replaying {
     fn compare(&self, figure: &Figure) -> Option<Sliced<'static, Found>> {
         let shown = figure.shown()?;
         let instant = shown.current().filter(|instant| !instant.stands_alone)?;
-        let (at, sentence) = (instant.at, Rc::clone(&instant.sentence));
+        let at = instant.at;
+        let sentence = Rc::clone(&instant.sentence);
         let run = Rc::clone(&figure.request.as_ref()?.run);
         let earlier = match shown.further.shown() {
             // The class has just seen the position before.

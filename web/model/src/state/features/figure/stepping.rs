@@ -105,7 +105,8 @@ pub(super) fn follow_playback(state: &mut State) -> Option<()> {
     let has_film = figure.film.is_some();
     let shown = current(state)?;
     let instant = shown.current()?;
-    let (point, step) = (instant.lead.len(), instant.step_at(now, shown.step));
+    let point = instant.lead.len();
+    let step = instant.step_at(now, shown.step);
     if is_playing && !was_playing {
         state
             .track
@@ -113,9 +114,10 @@ pub(super) fn follow_playback(state: &mut State) -> Option<()> {
             .figure
             .change(|shown| shown.was_stepped = true);
         let is_on_the_way = shown.step < point && step == shown.step;
-        return match is_on_the_way {
-            true => play_on(state, step),
-            false => play_from(state, 0),
+        return if is_on_the_way {
+            play_on(state, step)
+        } else {
+            play_from(state, 0)
         };
     }
     if is_free && was_playing && state.has_reached(instant.at) {
@@ -133,7 +135,8 @@ pub(super) fn play_frame(state: &mut State) -> Option<()> {
     let shown = current(state)?;
     let instant = shown.current()?;
     let deadline = state.deadline(SLICE_MS);
-    let (figure, session) = (&mut state.track.features.figure, &mut state.track.session);
+    let figure = &mut state.track.features.figure;
+    let session = &mut state.track.session;
     let film = figure.film.as_mut().filter(|_| !session.busy())?;
     let is_stuck = session.due().is_none() || session.is_out_of_memory();
     // A diagram or a chart shows time passing even then.
@@ -211,7 +214,8 @@ pub(super) fn go_to(state: &mut State, step: usize, glides: bool) {
         return;
     };
     let step = step.min(instant.lead.len());
-    let (now, at) = (state.track.session.destination(), instant.time_of(step));
+    let now = state.track.session.destination();
+    let at = instant.time_of(step);
     if !glides || now >= at || state.ui.preferences.reduced_motion {
         return rest(state, step, at);
     }

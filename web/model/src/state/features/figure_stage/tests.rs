@@ -21,7 +21,8 @@ fn the_kind_of_drawing_and_the_votes_stay_over_the_range_of_n() {
         .iter()
         .filter_map(|system| presets_of(system.name).first())
     {
-        let (scenario, figure) = (preset.scenario(), figure("?figure=n:4..9"));
+        let scenario = preset.scenario();
+        let figure = figure("?figure=n:4..9");
         let offered = figure.offered(&scenario).unwrap_or_default();
         let Some([least, most]) = offered.first().and_then(|setting| setting.range) else {
             continue;

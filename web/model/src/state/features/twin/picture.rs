@@ -14,9 +14,10 @@ use quorumscope_engine::t;
 
 /// The panel that takes the place of the stages; `Hidden` if none does.
 fn panel(ui: &Ui) -> BottomPanel {
-    match ui.mode.hidden.contains(&Part::Stage) {
-        true => ui.bottom.panel,
-        false => BottomPanel::Hidden,
+    if ui.mode.hidden.contains(&Part::Stage) {
+        ui.bottom.panel
+    } else {
+        BottomPanel::Hidden
     }
 }
 
@@ -98,8 +99,10 @@ fn stages(
 fn diagrams(state: &mut State, figure: &FigureView, size: (f32, f32)) -> Option<[Scene; 2]> {
     let instant = figure.instant.as_ref()?;
     let sides = instant.sides.as_deref()?;
-    let (track, second) = (&state.track, state.compared.second_mut()?);
-    let (now, reader) = (track.session.now(), second.session.reader());
+    let track = &state.track;
+    let second = state.compared.second_mut()?;
+    let now = track.session.now();
+    let reader = second.session.reader();
     second.marks.update(&reader);
     let window = Window::over(instant.start, instant.at, &track.marks.scale);
     let second = &*second;
