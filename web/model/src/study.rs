@@ -354,9 +354,10 @@ impl CoursePage {
     #[must_use]
     pub fn numbered(curriculum: &Curriculum, lesson: usize, step: usize) -> Self {
         let entry = curriculum.lessons.get(lesson);
-        match step == 0 && entry.is_some_and(|entry| entry.lesson.opens_with_introduction()) {
-            true => Self::Introduction(lesson),
-            false => Self::Step(lesson, step.saturating_sub(1)),
+        if step == 0 && entry.is_some_and(|entry| entry.lesson.opens_with_introduction()) {
+            Self::Introduction(lesson)
+        } else {
+            Self::Step(lesson, step.saturating_sub(1))
         }
     }
 }

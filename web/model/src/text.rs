@@ -12,7 +12,8 @@ use std::ops::Range;
 #[must_use]
 pub fn hundredths(value: f32) -> String {
     let all = (value * 100.0).round() as i64;
-    let (integer, fraction) = (all / 100, (all % 100).abs());
+    let integer = all / 100;
+    let fraction = (all % 100).abs();
     match fraction {
         0 => integer.to_string(),
         _ if all < 0 => format!("-{}.{fraction:02}", -integer),
@@ -34,7 +35,8 @@ pub(crate) fn quantity(unit: Unit, value: f64) -> String {
 pub fn times_in(text: &str) -> Vec<Range<usize>> {
     let is_of_number = |letter: char| letter.is_ascii_digit() || matches!(letter, '.' | ',');
     let time_around = |(space, _): (usize, &str)| {
-        let (before, after) = (&text[..space], &text[space + 1..]);
+        let before = &text[..space];
+        let after = &text[space + 1..];
         let unit = after
             .split(|letter: char| !letter.is_alphanumeric())
             .next()?;

@@ -256,9 +256,10 @@ impl View {
     /// faults itself.
     #[must_use]
     pub fn whole_scenario(&self) -> Rc<Scenario> {
-        let run = match self.ui.allows(Fact::Script) {
-            true => Rc::clone(&self.scenario),
-            false => Rc::new(self.reader.with_world(|it| it.scenario().clone())),
+        let run = if self.ui.allows(Fact::Script) {
+            Rc::clone(&self.scenario)
+        } else {
+            Rc::new(self.reader.with_world(|it| it.scenario().clone()))
         };
         notes::for_others(run, &self.annotated)
     }
@@ -279,7 +280,8 @@ impl View {
     /// A view with the one of [`Self::compared_runs`] at this index as its main run, for exports.
     #[must_use]
     pub fn comparison_view(&self, index: usize) -> Option<Self> {
-        let (mut view, other) = (self.clone(), self.compared_runs().nth(index)?.clone());
+        let mut view = self.clone();
+        let other = self.compared_runs().nth(index)?.clone();
         (view.comparison, view.third_run) = (None, None);
         (view.present, view.scenario) = (other.present, other.scenario);
         (view.reader, view.final_hash, view.preset) = (other.reader, other.final_hash, None);
@@ -352,9 +354,10 @@ impl View {
         // A message intercepted at the run's last event still awaits a choice.
         let just_sent = |held: &Awaited| held.transit.sent == present.now;
         let missed = present.ended && !present.awaited.iter().any(just_sent);
-        match self.ui.mode.locked || missed {
-            true => &[],
-            false => &present.awaited,
+        if self.ui.mode.locked || missed {
+            &[]
+        } else {
+            &present.awaited
         }
     }
 
@@ -492,7 +495,8 @@ impl View {
             0 => String::new(),
             sequence => format!(" {sequence}"),
         };
-        let (from, to) = (self.short_name(transit.from), self.short_name(transit.to));
+        let from = self.short_name(transit.from);
+        let to = self.short_name(transit.to);
         format!("{}{number}, {from} → {to}", capital(t(kind)))
     }
 
@@ -522,7 +526,8 @@ impl View {
     /// Whether the run is one that the user has written or changed, and may see in full.
     #[must_use]
     pub fn may_warn_of_inputs(&self) -> bool {
-        let (scenario, mode) = (&self.scenario, &self.ui.mode);
+        let scenario = &self.scenario;
+        let mode = &self.ui.mode;
         let states_something = || {
             let plain = Scenario::of(scenario.spec);
             !scenario.script.is_empty()

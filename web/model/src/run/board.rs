@@ -176,7 +176,8 @@ impl Board {
         active: ActiveNodes,
         callouts: Callouts,
     ) -> Self {
-        let (visuals, illustrate) = (world.visuals(), present.spec.illustration);
+        let visuals = world.visuals();
+        let illustrate = present.spec.illustration;
         let regions = match &world.scenario().latency {
             Latency::Regions(regions) => Some(Rc::clone(regions)),
             _ => None,
@@ -281,10 +282,8 @@ impl Board {
     }
 
     fn add_colours_and_log_end(&mut self, world: &dyn World, present: &Present, is_local: bool) {
-        let (run, conflict) = (
-            (world.scenario(), world.event_log()),
-            self.conflict_for(is_local),
-        );
+        let run = (world.scenario(), world.event_log());
+        let conflict = self.conflict_for(is_local);
         self.hues = colours::of_flights(run, conflict, present, is_local);
         let cards = self.arrangement.slots().zip(&self.cards);
         let correct = cards.filter(|card| present.actors[card.0.nodes[0].index()].status.honest);
@@ -331,7 +330,8 @@ impl Board {
 
     /// Marks the title to show that a protocol rule was removed.
     pub(super) fn mark_broken(&mut self) {
-        let (title, mark) = (&mut self.headline.title, t!("Broken protocol"));
+        let title = &mut self.headline.title;
+        let mark = t!("Broken protocol");
         title.full = [mark, &title.full].join(" · ");
         (title.short, title.tone) = (mark.into(), Tone::Bad);
     }
@@ -472,7 +472,8 @@ impl Present {
         {
             return;
         }
-        let (now, mut changes) = (self.now, before.board.changes.clone());
+        let now = self.now;
+        let mut changes = before.board.changes.clone();
         changes.retain(|change| now.since(change.at) <= recent);
         let cards = self.board.cards.iter().zip(&before.board.cards);
         for (slot, (card, earlier)) in cards.enumerate().filter(|_| events > Some(0)) {
@@ -542,7 +543,8 @@ impl Present {
             let node = self.membership.short(node);
             return Some(t!("furthest behind: {node}, by {lag}", node, lag));
         }
-        let (begun, lags) = (|actor: &Actor| actor.summary.done > 0, self.lags());
+        let begun = |actor: &Actor| actor.summary.done > 0;
+        let lags = self.lags();
         let caught_up = !lags.is_empty() && lags.iter().all(|lag| *lag == 0);
         (caught_up && self.board.conflict.is_none() && self.actors.iter().any(begun))
             .then(|| t!("no node is behind").into())

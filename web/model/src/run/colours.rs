@@ -15,10 +15,8 @@ pub(crate) fn of_message(
     conflict: Option<&Conflict>,
     transit: &Transit,
 ) -> Hue {
-    let (spec, conflict) = (
-        scenario.spec,
-        conflict.filter(|conflict| conflict.has_values()),
-    );
+    let spec = scenario.spec;
+    let conflict = conflict.filter(|conflict| conflict.has_values());
     let look = conflict.zip(spec.values).and_then(|(conflict, values)| {
         // Requests and replies state no value, but are about one.
         conflict.look_of(log, values, transit).or_else(|| {
@@ -47,12 +45,13 @@ pub(crate) fn of_flights(
         present.drawing_stride()
     };
     let flights = present.flights.iter();
-    Vec::from_iter(
-        flights.map(|flight| match is_drawn(&flight.transit, stride) {
-            true => of_message(run, conflict, &flight.transit),
-            false => Hue::SLATE,
-        }),
-    )
+    Vec::from_iter(flights.map(|flight| {
+        if is_drawn(&flight.transit, stride) {
+            of_message(run, conflict, &flight.transit)
+        } else {
+            Hue::SLATE
+        }
+    }))
 }
 
 /// The names such as `m3` in a text, each with the colour that it has on the stage.
@@ -63,7 +62,8 @@ pub fn requests_in(text: &str, present: &Present, is_local: bool) -> Vec<(Range<
         .conflict_for(is_local)
         .filter(|it| it.has_values());
     let mut found = Vec::new();
-    let (mut start, mut in_word) = (0, false);
+    let mut start = 0;
+    let mut in_word = false;
     while let Some(letter) = text[start..].chars().next() {
         let named = (!in_word).then(|| request_at(&text[start..], present));
         let Some((name, own)) = named.flatten() else {
@@ -126,7 +126,8 @@ mod tests {
     fn a_request_has_one_colour_on_cards_on_messages_and_in_text() {
         let numbering = systems::ALL.iter().filter(|it| it.spec.numbers_requests);
         for system in numbering {
-            let (mut session, mut names) = (Session::open(&Scenario::of(system.spec)), Vec::new());
+            let mut session = Session::open(&Scenario::of(system.spec));
+            let mut names = Vec::new();
             for ms in (0..3000).step_by(20) {
                 session.advance(Time(ms * 1000), &mut || true);
                 let present = session.present(Span::ZERO);

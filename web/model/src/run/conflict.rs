@@ -172,7 +172,8 @@ impl Conflict {
     }
 
     pub(crate) fn find(world: &dyn World, present: &Present) -> Option<Self> {
-        let (values, mut conflict) = (present.spec.values, Self::default());
+        let values = present.spec.values;
+        let mut conflict = Self::default();
         let witness = facts::disagreement(present);
         let known = witness
             .and_then(|witness| Some((witness, conflict.add_decisions(world, values?, witness)?)));
@@ -215,7 +216,8 @@ impl Conflict {
     fn set_pairs(&mut self, world: &dyn World, values: &Values, pairs: &[[u64; 2]]) {
         self.pairs.clear();
         for &[a, b] in pairs {
-            let (one, other) = ((values.name)(world, a), (values.name)(world, b));
+            let one = (values.name)(world, a);
+            let other = (values.name)(world, b);
             let place = self.pairs.len() + usize::from(one.0 <= other.0);
             self.pairs.push((a, one.1));
             self.pairs.insert(place, (b, other.1));
@@ -230,8 +232,8 @@ impl Conflict {
         values: &Values,
         topic: Option<Topic>,
     ) {
-        let (transits, mut is_under_way) =
-            (present.flights.iter().map(|flight| &flight.transit), false);
+        let transits = present.flights.iter().map(|flight| &flight.transit);
+        let mut is_under_way = false;
         let is_own = |transit: &Transit| Some(topic_of(transit.label)) == topic;
         for transit in transits.clone() {
             let look = self.look_of(log, values, transit);
@@ -269,12 +271,14 @@ impl Conflict {
         };
         self.add_flights(log, present, values, topic);
         self.parts = vec![Part::default(); present.actors.len()];
-        let topics = match self.is_fixed {
-            true => statements::most_telling(&all, present.actors.len()),
-            false => vec![topic; present.actors.len()],
+        let topics = if self.is_fixed {
+            statements::most_telling(&all, present.actors.len())
+        } else {
+            vec![topic; present.actors.len()]
         };
         for actor in &present.actors {
-            let (summary, mut part) = (&actor.summary, Part::default());
+            let summary = &actor.summary;
+            let mut part = Part::default();
             part.holds = self.look_named(t(summary.phase));
             let votes = present.votes(summary).map(|(kind, _)| kind);
             let counted = votes.and_then(|kind| (values.stated)(log, kind, Label::default()));
@@ -290,7 +294,7 @@ impl Conflict {
                     statement.topic.0 > view && statement.topic.1 == sequence
                 });
             let is_shown = shown == Some(statement.topic) || is_sequel;
-            self.add_statement((world, values), present, statement, is_shown);
+            self.add_statement(world, values, present, statement, is_shown);
         }
         if let Some((_, sequence)) = topic.filter(|_| violation.is_none()) {
             self.add_executions(log, present, sequence);
@@ -320,13 +324,16 @@ impl Conflict {
     /// Adds a statement to its sender's part; `is_shown` if it is about the topic on the stage.
     fn add_statement(
         &mut self,
-        (world, values): (&dyn World, &Values),
+        world: &dyn World,
+        values: &Values,
         present: &Present,
         statement: &Statement,
         is_shown: bool,
     ) {
-        let (value, sender) = (statement.value, &present.actors[statement.from.index()]);
-        let (look, part) = (self.look(value), &mut self.parts[sender.id.index()]);
+        let value = statement.value;
+        let sender = &present.actors[statement.from.index()];
+        let look = self.look(value);
+        let part = &mut self.parts[sender.id.index()];
         let working: Topic = (sender.summary.round, sender.summary.slot);
         if statement.topic == working {
             part.counts = part.counts.and(Some(look));
@@ -349,7 +356,8 @@ impl Conflict {
         };
         let tells = &mut part.tells;
         if tells.len() < MAX_TOLD && tells.iter().all(|it| it.value != value) {
-            let (name, to) = ((values.name)(world, value).1, Vec::new());
+            let name = (values.name)(world, value).1;
+            let to = Vec::new();
             let place = tells.partition_point(|it| it.look as u8 <= look as u8);
             tells.insert(
                 place,

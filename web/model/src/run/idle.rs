@@ -51,9 +51,10 @@ impl IdleTime {
     pub(crate) fn scale(&self, until: Time, delay: Span) -> TimeScale {
         let ended = self.gaps.iter().take_while(|gap| gap.to <= until);
         let spans = few_ascending(ended.clone().map(|gap| gap.span().0));
-        let least = match spans.len() > MAX_EXCEPTIONS {
-            true => spans[spans.len() / 2] * UNUSUAL,
-            false => 0,
+        let least = if spans.len() > MAX_EXCEPTIONS {
+            spans[spans.len() / 2] * UNUSUAL
+        } else {
+            0
         };
         let unusual = ended.filter(|gap| gap.span().0 >= least);
         let breaks = Vec::from_iter(unusual.map(|gap| gap.inset(delay)));

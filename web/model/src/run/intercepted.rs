@@ -11,7 +11,8 @@ pub(crate) fn pending(world: &dyn World) -> Vec<Awaited> {
     let mut awaited = world.awaited();
     let script = &world.scenario().script;
     let resolves = |action: &FaultInjection, held: &Awaited| {
-        let (args, transit) = (&action.args, held.transit);
+        let args = &action.args;
+        let transit = held.transit;
         let allows = |name, value: u64| {
             args.number(name)
                 .is_none_or(|number| number.unsigned_abs() == value)
@@ -37,7 +38,8 @@ pub(crate) fn pending(world: &dyn World) -> Vec<Awaited> {
 #[must_use]
 pub fn first(awaited: &[Awaited]) -> &[Awaited] {
     let same = |held: &Awaited| {
-        let (one, other) = (held.transit, awaited[0].transit);
+        let one = held.transit;
+        let other = awaited[0].transit;
         (one.from, one.kind, one.label, one.sent)
             == (other.from, other.kind, other.label, other.sent)
     };

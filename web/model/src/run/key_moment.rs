@@ -53,7 +53,8 @@ fn busiest(flights: impl Iterator<Item = (Transit, Time)>) -> Option<Time> {
         .flat_map(|(transit, arrival)| [(transit.sent, 1), (arrival, -1)])
         .collect();
     deltas.sort_unstable();
-    let (mut count, mut best) = (0, (0, None));
+    let mut count = 0;
+    let mut best = (0, None);
     for (index, (at, delta)) in deltas.iter().enumerate() {
         count += delta;
         let until = deltas.get(index + 1).map_or(*at, |(next, _)| *next);

@@ -11,7 +11,8 @@ pub(crate) const MAX_DRAWN_SERVERS: usize = 16;
 /// The active link faults. One that affects only what servers tell each other is limited to the
 /// links between them.
 pub(super) fn of(world: &dyn World) -> Vec<Impairment> {
-    let (spec, servers) = (world.scenario().spec, world.scenario().servers());
+    let spec = world.scenario().spec;
+    let servers = world.scenario().servers();
     let mut shown = Vec::new();
     for rule in world.impairments() {
         let node = (rule.from.xor(rule.to)).filter(|_| usize::from(servers) <= MAX_DRAWN_SERVERS);
@@ -61,7 +62,8 @@ mod tests {
                 world.run_until(Time(1), u64::MAX);
                 let shown = of(&*world);
                 let reaches = |to| shown.iter().any(|rule| rule.joins(NodeId(0), NodeId(to)));
-                let (servers, case) = (world.scenario().servers(), (spec.name, kind.name));
+                let servers = world.scenario().servers();
+                let case = (spec.name, kind.name);
                 assert!((1..servers).all(reaches), "{case:?}");
                 assert_eq!(
                     reaches(servers),

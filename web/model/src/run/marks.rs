@@ -297,7 +297,8 @@ impl Marks {
             let to = list.partition_point(|id| *id < after);
             from..to
         };
-        let (rare, common) = (range(&self.rare), range(&self.common));
+        let rare = range(&self.rare);
+        let common = range(&self.common);
         sample(&self.rare, rare, max)
             .chain(sample(&self.common, common, max))
             .copied()

@@ -61,9 +61,12 @@ impl MessageDetails {
     pub(super) fn set_contents(&mut self, contents: Option<Value>, world: &dyn World) {
         // The fields of a user's program mean what its author wants.
         let is_given = world.scenario().spec.is_programmable();
-        self.readable = contents.as_ref().map(|contents| match is_given {
-            true => contents.clone(),
-            false => digests::fold(contents, world.event_log()),
+        self.readable = contents.as_ref().map(|contents| {
+            if is_given {
+                contents.clone()
+            } else {
+                digests::fold(contents, world.event_log())
+            }
         });
         self.contents = contents;
     }

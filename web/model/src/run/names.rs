@@ -106,9 +106,10 @@ impl<'a> Names<'a> {
     /// A node's name in the least room: `R2`, or `LB` for the only load balancer.
     #[must_use]
     pub fn short(&self, node: NodeId) -> String {
-        match self.is_sole(node) {
-            true => self.membership.role(node).prefix(),
-            false => self.membership.short(node),
+        if self.is_sole(node) {
+            self.membership.role(node).prefix()
+        } else {
+            self.membership.short(node)
         }
     }
 

@@ -138,9 +138,10 @@ impl NoteCursor {
         }
         let pauses = moved.is_none() && moment == now && at(notes, moment).any(|note| note.pause);
         let characters: usize = at(notes, moment).map(|n| n.text.chars().count()).sum();
-        self.reading_ms = match pauses {
-            true => 0.0,
-            false => NOTICE_MS + CHARACTER_MS * characters as f64,
+        self.reading_ms = if pauses {
+            0.0
+        } else {
+            NOTICE_MS + CHARACTER_MS * characters as f64
         };
         pauses
     }
@@ -160,9 +161,11 @@ mod tests {
     /// Plays at top speed until playback stops; returns the note of each frame, and the instant.
     fn play(document: &str) -> (Vec<Option<Time>>, Time) {
         let scenario = Scenario::parse(document).expect("a scenario");
-        let (notes, mut session) = (scenario.reached_notes(), Session::open(&scenario));
+        let notes = scenario.reached_notes();
+        let mut session = Session::open(&scenario);
         session.set_min_end(notes.last().map_or(Time::ZERO, |note| note.at));
-        let (mut playback, mut cursor) = (Playback::default(), NoteCursor::default());
+        let mut playback = Playback::default();
+        let mut cursor = NoteCursor::default();
         playback.apply(Command::OverrideSpeed(20_000.0));
         playback.apply(Command::Play);
         let mut shown = Vec::new();

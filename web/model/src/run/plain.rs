@@ -206,7 +206,8 @@ fn past(world: &dyn World) -> impl Iterator<Item = &Event> {
 
 /// The sender and the label of the first proposal.
 fn first_proposal(world: &dyn World) -> Option<(NodeId, Label)> {
-    let (log, values) = (world.event_log(), world.scenario().spec.values?);
+    let log = world.event_log();
+    let values = world.scenario().spec.values?;
     past(world).find_map(|event| match event.kind {
         EventKind::Sent { kind, label, .. } => {
             (values.stated)(log, kind, label).and(Some((event.node, label)))
@@ -216,7 +217,8 @@ fn first_proposal(world: &dyn World) -> Option<(NodeId, Label)> {
 }
 
 fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
-    let (scenario, mut votes) = (world.scenario(), Votes::default());
+    let scenario = world.scenario();
+    let mut votes = Votes::default();
     let values = scenario.spec.values?;
     let voting = systems::votings(scenario.spec.name).first()?;
     votes.needed = scenario.quorums()?.quorum as usize;
@@ -263,7 +265,8 @@ fn rows(scenario: &Scenario) -> [Vec<NodeId>; 2] {
 
 /// A node's name and its role. A traitor that `is_marked` has that word as the one or the other.
 fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'static str) {
-    let (scenario, summary) = (world.scenario(), actor.summary);
+    let scenario = world.scenario();
+    let summary = actor.summary;
     let is_named = scenario.membership.explicit_name(actor.id).is_some();
     let has_led = || first_proposal(world).is_some_and(|it| it.0 == actor.id);
     let mut own = scenario
@@ -281,9 +284,10 @@ fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'stati
     };
     // No two nodes share a card here.
     let title = Names::of(scenario, &Arrangement::default()).title(&[actor.id]);
-    match is_marked && !is_named {
-        true => (capital(t!("traitor")), role),
-        false => (title.full, role),
+    if is_marked && !is_named {
+        (capital(t!("traitor")), role)
+    } else {
+        (title.full, role)
     }
 }
 
@@ -298,7 +302,8 @@ pub fn cards(
     let [upper, lower] = rows(world.scenario());
     let card = |&node: &NodeId| {
         let actor = &present.actors[node.index()];
-        let (status, is_traitor) = (actor.status, is_traitor(node, world.scenario()));
+        let status = actor.status;
+        let is_traitor = is_traitor(node, world.scenario());
         let shows = |detail| details.contains(&detail) && !is_traitor && !actor.client;
         let (name, role) = titles(
             actor,
@@ -355,7 +360,8 @@ pub struct Flight {
 #[must_use]
 pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight> {
     let first = first_proposal(world).map(|it| it.1.sequence);
-    let (log, values) = (world.event_log(), present.spec.values);
+    let log = world.event_log();
+    let values = present.spec.values;
     let mut shown = Vec::new();
     for (index, flight) in present.flights.iter().enumerate() {
         let it = &flight.transit;

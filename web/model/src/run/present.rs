@@ -190,9 +190,10 @@ impl Present {
     #[must_use]
     pub fn short(&self, actor: &Actor) -> String {
         // The legend draws nodes in roles that they do not have in the run.
-        match self.membership.role(actor.id).letter == actor.letter {
-            true => self.names().short(actor.id),
-            false => actor.short(),
+        if self.membership.role(actor.id).letter == actor.letter {
+            self.names().short(actor.id)
+        } else {
+            actor.short()
         }
     }
 
@@ -205,7 +206,8 @@ impl Present {
     /// Whether too many messages are in flight to follow what happens to each.
     #[must_use]
     pub(crate) fn is_dense(&self) -> bool {
-        let (nodes, flights) = (self.actors.len(), self.flights.len());
+        let nodes = self.actors.len();
+        let flights = self.flights.len();
         flights > DENSE_THRESHOLD || nodes > LARGE_CLUSTER && flights > 2 * nodes
     }
 

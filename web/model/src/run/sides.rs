@@ -18,7 +18,8 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
     };
     let is_apart = |a, b| world.is_link_down(a, b) && !is_cut(a, b);
     // A client of a user's program is on the side of its server.
-    let (servers, has_own) = (present.membership.servers(), present.spec.is_programmable());
+    let servers = present.membership.servers();
+    let has_own = present.spec.is_programmable();
     let proxy = |node: NodeId| {
         NodeId(if has_own {
             node.0 % servers.max(1)
@@ -34,7 +35,8 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
         };
         let alike = || groups.iter().filter(|group| group.1 == side);
         let own = alike().find(|it| !is_apart(it.0, node) && !is_apart(node, it.0));
-        let (known, is_further) = (own.map(|it| it.2), alike().next().is_some());
+        let known = own.map(|it| it.2);
+        let is_further = alike().next().is_some();
         actor.status.side = known.or_else(|| {
             last = last.saturating_add(is_further.into());
             let shown = if is_further { last } else { side };

@@ -27,10 +27,11 @@ impl Spotlight {
 
     /// Whether a message is faint, given whether it is so in any picture, as a heartbeat is.
     pub(crate) fn is_faint(&self, transit: &Transit, is_routine: bool) -> bool {
-        match self.messages.is_empty() {
-            true => is_routine || !self.has_node(transit.from),
+        if self.messages.is_empty() {
+            is_routine || !self.has_node(transit.from)
+        } else {
             // The copies of a multicast share their number.
-            false => !self.messages.contains(&transit.message) || !self.has_node(transit.to),
+            !self.messages.contains(&transit.message) || !self.has_node(transit.to)
         }
     }
 }

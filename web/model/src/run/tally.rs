@@ -55,15 +55,18 @@ impl Row {
     /// Its count against the quorum.
     pub(crate) fn against(&self, quorum: usize) -> String {
         let count = self.votes;
-        match count <= quorum {
-            true => t!("{some} of {all}", some = count, all = quorum),
-            false => t!("{count:# vote|# votes}", count),
+        if count <= quorum {
+            t!("{some} of {all}", some = count, all = quorum)
+        } else {
+            t!("{count:# vote|# votes}", count)
         }
     }
 
     /// Its count in words.
     pub(crate) fn text(&self, tally: &Tally) -> Text {
-        let (count, traitors, correct) = (self.votes, self.traitors, self.votes - self.traitors);
+        let count = self.votes;
+        let traitors = self.traitors;
+        let correct = self.votes - self.traitors;
         match traitors {
             0 if tally.voting.is_cumulative => {
                 t!("{some} of {all}", some = count, all = tally.voters.len()).into()
@@ -211,10 +214,8 @@ fn add_loser(conflict: &Conflict, rows: &mut Vec<Row>) -> Option<()> {
     let looks = [Look::First, Look::Second];
     let is_own = |it: &Look| conflict.name_of(*it).is_some_and(|it| it.full == only.name);
     let place = 1 - looks.iter().position(is_own)?;
-    let (name, hue) = (
-        conflict.name_of(looks[place])?.full.clone(),
-        looks[place].hue(),
-    );
+    let name = conflict.name_of(looks[place])?.full.clone();
+    let hue = looks[place].hue();
     rows.insert(
         place,
         Row {

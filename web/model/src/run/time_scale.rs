@@ -41,9 +41,11 @@ impl Break {
 impl TimeScale {
     /// A scale on which each of `breaks` is `width` wide. They are ascending and disjoint.
     pub(crate) fn new(breaks: &[Break], width: f64) -> Self {
-        let (mut knots, mut saved) = (Vec::new(), 0.0);
+        let mut knots = Vec::new();
+        let mut saved = 0.0;
         for it in breaks {
-            let (from, to) = (it.from.0 as f64, it.to.0 as f64);
+            let from = it.from.0 as f64;
+            let to = it.to.0 as f64;
             knots.push([from, from - saved]);
             saved += to - from - width;
             knots.push([to, to - saved]);

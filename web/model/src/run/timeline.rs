@@ -69,7 +69,8 @@ impl Lulls {
         if from >= to {
             return;
         }
-        let (lull, shortest) = (Break { from, to }, self.longest.get(MAX_BREAKS - 1));
+        let lull = Break { from, to };
+        let shortest = self.longest.get(MAX_BREAKS - 1);
         if shortest.is_none_or(|shortest| shortest.span() < lull.span()) {
             self.longest.push(lull);
             sort_longest_first(&mut self.longest);
@@ -93,9 +94,11 @@ impl Lulls {
         }
         lulls.retain(|lull| lull.to <= end);
         sort_longest_first(&mut lulls);
-        let (mut breaks, mut rest) = (Vec::new(), end.0 as f64);
+        let mut breaks = Vec::new();
+        let mut rest = end.0 as f64;
         for lull in lulls.into_iter().take(MAX_BREAKS) {
-            let (span, inner) = (lull.span().0, lull.inset(delay.times(2)));
+            let span = lull.span().0;
+            let inner = lull.inset(delay.times(2));
             if span > delay.0 * MIN_DELAYS && span as f64 > rest * MAX_SHARE {
                 rest -= inner.span().0 as f64;
                 breaks.push(inner);

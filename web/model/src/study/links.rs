@@ -25,7 +25,8 @@ impl Study {
     /// lessons do not fit in a link.
     #[must_use]
     pub fn shared_link(&self) -> Option<String> {
-        let (assignment, mut pairs) = (self.ownership.assignment.as_ref(), self.page_parameters());
+        let assignment = self.ownership.assignment.as_ref();
+        let mut pairs = self.page_parameters();
         pairs.extend(assignment.map(|assignment| parameter(KEYWORD, &assignment.keyword)));
         Some(format!("?{}{}", pairs.join("&"), self.fragment.as_ref()?))
     }

@@ -148,10 +148,12 @@ pub fn keywords_agree(one: &str, other: &str) -> bool {
 /// by name) and has a compatible assignment keyword.
 #[must_use]
 pub fn belongs_to(progress: &Progress, who: &str, keyword: &str) -> bool {
-    let (one, other) = (Learner::of(&progress.who), Learner::of(who));
-    let same = match one.id.is_empty() {
-        true => !who.is_empty() && progress.who == who,
-        false => !other.id.is_empty() && folded_id(&one.id) == folded_id(&other.id),
+    let one = Learner::of(&progress.who);
+    let other = Learner::of(who);
+    let same = if one.id.is_empty() {
+        !who.is_empty() && progress.who == who
+    } else {
+        !other.id.is_empty() && folded_id(&one.id) == folded_id(&other.id)
     };
     same && keywords_agree(&progress.course, keyword)
 }
@@ -283,7 +285,8 @@ mod tests {
 
     #[test]
     fn a_restored_code_adds_answers_and_replaces_none() {
-        let (mut local, mut imported) = (Progress::default(), Progress::default());
+        let mut local = Progress::default();
+        let mut imported = Progress::default();
         local.record_number("a.1", "3", true);
         local.record_attempt("a.2", false, None);
         imported.record_number("a.1", "4", false);
@@ -300,7 +303,8 @@ mod tests {
         let text = include_str!("../../../../cli/tests/variants.md");
         let lessons = Bundle::new("week5.md", text).open().unwrap();
         for (who, removed) in [("student [S1]", 0), ("Student [s2]", 1)] {
-            let (mut local, mut imported) = (Progress::default(), Progress::default());
+            let mut local = Progress::default();
+            let mut imported = Progress::default();
             rename(&mut local, who, "ds27", &lessons);
             rename(&mut imported, "Student [s1]", "ds27", &lessons);
             imported.record_number("week5.when", "500", true);

@@ -55,7 +55,8 @@ impl View {
     /// in which nothing has failed yet.
     #[must_use]
     pub fn hints_at_breaking(&self) -> bool {
-        let (ui, actors) = (&self.ui, &self.present.actors);
+        let ui = &self.ui;
+        let actors = &self.present.actors;
         let has_shown_work = || match self.scenario.clients() {
             0 => self.present.now.0 > 4 * self.scenario.latency.sampled_mean().0,
             _ => actors

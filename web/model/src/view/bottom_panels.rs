@@ -26,8 +26,10 @@ impl View {
 
     /// The panels to choose from, with their titles in English.
     pub fn bottom_panels(&self) -> Vec<(BottomPanel, &'static str)> {
-        let (ui, spec) = (&self.ui, self.present.spec);
-        let (chosen, shown) = (ui.bottom.panel, |part| !ui.mode.hidden.contains(&part));
+        let ui = &self.ui;
+        let spec = self.present.spec;
+        let chosen = ui.bottom.panel;
+        let shown = |part| !ui.mode.hidden.contains(&part);
         let available = [
             shown(Part::SpaceTime),
             spec.words.slot.is_some() && shown(Part::Table),

@@ -73,9 +73,10 @@ fn reason(view: &View) -> Option<ShownCaption> {
         outcome.brief()
     };
     Some(ShownCaption {
-        kind: match has_sliders {
-            true => CaptionKind::ReasonAboveSliders,
-            false => CaptionKind::ReasonAtRest,
+        kind: if has_sliders {
+            CaptionKind::ReasonAboveSliders
+        } else {
+            CaptionKind::ReasonAtRest
         },
         text: view.present.names().sentence(&text),
         is_violation: outcome.kind() == OutcomeKind::Violated,

@@ -20,7 +20,8 @@ impl View {
         if !self.ui.allows(Fact::Outcome) {
             return None;
         }
-        let (scenario, reader) = (self.previous_scenario()?, self.previous_run.as_ref()?);
+        let scenario = self.previous_scenario()?;
+        let reader = self.previous_run.as_ref()?;
         Some(self.beside(&scenario, reader, |here, there| {
             // If redo is possible, the other run is the newer one.
             let [older, newer] = if self.can_redo {

@@ -46,9 +46,12 @@ pub enum ReasonMode {
 
 /// See [`View::bound`].
 pub(crate) fn shown_bound(reader: &RunReader, ui: &Ui) -> Option<Bound> {
-    reader.with_world(|world| match ui.allows(Fact::Outcome) {
-        true => live_bound(world).or_else(|| outcome::bound(world)),
-        false => systems::bound(world.scenario()),
+    reader.with_world(|world| {
+        if ui.allows(Fact::Outcome) {
+            live_bound(world).or_else(|| outcome::bound(world))
+        } else {
+            systems::bound(world.scenario())
+        }
     })
 }
 

@@ -101,7 +101,8 @@ impl Ui {
 
     /// Whether the page offers a side panel.
     pub fn offers(&self, panel: Panel) -> bool {
-        let (mode, in_course) = (&self.mode, self.place.study.is_some());
+        let mode = &self.mode;
+        let in_course = self.place.study.is_some();
         let hides = |part| mode.hidden.contains(&part);
         let is_hidden = Panel::ALL
             .iter()
@@ -230,7 +231,8 @@ impl Ui {
     /// answer the questions of others.
     #[must_use]
     pub fn offers_failure_table(&self) -> bool {
-        let (mode, hidden) = (&self.mode, &self.mode.hidden);
+        let mode = &self.mode;
+        let hidden = &self.mode.hidden;
         let has_room = !mode.hides_bottom && !hidden.contains(&Part::Bottom);
         let is_free = !mode.locked && self.place.study.is_none();
         has_room && is_free && !hidden.contains(&Part::Failures) && self.allows_failure_table()

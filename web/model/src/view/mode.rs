@@ -39,7 +39,8 @@ pub struct Abilities {
 
 impl Appearance {
     const fn abilities(self) -> Abilities {
-        let (is_page, is_free) = (matches!(self, Self::Page), !matches!(self, Self::Figure));
+        let is_page = matches!(self, Self::Page);
+        let is_free = !matches!(self, Self::Figure);
         Abilities {
             fills_window: is_page,
             navigates: is_page,

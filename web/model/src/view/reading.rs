@@ -131,7 +131,8 @@ impl View {
         list: impl FnOnce(&dyn World) -> Vec<T>,
         owner: impl Fn(&T) -> NodeId,
     ) -> Vec<T> {
-        let (mut all, visibility) = (self.reader.with_world(list), self.ui.visibility());
+        let mut all = self.reader.with_world(list);
+        let visibility = self.ui.visibility();
         all.retain(|it| visibility.shows_node(owner(it)));
         all
     }
@@ -178,7 +179,8 @@ impl View {
     /// The selected request, or else the latest.
     #[must_use]
     pub fn focused_request(&self) -> Option<RequestRecord> {
-        let (focus, now) = (self.selection(), self.present.now);
+        let focus = self.selection();
+        let now = self.present.now;
         let mut request = self
             .reader
             .event_log(|log| focused_request(log, &focus, now))?;

@@ -34,7 +34,8 @@ impl View {
             version: _, forecast: _, final_hash: _, matches_link: _, can_undo: _, can_redo: _,
             notice: _, action_error: _, caption_is_edit: _, is_resting: _, is_point_told: _,
         } = &mut self;
-        let (visibility, now) = (ui.visibility(), present.now);
+        let visibility = ui.visibility();
+        let now = present.now;
         if !visibility.allows(Fact::Script) {
             (*link, *preset) = ("".into(), None);
         }

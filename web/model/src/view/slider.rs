@@ -145,9 +145,10 @@ impl Moved {
             // The sentence says what traitors have done.
             _ => return None,
         };
-        let rest = match is_of_whole_runs {
-            true => None,
-            false => Some(Point::of_figure(newer, at).await?),
+        let rest = if is_of_whole_runs {
+            None
+        } else {
+            Some(Point::of_figure(newer, at).await?)
         };
         Some(Self {
             cause,
@@ -242,9 +243,10 @@ impl Broken {
 fn violation_since(property: Broken, older: &dyn World) -> String {
     let was_violated = property.is_violated_in(older);
     let what = property.title;
-    match was_violated {
-        true => t!("{what}: violated, as before", what),
-        false => t!("{what}: violated, but held before", what),
+    if was_violated {
+        t!("{what}: violated, as before", what)
+    } else {
+        t!("{what}: violated, but held before", what)
     }
 }
 
@@ -343,7 +345,9 @@ fn clock(at: Time) -> String {
 fn readings(world: &dyn World, point: Point, field: Field) -> Vec<Reading> {
     let latencies = latencies(world.event_log(), world.now());
     let latency = mean(&latencies).map(|mean| duration(Span(mean)));
-    let (mut messages, mut time, mut own) = (Vec::new(), Vec::new(), Vec::new());
+    let mut messages = Vec::new();
+    let mut time = Vec::new();
+    let mut own = Vec::new();
     if point != Point::FirstResponse || latency.is_some() {
         let sent = world.stats().total_sent().to_string();
         messages.push(Reading::new(Measure::Messages, sent));

@@ -102,7 +102,8 @@ impl Request {
     async fn account(&self) -> Account {
         match self.original {
             Some(_) => {
-                let (moment, added) = (None, self.added());
+                let moment = None;
+                let added = self.added();
                 on_stage(&self.run.without_commentary(), Focus { moment, added }).await
             }
             None => on_stage(&self.run, at_moment(self.moment)).await,
@@ -121,7 +122,8 @@ const fn at_moment(moment: Option<Time>) -> Focus {
 pub(crate) async fn on_stage(run: &Scenario, focus: Focus) -> Account {
     let mut account = account::of(run, focus).await;
     let arrangement = session::arrangement(run);
-    let (names, notes) = (Names::of(run, &arrangement), run.notes());
+    let names = Names::of(run, &arrangement);
+    let notes = run.notes();
     for step in account.lead.iter_mut().chain([&mut account.point]) {
         if notes.iter().all(|note| *note.text != step.sentence) {
             step.sentence = names.sentence(&step.sentence);
@@ -189,7 +191,8 @@ impl TellingInstant {
     }
 
     fn of_account(account: &Account, run: &Scenario) -> Self {
-        let (at, delay) = (account.point.at, run.latency.sampled_mean());
+        let at = account.point.at;
+        let delay = run.latency.sampled_mean();
         let first = account.lead.first().map_or(Time::ZERO, |step| step.at);
         Self {
             start: Time(

@@ -166,9 +166,10 @@ pub(super) fn contested(
     };
     // A conflict lasts until the nodes go on to another value.
     let is_latest = |(_, pair): &&Contest| all.last().is_some_and(|it| pair.contains(&it.value));
-    let (_, [a, b]) = *match is_over(world, present) {
-        true => Some(first),
-        false => (contests.iter().find(is_in_flight)).or_else(|| contests.iter().rfind(is_latest)),
+    let (_, [a, b]) = *if is_over(world, present) {
+        Some(first)
+    } else {
+        (contests.iter().find(is_in_flight)).or_else(|| contests.iter().rfind(is_latest))
     }?;
     // The same two values in the other order, at the next sequence number, are the same conflict.
     let (topic, pair) =
@@ -180,7 +181,8 @@ pub(super) fn contested(
 /// if there is any, and of those the first of the latest round.
 pub(super) fn most_telling(all: &[Statement], nodes: usize) -> Vec<Option<Topic>> {
     let mut previous: Vec<Option<&Statement>> = vec![None; nodes];
-    let (mut scores, mut topics) = (vec![None; nodes], vec![None; nodes]);
+    let mut scores = vec![None; nodes];
+    let mut topics = vec![None; nodes];
     for it in all {
         let node = it.from.index();
         let before = previous[node].replace(it);

@@ -92,7 +92,8 @@ fn a_puppet_tells_what_the_user_dictates() {
     assert_eq!(present.board.conflict, None, "it has sent nothing yet");
     let choices = present.awaited.iter().zip(["null-proposal", "genuine"]);
     let actions = choices.map(|(held, choice)| {
-        let (message, to) = (held.transit.message, held.transit.to);
+        let message = held.transit.message;
+        let to = held.transit.to;
         let action = json!({ "do": "dictate", "message": message, "to": to, "choice": choice });
         let action = action_from_value(&action, &session.scenario(), "").unwrap();
         FaultInjection {
@@ -123,7 +124,8 @@ fn two_requests_keep_their_looks_while_later_ones_conflict_too() {
 
 #[test]
 fn only_messages_between_traitors_or_about_a_later_number_are_beside_the_point() {
-    let (mut session, mut seen) = (attacked(4, 2, "two-faced"), [0; 2]);
+    let mut session = attacked(4, 2, "two-faced");
+    let mut seen = [0; 2];
     for ms in [70, 100, 130] {
         let present = at(&mut session, ms);
         let conflict = present.board.conflict.as_ref().unwrap();
@@ -161,7 +163,8 @@ fn nothing_conflicts_without_a_lie_before_it_or_after_a_rewind() {
 
 #[test]
 fn each_fact_has_the_value_that_its_replica_voted_for() {
-    let (mut session, mut seen) = (attacked(4, 2, "two-faced"), Vec::new());
+    let mut session = attacked(4, 2, "two-faced");
+    let mut seen = Vec::new();
     for ms in (0..300).step_by(2) {
         let conflict = at(&mut session, ms).board.conflict.unwrap_or_default();
         for fact in &conflict.facts {
@@ -226,7 +229,8 @@ fn in_every_system_a_later_view_ends_the_split() {
         let looks = Vec::from_iter(conflict.parts.iter().filter_map(|part| part.holds));
         looks.iter().any(|look| *look != looks[0])
     };
-    let (mut settled, mut unsettled) = (Vec::new(), Vec::new());
+    let mut settled = Vec::new();
+    let mut unsettled = Vec::new();
     for spec in quorumscope_systems::known() {
         let link = format!("?protocol={}&n=7&attack=two-faced&latency=40", spec.name);
         let Ok((run, _)) = quorumscope_export::link::open(&link) else {

@@ -94,9 +94,10 @@ impl Names<'_> {
             replace(text, &mut |before, rest| {
                 let found = self.mention(before, rest, &|node| self.is_sole(node))?;
                 before.truncate(found.start);
-                before.push_str(&match is_short || is_formula(&found) {
-                    true => self.short(found.node),
-                    false => self.tag(found.node),
+                before.push_str(&if is_short || is_formula(&found) {
+                    self.short(found.node)
+                } else {
+                    self.tag(found.node)
                 });
                 Some(found.rest)
             })
@@ -147,7 +148,8 @@ impl Names<'_> {
         first_client: &mut Option<NodeId>,
     ) -> Option<Replacement<'t>> {
         let found = self.mention(before, rest, &|_| true)?;
-        let (node, start) = (found.node, found.start);
+        let node = found.node;
+        let start = found.start;
         if is_formula(&found) || is_request_label(&found) {
             return self
                 .is_sole(node)
@@ -220,10 +222,13 @@ impl Names<'_> {
             }
             Identity::Region(region) => t!("the {region} cache", region),
             Identity::Shared(Some(region)) => t!("a client in {region}", region),
-            Identity::Shared(None) => match *first_client.get_or_insert(node) == node {
-                true => t!("a client").into(),
-                false => t!("another client").into(),
-            },
+            Identity::Shared(None) => {
+                if *first_client.get_or_insert(node) == node {
+                    t!("a client").into()
+                } else {
+                    t!("another client").into()
+                }
+            }
             Identity::Number => format!("{} {node}", self.noun(node)),
         }
     }
@@ -236,10 +241,12 @@ impl Names<'_> {
         rest: &'t str,
         first_request: &mut Option<&'t str>,
     ) -> Option<Replacement<'t>> {
-        let (membership, is_job) = (self.membership, self.spec.words.jobs);
-        let template = match is_job {
-            true => t!("job {number} of {client}", number = HOLE, client = HOLE),
-            false => t!("request {number} of {client}", number = HOLE, client = HOLE),
+        let membership = self.membership;
+        let is_job = self.spec.words.jobs;
+        let template = if is_job {
+            t!("job {number} of {client}", number = HOLE, client = HOLE)
+        } else {
+            t!("request {number} of {client}", number = HOLE, client = HOLE)
         };
         let mut words = template.split(HOLE);
         let start = start_of(before, words.next()?)?;

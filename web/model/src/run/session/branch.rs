@@ -135,9 +135,10 @@ impl Branch {
 
     /// How far it has been simulated; its time limit once it has ended.
     pub(super) fn simulated_until(&self) -> Time {
-        match self.complete {
-            true => self.world.borrow().scenario().until,
-            false => self.horizon,
+        if self.complete {
+            self.world.borrow().scenario().until
+        } else {
+            self.horizon
         }
     }
 
@@ -156,8 +157,10 @@ impl Branch {
 
     /// Whether both runs share system, membership, seed and latency, and so can be overlaid.
     pub(super) fn comparable(&self, other: &Self) -> bool {
-        let (mine, theirs) = (self.world.borrow(), other.world.borrow());
-        let (mine, theirs) = (mine.scenario(), theirs.scenario());
+        let mine = self.world.borrow();
+        let theirs = other.world.borrow();
+        let mine = mine.scenario();
+        let theirs = theirs.scenario();
         (mine.spec, mine.membership) == (theirs.spec, theirs.membership)
             && mine.seed == theirs.seed
             && mine.latency == theirs.latency
@@ -262,11 +265,13 @@ impl Branch {
 
     /// Runs one batch of steps; true if that reaches `until`.
     fn run_chunk(&mut self, until: Time) -> bool {
-        let (chunk, runs_code) = (self.chunk(), self.runs_code());
+        let chunk = self.chunk();
+        let runs_code = self.runs_code();
         let mut world = self.world.borrow_mut();
-        match runs_code {
-            true => batch(chunk).any(|_| world.run_until(until, 1)),
-            false => world.run_until(until, chunk),
+        if runs_code {
+            batch(chunk).any(|_| world.run_until(until, 1))
+        } else {
+            world.run_until(until, chunk)
         }
     }
 
@@ -365,9 +370,10 @@ impl Branch {
         };
         let past = cached.saturating_sub(MIN_HISTORY.min(self.budget.events() as u64 / 4));
         let in_log = |id| world.event_log().event(id).is_some();
-        let from = match in_log(past) && in_log(cached.saturating_sub(1)) {
-            true => cached,
-            false => past,
+        let from = if in_log(past) && in_log(cached.saturating_sub(1)) {
+            cached
+        } else {
+            past
         };
         if let Some((from, snapshot)) = self.snapshots.by_events(from)
             && (back || from > current)

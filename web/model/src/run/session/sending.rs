@@ -25,7 +25,8 @@ impl Sending {
     /// The kinds and contents of the false messages that the recipient gets by this action; `None`
     /// if it changes nothing.
     pub(crate) fn lie(&self, mut action: FaultInjection) -> Option<Vec<(u8, Option<Value>)>> {
-        let (scenario, Transit { from, to, sent, .. }) = (self.before.scenario(), self.transit);
+        let scenario = self.before.scenario();
+        let Transit { from, to, sent, .. } = self.transit;
         action.at = sent;
         let mut world = self.before.fork(vec![action.clone()]).unwrap_or_else(|| {
             let mut changed = scenario.clone();

@@ -59,7 +59,8 @@ fn step_back_undoes_step_forward() {
 
 #[test]
 fn batched_steps_back_equal_single_steps() {
-    let (mut one, mut other) = (open(), open());
+    let mut one = open();
+    let mut other = open();
     seek(&mut one, Time(700_000));
     seek(&mut other, Time(700_000));
     for _ in 0..10 {
@@ -109,7 +110,8 @@ fn interrupted_steps_reach_the_same_state() {
         StepUnit::TurningPoint,
     ] {
         for direction in [StepDirection::Forward, StepDirection::Back] {
-            let (mut one, mut other) = (open(), open());
+            let mut one = open();
+            let mut other = open();
             seek(&mut one, Time(700_000));
             seek(&mut other, Time(700_000));
             step(&mut one, unit, direction, 7);
@@ -117,7 +119,8 @@ fn interrupted_steps_reach_the_same_state() {
             while other.busy() {
                 other.continue_move(&mut || false);
             }
-            let (one, other) = (one.present(Span::ZERO), other.present(Span::ZERO));
+            let one = one.present(Span::ZERO);
+            let other = other.present(Span::ZERO);
             assert_eq!(
                 (one.events, one.hash),
                 (other.events, other.hash),

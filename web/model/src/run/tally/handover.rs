@@ -87,10 +87,8 @@ impl Source<'_> {
     pub(super) fn rows(&self) -> Option<Rows> {
         let mut votings = self.votings.iter().enumerate();
         let (step, declared) = votings.find_map(|(step, voting)| Some((step, voting.handover?)))?;
-        let (sizes, is_table) = (
-            self.world.scenario().votes(),
-            self.present.board.is_vote_table(),
-        );
+        let sizes = self.world.scenario().votes();
+        let is_table = self.present.board.is_vote_table();
         // Fewer callers may all be faulty, and change nothing.
         let called = (self.of_step(step)).filter(|slot| self.voters(slot) >= sizes.weak());
         let view = called.map(|slot| slot.key.1.0).max()?;
@@ -117,7 +115,7 @@ impl Source<'_> {
             prepared: self.prepared_line(&prepared),
             reports: self.reports_line(&prepared, &reports),
             witnesses: self.witnesses(&prepared, &reports),
-            opening: (t(kind.title), self.opening(&reports, (view, slot))),
+            opening: (t(kind.title), self.opening(&reports, view, slot)),
         };
         let is_lie = |entry: &Entry| entry.fill == Fill::Lie;
         let has_lie = rows.reports.entries.iter().any(is_lie) || is_lie(&rows.opening.1);
@@ -226,7 +224,7 @@ impl Source<'_> {
         Vec::from_iter((0..prepared.len() as u16).map(NodeId).filter(is_witness))
     }
 
-    fn opening(&self, reports: &Reports, (view, slot): (u32, u64)) -> Entry {
+    fn opening(&self, reports: &Reports, view: u32, slot: u64) -> Entry {
         let worded = |value: u64, words: &dyn Fn(&str) -> String| {
             let Entry { text, fill } = self.value(value);
             Entry::new(Text::from(words(&text.full)).or(text.full), fill)
@@ -279,10 +277,11 @@ impl Line {
     /// Its count against the quorum.
     pub(crate) fn against(&self, quorum: usize) -> Text {
         let count = self.count;
-        match count <= quorum {
-            true => Text::from(t!("{some} of {all}", some = count, all = quorum))
-                .or(format!("{count}/{quorum}")),
-            false => count.to_string().into(),
+        if count <= quorum {
+            Text::from(t!("{some} of {all}", some = count, all = quorum))
+                .or(format!("{count}/{quorum}"))
+        } else {
+            count.to_string().into()
         }
     }
 
@@ -300,9 +299,10 @@ impl Line {
             let nodes = ranges(nodes, &present.membership);
             format!("{} ({nodes})", entry.text.full)
         }));
-        match parts.is_empty() {
-            true => format!("{}: 0", self.name.full),
-            false => format!("{}: {}", self.name.full, parts.join(", ")),
+        if parts.is_empty() {
+            format!("{}: 0", self.name.full)
+        } else {
+            format!("{}: {}", self.name.full, parts.join(", "))
         }
     }
 }

@@ -46,9 +46,10 @@ pub(super) async fn until(
     }
     let is_behind = so_far.answered < usual.answered;
     // A response that is missing at the rest may only be late. The ends of the runs tell.
-    let ends = match !is_over && (is_behind || so_far.open() > 0) {
-        true => (Point::End.replay(faulty).await).zip(Point::End.replay(plain).await),
-        false => None,
+    let ends = if !is_over && (is_behind || so_far.open() > 0) {
+        (Point::End.replay(faulty).await).zip(Point::End.replay(plain).await)
+    } else {
+        None
     };
     let (last_with, last_without) = ends
         .as_ref()
@@ -113,7 +114,9 @@ impl Cost {
     }
 
     fn says(&self, cause: Cause) -> String {
-        let (what, now, before) = (self.title, &self.with, &self.without);
+        let what = self.title;
+        let now = &self.with;
+        let before = &self.without;
         match (cause, now == before) {
             (Cause::Traitors, true) => t!("{what}: {now}, as without traitors", what, now),
             (Cause::Traitors, false) => {

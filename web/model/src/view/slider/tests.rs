@@ -155,7 +155,8 @@ fn a_traitor_is_not_credited_with_the_requests_of_an_added_client() {
 
 /// A field's control, and another position of it.
 fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
-    let (spec, name) = (run.spec, field.name(run.spec));
+    let spec = run.spec;
+    let name = field.name(run.spec);
     let (takes, args) = match field {
         Field::Count(role) if role == spec.main_role() => {
             return ("nodes", Move::Size(run.membership.count(role) + 2));
@@ -299,7 +300,8 @@ fn every_main_setting_moves_its_run_in_the_stated_direction() {
         env!("CARGO_MANIFEST_DIR"),
         "/src/view/slider/directions.txt"
     );
-    let (stated, mut wrong) = (std::fs::read_to_string(path).unwrap(), Vec::new());
+    let stated = std::fs::read_to_string(path).unwrap();
+    let mut wrong = Vec::new();
     let runs = systems::known().into_iter().flat_map(|spec| {
         let demos = demo::all(spec.name).iter().skip(1);
         let demos = demos.map(|demo| {
@@ -354,7 +356,8 @@ fn a_move_reports_its_gain_and_its_price_over_whole_runs() {
         "Failed requests: 0, was 34 · Cores to pay for: 3, was 1"
     );
     for spec in systems::known() {
-        let (run, is_declared) = (Scenario::of(spec), systems::figures(spec.name).is_some());
+        let run = Scenario::of(spec);
+        let is_declared = systems::figures(spec.name).is_some();
         assert_eq!(
             Presentation::of(&run).figures("latency").is_some(),
             is_declared,

@@ -132,7 +132,8 @@ fn states(sentence: &str, value: &str) -> bool {
             text.trim_end_matches('.').replace(['\u{a0}', ':'], " ")
         )
     };
-    let (sentence, stated) = (words(sentence), words(value));
+    let sentence = words(sentence);
+    let stated = words(value);
     let Some((_, rest)) = sentence.split_once(&stated).filter(|_| value.len() > 1) else {
         return false;
     };

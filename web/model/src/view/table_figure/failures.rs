@@ -42,7 +42,7 @@ impl TableFigure for FailureModels {
             let [past, whole] = [now.min(step.end), step.end].map(|end| end.since(step.from).0);
             (past as f64 / whole as f64) as f32
         });
-        table.picture((figure.step, done), size)
+        table.picture(figure.step, done, size)
     }
 
     fn describe(&self, figure: &FigureView) -> Option<String> {

@@ -53,7 +53,7 @@ fn of_written(twins: Twins, run: &Scenario) -> TellingInstant {
         spotlights: spotlights.clone(),
     };
     let steps = paced(&lead, point.at, run.latency.sampled_mean());
-    instant(steps, (point.at, &point.sentence), twins.sides.map(side))
+    instant(steps, point.at, &point.sentence, twins.sides.map(side))
 }
 
 /// An author's notes tell both runs.
@@ -65,14 +65,10 @@ fn of_notes(first: TellingInstant, twin: &TwinRun) -> TellingInstant {
         spotlights: Vec::new(),
     };
     let sides = [side(0, first.callouts), side(1, Callouts::Any)];
-    instant(first.lead, (first.at, &first.sentence), sides)
+    instant(first.lead, first.at, &first.sentence, sides)
 }
 
-fn instant(
-    lead: Vec<LeadStep>,
-    (at, sentence): (Time, &str),
-    sides: [TwinSide; 2],
-) -> TellingInstant {
+fn instant(lead: Vec<LeadStep>, at: Time, sentence: &str, sides: [TwinSide; 2]) -> TellingInstant {
     TellingInstant {
         start: lead.first().map_or(Time::ZERO, |step| step.from),
         at,
@@ -111,9 +107,10 @@ fn merged(
         marked(points[0], [true, false]),
         marked(points[1], [false, true]),
     ];
-    let mut sentence = match points[0] == points[1] {
-        true => marked(points[0], [true; 2]),
-        false => own.join(" "),
+    let mut sentence = if points[0] == points[1] {
+        marked(points[0], [true; 2])
+    } else {
+        own.join(" ")
     };
     let mut steps = Vec::new();
     for (side, own) in told.iter().enumerate() {
@@ -147,7 +144,7 @@ fn merged(
             spotlights: of_steps.chain([of_point.unwrap_or_default()]).collect(),
         }
     });
-    instant(in_turn(steps, at), (at, &sentence), sides)
+    instant(in_turn(steps, at), at, &sentence, sides)
 }
 
 /// Adds a step of one run. What both runs do at once is told once.

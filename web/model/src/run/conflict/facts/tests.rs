@@ -125,7 +125,8 @@ fn flaw(conflict: &Conflict, witness: &Witness, present: &Present) -> Option<&'s
 #[test]
 #[ignore = "slow tier"]
 fn every_violation_has_its_facts_at_the_nodes_that_hold_them() {
-    let (mut found, mut flaws) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut flaws = Vec::new();
     for (name, mut session) in runs() {
         let end = at_end(&mut session);
         for (property, status) in end.properties.iter().enumerate() {
