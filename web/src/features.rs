@@ -80,13 +80,15 @@ const MAIN: &[&str] = &[];
 const GLOSSARY: &[&str] = &["-glossary"];
 const CHAPTERS: &[&str] = &["-glossary", "-course", "-chapters"];
 // The chapter files of the split page are translated already.
-const COURSE: &[&str] = match cfg!(feature = "split") {
-    true => &["-glossary", "-course"],
-    false => CHAPTERS,
+const COURSE: &[&str] = if cfg!(feature = "split") {
+    &["-glossary", "-course"]
+} else {
+    CHAPTERS
 };
-const TOUR: &[&str] = match cfg!(feature = "split") {
-    true => MAIN,
-    false => CHAPTERS,
+const TOUR: &[&str] = if cfg!(feature = "split") {
+    MAIN
+} else {
+    CHAPTERS
 };
 
 // A row gives the catalogues of a feature, and says when the page needs it. Controllers,

@@ -13,11 +13,13 @@ use yew::prelude::*;
 /// The findings. With the `stage` that shows this run, each message is a link to its moment.
 pub(super) fn findings(evidence: &Evidence, stage: Option<&PageContext>) -> Html {
     // One proof convicts a node; its further offences are folded away.
-    let (mut first, mut further) = (Vec::<&Finding>::new(), Vec::new());
+    let mut first = Vec::<&Finding>::new();
+    let mut further = Vec::new();
     for it in &evidence.findings {
-        match first.iter().any(|earlier| earlier.culprit == it.culprit) {
-            true => further.push(it),
-            false => first.push(it),
+        if first.iter().any(|earlier| earlier.culprit == it.culprit) {
+            further.push(it)
+        } else {
+            first.push(it)
         }
     }
     let all = |list: &[&Finding]| {
@@ -68,13 +70,12 @@ fn message(
     message: &Message,
     stage: Option<&PageContext>,
 ) -> Html {
-    let (node, nodes) = (
-        evidence.cast.short(sender),
-        names(&evidence.cast, message.held_by),
-    );
-    let origin = match evidence.is_signed {
-        true => t!("signed by {node}, held by {nodes}", node, nodes),
-        false => t!("sent by {node}, held by {nodes}", node, nodes),
+    let node = evidence.cast.short(sender);
+    let nodes = names(&evidence.cast, message.held_by);
+    let origin = if evidence.is_signed {
+        t!("signed by {node}, held by {nodes}", node, nodes)
+    } else {
+        t!("sent by {node}, held by {nodes}", node, nodes)
     };
     let moment = stage.map(|context| {
         html! { <button type="button" class="button bare" onclick={context.on(Navigation::GoTo(message.event))}>{ t!("Go to {at}", at = ms(message.at)) }</button> }
@@ -90,7 +91,8 @@ fn message(
 }
 
 fn fork(evidence: &Evidence, fork: &Fork) -> Html {
-    let (membership, overlap) = (&evidence.cast, fork.overlap());
+    let membership = &evidence.cast;
+    let overlap = fork.overlap();
     let voters = fork.0[0].signers | fork.0[1].signers;
     let row = |quorum: &Quorum| {
         let signature = |node| {
@@ -104,12 +106,13 @@ fn fork(evidence: &Evidence, fork: &Fork) -> Html {
             </div>
         }
     };
-    let upshot = match overlap.is_empty() {
-        true => t!("The two quorums do not overlap, so nobody had to sign both.").into(),
-        false => t!(
+    let upshot = if overlap.is_empty() {
+        t!("The two quorums do not overlap, so nobody had to sign both.").into()
+    } else {
+        t!(
             "In both quorums: {nodes}.",
             nodes = names(membership, overlap)
-        ),
+        )
     };
     html! {
         <section class="fork">

@@ -36,7 +36,8 @@ fn toggled(picked: &[Statement], tapped: Statement) -> Vec<Statement> {
 pub(super) fn Hearing(Props { evidence, on_pick }: &Props) -> Html {
     let picked = use_state(Vec::new);
     let pick = {
-        let (picked, on_pick) = (picked.clone(), on_pick.clone());
+        let picked = picked.clone();
+        let on_pick = on_pick.clone();
         Callback::from(move |tapped| {
             let all = toggled(&picked, tapped);
             on_pick.emit(all.clone());

@@ -31,11 +31,10 @@ impl Picking<'_> {
 
 /// The witnesses' timeouts, and the table. If it `is_lit`, the cells that a proof cites stand out.
 pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_>>) -> Html {
-    let (membership, tables) = (&evidence.cast, &evidence.tables);
-    let (columns, is_narrow) = (
-        membership.servers(),
-        membership.servers() > MAX_WIDE_COLUMNS,
-    );
+    let membership = &evidence.cast;
+    let tables = &evidence.tables;
+    let columns = membership.servers();
+    let is_narrow = membership.servers() > MAX_WIDE_COLUMNS;
     let cell = |chips: &Vec<Chip>| {
         let class = (is_lit && chips.iter().any(|chip| chip.is_cited)).then_some("lit");
         html! {
@@ -53,7 +52,8 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_
         html! { <tbody><tr class="topic"><th scope="rowgroup" colspan={(columns + 1).to_string()}><span>{ &table.heading }</span></th></tr>{ for table.rows.iter().map(row) }</tbody> }
     };
     let suspicion = |(node, by): &(NodeId, Servers)| {
-        let (node, nodes) = (membership.name(*node), names(membership, *by));
+        let node = membership.name(*node);
+        let nodes = names(membership, *by);
         html! { <p class="suspicion">{ mark(Standing::Suspected) }<span>{ t!("At {nodes}, a timer expired while waiting for {node}.", nodes, node) }</span></p> }
     };
     let sender = |node| html! { <th scope="col">{ membership.short(NodeId(node)) }</th> };
@@ -87,11 +87,10 @@ pub(super) fn chip(chip: &Chip, is_narrow: bool) -> Html {
         "said-value",
         ["value-a", "value-b"].get(chip.place).copied()
     );
-    match is_narrow && chip.short != chip.name {
-        true => {
-            html! { <span {class} role="img" aria-label={chip.name.clone()}>{ &chip.short }</span> }
-        }
-        false => html! { <span {class}>{ &chip.name }</span> },
+    if is_narrow && chip.short != chip.name {
+        html! { <span {class} role="img" aria-label={chip.name.clone()}>{ &chip.short }</span> }
+    } else {
+        html! { <span {class}>{ &chip.name }</span> }
     }
 }
 

@@ -11,7 +11,9 @@ use yew::prelude::*;
 
 /// The marks at the present instant.
 pub(super) fn marks(view: &View) -> Html {
-    let (layout, scale, chosen) = (view.layout(), view.ui.viewport.scale, chosen(view));
+    let layout = view.layout();
+    let scale = view.ui.viewport.scale;
+    let chosen = chosen(view);
     let standings = view.standings(chosen);
     let place = |node: NodeId| {
         let shape = layout.nodes.get(node.index())?;

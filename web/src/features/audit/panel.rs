@@ -37,7 +37,8 @@ impl Reading {
 
 #[component]
 pub(super) fn AuditPanel(context: &PageContext) -> Html {
-    let (view, chosen) = (&context.view, chosen(&context.view));
+    let view = &context.view;
+    let chosen = chosen(&context.view);
     let kept = use_mut_ref(|| None::<Reading>);
     let reading = kept.take().filter(|it| it.serves(view));
     let reading = reading.unwrap_or_else(|| Reading {
@@ -60,10 +61,8 @@ pub(super) fn AuditPanel(context: &PageContext) -> Html {
 
 /// A button for each server's log, and one for all.
 fn choice(context: &PageContext, chosen: Servers) -> Html {
-    let (membership, bits) = (
-        &context.view.scenario.membership,
-        context.view.ui.selection.witnesses,
-    );
+    let membership = &context.view.scenario.membership;
+    let bits = context.view.ui.selection.witnesses;
     let servers = membership.servers().clamp(1, MAX_SERVERS);
     let button = |label: String, is_on: bool, bits: u64| {
         html! { <button type="button" class="button" aria-pressed={is_on.to_string()} onclick={context.on(UiAction::Witnesses(bits))}>{ label }</button> }

@@ -97,7 +97,9 @@ async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
 
 /// Evaluates a step with its own seeds.
 pub(super) fn evaluate(step: &Rc<Step>, file: &str, link: &Scope<LessonEditor>) -> Job {
-    let (step, file, link) = (Rc::clone(step), file.to_owned(), link.clone());
+    let step = Rc::clone(step);
+    let file = file.to_owned();
+    let link = link.clone();
     Job::spawn(async move {
         let result = run(&step, &file, None).await;
         link.send_message(Message::Evaluated(Box::new(result)));
@@ -112,7 +114,8 @@ fn seeds(step: &Step) -> Vec<Option<u64>> {
 impl Check {
     /// Starts to check the draft's own lessons. Each step is checked until a seed gives an error.
     pub(super) fn start(parsed: &Parsed, link: &Scope<LessonEditor>) -> Self {
-        let (mut steps, mut lessons) = (Vec::new(), Vec::new());
+        let mut steps = Vec::new();
+        let mut lessons = Vec::new();
         for entry in parsed.course.iter().flat_map(|course| &course.lessons) {
             lessons.extend(
                 entry
@@ -214,9 +217,10 @@ impl Check {
 /// The tab with the check's progress and findings.
 pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
     let check = &editor.check;
-    let label = match check.is_running() {
-        true => t!("Cancel"),
-        false => t!("Check again"),
+    let label = if check.is_running() {
+        t!("Cancel")
+    } else {
+        t!("Check again")
     };
     html! {
         <div class="draft-check">

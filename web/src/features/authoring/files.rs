@@ -50,7 +50,8 @@ fn read_as(
     encoding: Option<&'static str>,
     link: &Scope<LessonEditor>,
 ) {
-    let (decoder, editor) = (Decoder::new(encoding), link.clone());
+    let decoder = Decoder::new(encoding);
+    let editor = link.clone();
     link.send_future(tasks::tracked(async move {
         let mut read = Vec::new();
         for file in &files {
@@ -110,7 +111,8 @@ pub(super) fn picker(
 }
 
 pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
-    let (draft, earlier) = (&editor.store.draft, &editor.store.earlier);
+    let draft = &editor.store.draft;
+    let earlier = &editor.store.earlier;
     let accept = if editor.parsed.is_course {
         ALL_TYPES
     } else {
@@ -176,9 +178,11 @@ struct ChaptersProps {
 /// The choice of a built-in chapter to copy.
 #[component]
 fn Chapters(props: &ChaptersProps) -> Html {
-    let (course, select) = (use_memo((), |()| library::course()), use_node_ref());
+    let course = use_memo((), |()| library::course());
+    let select = use_node_ref();
     let onclick = {
-        let (select, start) = (select.clone(), props.start.clone());
+        let select = select.clone();
+        let start = props.start.clone();
         Callback::from(move |_| {
             let chosen = select.cast::<HtmlSelectElement>();
             if let Some(copy) = chosen.and_then(|chosen| copy_of(&chosen.value())) {

@@ -32,7 +32,8 @@ pub(super) fn is_narrow() -> bool {
 }
 
 pub(super) fn frame(editor: &LessonEditor, ctx: &Context<LessonEditor>) -> Html {
-    let (context, link) = (ctx.props(), ctx.link());
+    let context = ctx.props();
+    let link = ctx.link();
     let open = is_open(context);
     // The page would open what is dropped or pasted as a run, so these events stop here.
     let ondragover = Callback::from(|event: DragEvent| {
@@ -155,7 +156,8 @@ fn hand_out(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEdi
 }
 
 fn footer(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEditor>) -> Html {
-    let (report, store) = (&editor.report, &editor.store);
+    let report = &editor.report;
+    let store = &editor.store;
     let file = store.draft.file.clone();
     html! {
         <>

@@ -84,11 +84,13 @@ impl Prepared {
 pub(crate) fn HandOut(props: &HandOutProps) -> Html {
     let prepared = use_state(|| None::<Result<Rc<Prepared>, String>>);
     let setter = prepared.setter();
-    let (terms, withhold) = (&props.terms, props.terms.is_withheld());
+    let terms = &props.terms;
+    let withhold = props.terms.is_withheld();
     use_effect_with(
         (Rc::clone(&props.own), withhold),
         move |&(ref own, withhold)| {
-            let (own, current) = (Rc::clone(own), Rc::new(Cell::new(true)));
+            let own = Rc::clone(own);
+            let current = Rc::new(Cell::new(true));
             let wanted = Rc::clone(&current);
             tasks::spawn(async move {
                 let result = Prepared::of(&own, withhold).await;
@@ -254,12 +256,13 @@ impl Download {
             }
         };
         let saved = download::blob(&bytes, media_type).and_then(|it| download::save(&name, &it));
-        Ok(match saved.map_err(js::message)? {
-            true => t!("{name} was downloaded.", name),
-            false => t!(
+        Ok(if saved.map_err(js::message)? {
+            t!("{name} was downloaded.", name)
+        } else {
+            t!(
                 "If {name} was not downloaded, open this page in a tab of its own.",
                 name
-            ),
+            )
         })
     }
 }
@@ -279,8 +282,9 @@ fn Downloads(props: &DownloadsProps) -> Html {
     let busy = use_state(|| false);
     let outcome = use_state(|| Ok::<String, String>(String::new()));
     let button = |kind: &'static Download| {
-        let (prepared, working, outcome) =
-            (Rc::clone(&props.prepared), busy.clone(), outcome.clone());
+        let prepared = Rc::clone(&props.prepared);
+        let working = busy.clone();
+        let outcome = outcome.clone();
         let query = props.query.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             if *working {
@@ -288,8 +292,9 @@ fn Downloads(props: &DownloadsProps) -> Html {
             }
             working.set(true);
             outcome.set(Ok(t!("Packing the files…").into()));
-            let (prepared, working, outcome) =
-                (Rc::clone(&prepared), working.clone(), outcome.clone());
+            let prepared = Rc::clone(&prepared);
+            let working = working.clone();
+            let outcome = outcome.clone();
             let query = query.clone();
             tasks::spawn(async move {
                 outcome.set(kind.offer(&prepared, &query).await);

@@ -214,7 +214,8 @@ impl Component for LessonEditor {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &PageContext) -> bool {
-        let (was, is) = (is_open(before), is_open(ctx.props()));
+        let was = is_open(before);
+        let is = is_open(ctx.props());
         match (was, is) {
             (false, true) => self.open(ctx),
             (true, false) => {
@@ -344,7 +345,8 @@ impl LessonEditor {
 
     /// Loads the files to edit. Playback pauses, so that a captured time does not move.
     fn open(&mut self, ctx: &Context<Self>) {
-        let (context, link) = (ctx.props(), ctx.link());
+        let context = ctx.props();
+        let link = ctx.link();
         if context.view.clock.playing {
             context.act.emit(Navigation::Toggle.into());
         }
@@ -482,9 +484,10 @@ impl LessonEditor {
         self.store.save();
         self.report = Report::default();
         self.check.outdate();
-        match file == self.store.draft.file {
-            true => self.parse(link),
-            false => self.reset(link),
+        if file == self.store.draft.file {
+            self.parse(link)
+        } else {
+            self.reset(link)
         }
         result
     }
@@ -501,7 +504,8 @@ impl LessonEditor {
                 Err(why) => self.show_error(&t!("The files cannot be opened: {why}.", why)),
             };
         }
-        let (mut draft, mut links) = (self.store.draft.clone(), Vec::new());
+        let mut draft = self.store.draft.clone();
+        let mut links = Vec::new();
         let description = t!("Describe the image");
         let folder = Bundle::image_path(&draft.file, "").unwrap_or_default();
         for (name, content) in &files {
@@ -522,7 +526,8 @@ impl LessonEditor {
         self.change_files(|old| *old = draft, link);
         if !links.is_empty() {
             let caret = if has_text { usize::MAX } else { self.caret };
-            let (links, selected) = (links.join("\n\n"), if has_text { "" } else { description });
+            let links = links.join("\n\n");
+            let selected = if has_text { "" } else { description };
             self.edit(lesson_text::add_paragraph(
                 self.text(),
                 caret,

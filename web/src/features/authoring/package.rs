@@ -35,9 +35,10 @@ pub(crate) async fn with_images(own: &OwnLessons) -> Bundle {
 /// The name under which the main file is saved, which `?lesson=` must accept.
 pub(crate) fn main_name(bundle: &Bundle) -> &str {
     let name = bundle.main.as_str();
-    match site::is_inside(name) && !name.contains('/') && site::is_lesson_name(name) {
-        true => name,
-        false => "lesson.md",
+    if site::is_inside(name) && !name.contains('/') && site::is_lesson_name(name) {
+        name
+    } else {
+        "lesson.md"
     }
 }
 

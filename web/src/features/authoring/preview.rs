@@ -52,7 +52,8 @@ fn section(
     let plain = |text: &Prose| prose(text, &Figures::default(), images);
     let (place, title, body) = match (editor.section, editor.parsed.step(editor.section)) {
         (Section::Step(index), Some(step)) => {
-            let (number, all) = ((index + 1).min(lesson.steps.len()), lesson.steps.len());
+            let number = (index + 1).min(lesson.steps.len());
+            let all = lesson.steps.len();
             let result = editor.result.clone().unwrap_or_default();
             let place = t!("Step {number} of {all}", number, all);
             (place, step_title(step), self::step(step, &result, images))

@@ -14,7 +14,8 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 pub(super) fn source(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
-    let (file, found) = (&editor.store.draft.file, current_findings(editor));
+    let file = &editor.store.draft.file;
+    let found = current_findings(editor);
     let marks = found.iter().filter(|finding| finding.file == *file);
     let marks: Vec<_> = marks
         .filter_map(|mark| Some((mark.position?.0, mark.is_error)))
@@ -86,7 +87,8 @@ fn toolbar(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
 /// A list of errors and warnings; each leads to its line.
 pub(super) fn findings(all: &[Finding], open: &str, link: &Scope<LessonEditor>) -> Html {
     let item = |finding: &Finding| {
-        let (file, position) = (finding.file.clone(), finding.position);
+        let file = finding.file.clone();
+        let position = finding.position;
         let place = match (finding.is_error, position) {
             (true, Some((line, _))) => t!("Error on line {line}", line),
             (false, Some((line, _))) => t!("Warning on line {line}", line),

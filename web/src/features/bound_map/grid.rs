@@ -72,15 +72,18 @@ fn rows(props: &Props, selected: Cell, point: &Callback<Cell>) -> Html {
         (sizes, traitors.rev().collect())
     };
     let row = |row: &u16| {
-        let place = |column: &u16| match props.upright {
-            true => Cell {
-                n: *row,
-                f: *column,
-            },
-            false => Cell {
-                n: *column,
-                f: *row,
-            },
+        let place = |column: &u16| {
+            if props.upright {
+                Cell {
+                    n: *row,
+                    f: *column,
+                }
+            } else {
+                Cell {
+                    n: *column,
+                    f: *row,
+                }
+            }
         };
         let cells = columns.iter().map(place);
         html! { <tr><th scope="row">{ row }</th>{ for cells.map(|it| square(props, it, selected, point)) }</tr> }
@@ -88,9 +91,10 @@ fn rows(props: &Props, selected: Cell, point: &Callback<Cell>) -> Html {
     let header = |column: &u16| html! { <th scope="col">{ column }</th> };
     let headers = html! { <tr><td></td>{ for columns.iter().map(header) }</tr> };
     let rows: Html = rows.iter().map(row).collect();
-    match props.upright {
-        true => html! { <>{ headers }{ rows }</> },
-        false => html! { <>{ rows }{ headers }</> },
+    if props.upright {
+        html! { <>{ headers }{ rows }</> }
+    } else {
+        html! { <>{ rows }{ headers }</> }
     }
 }
 
@@ -100,7 +104,8 @@ fn id(cell: Cell) -> String {
 
 /// One cell. Those that are just within the bound carry its line on their outer edges.
 fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> Html {
-    let (survey, Cell { n, f }) = (&props.survey, cell);
+    let survey = &props.survey;
+    let Cell { n, f } = cell;
     if !survey.has(cell) {
         return html! { <td></td> };
     }
@@ -117,7 +122,8 @@ fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> 
         None => mark.map_or_default(sign),
     };
     let onkeydown = {
-        let (survey, upright) = (survey.clone(), props.upright);
+        let survey = survey.clone();
+        let upright = props.upright;
         move |event: KeyboardEvent| {
             if let Some(next) = neighbour(&survey, cell, &event.key(), upright) {
                 event.prevent_default();

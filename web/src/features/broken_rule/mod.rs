@@ -34,7 +34,8 @@ const SLICE: f64 = 8.0;
 
 /// The banner, if a protocol rule is removed. It does not name the rule while faults are hidden.
 fn banner(context: &PageContext) -> Html {
-    let (ui, scenario) = (&context.view.ui, &context.view.scenario);
+    let ui = &context.view.ui;
+    let scenario = &context.view.scenario;
     let Some(name) = removable::removed(&scenario.settings) else {
         return Html::default();
     };
@@ -94,10 +95,12 @@ struct Props {
 /// hint and the solution.
 #[component]
 fn Challenge(Props { context, rule }: &Props) -> Html {
-    let (view, hinted) = (&context.view, use_state(|| false));
+    let view = &context.view;
+    let hinted = use_state(|| false);
     let verdict = use_verdict(&view.scenario, rule.property);
     let (class, text) = challenge_status(view, rule, verdict);
-    let (is_hinted, hint) = (*hinted, Callback::from(move |_| hinted.set(!*hinted)));
+    let is_hinted = *hinted;
+    let hint = Callback::from(move |_| hinted.set(!*hinted));
     let show = UiAction::ShowDialog(Some(Dialog::Counterexample { searches: false }));
     html! {
         <div class={classes!("challenge", class)}>
@@ -118,7 +121,8 @@ fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Ending
     let checked = use_state(|| None::<(Rc<Scenario>, Ending)>);
     let set_verdict = checked.setter();
     use_effect_with(Rc::clone(scenario), move |attempt| {
-        let (attempt, wanted) = (Rc::clone(attempt), Rc::new(()));
+        let attempt = Rc::clone(attempt);
+        let wanted = Rc::new(());
         let alive = Rc::downgrade(&wanted);
         spawn_local(async move {
             let mut judging = Evaluation::new(&attempt, rules::without(&attempt, None), property);

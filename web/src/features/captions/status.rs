@@ -29,7 +29,8 @@ pub(crate) fn hint(context: &PageContext) -> Html {
 pub(crate) fn first_hint(context: &PageContext) -> Html {
     /// Its size in CSS pixels, at the default text size.
     const SIZE: (f32, f32) = (120.0, 32.0);
-    let (view, viewport) = (&context.view, &context.view.ui.viewport);
+    let view = &context.view;
+    let viewport = &context.view.ui.viewport;
     let zoom = viewport.scale / viewport.text_scale;
     let is_busy = view.clock.playing || view.present.in_flight_by_kind.iter().any(|it| *it > 0);
     let size = (SIZE.0 / zoom, SIZE.1 / zoom);
@@ -76,7 +77,8 @@ fn link_drag_hint(view: &View, stroke: Stroke) -> String {
     let layout = view.layout();
     match (layout.node_at(stroke.from), layout.node_at(stroke.to)) {
         (Some(from), Some(to)) if from != to => {
-            let (from, to) = (view.short_name(from), view.short_name(to));
+            let from = view.short_name(from);
+            let to = view.short_name(to);
             t!("Link {from} – {to}: release to select it.", from, to)
         }
         _ => t!("Drag to another node to select the link between the two.").into(),
@@ -86,7 +88,8 @@ fn link_drag_hint(view: &View, stroke: Stroke) -> String {
 /// The name of the selected or hovered item, with buttons for its menu and to deselect it.
 pub(crate) fn chip(context: &PageContext) -> Html {
     let view = &context.view;
-    let (hovered, chosen) = (view.ui.selection.hovered, view.ui.selection.current);
+    let hovered = view.ui.selection.hovered;
+    let chosen = view.ui.selection.current;
     // A lesson's reply already names the event that it highlights.
     let study = view.ui.place.study.as_ref();
     let evidence = study.and_then(|study| study.explained_outcome()?.evidence);

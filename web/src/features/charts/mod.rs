@@ -126,7 +126,8 @@ fn parameter_field(context: &PageContext, chart: &Chart) -> Html {
 
 /// Moves the chart cursor with the arrow keys.
 fn on_key(context: &PageContext) -> Callback<KeyboardEvent> {
-    let (act, reading) = (context.act.clone(), context.view.ui.bottom.cursor);
+    let act = context.act.clone();
+    let reading = context.view.ui.bottom.cursor;
     let (columns, rows) = context
         .view
         .plot
@@ -210,7 +211,8 @@ fn table(table: &Table) -> Html {
 
 /// The open chart with its caption, and the same chart for a lesson's second run.
 fn charts(context: &PageContext) -> Html {
-    let (view, [first, second]) = (&context.view, painter::canvases());
+    let view = &context.view;
+    let [first, second] = painter::canvases();
     let is_open = matches!(view.ui.bottom.panel, BottomPanel::Chart(_));
     let description = view.plot.as_ref().map(|plot| plot.caption.clone());
     let second = view.comparison.as_ref().and_then(|run| {

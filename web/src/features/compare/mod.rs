@@ -88,7 +88,8 @@ fn stages(context: &PageContext) -> Html {
 /// The canvas and the footer of a comparison run.
 fn stage(context: &PageContext, other: Option<&ComparisonRun>, canvas: &NodeRef) -> Html {
     let label = other.map(|other| {
-        let (title, stage) = (&other.title, describe(&other.present, None));
+        let title = &other.title;
+        let stage = describe(&other.present, None);
         match removable::removed(&other.scenario.settings) {
             Some(_) => format!("{}. {title}. {stage}", t!("Broken protocol")),
             None => format!("{title}. {stage}"),

@@ -92,7 +92,8 @@ struct VariationSelectProps {
 /// The list of variations. A component of its own, so that playback does not revalidate each one.
 #[component]
 fn VariationSelect(props: &VariationSelectProps) -> Html {
-    let (scenario, chosen) = (&props.scenario, props.chosen.as_ref());
+    let scenario = &props.scenario;
+    let chosen = props.chosen.as_ref();
     let mut all = vec![(AttrValue::default(), AttrValue::from(t!("Nothing")))];
     let mut groups = vec![AttrValue::default()];
     let mut known = chosen.is_none();
@@ -121,9 +122,10 @@ fn results(context: &PageContext, second: &ComparisonRun) -> Html {
     let (result, difference) = view.compare_with(second);
     let has_three = view.third_run.is_some();
     let is_same = view.present.spec == second.present.spec;
-    let here = match is_same {
-        true => t!("This run"),
-        false => short_title(view.present.spec),
+    let here = if is_same {
+        t!("This run")
+    } else {
+        short_title(view.present.spec)
     };
     let others = view.compared_runs().map(|run| (&*run.title, &*run.present));
     let runs: Vec<(&str, &Present)> = once((here, &*view.present)).chain(others).collect();
@@ -137,9 +139,10 @@ fn results(context: &PageContext, second: &ComparisonRun) -> Html {
     let row = |(name, values): &Row| {
         html! { <tr key={name.clone()}><th scope="row">{ name }</th>{ for values.iter().map(|value| html! { <td>{ value }</td> }) }</tr> }
     };
-    let label = match has_three {
-        true => t!("How the three runs compare so far"),
-        false => t!("How the two runs compare so far"),
+    let label = if has_three {
+        t!("How the three runs compare so far")
+    } else {
+        t!("How the two runs compare so far")
     };
     html! {
         <section class={classes!("futures", "theory", has_three.then_some("three"))} aria-label={label}>
@@ -162,7 +165,8 @@ fn results(context: &PageContext, second: &ComparisonRun) -> Html {
 
 /// The button that makes a comparison run the only one.
 fn alone_button(context: &PageContext, other: &ComparisonRun) -> Html {
-    let (act, scenario) = (context.act.clone(), Rc::clone(&other.scenario));
+    let act = context.act.clone();
+    let scenario = Rc::clone(&other.scenario);
     let onclick = Callback::from(move |_: MouseEvent| {
         act.emit(UiAction::Compare(None).into());
         act.emit(Change::Watch(Rc::clone(&scenario)).into());

@@ -29,10 +29,13 @@ pub(super) fn Finder(
 ) -> Html {
     let scenario = &context.view.scenario;
     let inputs = use_state(|| SearchForm::new(scenario));
-    let (report, pane) = (use_state(|| None::<Report>), use_node_ref());
+    let report = use_state(|| None::<Report>);
+    let pane = use_node_ref();
     let searcher = use_memo((), |()| Searcher::new(report.setter()));
     use_effect_with(is_shown.then_some(*rule), {
-        let (inputs, searcher, scenario) = (inputs.clone(), searcher.clone(), scenario.clone());
+        let inputs = inputs.clone();
+        let searcher = searcher.clone();
+        let scenario = scenario.clone();
         let example = report.as_ref().and_then(Report::example).cloned();
         move |shown| {
             let Some(rule) = *shown else {
@@ -64,7 +67,8 @@ pub(super) fn Finder(
         return Html::default();
     }
     let change = {
-        let (inputs, searcher) = (inputs.setter(), searcher.clone());
+        let inputs = inputs.setter();
+        let searcher = searcher.clone();
         Callback::from(move |changed: SearchForm| {
             searcher.clear();
             inputs.set(changed);
@@ -91,9 +95,10 @@ pub(super) fn Finder(
 fn search_scenario(scenario: &Scenario, rule: Option<&RemovableRule>) -> Scenario {
     let stored = rules::removed(scenario).and_then(|it| Scenario::parse(it.counterexample).ok());
     let name = rule.map(|rule| rule.name);
-    match stored.is_some_and(|it| it.unannotated() == scenario.unannotated()) {
-        true => rules::without(&Scenario::of(scenario.spec), name),
-        false => rules::without(scenario, name),
+    if stored.is_some_and(|it| it.unannotated() == scenario.unannotated()) {
+        rules::without(&Scenario::of(scenario.spec), name)
+    } else {
+        rules::without(scenario, name)
     }
 }
 
@@ -105,7 +110,8 @@ fn actions(
     report: Option<&Report>,
     searcher: &Searcher,
 ) -> Html {
-    let (searcher, inputs) = (searcher.clone(), inputs.clone());
+    let searcher = searcher.clone();
+    let inputs = inputs.clone();
     let (label, onclick) = match report.map(|report| &report.stage) {
         Some(Stage::Searching(_)) => (t!("Cancel"), Callback::from(move |_| searcher.stop())),
         Some(Stage::Shrinking(_)) => (

@@ -76,7 +76,8 @@ fn counterexample(context: &PageContext) -> Html {
 
 #[component]
 fn Contents(context: &PageContext) -> Html {
-    let (scenario, choice) = (&context.view.scenario, use_state_eq(|| None::<Chosen>));
+    let scenario = &context.view.scenario;
+    let choice = use_state_eq(|| None::<Chosen>);
     let opened = match context.view.ui.place.dialog {
         Some(Dialog::Counterexample { searches }) => Some(searches),
         _ => None,

@@ -52,7 +52,8 @@ pub(super) fn details(context: &PageContext, report: &Report) -> Html {
 }
 
 fn rate(report: &Report) -> Html {
-    let (runs, workers) = (report.coverage.runs, report.workers as u64);
+    let runs = report.coverage.runs;
+    let workers = report.workers as u64;
     let rate = runs as f64 / report.seconds.max(0.001);
     if runs == 0 {
         return html! { <p class="hint rate">{ t!("The first runs have not finished.") }</p> };

@@ -98,7 +98,8 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
         scenario: &context.view.scenario,
         kinds: context.view.present.kinds,
     };
-    let (act, shown) = (context.act.clone(), Rc::clone(path));
+    let act = context.act.clone();
+    let shown = Rc::clone(path);
     let choose = Callback::from(move |index: Option<usize>| {
         let target = index
             .and_then(|index| shown.segments.get(index))
@@ -109,7 +110,8 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
         state.set(index);
         act.emit(UiAction::Hover(target).into());
     });
-    let (index, last) = (chosen.unwrap_or(0), path.segments.len().saturating_sub(1));
+    let index = chosen.unwrap_or(0);
+    let last = path.segments.len().saturating_sub(1);
     let onkeydown = arrow_keys(index, last, choose.clone());
     let on_tab = choose.clone();
     let onfocus = Callback::from(move |event: FocusEvent| {

@@ -52,9 +52,10 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
             };
             cell(it.with_leader.as_ref(), index == home, &label)
         });
-        let title = match placement.leader_changes {
-            true => t!("Move the first leader"),
-            false => t!("Move the leader"),
+        let title = if placement.leader_changes {
+            t!("Move the first leader")
+        } else {
+            t!("Move the leader")
         };
         html! { <tr><th scope="row">{ title }</th>{ for cells }</tr> }
     });

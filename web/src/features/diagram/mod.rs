@@ -34,7 +34,8 @@ impl Feature for Entry {
             state.ui.viewport.text_scale = theme.scale;
             state.ui.viewport.scale = theme.scale;
         }
-        let (version, now) = (pictures::diagram_version(state), state.track.session.now());
+        let version = pictures::diagram_version(state);
+        let now = state.track.session.now();
         CANVASES.with_borrow_mut(|[first, second]| {
             let built = first.show(version, theme, &mut |size| {
                 state.pictures.diagram_width = size.0;
@@ -103,7 +104,8 @@ fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
 /// The vertical wheel zooms around the pointer; the horizontal wheel, or Shift, pans.
 fn wheel_action(event: &WheelEvent, width: f64) -> Action {
     event.prevent_default();
-    let (across, down) = (event.delta_x(), event.delta_y());
+    let across = event.delta_x();
+    let down = event.delta_y();
     if across.abs() > down.abs() {
         return Action::Pointer(Pointer::Pan(across / width));
     }

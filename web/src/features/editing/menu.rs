@@ -33,7 +33,8 @@ pub(crate) fn Menu(context: &PageContext) -> Html {
 
 #[component]
 fn OpenMenu(context: &PageContext) -> Html {
-    let (view, menu) = (&context.view, use_node_ref());
+    let view = &context.view;
+    let menu = use_node_ref();
     // The page that is shown, and the one before it.
     let pages = use_state(|| (FIRST, FIRST));
     let (page, from) = *pages;
@@ -41,7 +42,8 @@ fn OpenMenu(context: &PageContext) -> Html {
     use_effect_with(view.ui.tools.menu_cause == MenuCause::Click, {
         let close = context.on(UiAction::Menu(None));
         move |_| {
-            let (before, outside) = (focus::focused(), press_outside(close));
+            let before = focus::focused();
+            let outside = press_outside(close);
             move || {
                 drop(outside);
                 focus::restore(before);

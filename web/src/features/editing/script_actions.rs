@@ -39,9 +39,10 @@ pub(crate) fn ScriptActions(context: &PageContext) -> Html {
         let moved = dragged.filter(|(which, _)| *which == index);
         let at = moved.map_or(action.at, |(_, at)| at);
         // A node reference such as `leader` is resolved only once the action has begun.
-        let label = match moved.is_some() || action.at > view.present.now {
-            true => narrator.describe_action(&action.unbound()),
-            false => narrator.describe_action(action),
+        let label = if moved.is_some() || action.at > view.present.now {
+            narrator.describe_action(&action.unbound())
+        } else {
+            narrator.describe_action(action)
         };
         let position = format!("left:{}", x(view.timeline.fraction(at)));
         html! {
@@ -67,11 +68,9 @@ fn on_drag(
     index: usize,
     dragged: &UseStateHandle<Option<Dragged>>,
 ) -> Callback<PointerEvent> {
-    let (act, dragged, timeline) = (
-        context.act.clone(),
-        dragged.clone(),
-        context.view.timeline.clone(),
-    );
+    let act = context.act.clone();
+    let dragged = dragged.clone();
+    let timeline = context.view.timeline.clone();
     Callback::from(move |event: PointerEvent| {
         let handle = event.target_unchecked_into::<Element>();
         let Some(track) = handle.closest(".scrub").ok().flatten() else {
@@ -96,7 +95,8 @@ fn on_release(
     at: Time,
     dragged: &UseStateHandle<Option<Dragged>>,
 ) -> Callback<PointerEvent> {
-    let (act, dragged) = (context.act.clone(), dragged.clone());
+    let act = context.act.clone();
+    let dragged = dragged.clone();
     Callback::from(move |_| {
         act.emit(match *dragged {
             Some((index, to)) => move_action(index, to),

@@ -35,7 +35,8 @@ struct Fields<'a> {
 
 /// The form; `now` is the time of a new note, in milliseconds.
 pub(super) fn form(editor: &EditorDialog, now: u64, link: &Scope<EditorDialog>) -> Html {
-    let (fields, form) = (Fields { editor, link }, &editor.draft.form);
+    let fields = Fields { editor, link };
+    let form = &editor.draft.form;
     let full = form.notes.len() >= Commentary::MAX_NOTES;
     html! {
         <div class="editor-form">
@@ -129,7 +130,8 @@ impl Fields<'_> {
 
     fn names(&self) -> Html {
         let form = &self.editor.draft.form;
-        let (membership, total) = (&form.base.membership, form.names.len());
+        let membership = &form.base.membership;
+        let total = form.names.len();
         let pages = total.div_ceil(NAMES_PER_PAGE);
         let page = self.editor.names_page.min(pages.saturating_sub(1));
         let nodes = |page: usize| page * NAMES_PER_PAGE..total.min((page + 1) * NAMES_PER_PAGE);

@@ -20,7 +20,8 @@ pub(super) fn now(context: &PageContext) -> u64 {
 }
 
 pub(super) fn frame(editor: &EditorDialog, ctx: &Context<EditorDialog>) -> Html {
-    let (context, link) = (ctx.props(), ctx.link());
+    let context = ctx.props();
+    let link = ctx.link();
     let open = start(context).is_some();
     let onkeydown = link.batch_callback(|event: KeyboardEvent| {
         let applies = event.key() == "Enter" && (event.ctrl_key() || event.meta_key());

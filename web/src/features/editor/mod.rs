@@ -141,7 +141,8 @@ impl Component for EditorDialog {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &PageContext) -> bool {
-        let (was, is) = (start(before), start(ctx.props()));
+        let was = start(before);
+        let is = start(ctx.props());
         if was != is {
             self.pending = None;
             self.open(ctx);
@@ -288,7 +289,9 @@ impl EditorDialog {
     fn synchronize(&mut self, link: &Scope<Self>) {
         self.timer = None;
         self.revision += 1;
-        let (revision, text, link) = (self.revision, self.draft.source.clone(), link.clone());
+        let revision = self.revision;
+        let text = self.draft.source.clone();
+        let link = link.clone();
         match (self.draft.state, &self.draft.scenario) {
             (SourceState::Unchecked, _) => tasks::spawn(async move {
                 let result = source::check(&text).await;

@@ -33,9 +33,10 @@ pub(super) fn entry(view: &View, line: &Line, newest: Option<EventId>, ahead: bo
 /// The line's time; a range for a group that links to its last event.
 fn when(line: &Line) -> String {
     let [from, to] = [line.at, line.last.1].map(|at| decimal(at.ms(), 1));
-    match line.target == line.last.0 && from != to {
-        true => format!("{from}–{to}"),
-        false => from,
+    if line.target == line.last.0 && from != to {
+        format!("{from}–{to}")
+    } else {
+        from
     }
 }
 

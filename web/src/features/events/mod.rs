@@ -61,7 +61,8 @@ struct VisibleLines {
 #[component]
 fn Log(context: &PageContext) -> Html {
     let filter = use_state(LogFilter::default);
-    let (list, now) = (use_node_ref(), use_node_ref());
+    let list = use_node_ref();
+    let now = use_node_ref();
     let view = &context.view;
     let lines = visible_lines(view, &filter);
     // The most recently extended line, which the caption also shows.
@@ -69,7 +70,8 @@ fn Log(context: &PageContext) -> Html {
     let newest = newest.map(|line| line.id);
     {
         // Keep the current time visible, scrolling only the panel.
-        let (list, now) = (list.clone(), now.clone());
+        let list = list.clone();
+        let now = now.clone();
         use_effect_with(newest, move |_| {
             if let (Some(list), Some(now)) = (list.cast(), now.cast()) {
                 scroll_into_view(&list, &now);
@@ -267,7 +269,8 @@ fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
 /// Scrolls the current-time marker near the list's bottom, unless it is already visible.
 fn scroll_into_view(list: &HtmlElement, now: &HtmlElement) {
     let offset = now.offset_top() - list.offset_top();
-    let (top, height) = (list.scroll_top(), list.client_height());
+    let top = list.scroll_top();
+    let height = list.client_height();
     let bottom = offset + now.offset_height();
     // Leave room for some future lines.
     let ahead = if now.next_element_sibling().is_some() {

@@ -44,7 +44,8 @@ pub(super) async fn strip(
     if !view.ui.allows(Fact::Future) {
         return Err(t!("answer the question first").into());
     }
-    let (scenario, (shown, hides_faults)) = (view.whole_scenario(), manner(view));
+    let scenario = view.whole_scenario();
+    let (shown, hides_faults) = manner(view);
     let draw = async {
         let strip = Strip::of(&scenario, &shown, hides_faults).await;
         strip.svg(&main_title(view), size).await
@@ -84,7 +85,8 @@ pub(super) async fn record(
         return Err(t!("this browser cannot record video; use the GIF").into());
     }
     let frames = if options.is_paced {
-        let (scenario, (shown, hides_faults)) = (view.whole_scenario(), manner(view));
+        let scenario = view.whole_scenario();
+        let (shown, hides_faults) = manner(view);
         let speed = Some(view.clock.normal_speed);
         let played = animation::frames(&scenario, &shown, speed, hides_faults);
         Vec::from_iter(
@@ -114,9 +116,10 @@ pub(super) async fn record(
         seek: &|at| context.act.emit(Navigation::Seek(at).into()),
         report: progress,
     };
-    let filmed = match is_gif {
-        true => film::gif(&clip).await.map(|blob| (blob, "gif")),
-        false => film::video(&clip).await,
+    let filmed = if is_gif {
+        film::gif(&clip).await.map(|blob| (blob, "gif"))
+    } else {
+        film::video(&clip).await
     };
     context.act.emit(restore_position(view));
     filmed.map_err(js::message)

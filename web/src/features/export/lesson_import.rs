@@ -19,7 +19,8 @@ pub(super) fn open_text(context: &PageContext, text: &str) -> bool {
     {
         CourseAction::OpenLink(link.into())
     } else if is_lesson(text) {
-        let (name, bytes) = ("lesson.md".into(), text.into());
+        let name = "lesson.md".into();
+        let bytes = text.into();
         CourseAction::OpenFiles([DroppedFile { name, bytes }].into())
     } else {
         return false;
@@ -35,13 +36,15 @@ pub(super) async fn open_files(
     files: &[File],
     decoder: &Decoder,
 ) -> Result<bool, (String, String)> {
-    let (mut read, mut found) = (Vec::new(), false);
+    let mut read = Vec::new();
+    let mut found = false;
     for file in files.iter().filter(|file| file.size() <= MAX_BUNDLE as f64) {
         // A folder cannot be read.
         let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
             continue;
         };
-        let (name, bytes) = (file.name(), Uint8Array::new(&buffer).to_vec());
+        let name = file.name();
+        let bytes = Uint8Array::new(&buffer).to_vec();
         if Bundle::image_type(&name).is_some() {
             read.push(DroppedFile { name, bytes });
             continue;

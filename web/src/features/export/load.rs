@@ -33,9 +33,10 @@ impl Controller for Importer {
         if let Some(it) =
             transfer::take().filter(|_| state.ui.place.dialog != Some(Dialog::Checker))
         {
-            match it.files.is_empty() {
-                true => text(PageContext::of(state), it.name.into(), it.text),
-                false => files(PageContext::of(state), it.files),
+            if it.files.is_empty() {
+                text(PageContext::of(state), it.name.into(), it.text)
+            } else {
+                files(PageContext::of(state), it.files)
             }
         }
         true
@@ -163,7 +164,8 @@ fn follow(context: &PageContext, name: &str, text: &str, opened: Result<Opened, 
         }
         (Ok(_), Some(code), Some(window)) => {
             context.act.emit(Action::Ui(UiAction::ShowDialog(None)));
-            let (location, hash) = (window.location(), format!("#s={code}"));
+            let location = window.location();
+            let hash = format!("#s={code}");
             // The address is written with a delay, so it may still name an earlier run. Setting an
             // equal fragment fires no event.
             match location.hash().is_ok_and(|current| current == hash) {

@@ -52,7 +52,8 @@ impl Feature for Entry {
             }),
             Inset::Snippet(context, link, on_written)
             | Inset::Printout(context, link, on_written) => {
-                let (figure, mut scenario) = (&context.view.figure, context.view.whole_scenario());
+                let figure = &context.view.figure;
+                let mut scenario = context.view.whole_scenario();
                 // The author's words hold only for the author's run.
                 if figure.as_ref().is_some_and(|own| own.original.is_some()) {
                     scenario = Rc::new(scenario.without_commentary());
@@ -93,7 +94,8 @@ fn Files(context: &PageContext) -> Html {
     let open = context.view.ui.place.dialog == Some(Dialog::Files);
     let dialog = use_dialog(open);
     {
-        let (job, stop) = (job.clone(), Rc::clone(&stop));
+        let job = job.clone();
+        let stop = Rc::clone(&stop);
         use_effect_with(open, move |open| {
             if !open {
                 stop.borrow().set(true);
@@ -108,7 +110,8 @@ fn Files(context: &PageContext) -> Html {
         let compress = compress.clone();
         Callback::from(move |_: Event| compress.set(!*compress))
     };
-    let (other, size) = (use_state(|| None), use_state(|| None));
+    let other = use_state(|| None);
+    let size = use_state(|| None);
     let saved = &saved(context, *other);
     let whole = full_range(saved);
     // Playback may have gone on into the repeats, which would make up most of a diagram.
@@ -136,7 +139,7 @@ fn Files(context: &PageContext) -> Html {
             if open { <offline::Offline /> }
             <h3>{ t!("Time range to save") }</h3>
             { run_selector(context, &other) }
-            { range_fields(saved, (from, to), whole, &chosen) }
+            { range_fields(saved, from, to, whole, &chosen) }
             { size_selector(&size) }
             <label class="box" hidden={!gzip::is_supported()}><input type="checkbox" checked={*compress} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
             if open { { offers(context, saved, &card) } }
@@ -180,7 +183,8 @@ fn offers(
 }
 
 fn options((from, to): (f64, f64), size: Option<Size>, compress: bool) -> Options {
-    let (from, to) = (instant(from), instant(to));
+    let from = instant(from);
+    let to = instant(to);
     Options {
         range: Stretch { from, to },
         size,
@@ -211,7 +215,8 @@ fn size_selector(size: &UseStateHandle<Option<Size>>) -> Html {
         (Size::Slide.name().into(), t!("Slide (1280 × 720)").into()),
         (Size::Column.name().into(), t!("A4 column (115 mm)").into()),
     ];
-    let (value, size) = (size.map_or("any", Size::name), size.clone());
+    let value = size.map_or("any", Size::name);
+    let size = size.clone();
     let change = Callback::from(move |name: String| size.set(Size::find(&name)));
     let hint = t!("For the stage, the reason, the space-time diagram and exam sheets.");
     html! { <Choice id="figure-size" label={t!("Size of figures")} options={Rc::from(options.as_slice())} {value} {hint} {change} /> }
@@ -273,7 +278,8 @@ fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))>
 /// The time range fields and their three shortcut buttons.
 fn range_fields(
     context: &PageContext,
-    (from, to): (f64, f64),
+    from: f64,
+    to: f64,
     full_range: (f64, f64),
     chosen: &UseStateHandle<Option<(f64, f64)>>,
 ) -> Html {
@@ -314,14 +320,18 @@ fn start_export(
     job: &UseStateHandle<Job>,
     stop: &CancelToken,
 ) -> Callback<MouseEvent> {
-    let (context, job, stop) = (context.clone(), job.clone(), Rc::clone(stop));
+    let context = context.clone();
+    let job = job.clone();
+    let stop = Rc::clone(stop);
     Callback::from(move |_| {
         let own = Rc::new(Cell::new(false));
         stop.replace(Rc::clone(&own));
         job.set(Job::Running(format.title, 0.0));
-        let (context, job) = (context.clone(), job.clone());
+        let context = context.clone();
+        let job = job.clone();
         spawn_local(async move {
-            let (status, stopped) = (job.clone(), Rc::clone(&own));
+            let status = job.clone();
+            let stopped = Rc::clone(&own);
             let progress = Rc::new(move |part: f64| {
                 if !stopped.get() {
                     status.set(Job::Running(format.title, part));
@@ -353,7 +363,8 @@ fn outcome(job: &UseStateHandle<Job>, stop: &CancelToken) -> Html {
     let making = matches!(**job, Job::Running(..));
     let refused = matches!(**job, Job::Failed(_));
     let cancel = {
-        let (job, stop) = (job.clone(), Rc::clone(stop));
+        let job = job.clone();
+        let stop = Rc::clone(stop);
         Callback::from(move |_: MouseEvent| {
             stop.borrow().set(true);
             job.set(Job::Idle);
@@ -380,7 +391,8 @@ struct InlineProps {
 /// A file shown in the page, to copy or to save by hand.
 #[component]
 fn Inline(props: &InlineProps) -> Html {
-    let (field, status) = (use_node_ref(), use_state(String::new));
+    let field = use_node_ref();
+    let status = use_state(String::new);
     let made = &props.made;
     let onclick = copy_callback(text!("The file"), &field, &status);
     let url = made.url.clone();
@@ -412,7 +424,8 @@ fn import_section(context: &PageContext) -> Html {
         })
     };
     let onclick = {
-        let (context, field) = (context.clone(), field.clone());
+        let context = context.clone();
+        let field = field.clone();
         Callback::from(move |_: MouseEvent| {
             if let Some(area) = field.cast::<HtmlTextAreaElement>() {
                 load::text(

@@ -57,9 +57,10 @@ fn content_label(kind: &str) -> &str {
 
 /// The suffix for the instant or time range; empty for a whole run.
 fn when(view: &View, what: &str, range: Stretch) -> String {
-    let end = match view.clock.complete {
-        true => view.clock.horizon,
-        false => view.scenario.until,
+    let end = if view.clock.complete {
+        view.clock.horizon
+    } else {
+        view.scenario.until
     };
     match what {
         "scenario" | "reason" | "story" => String::new(),

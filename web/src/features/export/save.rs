@@ -92,25 +92,27 @@ impl ExportedFile {
             many => format!("{:.0} MB", many / 1e6),
         };
         let name = &self.name;
-        let description = match self.downloaded {
-            true => t!("Saved {name}, {size}.", name, size),
-            false => t!(
+        let description = if self.downloaded {
+            t!("Saved {name}, {size}.", name, size)
+        } else {
+            t!(
                 "{name}, {size}. An embedded page may block downloads, so here is the file itself.",
                 name,
                 size
-            ),
+            )
         };
         let description = format!("{description} {}", self.warnings)
             .trim_end()
             .to_owned();
-        match self.can_reopen {
-            true => description,
-            false => format!(
+        if self.can_reopen {
+            description
+        } else {
+            format!(
                 "{description} {}",
                 t!(
                     "It is too large for this page to reopen. To reopen it here, save a shorter time range."
                 )
-            ),
+            )
         }
     }
 }
@@ -157,7 +159,9 @@ pub(super) async fn export_file(
     options: Options,
     progress: Progress,
 ) -> Result<ExportedFile, String> {
-    let (view, range, size) = (&context.view, options.range, options.size);
+    let view = &context.view;
+    let range = options.range;
+    let size = options.size;
     let mut warnings = String::new();
     let ExportBlob(blob, extension, can_reopen) = match export_format.name {
         "print" => return print(view, range, &*progress).await,
@@ -191,21 +195,21 @@ pub(super) async fn export_file(
                 "csv" => download::csv(&file.blob).map_err(js::message)?,
                 _ => file.blob,
             };
-            match options.compress {
-                true => {
-                    let packed = gzip::compress(&blob).await.map_err(js::message)?;
-                    ExportBlob(packed, extension + ".gz", file.is_importable)
-                }
-                false => ExportBlob(blob, extension, file.is_importable),
+            if options.compress {
+                let packed = gzip::compress(&blob).await.map_err(js::message)?;
+                ExportBlob(packed, extension + ".gz", file.is_importable)
+            } else {
+                ExportBlob(blob, extension, file.is_importable)
             }
         }
     };
     let name = format!("{}.{extension}", names::of(view, export_format.name, range));
     let downloaded = download::save(&name, &blob).map_err(js::message)?;
     let shown = !downloaded && blob.size() < MAX_SHOWN && !extension.ends_with("gz");
-    let text = match shown && !["png", "gif", "webm", "mp4"].contains(&&*extension) {
-        true => JsFuture::from(blob.text()).await.ok(),
-        false => None,
+    let text = if shown && !["png", "gif", "webm", "mp4"].contains(&&*extension) {
+        JsFuture::from(blob.text()).await.ok()
+    } else {
+        None
     };
     Ok(ExportedFile {
         name,
@@ -297,7 +301,7 @@ fn picture(view: &View, size: Option<Size>) -> Result<String, String> {
         .map(|(index, ((view, ..), it))| stage(view, it, bars.get(index), (w, h), &theme));
     Ok(match &Vec::from_iter(drawn)[..] {
         [only] => only.clone(),
-        all => svg::side_by_side(all, (w, h + svg::CAPTION_HEIGHT)),
+        all => svg::side_by_side(all, w, h + svg::CAPTION_HEIGHT),
     })
 }
 
@@ -320,7 +324,8 @@ fn stage(
     size: (f32, f32),
     theme: &Theme,
 ) -> String {
-    let (present, title) = (stage.present, stage.title.as_str());
+    let present = stage.present;
+    let title = stage.title.as_str();
     let mut scene = draw_stage(present, &view.layout(), &stage.view);
     if let Some(bar) = bar {
         bar.draw(&mut scene, at(0.0, view.ui.viewport.stage.1), size.0);
@@ -359,7 +364,8 @@ fn open_chart(view: &View) -> Result<String, String> {
 }
 
 async fn print(view: &View, range: Stretch, progress: &ProgressFn) -> Result<ExportedFile, String> {
-    let (svg, to) = (rows(view, range, progress).await?, range.to);
+    let svg = rows(view, range, progress).await?;
+    let to = range.to;
     let description = t!(
         "From {from} to {to}. Time runs to the right; every message is an arrow.",
         from = range.from,
@@ -399,7 +405,8 @@ async fn rows(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Stri
     if count == 1 {
         return Ok(full);
     }
-    let (first, span) = (range.from.0, range.to.0.saturating_sub(range.from.0));
+    let first = range.from.0;
+    let span = range.to.0.saturating_sub(range.from.0);
     let mut all = String::new();
     for row in 0..count {
         let part = Stretch {

@@ -56,14 +56,16 @@ async fn load_table(kind: TableKind) -> bool {
 /// Shows nothing. Its work ends when the link changes or the dialog closes.
 #[component]
 pub(super) fn SnippetWriter(props: &Props) -> Html {
-    let (scenario, on_written) = (Rc::clone(&props.scenario), props.on_written.clone());
+    let scenario = Rc::clone(&props.scenario);
+    let on_written = props.on_written.clone();
     let shown = props.shown.clone();
     use_effect_with(props.link.clone(), move |link| {
         let link = link.to_string();
         let is_wanted = Rc::new(Cell::new(true));
         let on_removal = Rc::clone(&is_wanted);
         tasks::spawn(async move {
-            let (page, language) = (window::home().unwrap_or_default(), language::current());
+            let page = window::home().unwrap_or_default();
+            let language = language::current();
             let mut snippet = prepared(&scenario, &link).await;
             if let Some(view) = &shown {
                 snippet = snippet.map(|snippet| snippet.as_shown(view));

@@ -27,7 +27,8 @@ pub(super) fn use_table(view: &View) -> (Option<Answer>, bool) {
     let report = latest.setter();
     use_effect_with(Rc::clone(&question), move |question| {
         let is_dropped = Rc::new(Cell::new(false));
-        let (question, is_over) = (Rc::clone(question), Rc::clone(&is_dropped));
+        let question = Rc::clone(question);
+        let is_over = Rc::clone(&is_dropped);
         tasks::spawn(async move {
             let answer = tasks::in_slices(Box::pin(question.answer()), &|| !is_over.get()).await;
             if let Some(answer) = answer {

@@ -51,10 +51,8 @@ impl Feature for Entry {
 fn Panel(context: &PageContext) -> Html {
     let (answer, is_current) = use_table(&context.view);
     // On a phone, the table lies below the first screen. Whoever opens it wants to see it.
-    let (ui, scroll) = (
-        &context.view.ui,
-        context.on(UiAction::ScrollTo(PageRegion::Bottom)),
-    );
+    let ui = &context.view.ui;
+    let scroll = context.on(UiAction::ScrollTo(PageRegion::Bottom));
     let is_below = ui.is_column();
     use_effect_with(is_below && answer.is_some(), move |scrolls| {
         if *scrolls {

@@ -97,10 +97,8 @@ fn names(
             }
         }
         ParameterType::Behaviour => {
-            let (membership, node) = (
-                &view.scenario.membership,
-                draft.get("node").parse().map(NodeId),
-            );
+            let membership = &view.scenario.membership;
+            let node = draft.get("node").parse().map(NodeId);
             let able = |by: NodeFilter| {
                 node.as_ref().map_or(by != NodeFilter::Requesting, |node| {
                     membership.allows(*node, by)

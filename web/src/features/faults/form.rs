@@ -54,7 +54,9 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
     let draft = draft.unwrap_or_else(|| initial_draft(fault, selected, &view.scenario));
     let set = setter(&props.act, draft.clone());
     let onsubmit = {
-        let (draft, parse_error, props) = (draft.clone(), parse_error.clone(), props.clone());
+        let draft = draft.clone();
+        let parse_error = parse_error.clone();
+        let props = props.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             match read(&props.view, fault, &draft) {
@@ -90,10 +92,8 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
     let picking = node_lists::active(fault, view.ui.tools.picking, &view.scenario);
     let how = instruction(picking.is_some(), view.ui.tools.partitioning);
     let field = |parameter: &'static Parameter| {
-        let (error, is_active) = (
-            error(parameter.name),
-            picking.is_some_and(|it| it.name == parameter.name),
-        );
+        let error = error(parameter.name);
+        let is_active = picking.is_some_and(|it| it.name == parameter.name);
         node_list(props, parameter, &draft, &error, is_active)
             .unwrap_or_else(|| field(view, fault, parameter, &draft, &error, &set))
     };
@@ -155,10 +155,8 @@ fn node_list(
     is_active: bool,
 ) -> Option<Html> {
     let candidates = node_lists::candidates(parameter, &props.view.scenario)?;
-    let (listed, set) = (
-        node_lists::listed(draft, parameter.name),
-        setter(&props.act, draft.clone()),
-    );
+    let listed = node_lists::listed(draft, parameter.name);
+    let set = setter(&props.act, draft.clone());
     let button = |node: NodeId| {
         let text = node_lists::toggled(draft, parameter.name, node);
         let onclick = set.reform(move |_| vec![(parameter.name, text.clone())]);
@@ -236,19 +234,21 @@ fn field(
     set: &Callback<Vec<(&'static str, String)>>,
 ) -> Html {
     let id = format!("knob-{}", parameter.name);
-    let (hint_id, error_id) = (format!("{id}-hint"), format!("{id}-error"));
+    let hint_id = format!("{id}-hint");
+    let error_id = format!("{id}-error");
     let describes = if error.is_empty() {
         hint_id.clone()
     } else {
         format!("{error_id} {hint_id}")
     };
-    let (name, invalid) = (parameter.name, (!error.is_empty()).to_string());
+    let name = parameter.name;
+    let invalid = (!error.is_empty()).to_string();
     let typed = set.reform(move |event: InputEvent| {
         let input = event.target_unchecked_into::<HtmlInputElement>();
         vec![(name, input.value())]
     });
     let input = match options_for(view, fault, parameter, draft) {
-        Some(options) => list(&id, &options, (describes, invalid), set),
+        Some(options) => list(&id, &options, describes, invalid, set),
         None => html! {
             <input id={id.clone()} type="text" autocomplete="off" value={draft.get(name).to_string()} placeholder={example(parameter, view.scenario.spec)}
                 aria-describedby={describes} aria-invalid={invalid} oninput={typed} />
@@ -268,7 +268,8 @@ fn field(
 fn list(
     id: &str,
     options: &Options,
-    (describes, invalid): (String, String),
+    describes: String,
+    invalid: String,
     set: &Callback<Vec<(&'static str, String)>>,
 ) -> Html {
     let writes: Vec<_> = options.all.iter().map(|one| one.writes.clone()).collect();

@@ -27,7 +27,8 @@ pub(super) fn Script(context: &PageContext) -> Html {
         Vec::new()
     };
     use_effect_with(rows.len(), {
-        let (list, removed_row) = (list.clone(), removed_row.clone());
+        let list = list.clone();
+        let removed_row = removed_row.clone();
         move |_| {
             if let Some(position) = removed_row.take() {
                 focus(&list, position);

@@ -41,7 +41,8 @@ fn items(menu: &NodeRef) -> Vec<HtmlElement> {
 fn go_to(menu: &NodeRef, item: &HtmlElement) {
     focus(item);
     if let Some(menu) = menu.cast::<Element>() {
-        let (top, bottom) = (item.offset_top(), item.offset_top() + item.offset_height());
+        let top = item.offset_top();
+        let bottom = item.offset_top() + item.offset_height();
         let min_top = menu.scroll_top().max(bottom + 8 - menu.client_height());
         menu.set_scroll_top(min_top.min(top - item.offset_height()));
     }
@@ -61,7 +62,9 @@ pub(super) fn enter(menu: &NodeRef, from: &str) {
 
 /// Handles a key in the menu; false if it is not handled.
 pub(super) fn key(menu: &NodeRef, event: &KeyboardEvent) -> bool {
-    let (items, now, key) = (items(menu), focused(), event.key());
+    let items = items(menu);
+    let now = focused();
+    let key = event.key();
     let count = items.len();
     if count == 0 || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return false;

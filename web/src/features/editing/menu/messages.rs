@@ -47,7 +47,8 @@ impl Pages<'_> {
             let description = if has_editors { &*offer.description } else { "" };
             item(offer.title, description, self.choose(offer))
         }));
-        let (title, mut several) = (t!("Make it a lie"), Vec::new());
+        let title = t!("Make it a lie");
+        let mut several = Vec::new();
         match self.lies {
             [only] => faults.push(item(title, &capital(only.title), self.choose(only))),
             all => several

@@ -221,9 +221,10 @@ impl Pages<'_> {
             let offer = all.iter().find(|offer| offer.fault.name == fault.name)?;
             // The first page applies a system's own action at once, so this one offers its options.
             Some(
-                match self.context.view.scenario.spec.owns(fault) && fault.parameters.len() > 1 {
-                    true => item(&format!("{}…", t(fault.title)), "", self.form(offer)),
-                    false => self.line(offer),
+                if self.context.view.scenario.spec.owns(fault) && fault.parameters.len() > 1 {
+                    item(&format!("{}…", t(fault.title)), "", self.form(offer))
+                } else {
+                    self.line(offer)
                 },
             )
         };
@@ -235,7 +236,8 @@ impl Pages<'_> {
     }
 
     fn variants(&self, offer: &ApplicableFault) -> Html {
-        let (fault, spec) = (offer.fault, self.context.view.scenario.spec);
+        let fault = offer.fault;
+        let spec = self.context.view.scenario.spec;
         // The variants of a restart differ in which disk state survives.
         let disk = fault
             .parameters
@@ -258,7 +260,8 @@ impl Pages<'_> {
 
     /// One fault: it is applied at once, or leads to its variants, or to its form.
     fn line(&self, offer: &ApplicableFault) -> Html {
-        let (fault, title) = (offer.fault, t(offer.fault.title));
+        let fault = offer.fault;
+        let title = t(offer.fault.title);
         let plain = fault.parameters.len() < 2 || fault.family == Family::Control;
         match offer.variants.as_slice() {
             [_, _, ..] => self.opens(fault.name, title),
