@@ -168,9 +168,10 @@ fn leave_for_play(click: MouseEvent) -> MouseEvent {
 
 fn controls(context: &PageContext, figure: &FigureView) -> Html {
     let view = &context.view;
-    let (sign, label) = match view.clock.playing {
-        true => ("pause", t!("Pause")),
-        false => ("play", t!("Play")),
+    let (sign, label) = if view.clock.playing {
+        ("pause", t!("Pause"))
+    } else {
+        ("play", t!("Play"))
     };
     let reset = (figure.original.clone()).map(|run| context.on(Change::Watch(run)));
     let fields = figure.fields.iter();

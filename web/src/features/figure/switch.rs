@@ -41,7 +41,8 @@ fn read(control: &Control) -> Option<Switch> {
             let is_pair = props.step >= 1.0 && (props.reach - props.min - 1.0).abs() < 0.5;
             let is_second = props.value > props.min;
             let other = ends[usize::from(!is_second)];
-            let (change, leave) = (props.change.clone(), props.leave.clone());
+            let change = props.change.clone();
+            let leave = props.leave.clone();
             let text = |end: f64| format!("{end} {}", props.unit).trim().to_owned().into();
             is_pair.then(|| Switch {
                 id: props.id.clone(),

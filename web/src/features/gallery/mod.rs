@@ -43,7 +43,8 @@ struct PresetFilter {
 /// The gallery: one system's presets, or the search results from all systems.
 #[component]
 fn Gallery(context: &PageContext) -> Html {
-    let (filter, rerender) = (use_state(PresetFilter::default), use_force_update());
+    let filter = use_state(PresetFilter::default);
+    let rerender = use_force_update();
     use_effect_with(
         (filter.query.trim().is_empty(), filter.system),
         move |(idle, system)| fetch(if *idle { *system } else { None }, !idle, rerender),
@@ -183,9 +184,10 @@ fn chapter(context: &PageContext, index: usize, runs: &[Run], position: usize) -
     let (system, first) = runs[0];
     let own = context.view.scenario.spec.title == system;
     let chapter = t(first.chapter.title());
-    let title = match own {
-        true => chapter.to_owned(),
-        false => format!("{}: {chapter}", t(system)),
+    let title = if own {
+        chapter.to_owned()
+    } else {
+        format!("{}: {chapter}", t(system))
     };
     let cards = runs.iter().enumerate();
     html! {

@@ -61,9 +61,10 @@ pub(super) fn Controls(
             }
         })
     };
-    let accusation = match accused.is_empty() {
-        true => t!("Pick a proof").into(),
-        false => t!("Accuse {nodes}", nodes = names(membership, accused)),
+    let accusation = if accused.is_empty() {
+        t!("Pick a proof").into()
+    } else {
+        t!("Accuse {nodes}", nodes = names(membership, accused))
     };
     html! {
         <div class="case-foot" key="before">

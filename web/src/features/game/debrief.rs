@@ -41,9 +41,10 @@ fn ruling(file: &File, answer: Answer) -> Html {
             nodes = named(nodes)
         ),
     };
-    let (class, sign, title) = match answer.is_solved() {
-        true => ("solved", "check", t!("Solved.")),
-        false => ("unsolved", "cross", t!("Not solved.")),
+    let (class, sign, title) = if answer.is_solved() {
+        ("solved", "check", t!("Solved."))
+    } else {
+        ("unsolved", "cross", t!("Not solved."))
     };
     html! { <p id="case-ruling" class={classes!("ruling", class)} tabindex="-1">{ icon(sign) }<span><strong>{ title }</strong>{ " " }{ reason }</span></p> }
 }
@@ -54,12 +55,13 @@ fn two_runs(context: &PageContext, file: &File, other: &Run, differing: Servers)
     if runs[0].traitors.iter().gt(runs[1].traitors.iter()) {
         runs.reverse();
     }
-    let comparison = match differing.is_empty() {
-        true => t!("Each of these two runs leaves exactly the same logs.").into(),
-        false => t!(
+    let comparison = if differing.is_empty() {
+        t!("Each of these two runs leaves exactly the same logs.").into()
+    } else {
+        t!(
             "{nodes} could have added the telling lines to its own log, so nobody else can tell these two runs apart.",
             nodes = names(&other.scenario.membership, differing)
-        ),
+        )
     };
     // A run that differs from the logs is possible only if its witnesses have forged theirs.
     let forgers = |run: &Run| {

@@ -84,10 +84,8 @@ fn Game(context: &PageContext) -> Html {
     let clear = picked.setter();
     use_effect_with((key, is_open), move |_| clear.set(Vec::new()));
     let evidence = |file: &File| {
-        let (witnesses, pick) = (
-            Vec::from_iter(file.witnesses.iter()),
-            picked.setter().to_callback(),
-        );
+        let witnesses = Vec::from_iter(file.witnesses.iter());
+        let pick = picked.setter().to_callback();
         loader::inset(match answer {
             Some(_) => Inset::Evidence(&file.run.scenario, &witnesses, true),
             None => Inset::Hearing(&file.run.scenario, &witnesses, &pick),

@@ -57,9 +57,10 @@ pub(crate) fn next(context: &PageContext) -> Html {
         .map(|preset| html! { <span class="story">{ glossed(t(preset.story)) }</span> });
     // Collapse the opening preset's description, so that the settings come first.
     let opening = Opening::of(view.scenario.spec.name).preset;
-    let (story, about) = match view.preset.map(|preset| preset.name) == opening {
-        true => (None, story),
-        false => (story, None),
+    let (story, about) = if view.preset.map(|preset| preset.name) == opening {
+        (None, story)
+    } else {
+        (story, None)
     };
     let about = about.map(|story| collapsible(context, "about", t!("About this scenario"), story));
     html! {

@@ -49,10 +49,12 @@ pub(super) fn tooltip(view: &View) -> Option<Html> {
         .as_ref()
         .filter(|_| view.ui.tools.menu.is_none())?;
     let [name, meaning] = *meanings(sign, view).first()?;
-    let (scale, (_, height)) = (view.ui.viewport.scale, view.ui.viewport.stage);
-    let (side, offset) = match area.center().y < height / 2.0 {
-        true => ("top", area.bottom()),
-        false => ("bottom", height - area.y),
+    let scale = view.ui.viewport.scale;
+    let (_, height) = view.ui.viewport.stage;
+    let (side, offset) = if area.center().y < height / 2.0 {
+        ("top", area.bottom())
+    } else {
+        ("bottom", height - area.y)
     };
     let [x, offset] = [area.center().x, offset].map(|it| hundredths(it * scale));
     Some(

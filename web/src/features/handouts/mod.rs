@@ -14,14 +14,13 @@ impl Feature for Entry {
         let Inset::Handout(handout, study) = inset else {
             return None;
         };
-        let (curriculum, own) = (&study.curriculum, study.own.clone());
+        let curriculum = &study.curriculum;
+        let own = study.own.clone();
         let open = study.page.lesson().map(|index| &curriculum.lessons[index]);
         Some(match handout {
             Handout::Worksheet => {
-                let (lesson, images) = (
-                    Rc::clone(&open?.lesson),
-                    Images::of(own.as_ref(), open?.file.as_deref()),
-                );
+                let lesson = Rc::clone(&open?.lesson);
+                let images = Images::of(own.as_ref(), open?.file.as_deref());
                 html! { <Sheet {lesson} {images} /> }
             }
             Handout::RevisionSheet => {

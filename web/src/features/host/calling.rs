@@ -130,7 +130,8 @@ impl Calling<'_> {
             let problem = Problem::new("", t!("it would reveal the hidden faults"));
             return self.reply(&calls::response(id, Err(refused(problem))), origin);
         };
-        let (id, origin) = (id.clone(), origin.to_owned());
+        let id = id.clone();
+        let origin = origin.to_owned();
         tasks::spawn(async move {
             let (result, text) = match export_reply(&scenario, format, range).await {
                 Ok((result, text)) => (Ok(result), text),

@@ -75,9 +75,10 @@ impl Controller for Connection {
 
 /// Greets the host page, once the state that it can ask for is complete.
 fn connect(page: &State) -> Option<HostPage> {
-    let narrator = match page.ui.mode.appearance == Appearance::Figure {
-        true => Id::Figure,
-        false => Id::Captions,
+    let narrator = if page.ui.mode.appearance == Appearance::Figure {
+        Id::Figure
+    } else {
+        Id::Captions
     };
     if !page.is_restored() || !page.has_controller(narrator as usize) {
         return None;
@@ -137,7 +138,8 @@ impl HostPage {
     pub(crate) fn new(options: &Options) -> Option<Self> {
         let channel = Channel::open(options)?;
         let messages = {
-            let (channel, window) = (channel.clone(), web_sys::window()?);
+            let channel = channel.clone();
+            let window = web_sys::window()?;
             EventListener::new(&window, "message", move |event| {
                 let event = event.dyn_ref::<MessageEvent>();
                 match event.and_then(|event| channel.receive(event)) {
@@ -187,9 +189,10 @@ impl HostPage {
         let channel = &self.channel;
         let is_trusted =
             channel.is_same_origin() || answer.is_name_given && &*channel.origin != "*";
-        let statement = match is_trusted {
-            true => &answer.named,
-            false => &answer.anonymous,
+        let statement = if is_trusted {
+            &answer.named
+        } else {
+            &answer.anonymous
         };
         channel.post(&calls::event("xapi", statement), &channel.origin);
     }
@@ -215,7 +218,8 @@ fn watch_height(channel: Channel) -> Option<(ResizeObserver, Closure<dyn FnMut()
         .class_list()
         .add_1("autoheight");
     let page = document.get_element_by_id("page")?;
-    let (measured, mut last_size) = (page.clone(), (0, 0));
+    let measured = page.clone();
+    let mut last_size = (0, 0);
     let on_resize = Closure::<dyn FnMut()>::new(move || {
         let size = size(&measured);
         if size != last_size {

@@ -170,7 +170,8 @@ fn notice(is_error: bool, text: String) -> Action {
 }
 
 fn open_error(file: &str, why: &impl ToString) -> String {
-    let (file, why) = (clipped(file), why.to_string());
+    let file = clipped(file);
+    let why = why.to_string();
     t!("The lesson {file} cannot be opened: {why}.", file, why)
 }
 

@@ -59,9 +59,10 @@ fn rows(context: &PageContext, cell: &Cell) -> Html {
     let stage = terms.stage(spec.stage(cell), "");
     let stage = stage.map(|stage| html! { <><dt>{ t!("stage") }</dt><dd>{ stage }</dd></> });
     let value = cell.value.as_deref();
-    let none = match terms.has_votes() {
-        true => t!("nothing accepted yet"),
-        false => t!("nothing"),
+    let none = if terms.has_votes() {
+        t!("nothing accepted yet")
+    } else {
+        t!("nothing")
     };
     let value = context.view.with_operations(value.map_or(none, t));
     let hash = cell.digest.map_or_else(|| t!("nothing").into(), digest);

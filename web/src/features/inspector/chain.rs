@@ -39,7 +39,8 @@ pub(super) fn events(context: &PageContext, ids: &[EventId]) -> Html {
 }
 
 fn step(context: &PageContext, line: &Line) -> Html {
-    let (act, id) = (context.act.clone(), line.id);
+    let act = context.act.clone();
+    let id = line.id;
     let onclick = Callback::from(move |_: MouseEvent| {
         act.emit(Action::Navigation(Navigation::GoTo(id)));
         act.emit(Action::Ui(UiAction::Select(Some(Target::Event(id)))));

@@ -130,7 +130,8 @@ fn is_known_to(details: &MessageDetails, node: NodeId) -> bool {
 fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
     let view = &context.view;
     let transit = details.transit;
-    let (sent, to) = (ms(transit.sent), view.present.membership.name(transit.to));
+    let sent = ms(transit.sent);
+    let to = view.present.membership.name(transit.to);
     // The sender does not know whether its message was delivered.
     let hidden = !view.ui.allows(Fact::Faults) && details.lost.is_some();
     if hidden || view.ui.visibility().viewpoint() == Some(transit.from) {

@@ -34,7 +34,8 @@ impl Feature for Entry {
 
 /// The inspector.
 fn inspector(context: &PageContext) -> Html {
-    let (view, ui) = (&context.view, &context.view.ui);
+    let view = &context.view;
+    let ui = &context.view.ui;
     let back = match ui.selection.history.last() {
         Some(target) => Some((
             t!("Back to {target}", target = view.target_label(*target)),

@@ -88,9 +88,10 @@ fn full_state(context: &PageContext, node: NodeId) -> Html {
     let seen = Action::Ui(UiAction::Viewpoint((!viewpoint).then_some(node)));
     let read_only = !view.ui.mode.offers_editors();
     let slots = view.present.spec.words.slot.is_some();
-    let heading = match Terms::of(view.present.spec).has_log() {
-        true => t!("Its entries"),
-        false => t!("What it stores"),
+    let heading = if Terms::of(view.present.spec).has_log() {
+        t!("Its entries")
+    } else {
+        t!("What it stores")
     };
     html! {
         <>
@@ -175,9 +176,10 @@ fn facts(
         .map(|(name, value)| (view.present.spec.word(name), view.with_operations(t(value))))
         .collect();
     facts.extend(fresh);
-    let waiting = match view.present.membership.role(node).serves && log {
-        true => text!("waiting to execute"),
-        false => text!("waiting for"),
+    let waiting = if view.present.membership.role(node).serves && log {
+        text!("waiting to execute")
+    } else {
+        text!("waiting for")
     };
     let waits = match details.waiting.as_slice() {
         [] => t!("nothing").into(),
@@ -220,10 +222,8 @@ fn voters(context: &PageContext, details: &NodeDetails) -> String {
 
 /// The node's current role.
 fn role_name(context: &PageContext, node: NodeId, leads: bool) -> String {
-    let (present, role) = (
-        &context.view.present,
-        context.view.present.membership.role(node),
-    );
+    let present = &context.view.present;
+    let role = context.view.present.membership.role(node);
     let words = present.spec.words;
     let word = match leads {
         _ if !role.serves => None,
@@ -235,9 +235,10 @@ fn role_name(context: &PageContext, node: NodeId, leads: bool) -> String {
 
 /// The label of a node's progress counter; a client counts responses.
 fn progress_label(context: &PageContext, node: NodeId, words: Words) -> &'static str {
-    match context.view.present.membership.role(node).serves {
-        true => words.done,
-        false => text!("answered"),
+    if context.view.present.membership.role(node).serves {
+        words.done
+    } else {
+        text!("answered")
     }
 }
 
@@ -270,10 +271,8 @@ fn node_status(context: &PageContext, node: NodeId) -> String {
 fn cell_line(context: &PageContext, node: NodeId, cell: &Cell) -> Html {
     let action = Action::Ui(UiAction::Select(Some(Target::Cell(node, cell.slot))));
     let value = cell.value.as_deref().map_or("—", t);
-    let (spec, value) = (
-        context.view.present.spec,
-        context.view.with_operations(value),
-    );
+    let spec = context.view.present.spec;
+    let value = context.view.with_operations(value);
     let stage = Terms::of(spec).stage(spec.stage(cell), &value);
     let stage = stage.map(|stage| format!(", {stage}")).unwrap_or_default();
     let name = cells::name(spec, cell).unwrap_or_else(|| cell.slot.to_string());

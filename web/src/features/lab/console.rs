@@ -15,11 +15,10 @@ const MAX_LINES: usize = 200;
 
 #[component]
 pub(super) fn Console(context: &PageContext) -> Html {
-    let (view, chosen) = (&context.view, use_state(|| None::<NodeId>));
-    let (servers, viewpoint) = (
-        view.scenario.membership.servers(),
-        view.ui.visibility().viewpoint(),
-    );
+    let view = &context.view;
+    let chosen = use_state(|| None::<NodeId>);
+    let servers = view.scenario.membership.servers();
+    let viewpoint = view.ui.visibility().viewpoint();
     let only = viewpoint.or(chosen.filter(|it| it.0 < servers));
     let mut lines = view.of_shown_nodes(own::console, |it| it.node);
     lines.retain(|line| only.is_none_or(|node| node == line.node));

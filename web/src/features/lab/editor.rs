@@ -16,7 +16,8 @@ pub(super) struct Editor {
 
 impl Editor {
     pub(super) fn mount(module: &JsValue, parent: &NodeRef, link: &Scope<Lab>) -> Option<Self> {
-        let (edit, link) = (link.callback(Message::Edit), link.clone());
+        let edit = link.callback(Message::Edit);
+        let link = link.clone();
         let on_edit = Closure::<dyn Fn(String)>::new(move |text| edit.emit(text));
         let on_failure = Closure::<dyn Fn()>::new(move || link.send_message(Message::GoToError));
         let arguments = [

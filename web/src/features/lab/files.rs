@@ -49,7 +49,8 @@ fn button(title: &str, of: &str, onclick: Callback<MouseEvent>) -> Html {
 }
 
 fn file(lab: &Lab, index: usize, file: &(String, String), link: &Scope<Lab>) -> Html {
-    let (name, saved) = (&file.0, file.clone());
+    let name = &file.0;
+    let saved = file.clone();
     let download = Callback::from(move |_| {
         let (name, text) = &saved;
         let base_name = name.rsplit('/').next().unwrap_or(name);
@@ -81,7 +82,8 @@ fn draft(draft: &Draft, link: &Scope<Lab>) -> Html {
         .as_ref()
         .or(draft.files.first().map(|file| &file.0));
     let title = format!("{}, {date}", name.map_or("", String::as_str));
-    let (opened, deleted) = (draft.clone(), draft.clone());
+    let opened = draft.clone();
+    let deleted = draft.clone();
     let delete = link.batch_callback(move |click: MouseEvent| {
         // A double click does not confirm.
         (click.detail() < 2).then(|| Message::Delete(deleted.clone()))
@@ -105,12 +107,13 @@ struct DeleteProps {
 #[component]
 fn Delete(DeleteProps { title, delete }: &DeleteProps) -> Html {
     let is_asking = use_state(|| false);
-    match *is_asking {
-        true => button(t!("Yes, delete it permanently"), title, delete.clone()),
-        false => button(
+    if *is_asking {
+        button(t!("Yes, delete it permanently"), title, delete.clone())
+    } else {
+        button(
             t!("Delete"),
             title,
             Callback::from(move |_| is_asking.set(true)),
-        ),
+        )
     }
 }

@@ -77,11 +77,10 @@ impl Violations {
 
 impl Violation {
     fn view(&self, context: &PageContext) -> Option<Html> {
-        let (present, witness) = (&context.view.present, &self.witness);
-        let (spec, name) = (
-            present.spec,
-            present.properties.get(self.property)?.promise.name,
-        );
+        let present = &context.view.present;
+        let witness = &self.witness;
+        let spec = present.spec;
+        let name = present.properties.get(self.property)?.promise.name;
         let title = spec.violation(name);
         Some(html! {
             <div class="lab-violation">

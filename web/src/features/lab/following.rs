@@ -47,9 +47,10 @@ impl Lab {
         };
         self.running = code.files().to_vec();
         if self.is_edited() {
-            self.draft = match view.ui.mode.locked {
-                true => Draft::of(&self.running),
-                false => self.drafts().resume(&self.running),
+            self.draft = if view.ui.mode.locked {
+                Draft::of(&self.running)
+            } else {
+                self.drafts().resume(&self.running)
             };
             self.restore_given();
             self.open = self.first_own_file();

@@ -17,7 +17,8 @@ pub(super) struct Given {
 impl Given {
     pub(super) fn of(view: &View) -> Option<Self> {
         let study = view.ui.place.study.as_ref()?;
-        let (step, first) = (study.step()?, study.runs.given.as_ref()?);
+        let step = study.step()?;
+        let first = study.runs.given.as_ref()?;
         (!step.goal()?.given_files().is_empty()).then(|| Self {
             step: Rc::clone(step),
             first: first.clone(),

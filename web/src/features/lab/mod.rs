@@ -178,7 +178,8 @@ impl Component for Lab {
             tasks::spawn(async move { loaded.emit(sandbox::editor().await) });
             self.prefetch_polyfills();
         }
-        let (context, is_edited) = (ctx.props(), self.is_edited());
+        let context = ctx.props();
+        let is_edited = self.is_edited();
         if let Some(study) = &context.view.ui.place.study
             && study.runs.is_edited != is_edited
             && study.step().is_some_and(|step| step.is_lab())
@@ -242,8 +243,10 @@ impl Component for Lab {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (context, link) = (ctx.props(), ctx.link());
-        let (is_editable, scope) = (!context.view.ui.mode.locked, link.clone());
+        let context = ctx.props();
+        let link = ctx.link();
+        let is_editable = !context.view.ui.mode.locked;
+        let scope = link.clone();
         let prepare = Callback::from(move |()| scope.get_component()?.prepare(&scope));
         let tab = |(index, (name, _)): (usize, &(String, String))| {
             if self.draft.files.len() == 1 {
@@ -291,7 +294,8 @@ impl Component for Lab {
 impl Lab {
     /// Whether the draft differs from the program on stage, whose other files have no order.
     fn is_edited(&self) -> bool {
-        let (draft, running) = (&self.draft.files, &self.running);
+        let draft = &self.draft.files;
+        let running = &self.running;
         draft.len() != running.len()
             || draft.first() != running.first()
             || draft.iter().any(|file| !running.contains(file))
@@ -374,9 +378,10 @@ impl Lab {
         }
         let code = Code::new(&self.draft.files.first()?.0, self.draft.files.clone());
         // The notes of a counterexample describe the earlier program.
-        let revised = match is_found(current) {
-            true => current.unannotated().with_code(&code),
-            false => current.with_code(&code),
+        let revised = if is_found(current) {
+            current.unannotated().with_code(&code)
+        } else {
+            current.with_code(&code)
         };
         match &revised {
             Ok(scenario) => self

@@ -30,7 +30,8 @@ pub(super) fn is_program(source: &FileSource) -> bool {
 pub(super) fn read(sources: Vec<FileSource>, encoding: Option<&'static str>, link: Scope<Lab>) {
     let draft = link.get_component().map(|lab| lab.draft.files.clone());
     tasks::spawn(async move {
-        let (decoder, lab) = (Decoder::new(encoding), link.clone());
+        let decoder = Decoder::new(encoding);
+        let lab = link.clone();
         let message = change(&sources, &draft.unwrap_or_default(), &decoder).await;
         let retry = move |chosen| read(sources.clone(), Some(chosen), lab.clone());
         let refuse = |reason| Message::Refuse(reason, decoder.choice(retry.into()));
@@ -43,7 +44,8 @@ async fn change(
     draft: &Files,
     decoder: &Decoder,
 ) -> Result<Message, String> {
-    let (mut paths, mut files) = (Vec::new(), Files::new());
+    let mut paths = Vec::new();
+    let mut files = Files::new();
     for source in sources {
         let is_chosen = matches!(source, FileSource::File(_));
         for (path, file) in source.files().await? {

@@ -24,14 +24,16 @@ type Found = Option<(Scenario, Scenario)>;
 /// The scenario to search. Shrinking removes nodes and requests, so a search that starts from a
 /// counterexample returns to the scenario in which that was found.
 fn unshrunk(scenario: &Scenario, found: &Found) -> Option<Scenario> {
-    let ((example, original), code) = (found.as_ref()?, scenario.code()?);
+    let (example, original) = found.as_ref()?;
+    let code = scenario.code()?;
     let is_example = example.with_code(&code).ok()?.unannotated() == scenario.unannotated();
     original.with_code(&code).ok().filter(|_| is_example)
 }
 
 #[component]
 pub(super) fn SearchButton(props: &Props) -> Html {
-    let (report, found) = (use_state(|| None::<Report>), use_mut_ref(|| None));
+    let report = use_state(|| None::<Report>);
+    let found = use_mut_ref(|| None);
     let searcher = use_memo((), |()| Searcher::new(report.setter()));
     use_effect_with(props.revision, {
         let searcher = Rc::clone(&searcher);
@@ -41,7 +43,8 @@ pub(super) fn SearchButton(props: &Props) -> Html {
         .as_ref()
         .and_then(|report| Some((Rc::clone(report.example()?), Rc::clone(&report.search))));
     use_effect_with(result.as_ref().map(|result| Rc::as_ptr(&result.0)), {
-        let (context, found) = (props.context.clone(), Rc::clone(&found));
+        let context = props.context.clone();
+        let found = Rc::clone(&found);
         move |_| {
             if let Some((example, search)) = result {
                 found.replace(Some((example.scenario.clone(), search.scenario.clone())));
@@ -52,10 +55,8 @@ pub(super) fn SearchButton(props: &Props) -> Html {
             }
         }
     });
-    let (is_busy, prepare) = (
-        report.as_ref().is_some_and(Report::is_busy),
-        props.prepare.clone(),
-    );
+    let is_busy = report.as_ref().is_some_and(Report::is_busy);
+    let prepare = props.prepare.clone();
     let onclick = Callback::from(move |_| {
         if is_busy {
             searcher.stop();

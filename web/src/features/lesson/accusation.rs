@@ -40,7 +40,8 @@ pub(super) fn hearing(context: &PageContext, place: Place) -> Option<Html> {
         .as_ref()
         .filter(|study| !is_revealed(study))?;
     let ruling = study.runs.outcome.as_ref()?.ruling.as_ref()?;
-    let (scenario, witnesses) = (study.runs.given.clone()?, ruling.witnesses.clone());
+    let scenario = study.runs.given.clone()?;
+    let witnesses = ruling.witnesses.clone();
     let on_pick = context.act.reform(|picked: Vec<Statement>| {
         let signers = picked.iter().map(|it| 1 << it.signer.0);
         UiAction::Accuse(signers.reduce(|all, it| all | it)).into()
@@ -58,7 +59,8 @@ pub(super) fn proofs(context: &PageContext, place: Place) -> Option<Html> {
         .as_ref()
         .filter(|study| is_revealed(study) && place == Place::of(ui))?;
     let ruling = study.runs.outcome.as_ref()?.ruling.as_ref()?;
-    let (scenario, witnesses) = (study.runs.given.clone()?, ruling.witnesses.clone());
+    let scenario = study.runs.given.clone()?;
+    let witnesses = ruling.witnesses.clone();
     // Beside the stage it scrolls, so it must be focusable.
     let tabindex = (place == Place::MainArea).then_some("0");
     Some(html! {
@@ -73,7 +75,8 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
     let Some(page) = Page::of(context) else {
         return Html::default();
     };
-    let (study, runs) = (page.study, &page.study.runs);
+    let study = page.study;
+    let runs = &page.study.runs;
     let ruling = runs
         .outcome
         .as_ref()
@@ -131,10 +134,8 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
 /// Whether the answer is right, if one was given, and the sentences that compare it with the logs.
 pub(super) fn judgement(page: &Page<'_>, answer: Answer) -> Option<(Option<bool>, Html)> {
     let runs = &page.study.runs;
-    let (ruling, membership) = (
-        runs.outcome.as_ref()?.ruling.as_ref()?,
-        &runs.given.as_ref()?.membership,
-    );
+    let ruling = runs.outcome.as_ref()?.ruling.as_ref()?;
+    let membership = &runs.given.as_ref()?.membership;
     let accused = Accusation::read(&runs.typed).unwrap_or_default();
     let finding = match ruling.culprits.as_slice() {
         [] => t!("These logs prove nobody faulty.").into(),
@@ -152,11 +153,12 @@ pub(super) fn judgement(page: &Page<'_>, answer: Answer) -> Option<(Option<bool>
 
 fn why_unproved(accused: NodeId, ruling: &Ruling, membership: &Membership) -> String {
     let node = membership.short(accused);
-    match ruling.byzantine.contains(&accused) {
-        true => t!(
+    if ruling.byzantine.contains(&accused) {
+        t!(
             "{node} is Byzantine, but without a proof that was a lucky guess.",
             node
-        ),
-        false => t!("You accused {node}, which is not Byzantine.", node),
+        )
+    } else {
+        t!("You accused {node}, which is not Byzantine.", node)
     }
 }

@@ -52,10 +52,12 @@ impl ResultExport {
 
 /// Describes a progress record: the learner, the step count and the keyword.
 pub(super) fn summary(progress: &Progress) -> String {
-    let (by, steps) = (&progress.who, progress.steps.len());
-    let whose = match by.is_empty() {
-        true => t!("Work without a name: {steps:one step|# steps}.", steps),
-        false => t!("Work of {by}: {steps:one step|# steps}.", by, steps),
+    let by = &progress.who;
+    let steps = progress.steps.len();
+    let whose = if by.is_empty() {
+        t!("Work without a name: {steps:one step|# steps}.", steps)
+    } else {
+        t!("Work of {by}: {steps:one step|# steps}.", by, steps)
     };
     match progress.course.as_str() {
         "" => whose,
@@ -67,16 +69,18 @@ pub(super) fn summary(progress: &Progress) -> String {
 fn file_name(progress: &Progress) -> String {
     let id = Learner::of(&progress.who).id;
     let is_plain = |sign: char| sign.is_ascii_alphanumeric() || "@._-".contains(sign);
-    match !id.is_empty() && id.chars().all(is_plain) {
-        true => format!("{id}.txt"),
-        false => "result-code.txt".into(),
+    if !id.is_empty() && id.chars().all(is_plain) {
+        format!("{id}.txt")
+    } else {
+        "result-code.txt".into()
     }
 }
 
 /// The learner's name and code, and a field for a code from another device.
 #[component]
 pub(super) fn Code(props: &CodeProps) -> Html {
-    let (field, status) = (use_node_ref(), use_state(String::new));
+    let field = use_node_ref();
+    let status = use_state(String::new);
     let context = &props.context;
     let study = context.view.ui.place.study.as_ref();
     let saved = study.map(|study| {
@@ -93,7 +97,8 @@ pub(super) fn Code(props: &CodeProps) -> Html {
     let (Some(study), Some(export)) = (study.filter(|study| !study.asks_name), &*export) else {
         return Html::default();
     };
-    let (nothing, again) = (study.progress.steps.is_empty(), export.outdated.len());
+    let nothing = study.progress.steps.is_empty();
+    let again = export.outdated.len();
     let code_file = format!(
         "data:text/plain,{}%0A",
         js_sys::encode_uri_component(&export.code)
@@ -202,9 +207,11 @@ fn set_aside(context: &PageContext, study: &Study) -> Option<Html> {
 /// Restores progress from a code, or deletes it.
 #[component]
 fn Transfer(context: &PageContext) -> Html {
-    let (field, confirming) = (use_node_ref(), use_state(|| false));
+    let field = use_node_ref();
+    let confirming = use_state(|| false);
     let restore = {
-        let (act, field) = (context.act.clone(), field.clone());
+        let act = context.act.clone();
+        let field = field.clone();
         Callback::from(move |_: MouseEvent| {
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
                 act.emit(Change::Study(CourseAction::ImportCode(field.value().into())).into());

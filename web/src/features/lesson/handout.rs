@@ -13,11 +13,12 @@ pub(super) fn handout(study: &Study, kind: Handout) -> Html {
 
 #[component]
 fn Loading() -> Html {
-    let text = match loader::use_feature(Id::Handouts) {
-        true => window::with_cause(t!(
+    let text = if loader::use_feature(Id::Handouts) {
+        window::with_cause(t!(
             "Part of the page could not be loaded. You can still play the run."
-        )),
-        false => t!("Loading…").into(),
+        ))
+    } else {
+        t!("Loading…").into()
     };
     html! { <p class="hint">{ text }</p> }
 }

@@ -16,7 +16,8 @@ use yew::prelude::*;
 /// All lessons.
 pub(super) fn map(context: &PageContext, study: &Study) -> Html {
     let course = &study.curriculum;
-    let (figures, images) = (Figures::default(), Images::of(study.own.as_ref(), None));
+    let figures = Figures::default();
+    let images = Images::of(study.own.as_ref(), None);
     let indices = course.reading_order();
     let parts = indices.chunk_by(|_, next| course.lessons[*next].part.is_none());
     let part = |lessons: &[usize]| {

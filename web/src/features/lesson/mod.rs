@@ -99,9 +99,10 @@ fn lesson(context: &PageContext) -> Html {
     // A page without a run also fills the stage's area.
     let reading = study.asks_name || study.runs.given.is_none();
     let is_front = study.page == CoursePage::Contents && !study.asks_name;
-    let label = match study.is_single() {
-        true => t!("Lesson"),
-        false => t!("The course"),
+    let label = if study.is_single() {
+        t!("Lesson")
+    } else {
+        t!("The course")
     };
     html! {
         <section class={classes!("lesson", reading.then_some("reading"), is_front.then_some("front"))} aria-label={label} onclick={follow_link(context)}>
@@ -189,13 +190,15 @@ impl<'a> Page<'a> {
     /// The lesson's header: its title, a button for each page and, in an assignment, the hand-in
     /// button.
     fn head(&self) -> Html {
-        let (page, single) = (self.study.page, self.study.is_single());
+        let page = self.study.page;
+        let single = self.study.is_single();
         let number = self.study.curriculum.reading_number(self.index);
         // The route has its own count of steps.
         let is_on_route = route::number(self.study).is_some();
-        let title = match single || is_on_route {
-            true => self.lesson.title.clone(),
-            false => format!("{number} · {}", self.lesson.title),
+        let title = if single || is_on_route {
+            self.lesson.title.clone()
+        } else {
+            format!("{number} · {}", self.lesson.title)
         };
         let steps = (0..self.lesson.steps.len()).map(|step| self.step_button(step));
         html! {
@@ -216,10 +219,8 @@ impl<'a> Page<'a> {
     }
 
     fn step_button(&self, index: usize) -> Html {
-        let (step, page) = (
-            &self.lesson.steps[index],
-            CoursePage::Step(self.index, index),
-        );
+        let step = &self.lesson.steps[index];
+        let page = CoursePage::Step(self.index, index);
         // Do not reveal whether the answer is correct before the run does.
         let pending = matches!(self.study.phase, Phase::Evaluating(_) | Phase::Running(_));
         let progress = &self.study.progress;
@@ -228,7 +229,8 @@ impl<'a> Page<'a> {
             .steps
             .get(&step.name)
             .is_some_and(|step| step.right);
-        let (number, all) = (index + 1, self.lesson.steps.len());
+        let number = index + 1;
+        let all = self.lesson.steps.len();
         let (class, label) = match (done, right || matches!(step.task, Task::OwnWords)) {
             _ if work::is_outdated(progress, step) => (
                 "",

@@ -75,7 +75,8 @@ impl Course<'_> {
     /// Opens a student's work, and sets any other aside. Returns false if that fails. Without a
     /// keyword, it opens their latest work.
     fn change_student(&mut self, study: &Study, who: &str, keyword: &str, is_theirs: bool) -> bool {
-        let (current, mut others) = (study.work(), self::others(study));
+        let current = study.work();
+        let mut others = self::others(study);
         let keep = Package::launched().is_some()
             || work::belongs_to(&current.progress, who, keyword)
             || is_theirs
@@ -88,9 +89,10 @@ impl Course<'_> {
             keyword
         };
         let earlier = take_work_of(&mut others, who, keyword);
-        let (mut next, previous) = match keep {
-            true => (current, None),
-            false => (Work::default(), Some(current)),
+        let (mut next, previous) = if keep {
+            (current, None)
+        } else {
+            (Work::default(), Some(current))
         };
         let earlier = earlier.unwrap_or_default();
         // Seeds depend on the keyword's letter case but grading does not, so existing work keeps
@@ -252,17 +254,19 @@ impl Course<'_> {
         if !work::may_merge(current, &imported) || is_link && !is_same && !is_blank {
             return self.view_work(imported);
         }
-        let (by, steps) = (imported.who.clone(), imported.steps.len());
-        self.show_info(match by.is_empty() {
-            true => t!(
+        let by = imported.who.clone();
+        let steps = imported.steps.len();
+        self.show_info(if by.is_empty() {
+            t!(
                 "The work in this code was restored: {steps:one step|# steps}.",
                 steps
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "The work of {by} was restored: {steps:one step|# steps}.",
                 by,
                 steps
-            ),
+            )
         });
         self.add_progress(imported);
     }
@@ -314,7 +318,8 @@ impl Course<'_> {
         let Some(own) = study.ownership.suspended.clone() else {
             return;
         };
-        let (mut next, mut others) = (study.work(), others(&study));
+        let mut next = study.work();
+        let mut others = others(&study);
         if merge && study.is_locked() {
             return;
         }

@@ -12,7 +12,8 @@ use yew::prelude::*;
 
 /// The text before the first step.
 pub(super) fn introduction(page: &Page<'_>) -> Html {
-    let (context, lesson) = (page.context, page.lesson);
+    let context = page.context;
+    let lesson = page.lesson;
     html! {
         <>
             { page.head() }
@@ -28,8 +29,11 @@ pub(super) fn introduction(page: &Page<'_>) -> Html {
 
 /// The questions to review, the key points, and the notes for instructors.
 pub(super) fn recap(page: &Page<'_>) -> Html {
-    let (context, study, lesson) = (page.context, page.study, page.lesson);
-    let (done, all) = (study.progress.done_in(lesson), lesson.steps.len());
+    let context = page.context;
+    let study = page.study;
+    let lesson = page.lesson;
+    let done = study.progress.done_in(lesson);
+    let all = lesson.steps.len();
     let next = study.after_lesson(page.index);
     let topics = lesson.topics.join("; ");
     let edit = match (&study.own, &study.curriculum.lessons[page.index].file) {

@@ -24,9 +24,10 @@ pub(super) enum Place {
 impl Place {
     /// The place for which the layout has room.
     pub(super) fn of(ui: &Ui) -> Self {
-        match ui.is_tight() || ui.mode.hidden.contains(&Part::Stage) {
-            true => Self::Reply,
-            false => Self::MainArea,
+        if ui.is_tight() || ui.mode.hidden.contains(&Part::Stage) {
+            Self::Reply
+        } else {
+            Self::MainArea
         }
     }
 }
@@ -78,7 +79,8 @@ fn StepPlot(Props { step, act }: &Props) -> Html {
         (Ok(sweep), Some(_)) => {
             let scenario = Rc::new(sweep.scenario().clone());
             let request = SweepRequest::new(scenario, plot.document().clone());
-            let (chart, act) = (loader::inset(Inset::Plot(&request)), act.clone());
+            let chart = loader::inset(Inset::Plot(&request));
+            let act = act.clone();
             let onclick = Callback::from(move |_| {
                 act.emit(UiAction::Sweep(Some(Rc::clone(&request))).into());
                 act.emit(UiAction::ShowDialog(Some(Dialog::Sweep)).into());

@@ -22,7 +22,8 @@ pub(super) fn winner(votes: &[[u32; 2]]) -> Option<usize> {
 pub(super) fn counts(votes: &UseStateHandle<VoteCounts>, answer: usize) -> Html {
     let all = |round: usize| votes.iter().map(|counts| counts[round]).sum::<u32>().max(1);
     let count = |round: usize| {
-        let (value, state) = (votes[answer][round], votes.clone());
+        let value = votes[answer][round];
+        let state = votes.clone();
         let oninput = Callback::from(move |event: InputEvent| {
             let field = event.target_unchecked_into::<HtmlInputElement>();
             let mut votes = (*state).clone();

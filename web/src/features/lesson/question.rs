@@ -79,7 +79,8 @@ pub(super) fn Choices(context: &PageContext) -> Html {
     let option = |(index, option): (usize, &Choice)| {
         let chosen = chosen.setter();
         let onchange = Callback::from(move |_: Event| chosen.set(Some(index)));
-        let (checked, right) = (checked == Some(index), revealed && correct == Some(index));
+        let checked = checked == Some(index);
+        let right = revealed && correct == Some(index);
         html! {
             <>
                 <label class={classes!("answer", checked.then_some("chosen"), right.then_some("right"))}>
@@ -176,9 +177,10 @@ pub(super) fn OwnWords(context: &PageContext) -> Html {
     let earlier = earlier.iter().filter_map(|name| study.progress.typed(name));
     let earlier = Vec::from_iter(earlier.map(|words| html! { <p>{ words.to_owned() }</p> }));
     let may_submit = !value.trim().is_empty() || context.view.ui.preferences.projector;
-    let label = match step.explanation.is_empty() {
-        true => t!("Save my answer"),
-        false => t!("Save and show the model answer"),
+    let label = if step.explanation.is_empty() {
+        t!("Save my answer")
+    } else {
+        t!("Save and show the model answer")
     };
     html! {
         <form class="question" {onsubmit}>

@@ -77,7 +77,8 @@ fn save(study: &mut Study, before: &Progress, cause: Cause<'_>) {
     if study.ownership.journal.account.is_empty() {
         study.change_ownership(|it| _ = ensure_account(&mut it.journal));
     }
-    let (curriculum, journal) = (&study.curriculum, &study.ownership.journal);
+    let curriculum = &study.curriculum;
+    let journal = &study.ownership.journal;
     match Package::launched() {
         None => storage::save(&storage::key(curriculum), before, &study.progress, journal),
         Some(package) if package.contains(curriculum) => {
@@ -110,10 +111,8 @@ fn lms_message(study: &Study, cause: Cause<'_>) -> Value {
     let progress = &*study.progress;
     let mut short = progress.clone();
     for (name, record) in &progress.steps {
-        let (run, record) = (
-            record.run.clone().filter(|run| fingerprint::is_one(run)),
-            record.clone(),
-        );
+        let run = record.run.clone().filter(|run| fingerprint::is_one(run));
+        let record = record.clone();
         short.steps.insert(name.clone(), Record { run, ..record });
     }
     let lessons = study.curriculum.lessons.iter();
@@ -207,7 +206,8 @@ impl Course<'_> {
         else {
             return None;
         };
-        let (lesson, home) = (&study.curriculum.lessons[lesson].lesson, window::home());
+        let lesson = &study.curriculum.lessons[lesson].lesson;
+        let home = window::home();
         let journal = &study.ownership.journal;
         let statement = |progress| journal.statement(progress, lesson, step, home.as_deref());
         let unnamed = Progress {
@@ -246,7 +246,8 @@ impl Course<'_> {
     /// Reports the answer in the learner's own words.
     pub(super) fn finish_writing(&mut self) -> Option<()> {
         let study = self.ui.place.study.as_mut()?;
-        let (step, progress) = (Rc::clone(study.step()?), Rc::clone(&study.progress));
+        let step = Rc::clone(study.step()?);
+        let progress = Rc::clone(&study.progress);
         save(study, &progress, Cause::Answer(&step));
         self.post_answer()
     }

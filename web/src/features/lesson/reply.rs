@@ -129,7 +129,8 @@ pub(super) fn Reply(context: &PageContext) -> Html {
 }
 
 fn verdict(page: &Page<'_>, step: &Step) -> Feedback {
-    let (phase, runs) = (page.study.phase, &page.study.runs);
+    let phase = page.study.phase;
+    let runs = &page.study.runs;
     // While a failing run is shrunk, its first description stays.
     let failure = match phase {
         Phase::Testing => runs.rejection.as_deref(),
@@ -229,7 +230,8 @@ fn reached(stars: Option<u8>) -> &'static str {
 
 /// The link to the event that proves the answer, if the run on stage is the one that has it.
 fn evidence(page: &Page<'_>, step: &Step) -> Option<Html> {
-    let (view, runs) = (&page.context.view, &page.study.runs);
+    let view = &page.context.view;
+    let runs = &page.study.runs;
     let is_same = !runs.changed || runs.attempt.is_some() && !step.is_lab();
     let evidence = page.study.shown_outcome()?.evidence.filter(|_| is_same)?;
     let event = Target::Event(evidence.event);
@@ -283,7 +285,8 @@ fn errors(page: &Page<'_>, step: &Step, is_revealed: bool) -> Option<Html> {
 /// Scrolls a new verdict into view, and focuses it if the focused control was hidden or disabled.
 #[hook]
 fn use_scroll_and_focus(element: &NodeRef, phase: Option<Phase>, is_lab: bool) {
-    let (element, first) = (element.clone(), use_mut_ref(|| true));
+    let element = element.clone();
+    let first = use_mut_ref(|| true);
     use_effect_with(phase, move |phase| {
         let is_new = !first.replace(false);
         let Some(element) = element.cast::<HtmlElement>().filter(|_| is_new) else {
@@ -346,10 +349,8 @@ fn bring_into_view(element: &HtmlElement) -> Option<()> {
     } else {
         // In one column, the stage and the playback controls stay at the top.
         let height = |selector| Some(root.query_selector(selector).ok()??.client_height());
-        let (covered, viewport) = (
-            height(".stages")? + height(".controls")?,
-            root.client_height(),
-        );
+        let covered = height(".stages")? + height(".controls")?;
+        let viewport = root.client_height();
         (
             root,
             f64::from(covered.min(viewport / 2)),

@@ -29,7 +29,8 @@ impl Props {
     /// The statements as a `data:` URL, once the lessons whose questions they quote are here.
     fn url(&self) -> Option<String> {
         let curriculum = chapters::complete(&self.curriculum, &|it| self.has_attempted(it))?;
-        let (home, journal) = (window::home(), &self.ownership.journal);
+        let home = window::home();
+        let journal = &self.ownership.journal;
         let lessons = curriculum.lessons.iter().map(|entry| &entry.lesson);
         let statements: Value = lessons
             .flat_map(|lesson| (0..lesson.steps.len()).map(move |step| (lesson, step)))
@@ -44,7 +45,8 @@ impl Props {
 #[component]
 pub(super) fn Statements(props: &Props) -> Html {
     let has_failed = use_state(|| false);
-    let (url, setter) = (props.url(), has_failed.setter());
+    let url = props.url();
+    let setter = has_failed.setter();
     use_effect_with(url.is_none().then(|| props.clone()), |incomplete| {
         if let Some(props) = incomplete.clone() {
             tasks::spawn(async move {

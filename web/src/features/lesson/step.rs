@@ -18,7 +18,8 @@ use yew::prelude::*;
 
 /// The step with this index.
 pub(super) fn step(page: &Page<'_>, index: usize) -> Html {
-    let (context, study) = (page.context, page.study);
+    let context = page.context;
+    let study = page.study;
     let step = &page.lesson.steps[index];
     let task = match &step.task {
         Task::Choice(_) => html! { <Choices ..context.clone() /> },
@@ -74,7 +75,8 @@ fn without_pop_ups(nodes: Vec<Node>, defined: &[&str]) -> Vec<Node> {
 
 /// What is selected, and the button that submits it.
 fn point_task(page: &Page<'_>) -> Html {
-    let (view, runs) = (&page.context.view, &page.study.runs);
+    let view = &page.context.view;
+    let runs = &page.study.runs;
     let is_event = view.selection().event.is_some();
     let chosen = view
         .ui
@@ -122,7 +124,8 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
             most = max
         )
     });
-    let (phase, runs) = (page.study.phase, &page.study.runs);
+    let phase = page.study.phase;
+    let runs = &page.study.runs;
     let waits = phase == Phase::Testing || runs.outcome.is_none() && runs.problem.is_none();
     let reached = matches!(phase, Phase::Reached(_)) && !page.study.is_pass_outdated();
     let can_stop = goal.is_lab() && phase == Phase::Testing;

@@ -41,9 +41,10 @@ fn set_last_synced(key: &str, work: Work) {
 
 /// The storage key of the progress in a curriculum.
 pub(super) fn key(curriculum: &Curriculum) -> String {
-    match curriculum.is_built_in {
-        true => KEY.into(),
-        false => format!("{KEY}:{}", curriculum.id),
+    if curriculum.is_built_in {
+        KEY.into()
+    } else {
+        format!("{KEY}:{}", curriculum.id)
     }
 }
 

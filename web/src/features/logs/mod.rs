@@ -73,7 +73,8 @@ fn violation_banner(page: &Page<'_>) -> Html {
 fn pager(context: &PageContext) -> Html {
     let view = &context.view;
     let slot = view.present.spec.words.slot.unwrap_or(text!("slot"));
-    let (last, newest) = (last_column(view), newest(view));
+    let last = last_column(view);
+    let newest = newest(view);
     let to = |last: u64| Action::Ui(UiAction::Column(Some(last)));
     let earlier = to(last.saturating_sub(COLUMNS / 2));
     let later = match last + COLUMNS / 2 {
@@ -187,7 +188,8 @@ fn describe_votes(cell: &TableCell, terms: Terms) -> String {
         let against = votes
             .iter()
             .filter(|(_, digest)| Some(*digest) != cell.digest);
-        let (count, name) = (votes.len(), terms.kind(name));
+        let count = votes.len();
+        let name = terms.kind(name);
         match against.count() {
             _ if !terms.has_votes() => format!("{}: {count}", t(name)),
             against if against == 0 || cell.digest.is_none() => {
@@ -224,7 +226,8 @@ fn scroller(context: &PageContext) -> Html {
 
 /// Updates the first visible row when the replica logs scroll.
 fn on_logs_scroll(context: &PageContext) -> Callback<Event> {
-    let (act, shown) = (context.act.clone(), context.view.ui.bottom.first_row);
+    let act = context.act.clone();
+    let shown = context.view.ui.bottom.first_row;
     let row_height = ROW_REM * 16.0 * context.view.ui.viewport.text_scale;
     Callback::from(move |event: Event| {
         let top = event

@@ -95,7 +95,7 @@ impl<'a> Page<'a> {
         let (top, shown) = visible_rows(servers, view.ui.bottom.first_row);
         let rows = shown
             .iter()
-            .map(|&(lag, actor)| row(view, actor, lag, (first, last)));
+            .map(|&(lag, actor)| row(view, actor, lag, first, last));
         let rows: Vec<Row<'a>> = rows.collect();
         let broken = violations(view, first, last);
         let conflict = |slot| broken.iter().any(|(at, _)| *at == slot);
@@ -183,7 +183,7 @@ pub(super) fn last_column(view: &View) -> u64 {
     wanted.unwrap_or(newest).clamp(COLUMNS.min(newest), newest)
 }
 
-fn row<'a>(view: &View, actor: &'a Actor, lag: u64, (first, last): (u64, u64)) -> Row<'a> {
+fn row<'a>(view: &View, actor: &'a Actor, lag: u64, first: u64, last: u64) -> Row<'a> {
     let mut row = Row {
         actor,
         state: String::new(),
@@ -245,7 +245,8 @@ fn state(view: &View, actor: &Actor, lag: u64) -> String {
 
 fn table_cell(view: &View, cell: Cell) -> TableCell {
     let spec = view.present.spec;
-    let (stage, name) = (spec.stage(&cell), cells::name(spec, &cell));
+    let stage = spec.stage(&cell);
+    let name = cells::name(spec, &cell);
     let digest = Terms::of(spec).identity(&cell);
     let value = cell.value.as_deref();
     let value = value.map(|value| view.operations(|names| cells::value(names, value)));
@@ -266,7 +267,8 @@ fn column(rows: &[Row<'_>], slot: u64, terms: Terms) -> Column {
             digests.push(digest);
         }
     };
-    let (mut decided, mut accepted) = (Vec::new(), Vec::new());
+    let mut decided = Vec::new();
+    let mut accepted = Vec::new();
     for (row, cell) in rows.iter().filter_map(|row| Some((row, row.get(slot)?))) {
         let Some(digest) = cell.digest else { continue };
         note(digest);

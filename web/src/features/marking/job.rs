@@ -62,9 +62,10 @@ impl TimeSlicer<'_> {
         if self.slice.passed() {
             (self.on_progress)(stage).then_some(())?;
             tasks::pause().await;
-            self.slice = deadline(match document().is_some_and(|document| document.hidden()) {
-                true => HIDDEN_SLICE_MS,
-                false => SLICE_MS,
+            self.slice = deadline(if document().is_some_and(|document| document.hidden()) {
+                HIDDEN_SLICE_MS
+            } else {
+                SLICE_MS
             });
         }
         Some(())
@@ -88,11 +89,7 @@ impl Job {
         let mut slicer = TimeSlicer { slice, on_progress };
         let mut all = Vec::new();
         for (index, source) in self.sources.iter().enumerate() {
-            all.push(
-                source
-                    .read(&mut slicer, (index, self.sources.len()))
-                    .await?,
-            );
+            all.push(source.read(&mut slicer, index, self.sources.len()).await?);
         }
         let pasted = SourceContents::pasted(&self.pasted);
         all.push(&pasted);

@@ -104,7 +104,8 @@ pub(super) fn find_duplicate(bundles: &[Bundle]) -> Option<DuplicateLesson> {
 
 /// Parses the bundles in the current language: those that are valid, and the errors of the others.
 pub(super) fn open(bundles: &[Bundle]) -> (Vec<Curriculum>, Vec<Problem>) {
-    let (mut courses, mut problems) = (Vec::new(), Vec::new());
+    let mut courses = Vec::new();
+    let mut problems = Vec::new();
     for bundle in bundles {
         match bundle.open() {
             Ok(course) => courses.push(course),

@@ -253,11 +253,9 @@ impl Checker {
             keyword: keyword.filter(|keyword| !keyword.trim().is_empty()),
             own: self.own.clone(),
         };
-        let (generation, this, link) = (
-            Rc::clone(&self.generation),
-            self.generation.get(),
-            ctx.link().clone(),
-        );
+        let generation = Rc::clone(&self.generation);
+        let this = self.generation.get();
+        let link = ctx.link().clone();
         ctx.link().send_future(async move {
             let on_progress = |stage| {
                 link.send_message(Message::Reached(this, State::Working(stage)));
@@ -279,10 +277,8 @@ impl Checker {
 fn receive(event: &Event, data: Option<DataTransfer>) -> Option<Message> {
     event.stop_propagation();
     let data = data?;
-    let (chosen, text) = (
-        FileSource::from_transfer(&data),
-        data.get_data("text").ok()?,
-    );
+    let chosen = FileSource::from_transfer(&data);
+    let text = data.get_data("text").ok()?;
     let has = |kind: &str| data.types().includes(&kind.into(), 0);
     // A spreadsheet copies a picture of its cells along with their text.
     if !chosen.is_empty() && (text.is_empty() || !has("text/html")) {

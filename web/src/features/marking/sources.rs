@@ -72,7 +72,8 @@ impl Source {
     pub(super) async fn read(
         &self,
         slicer: &mut TimeSlicer<'_>,
-        (index, count): (usize, usize),
+        index: usize,
+        count: usize,
     ) -> Option<&SourceContents> {
         if let Some(found) = self.found.get() {
             return Some(found);

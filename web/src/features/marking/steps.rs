@@ -135,7 +135,8 @@ fn OptionText(props: &OptionProps) -> Html {
             .iter()
             .any(|node| matches!(node, Node::Placeholder(_)))
         {
-            let (props, cancelled) = (props.clone(), Rc::clone(&cancelled));
+            let props = props.clone();
+            let cancelled = Rc::clone(&cancelled);
             spawn_local(async move {
                 if let Some(figures) = compute_figures(&props, &cancelled).await {
                     setter.set(figures);

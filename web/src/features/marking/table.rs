@@ -83,7 +83,8 @@ impl Component for Table {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (report, link) = (&*ctx.props().report, ctx.link());
+        let report = &*ctx.props().report;
+        let link = ctx.link();
         let is_wanted = |index: &usize| {
             let student = &report.book.students[*index];
             let texts = [student.name(), student.id(), student.who()];
@@ -120,23 +121,29 @@ impl Table {
             Some((sorted, descends)) if sorted == column => !descends,
             _ => matches!(column, Column::Points(_) | Column::Flags),
         };
-        let (students, alphabet) = (&report.book.students, collator());
+        let students = &report.book.students;
+        let alphabet = collator();
         let compare = |one: usize, other: usize| match column {
             Column::Name => alphabet(students[one].name(), students[other].name()),
             Column::Id => alphabet(students[one].id(), students[other].id()),
             Column::Points(at) => report.points[one][at].cmp(&report.points[other][at]),
             Column::Flags => students[one].flags.len().cmp(&students[other].flags.len()),
         };
-        self.order.sort_by(|one, other| match descends {
-            true => compare(*other, *one),
-            false => compare(*one, *other),
+        self.order.sort_by(|one, other| {
+            if descends {
+                compare(*other, *one)
+            } else {
+                compare(*one, *other)
+            }
         });
         (self.sorted, self.page) = (Some((column, descends)), 0);
     }
 
     fn pages(&self, all: usize, link: &Scope<Self>) -> Html {
-        let (page, last) = (self.page, all.saturating_sub(1) / PAGE);
-        let (first, end) = (page * PAGE + 1, all.min((page + 1) * PAGE));
+        let page = self.page;
+        let last = all.saturating_sub(1) / PAGE;
+        let first = page * PAGE + 1;
+        let end = all.min((page + 1) * PAGE);
         let page_button = |label: &'static str, to: usize| {
             html! { <button type="button" class="button" hidden={last == 0} aria-disabled={(to == page).to_string()} onclick={link.callback(move |_| Message::SetPage(to))}>{ label }</button> }
         };
@@ -182,7 +189,8 @@ impl Table {
     }
 
     fn student(&self, report: &Report, index: usize, link: &Scope<Self>) -> Html {
-        let (student, points) = (&report.book.students[index], &report.points[index]);
+        let student = &report.book.students[index];
+        let points = &report.points[index];
         let is_unfolded = self.unfolded.contains(&index);
         let name = match student.name() {
             "" => t!("No name").to_owned(),
