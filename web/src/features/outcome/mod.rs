@@ -82,7 +82,8 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
 
 /// Plays the run without the causes beside this one, from the instant at which the two part.
 fn without_button(context: &PageContext, outcome: &Outcome) -> Html {
-    let (causes, scenario) = (outcome.remedy(), &context.view.scenario);
+    let causes = outcome.remedy();
+    let scenario = &context.view.scenario;
     let start = causes
         .iter()
         .map(|it| it.action(scenario).map(|action| action.at))

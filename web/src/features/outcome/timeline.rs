@@ -7,13 +7,15 @@ use quorumscope_explain::outcome::figure::{Bar, Timeline};
 use yew::prelude::*;
 
 pub(super) fn timeline(timeline: &Timeline) -> Html {
-    let (bars, deadline) = (&timeline.bars, timeline.deadline);
+    let bars = &timeline.bars;
+    let deadline = timeline.deadline;
     let start = bars.iter().map(|bar| bar.from).fold(deadline, Time::min);
     let end = bars.iter().map(|bar| bar.to).fold(deadline, Time::max);
     let per_mille = |at: Time| at.since(start).0.saturating_mul(1000) / end.since(start).0.max(1);
     let bar = |bar: &Bar| {
         let style = format!("--from:{};--to:{}", per_mille(bar.from), per_mille(bar.to));
-        let (length, is_late) = (duration(bar.to.since(bar.from)), bar.to > deadline);
+        let length = duration(bar.to.since(bar.from));
+        let is_late = bar.to > deadline;
         let late = t!(
             "ends {time} too late",
             time = duration(bar.to.since(deadline))

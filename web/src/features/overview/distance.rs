@@ -12,7 +12,8 @@ use yew::prelude::*;
 
 /// The choice of distance, for a service with clients. A compact row has it only with regions.
 pub(super) fn choice(context: &PageContext, compact: bool) -> Html {
-    let (scenario, board) = (&context.view.scenario, &context.view.present.board);
+    let scenario = &context.view.scenario;
+    let board = &context.view.present.board;
     let has_regions = board.regions.is_some();
     let has_room = board.illustration.is_none() && !compact;
     let is_changed = || {

@@ -40,7 +40,8 @@ impl Feature for Entry {
 fn primary_settings(context: &PageContext) -> Html {
     let is_overview = context.view.ui.shown_panel() == Some(Panel::Overview);
     let compact = !is_overview || context.view.ui.viewport.narrow;
-    let (scenario, spec) = (&context.view.scenario, context.view.scenario.spec);
+    let scenario = &context.view.scenario;
+    let spec = context.view.scenario.spec;
     let bound = context.view.bound();
     let fields = if compact {
         Field::primary(scenario)
@@ -99,7 +100,8 @@ fn input_text(context: &PageContext) -> Option<Html> {
 
 /// The main settings of a frame: *Reset*, the bound, and one row of fields.
 fn sliders(context: &PageContext) -> Html {
-    let (scenario, spec) = (&context.view.scenario, context.view.scenario.spec);
+    let scenario = &context.view.scenario;
+    let spec = context.view.scenario.spec;
     let bound = context.view.bound();
     let column = |field: Field| {
         let input = input(

@@ -123,7 +123,8 @@ fn Slide(context: &PageContext) -> Html {
         presentation_link(&window::base_url(), &window::address(), &context.view)
     });
     use_effect_with((), {
-        let (frame, act) = (frame.clone(), context.act.clone());
+        let frame = frame.clone();
+        let act = context.act.clone();
         let close = context.on(UiAction::ShowDialog(None));
         move |()| {
             let left_at = Rc::new(Cell::new(None));

@@ -9,9 +9,11 @@ use yew::prelude::*;
 
 /// The rows below the stage. A listed choice is never strong, since that would look chosen.
 pub(super) fn controls(page: &Page<'_>) -> Html {
-    let (screen, runs) = (page.screen, &page.study.runs);
+    let screen = page.screen;
+    let runs = &page.study.runs;
     let mut rows = screen.rows(runs.choice);
-    let (is_listed, has_rows) = (!rows.is_empty(), rows.len() > 1);
+    let is_listed = !rows.is_empty();
+    let has_rows = rows.len() > 1;
     if !is_listed {
         let is_told = runs.screen.has_cards
             && (runs.given.as_ref()).is_some_and(|it| !screen.addressed(it).is_empty());
@@ -45,7 +47,9 @@ pub(super) fn controls(page: &Page<'_>) -> Html {
 
 /// The way on. It is strong after the first result, which is the one that the screen is about.
 fn onward(page: &Page<'_>) -> Html {
-    let (view, screen, runs) = (&page.context.view, page.screen, &page.study.runs);
+    let view = &page.context.view;
+    let screen = page.screen;
+    let runs = &page.study.runs;
     if screen.opens_full_page && !view.ui.mode.abilities().navigates && !view.place_link.is_empty()
     {
         let href = window::base_url() + &view.place_link;
@@ -59,13 +63,15 @@ fn onward(page: &Page<'_>) -> Html {
         next if (is_done || leaves || screen.is_required) && !next.is_empty() => next,
         _ => t!("Continue"),
     };
-    let is_offered = match screen.is_required {
-        true => runs.screen.is_solved,
-        false => leaves || page.result().is_some(),
+    let is_offered = if screen.is_required {
+        runs.screen.is_solved
+    } else {
+        leaves || page.result().is_some()
     };
-    let onclick = match leaves {
-        true => page.act(CourseAction::OpenFullPage),
-        false => page.open(page.place.1 + 1),
+    let onclick = if leaves {
+        page.act(CourseAction::OpenFullPage)
+    } else {
+        page.open(page.place.1 + 1)
     };
     let class = classes!("button", "onward", if is_done { "strong" } else { "bare" });
     html! { <button type="button" {class} disabled={!is_offered && runs.problem.is_none()} {onclick}>{ translatable(label) }</button> }

@@ -51,10 +51,8 @@ struct Page<'a> {
 
 impl<'a> Page<'a> {
     fn of(context: &'a PageContext) -> Option<Self> {
-        let (screen, study) = (
-            context.view.ui.screen()?,
-            context.view.ui.place.study.as_ref()?,
-        );
+        let screen = context.view.ui.screen()?;
+        let study = context.view.ui.place.study.as_ref()?;
         let CoursePage::Step(lesson, step) = study.page else {
             return None;
         };
@@ -86,7 +84,8 @@ impl<'a> Page<'a> {
     fn bar(&self) -> Html {
         let steps = &self.lesson.steps;
         let dot = |(index, step): (usize, &Rc<Step>)| {
-            let (number, all) = (index + 1, steps.len());
+            let number = index + 1;
+            let all = steps.len();
             let label = t!(
                 "Step {number} of {all}: {title}",
                 number,
@@ -116,7 +115,8 @@ impl<'a> Page<'a> {
 
     /// The question, until a result replaces it. Only the result is in the live region.
     fn text(&self) -> Html {
-        let (runs, none) = (&self.study.runs, Figures::default());
+        let runs = &self.study.runs;
+        let none = Figures::default();
         let file = self.study.curriculum.lessons[self.place.0].file.as_deref();
         let images = Images::of(self.study.own.as_ref(), file);
         let result = self

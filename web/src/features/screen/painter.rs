@@ -55,7 +55,8 @@ fn scene(state: &State, theme: &Theme, canvas: &NodeRef) -> Option<Scene> {
         let [x, y, w, h] = edges.map(|length| length as f32 / theme.scale);
         rect(x, y, w, h)
     };
-    let (study, session) = (state.ui.place.study.as_ref()?, &state.track.session);
+    let study = state.ui.place.study.as_ref()?;
+    let session = &state.track.session;
     let is_playing = matches!(study.phase, Phase::Running(_)) && state.playback.is_playing();
     let confer = !state.ui.screen()?.details.is_empty();
     let picture = |area: &Element, run: &PlainRun, present: &Present| {

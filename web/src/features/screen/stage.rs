@@ -23,7 +23,8 @@ fn look(request: &Request) -> Classes {
 
 /// The cards of each shown run, in front of the canvas with their links.
 pub(super) fn stage(page: &Page<'_>, is_busy: bool) -> Html {
-    let (view, runs) = (&page.context.view, &page.study.runs);
+    let view = &page.context.view;
+    let runs = &page.study.runs;
     if !runs.screen.has_cards {
         return ordinary(page);
     }
@@ -34,7 +35,8 @@ pub(super) fn stage(page: &Page<'_>, is_busy: bool) -> Html {
     let all = || first.iter().flatten();
     let has_lies = all().any(|it| it.is_traitor) && all().any(|it| it.votes.is_some());
     let addressed = runs.given.as_ref().map(|it| page.screen.addressed(it));
-    let (addressed, mut columns) = (addressed.unwrap_or_default(), first[1].len().max(1));
+    let addressed = addressed.unwrap_or_default();
+    let mut columns = first[1].len().max(1);
     let message = |card: &Card| {
         let bit = addressed.iter().position(|it| *it == card.node)?;
         let client = runs.choice >> bit & 1;
@@ -140,10 +142,12 @@ fn votes(votes: &Votes, is_narrow: bool) -> Html {
         let class = voter.map(|voter| if voter.1 { "cast lie" } else { "cast" });
         html! { <i {class}></i> }
     };
-    let (held, needed) = (votes.voters.len(), votes.needed);
-    let count = match is_narrow {
-        true => t!("{held} of {needed}", held, needed),
-        false => t!("{held} of {needed} votes", held, needed),
+    let held = votes.voters.len();
+    let needed = votes.needed;
+    let count = if is_narrow {
+        t!("{held} of {needed}", held, needed)
+    } else {
+        t!("{held} of {needed} votes", held, needed)
     };
     html! {
         <span class={classes!("ballot", look)}>

@@ -46,10 +46,8 @@ pub(super) fn question(props: &Props, question: &Question) -> Option<Html> {
 /// A step of the course, by the indices of its chapter and of itself.
 pub(super) fn step(props: &Props, chapter: usize, index: usize) -> Option<Html> {
     let lesson = &props.course.as_ref()?.lessons.get(chapter)?.lesson;
-    let (title, place) = (
-        &lesson.steps.get(index)?.title,
-        place(&lesson.title, index + 1),
-    );
+    let title = &lesson.steps.get(index)?.title;
+    let place = place(&lesson.title, index + 1);
     let find = Change::Study(CourseAction::Find(lesson.id.as_str().into(), index + 1));
     let open = after_closing(&props.act, vec![find.into()]);
     Some(row(
@@ -61,7 +59,8 @@ pub(super) fn step(props: &Props, chapter: usize, index: usize) -> Option<Html> 
 
 /// A section of the primer at this URL, or the whole primer.
 pub(super) fn section(url: &str, section: Section) -> Html {
-    let (title, anchor) = (t(primer::opening().heading), section.anchor);
+    let title = t(primer::opening().heading);
+    let anchor = section.anchor;
     let href = match anchor {
         "" => url.to_owned(),
         _ => format!("{url}#{anchor}"),

@@ -18,7 +18,8 @@ fn matches(command: &Command, query: &str) -> bool {
         t(command.keywords),
     ];
     let written = own.join(" ");
-    let (own, query) = (written.to_lowercase(), query.to_lowercase());
+    let own = written.to_lowercase();
+    let query = query.to_lowercase();
     let is_separator = |letter: char| !letter.is_alphanumeric();
     let known = |word: &str| own.split(is_separator).any(|own| own.starts_with(word));
     let is_abbreviation = |word: &str| {

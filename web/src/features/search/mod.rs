@@ -33,8 +33,10 @@ impl Feature for Entry {
 /// The search dialog.
 #[component]
 fn Search(context: &PageContext) -> Html {
-    let (dialog, field) = (use_node_ref(), use_node_ref());
-    let (query, rerender) = (use_state(String::new), use_force_update());
+    let dialog = use_node_ref();
+    let field = use_node_ref();
+    let query = use_state(String::new);
+    let rerender = use_force_update();
     let open = context.view.ui.place.dialog == Some(Dialog::Search);
     use_effect_with(context.view.ui.dialogs.term.clone(), {
         let query = query.setter();
@@ -52,7 +54,8 @@ fn Search(context: &PageContext) -> Html {
         }
     });
     use_effect({
-        let (dialog, field) = (dialog.clone(), field.clone());
+        let dialog = dialog.clone();
+        let field = field.clone();
         move || {
             let opened = show(&dialog, open);
             if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| opened) {
@@ -98,7 +101,8 @@ fn Search(context: &PageContext) -> Html {
 #[hook]
 fn use_course(typed: bool) -> Option<Shared<Curriculum>> {
     let course = use_state(|| None);
-    let (setter, id) = (course.setter(), prebuilt::outline_for(""));
+    let setter = course.setter();
+    let id = prebuilt::outline_for("");
     use_effect_with((typed, language::current()), move |_| {
         if typed {
             tasks::spawn(async move {

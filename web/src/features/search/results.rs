@@ -218,7 +218,9 @@ fn definition(props: &Props, term: &'static Term) -> Html {
 
 /// Closes the dialog and opens an entry; anything but a chapter or a step leaves the course.
 fn open_callback(props: &Props, entry: Entry) -> Callback<MouseEvent> {
-    let (act, in_course, now) = (props.act.clone(), props.in_course, props.system);
+    let act = props.act.clone();
+    let in_course = props.in_course;
+    let now = props.system;
     Callback::from(move |_| {
         act.emit(UiAction::ShowDialog(None).into());
         if let Entry::Term(term) = entry

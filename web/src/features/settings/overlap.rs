@@ -66,7 +66,8 @@ impl QuorumPair {
 
     /// What the picture shows, in words.
     fn description(self, (one, many): (&str, &str)) -> String {
-        let (Quorums { n, quorum, .. }, byzantine) = (self.votes, self.byzantine);
+        let Quorums { n, quorum, .. } = self.votes;
+        let byzantine = self.byzantine;
         let shared = self.shared();
         if shared == 0 {
             return t!(
@@ -152,7 +153,8 @@ fn Overlap(props: &OverlapProps) -> Html {
 
 /// The question that the figure answers.
 fn question(run: QuorumPair) -> String {
-    let (quorum, plain) = (run.votes.quorum, 2 * run.votes.f + 1);
+    let quorum = run.votes.quorum;
+    let plain = 2 * run.votes.f + 1;
     match run.byzantine > 0 && quorum != plain {
         _ if !run.holds() => t!("Why is a quorum of {quorum} too small?", quorum),
         true => t!(
@@ -205,7 +207,8 @@ fn picture(pair: QuorumPair) -> Html {
     let Quorums { n, quorum, .. } = pair.votes;
     let step = WIDTH / n.max(1) as f32;
     let edges = |from: u32, to: u32| (from as f32 * step + 2.0, (to - from) as f32 * step - 4.0);
-    let (above, below) = (edges(0, quorum.min(n)), edges(n - quorum.min(n), n));
+    let above = edges(0, quorum.min(n));
+    let below = edges(n - quorum.min(n), n);
     let group = |y: f32, (x, width): (f32, f32), name: String, label: f32| {
         html! {
             <>
@@ -265,7 +268,8 @@ mod tests {
         for n in 4..100 {
             assert!(pair(n).holds(), "n = {n}");
         }
-        let (four, five) = (pair(4), pair(5));
+        let four = pair(4);
+        let five = pair(5);
         assert_eq!(question(four), "Why a quorum of 3?");
         assert_eq!(question(five), "Why a quorum of 4, and not 2f + 1 = 3?");
         for plain in [four.other(), five.other()] {

@@ -17,7 +17,8 @@ use yew::prelude::*;
 /// the faults.
 pub(super) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
     let scenario = &context.view.scenario;
-    let (spec, all) = (scenario.spec, removable_rules(scenario.spec.name));
+    let spec = scenario.spec;
+    let all = removable_rules(scenario.spec.name);
     if all.is_empty() || !context.view.ui.allows(Fact::Faults) {
         return Html::default();
     }

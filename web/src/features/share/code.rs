@@ -16,7 +16,8 @@ pub(super) fn qr(code: &QrState, chosen: &UseStateHandle<ShareOptions>) -> Html 
 
 fn too_long(why: &str, code: &QrState, chosen: &UseStateHandle<ShareOptions>) -> Html {
     let more = chosen.moment != Some(false) || chosen.tabs || chosen.selection;
-    let (chosen, code) = (chosen.clone(), code.clone());
+    let chosen = chosen.clone();
+    let code = code.clone();
     let leave = Callback::from(move |_: MouseEvent| {
         let bare = ShareOptions {
             moment: Some(false),
@@ -27,11 +28,12 @@ fn too_long(why: &str, code: &QrState, chosen: &UseStateHandle<ShareOptions>) ->
         chosen.set(bare);
         code.set(None);
     });
-    let way_out = match more {
-        true => text!("The link is shorter without the current time and layout."),
-        false => text!(
+    let way_out = if more {
+        text!("The link is shorter without the current time and layout.")
+    } else {
+        text!(
             "The link cannot be shortened further: share it directly, or share the run as a file."
-        ),
+        )
     };
     html! {
         <div class="warning" role="alert">

@@ -36,7 +36,8 @@ pub(super) fn kinds(sharing: &ShareState) -> Html {
     match chosen.form {
         Format::WebPage => radios(
             sharing,
-            (&KINDS, chosen.embedding),
+            &KINDS,
+            chosen.embedding,
             t!(
                 "If your site removes scripts, take an iframe. If it removes those too, take a picture."
             ),
@@ -44,7 +45,8 @@ pub(super) fn kinds(sharing: &ShareState) -> Html {
         ),
         Format::Markdown => radios(
             sharing,
-            (&KINDS_IN_NOTES, chosen.in_notes),
+            &KINDS_IN_NOTES,
+            chosen.in_notes,
             t!(
                 "The picture opens the live figure. On a site that loads embed.js, it comes alive in place."
             ),
@@ -56,7 +58,8 @@ pub(super) fn kinds(sharing: &ShareState) -> Html {
 
 fn radios<T: Copy + PartialEq + 'static>(
     sharing: &ShareState,
-    (all, chosen): (&[(T, &'static str)], T),
+    all: &[(T, &'static str)],
+    chosen: T,
     hint: &'static str,
     set: fn(&mut ShareOptions, T),
 ) -> Html {
@@ -77,8 +80,10 @@ fn radios<T: Copy + PartialEq + 'static>(
 /// A list of titled values, which writes the chosen one into the options.
 fn list<T: Clone + PartialEq + 'static>(
     sharing: &ShareState,
-    (id, label): (&'static str, &'static str),
-    (all, chosen): (Vec<(T, String)>, &T),
+    id: &'static str,
+    label: &'static str,
+    all: Vec<(T, String)>,
+    chosen: &T,
     set: fn(&mut ShareOptions, T),
 ) -> Html {
     let selected = all
@@ -102,7 +107,8 @@ fn list<T: Clone + PartialEq + 'static>(
 
 /// The fields of a figure: its setting and its picture.
 pub(super) fn fields(view: &View, sharing: &ShareState) -> Html {
-    let (figure, spec) = (&sharing.chosen.figure, view.scenario.spec);
+    let figure = &sharing.chosen.figure;
+    let spec = view.scenario.spec;
     let settings = choices(&view.scenario).into_iter();
     let title = |field: Field| match field {
         Field::Script(own) => format!("{}: {}", own.fault_title(), own.label()),
@@ -133,8 +139,8 @@ pub(super) fn fields(view: &View, sharing: &ShareState) -> Html {
     pictures.extend(tables.map(|kind| (Shown::Table(kind), kind.title().into())));
     html! {
         <div class="of-figure">
-            { list(sharing, ("figure-setting", t!("Setting")), (settings, &figure.setting), choose_setting) }
-            { list(sharing, ("figure-shows", t!("Shows")), (pictures, &figure.shown), |chosen, shown| chosen.figure.shown = shown) }
+            { list(sharing, "figure-setting", t!("Setting"), settings, &figure.setting, choose_setting) }
+            { list(sharing, "figure-shows", t!("Shows"), pictures, &figure.shown, |chosen, shown| chosen.figure.shown = shown) }
             { further_positions(view, sharing) }
         </div>
     }

@@ -18,7 +18,8 @@ pub(super) fn use_line(drawn: Option<&Drawn>) -> (Option<String>, Html) {
         Published::Unknown => (None, Html::default()),
         Published::At(address) => (Some(drawn.line(&address)), Html::default()),
         Published::No => {
-            let (file, svg) = (name(drawn), drawn.svg.clone());
+            let file = name(drawn);
+            let svg = drawn.svg.clone();
             let line = drawn.line(&file);
             let hint = t!("Put {file} beside your note.", file);
             let onclick = move |_| download::save_or_explain(&file, &svg);

@@ -58,9 +58,11 @@ fn use_sharing(view: &View, open: bool) -> ShareState {
         code: use_state(|| None),
         status: use_state(String::new),
     };
-    let (status, code) = (sharing.status.clone(), sharing.code.clone());
+    let status = sharing.status.clone();
+    let code = sharing.code.clone();
     let chosen = sharing.chosen.clone();
-    let (scenario, preset) = (Rc::clone(&view.scenario), view.preset);
+    let scenario = Rc::clone(&view.scenario);
+    let preset = view.preset;
     let handover = view.ui.side.handover().cloned();
     use_effect_with(open, move |_| {
         let address = handover.unwrap_or_else(|| loader::initial_address().into());
@@ -174,15 +176,14 @@ fn title_and_description(view: &View, chosen: &ShareOptions) -> (String, String)
     if let Some(study) = shared_page(view, chosen) {
         return (study.title.to_string(), format!("{}.", study.title));
     }
-    match chosen.frame().is_some_and(|frame| frame.exercise) {
-        true => {
-            let title = t!(
-                "What happens here? {system}",
-                system = view.scenario.spec.title
-            );
-            (title.clone(), format!("{title}."))
-        }
-        false => (view.title(), view.description()),
+    if chosen.frame().is_some_and(|frame| frame.exercise) {
+        let title = t!(
+            "What happens here? {system}",
+            system = view.scenario.spec.title
+        );
+        (title.clone(), format!("{title}."))
+    } else {
+        (view.title(), view.description())
     }
 }
 
@@ -199,15 +200,16 @@ const LOCAL_FILE: &str = text!(
 
 /// Says what is shared, or why it is `refused`.
 fn heading(view: &View, is_page: bool, refused: Option<&'static str>) -> Html {
-    let (title, lead) = match is_page {
-        true => (
+    let (title, lead) = if is_page {
+        (
             t!("Share this page"),
             t!("The link opens this page of the course, without your name and your answers."),
-        ),
-        false => (
+        )
+    } else {
+        (
             t!("Share this run"),
             t!("The link contains the whole run: whoever opens it sees the same, event for event."),
-        ),
+        )
     };
     let name = view.run_id().filter(|_| !is_page && refused.is_none());
     html! {
@@ -258,7 +260,8 @@ fn Share(context: &PageContext) -> Html {
     let written = use_state_eq(|| None::<figure::Written>);
     let view = &context.view;
     let open = view.ui.place.dialog == Some(Dialog::Share);
-    let (dialog, sharing) = (use_dialog(open), use_sharing(view, open));
+    let dialog = use_dialog(open);
+    let sharing = use_sharing(view, open);
     let snapshot = use_snapshot(view, open);
     let is_page = shared_page(view, &sharing.chosen).is_some();
     let chosen = &sharing.chosen.applied_to(is_page);
@@ -267,15 +270,17 @@ fn Share(context: &PageContext) -> Html {
         Ok(link) => (link.as_str(), None),
         Err(why) => ("", Some(*why)),
     };
-    let (none, is_live) = (refused.is_some(), !link.is_empty());
+    let none = refused.is_some();
+    let is_live = !link.is_empty();
     let (title, description) = title_and_description(view, chosen);
-    let (form, size) = (chosen.format(is_page), chosen.size(&snapshot));
+    let form = chosen.format(is_page);
+    let size = chosen.size(&snapshot);
     let has_still = chosen.is_drawn();
     let result = written.as_ref().filter(|(of, _)| has_still && of == link);
     let drawn = result.and_then(|(_, result)| result.as_ref().ok());
     let failure = result.and_then(|(_, result)| result.clone().err());
     let (line, saver) = line::use_line(drawn.filter(|_| chosen.is_line()));
-    let plain = || share::format_link(form, link, (&title, &description), size, image.as_deref());
+    let plain = || share::format_link(form, link, &title, &description, size, image.as_deref());
     let text = match form {
         _ if !has_still => Some(plain()),
         _ if failure.is_some() => Some(String::new()),

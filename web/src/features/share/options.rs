@@ -199,7 +199,8 @@ pub(super) fn change<E: 'static>(
     sharing: &ShareState,
     how: impl Fn(&mut ShareOptions, E) + 'static,
 ) -> Callback<E> {
-    let (chosen, code): (_, QrState) = (sharing.chosen.clone(), sharing.code.clone());
+    let chosen = sharing.chosen.clone();
+    let code: QrState = sharing.code.clone();
     Callback::from(move |event| {
         let mut now = (*chosen).clone();
         how(&mut now, event);
@@ -226,11 +227,13 @@ fn checkbox(
 /// The checkboxes for the state that the link restores.
 pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
     let chosen = &sharing.chosen;
-    let (moment, framed) = (chosen.has_moment(snapshot), chosen.is_markup());
+    let moment = chosen.has_moment(snapshot);
+    let framed = chosen.is_markup();
     let plays = chosen.frame().is_some_and(|frame| frame.autoplay);
-    let at = match plays || chosen.is_figure() {
-        true => t!("This moment: {at}", at = ms(snapshot.now)),
-        false => t!("This moment: {at}, paused", at = ms(snapshot.now)),
+    let at = if plays || chosen.is_figure() {
+        t!("This moment: {at}", at = ms(snapshot.now))
+    } else {
+        t!("This moment: {at}, paused", at = ms(snapshot.now))
     };
     let moment = checkbox(
         sharing,

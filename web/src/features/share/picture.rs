@@ -20,7 +20,8 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Picture(props: &Props) -> Html {
     loader::use_feature(Id::Export);
-    let (context, image) = (&props.context, props.image.setter());
+    let context = &props.context;
+    let image = props.image.setter();
     // Playback goes on behind the dialog, but the picture must show the instant of the link.
     let opened = context.clone();
     use_effect_with(props.moment, move |moment| {

@@ -62,12 +62,14 @@ pub(super) fn use_size(node: NodeRef) -> (f64, f64) {
 
 #[component]
 pub(super) fn Chart(props: &Props) -> Html {
-    let (shown, node) = (&props.shown, use_node_ref());
+    let shown = &props.shown;
+    let node = use_node_ref();
     let mut figure = shown.figure();
     (figure.size, figure.themed) = (use_size(node.clone()), true);
-    let (drawing, id) = match props.is_inline {
-        true => (draw_unmarked(figure), "plot-reading"),
-        false => (figure.draw(), "sweep-reading"),
+    let (drawing, id) = if props.is_inline {
+        (draw_unmarked(figure), "plot-reading")
+    } else {
+        (figure.draw(), "sweep-reading")
     };
     let selected = props.selected.filter(|cell| *cell < shown.points.len());
     let cursor = selected.and_then(|cell| drawing.places.get(cell));
@@ -77,12 +79,11 @@ pub(super) fn Chart(props: &Props) -> Html {
         AROUND_POINT
     };
     let cursor = cursor.map(|(x, y)| format!("M{x:.1} {y:.1}{ring}"));
-    let (places, across) = (
-        drawing.places,
-        if figure.is_heat_map() { 1.0 } else { X_WEIGHT },
-    );
+    let places = drawing.places;
+    let across = if figure.is_heat_map() { 1.0 } else { X_WEIGHT };
     let select: Callback<(i32, i32), Option<usize>> = Callback::from({
-        let (node, selected) = (node.clone(), props.selected.clone());
+        let node = node.clone();
+        let selected = props.selected.clone();
         move |(x, y): (i32, i32)| {
             let frame = node.cast::<Element>()?.get_bounding_client_rect();
             let (x, y) = (f64::from(x) - frame.left(), f64::from(y) - frame.top());
@@ -152,7 +153,8 @@ fn open(shown: &Shown, cell: Option<usize>, violating: bool) {
 
 /// Left and right move along the first field, up and down along the second.
 fn keys(props: &Props) -> Callback<KeyboardEvent> {
-    let (shown, selected) = (Rc::clone(&props.shown), props.selected.clone());
+    let shown = Rc::clone(&props.shown);
+    let selected = props.selected.clone();
     Callback::from(move |event: KeyboardEvent| {
         let rows = shown
             .sweep()
@@ -182,11 +184,14 @@ fn keys(props: &Props) -> Callback<KeyboardEvent> {
 
 /// Describes a data point.
 fn reading(shown: &Shown, cell: usize) -> String {
-    let (point, unit) = (&shown.points[cell], shown.plan.metric.unit);
+    let point = &shown.points[cell];
+    let unit = shown.plan.metric.unit;
     let text = |value| with_unit(unit, value);
     let mut parts = vec![format!("{}.", cell_name(shown.sweep(), cell as u64))];
     if let Some((value, [low, high])) = point.value.zip(point.band) {
-        let (value, low, high) = (text(value), text(low), text(high));
+        let value = text(value);
+        let low = text(low);
+        let high = text(high);
         parts.push(t!(
             "Median {value}, band from {low} to {high}.",
             value,
@@ -204,7 +209,8 @@ fn reading(shown: &Shown, cell: usize) -> String {
     }
     parts.extend(table::remarks(point));
     if point.runs > 0 {
-        let (violating, runs) = (point.violating, point.runs);
+        let violating = point.violating;
+        let runs = point.runs;
         parts.push(t!(
             "Runs with a violation: {violating} of {runs}.",
             violating,

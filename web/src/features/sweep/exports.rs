@@ -16,11 +16,14 @@ const FRAME: (u16, u16) = (800, 560);
 
 /// The download buttons for the results; disabled while the sweep is running.
 pub(super) fn downloads(shown: &Rc<Shown>, job: &Job) -> Html {
-    let (is_running, job, shown) = (job.is_running(), job.clone(), Rc::clone(shown));
+    let is_running = job.is_running();
+    let job = job.clone();
+    let shown = Rc::clone(shown);
     let name = format!("{}-sweep", shown.sweep().scenario().spec.name);
     let [table, picture] = [".csv", ".svg"].map(|end| format!("{name}{end}"));
     let [slide, column] = [Size::Slide, Size::Column].map(|size| {
-        let (shown, name) = (Rc::clone(&shown), format!("{name}-{}.svg", size.name()));
+        let shown = Rc::clone(&shown);
+        let name = format!("{name}-{}.svg", size.name());
         Callback::from(move |_: MouseEvent| {
             let chart = shown.figure().for_size(size).draw();
             download::save_or_explain(&name, &chart.svg);
@@ -49,7 +52,8 @@ pub(super) fn downloads(shown: &Rc<Shown>, job: &Job) -> Html {
 /// The link to the sweep, and the frame that embeds it.
 #[component]
 pub(super) fn Links(props: &Props) -> Html {
-    let (fields, status) = ([use_node_ref(), use_node_ref()], use_state(String::new));
+    let fields = [use_node_ref(), use_node_ref()];
+    let status = use_state(String::new);
     let shown = &props.shown;
     let fragment = link(shown.sweep(), shown.plan.metric, shown.plan.heat_map);
     use_cleared_by(fragment.as_ref().cloned().unwrap_or_default(), &status);
@@ -64,9 +68,10 @@ pub(super) fn Links(props: &Props) -> Html {
     let home = window::home().unwrap_or_default();
     let body = match fragment {
         Ok(fragment) => {
-            let (embedded, title) = (format!("{home}?embed=1{fragment}"), shown.figure().title());
+            let embedded = format!("{home}?embed=1{fragment}");
+            let title = shown.figure().title();
             let frame =
-                share::format_link(share::Format::WebPage, &embedded, (&title, ""), FRAME, None);
+                share::format_link(share::Format::WebPage, &embedded, &title, "", FRAME, None);
             html! { <>{ field(t!("Link"), &fields[0], home + &fragment) }{ field(t!("Web page"), &fields[1], frame) }</> }
         }
         Err(problem) => html! { <p>{ problem.to_string() }</p> },

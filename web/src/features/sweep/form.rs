@@ -102,7 +102,8 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
 
 /// The first or the second varied field, and its values.
 fn varied(props: &Props, index: usize, problem: Option<&Problem>) -> Html {
-    let (scenario, entries) = (&props.request.scenario, entries(&props.request));
+    let scenario = &props.request.scenario;
+    let entries = entries(&props.request);
     let path_at = |index: usize| entries.get(index).and_then(|it| it["field"].as_str());
     let path = path_at(index).unwrap_or_default().to_owned();
     let applies = |field: &SweepField| {
@@ -190,7 +191,8 @@ fn TextField(props: &TextProps) -> Html {
         move |event: InputEvent| draft.set(Some(text(&event)))
     });
     let onchange = Callback::from({
-        let (draft, change) = (draft.clone(), props.change.clone());
+        let draft = draft.clone();
+        let change = props.change.clone();
         move |event: Event| {
             change.emit(text(&event));
             draft.set(None);

@@ -102,7 +102,8 @@ impl Job {
         let Ok(mut pool) = Pool::start("sweep", &document, jobs) else {
             return;
         };
-        let (mut since, mut due) = (js_sys::Date::now(), deadline(0.0));
+        let mut since = js_sys::Date::now();
+        let mut due = deadline(0.0);
         while let Some(rows) = pool.results().await {
             // The effect that sets `is_over` may run some time after the click on Cancel.
             if is_over.get() || !self.is_running() || self.key().as_ref() != Some(&document) {
@@ -132,7 +133,8 @@ impl Job {
         let Some(state) = state.as_ref() else {
             return Html::default();
         };
-        let (done, all) = (state.results.done(), state.results.sweep().runs());
+        let done = state.results.done();
+        let all = state.results.sweep().runs();
         let rate = (done as f64 * 1000.0 / state.elapsed.max(1.0)).round();
         let job = self.clone();
         let onclick = Callback::from(move |_| {

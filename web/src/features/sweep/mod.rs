@@ -60,7 +60,8 @@ struct Plan {
 }
 
 fn plan(request: &SweepRequest) -> Result<Plan, Problem> {
-    let (scenario, mut document) = (&request.scenario, request.document.clone());
+    let scenario = &request.scenario;
+    let mut document = request.document.clone();
     let chosen = Sweep::new(scenario, &document)?.metrics().first().copied();
     let named = document
         .as_object_mut()
@@ -119,7 +120,8 @@ impl Shown {
 fn cell_name(sweep: &Sweep, cell: u64) -> String {
     let pairs = sweep.varied().iter().zip(sweep.values(cell));
     let pairs = pairs.map(|(varied, value)| {
-        let (field, value) = (&varied.field, numeral(&written(value)));
+        let field = &varied.field;
+        let value = numeral(&written(value));
         format!("{} = {value} {}", field.title, field.unit())
             .trim_end()
             .to_owned()
@@ -129,17 +131,16 @@ fn cell_name(sweep: &Sweep, cell: u64) -> String {
 
 /// Closes the dialog and plays a run, as one change that can be undone.
 fn open_run(props: &Props, plan: &Rc<Plan>) -> Callback<u64> {
-    let (act, request, plan) = (
-        props.context.act.clone(),
-        props.request.clone(),
-        plan.clone(),
-    );
+    let act = props.context.act.clone();
+    let request = props.request.clone();
+    let plan = plan.clone();
     Callback::from(move |run| {
         let sweep = plan.empty.sweep();
         let Ok(scenario) = sweep.scenario_of(run).map(Rc::new) else {
             return;
         };
-        let (some, seed) = (cell_name(sweep, run / sweep.seeds()), scenario.seed);
+        let some = cell_name(sweep, run / sweep.seeds());
+        let seed = scenario.seed;
         let opened = Some((Rc::clone(&scenario), t!("{some}, seed {seed}", some, seed)));
         act.emit(
             UiAction::Sweep(Some(Rc::new(SweepRequest {

@@ -16,7 +16,9 @@ pub(super) struct Props {
 /// Sentences that explain missing data at a point: an invalid scenario, runs without a value, or
 /// runs cut short.
 pub(super) fn remarks(point: &Point) -> Vec<String> {
-    let (runs, missing, cut) = (point.runs, point.runs - point.measured, point.cut_short);
+    let runs = point.runs;
+    let missing = point.runs - point.measured;
+    let cut = point.cut_short;
     let rejected = point.rejected.as_ref();
     let all = [
         rejected.map(|problem| t!("Not a valid scenario: {problem}.", problem)),
@@ -46,7 +48,8 @@ pub(super) fn Table(props: &Props) -> Html {
 }
 
 fn table(shown: &Shown) -> Html {
-    let (sweep, metric) = (shown.sweep(), shown.plan.metric);
+    let sweep = shown.sweep();
+    let metric = shown.plan.metric;
     let has_theory = shown.points.iter().any(|point| point.theory.is_some());
     let second = shown.points.iter().find_map(|point| point.second_theory);
     let has_median = metric.name != VIOLATIONS.name;

@@ -42,10 +42,8 @@ mod tests {
         let all = LISTED.iter().flat_map(|system| demo::all(system.name));
         // The list opens the simpler run of this topic.
         let all = all.filter(|demo| demo.name != "delegation");
-        let (mut all, mut listed) = (
-            Vec::from_iter(all.map(|demo| demo.name)),
-            super::DEMOS.map(|[name, ..]| name),
-        );
+        let mut all = Vec::from_iter(all.map(|demo| demo.name));
+        let mut listed = super::DEMOS.map(|[name, ..]| name);
         all.sort_unstable();
         listed.sort_unstable();
         assert_eq!(all, listed);

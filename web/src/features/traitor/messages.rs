@@ -33,9 +33,12 @@ pub(super) fn chosen(view: &View) -> Vec<&'static str> {
 /// A button for each recipient, with that recipient's short name. It steps through the choices.
 fn buttons(context: &PageContext) -> Vec<(String, Html)> {
     let view = &context.view;
-    let (pending, chosen) = (first(view.pending_choices()), chosen(view));
+    let pending = first(view.pending_choices());
+    let chosen = chosen(view);
     let button = |index: usize| {
-        let (held, now, mut next) = (&pending[index], chosen[index], chosen.clone());
+        let held = &pending[index];
+        let now = chosen[index];
+        let mut next = chosen.clone();
         let mut later = held
             .choices
             .iter()
@@ -52,10 +55,8 @@ fn buttons(context: &PageContext) -> Vec<(String, Html)> {
             _ => "forged",
         };
         let onclick = context.on(UiAction::Tell((pending[0].transit.message, next)));
-        let (to, content) = (
-            held.transit.to,
-            view.scenario.spec.title_of(now).unwrap_or(now),
-        );
+        let to = held.transit.to;
+        let content = view.scenario.spec.title_of(now).unwrap_or(now);
         let button = tell(&view.name(to), t(content), class.into(), onclick);
         (view.present.membership.short(to), button)
     };
@@ -75,7 +76,8 @@ fn places(view: &View) -> Option<Vec<Rect>> {
 
 /// The buttons on the stage, for the pointer. The keyboard and screen readers have [`in_row`].
 pub(super) fn on_stage(context: &PageContext) -> Option<Html> {
-    let (view, places) = (&context.view, places(&context.view)?);
+    let view = &context.view;
+    let places = places(&context.view)?;
     let placed = |((name, mut button), place): ((String, Html), Rect)| {
         if let Html::VTag(tag) = &mut button {
             std::rc::Rc::make_mut(tag).add_attribute("tabindex", "-1");

@@ -95,16 +95,20 @@ fn win_status(context: &PageContext) -> Html {
     } else {
         "off"
     };
-    let text = known.map(|known| match moved {
-        true => describe_search(known),
-        false => t!("You win if a property is violated.").into(),
+    let text = known.map(|known| {
+        if moved {
+            describe_search(known)
+        } else {
+            t!("You win if a property is violated.").into()
+        }
     });
     html! { <p class="odds" aria-live={live} hidden={text.is_none()}>{ text }</p> }
 }
 
 /// Answers the question with these choices.
 fn send(props: &PageContext, choices: Vec<&'static str>) -> Callback<()> {
-    let (view, act) = (Rc::clone(&props.view), props.act.clone());
+    let view = Rc::clone(&props.view);
+    let act = props.act.clone();
     Callback::from(move |()| {
         let pending = first(view.pending_choices());
         act.emit(Action::Change(Change::Dictate(actions(pending, &choices))));

@@ -33,7 +33,8 @@ impl Feature for Entry {
     }
 
     fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
-        let (version, figure) = (state.pictures.version, state.view.figure.clone());
+        let version = state.pictures.version;
+        let figure = state.view.figure.clone();
         CANVAS.with_borrow_mut(|surface| {
             surface.show(version, theme, &mut |size| {
                 let scene = figure
