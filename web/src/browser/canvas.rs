@@ -261,7 +261,8 @@ impl SceneCanvas {
             self.context.fill();
         }
         if let Some((ink, width)) = *stroke {
-            let (dash, alpha) = (*dash, *alpha);
+            let dash = *dash;
+            let alpha = *alpha;
             self.stroke(
                 LineStyle {
                     ink,
@@ -307,7 +308,8 @@ impl SceneCanvas {
                     context.line_to(x, y);
                 }
                 Seg::Quad(control, point) => {
-                    let ((bx, by), (x, y)) = (xy(control), xy(point));
+                    let (bx, by) = xy(control);
+                    let (x, y) = xy(point);
                     context.quadratic_curve_to(bx, by, x, y);
                 }
                 Seg::Arc(centre, radius, from, to) => {
@@ -315,7 +317,8 @@ impl SceneCanvas {
                     let radius = f64::from(radius.max(0.0));
                     if index == 0 {
                         let (sine, cosine) = sin_cos(*from);
-                        let (cosine, sine) = (f64::from(cosine), f64::from(sine));
+                        let cosine = f64::from(cosine);
+                        let sine = f64::from(sine);
                         context.move_to(x + radius * cosine, y + radius * sine);
                     }
                     let _: Result<(), JsValue> =

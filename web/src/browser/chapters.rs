@@ -173,9 +173,10 @@ pub(crate) fn take_early_press() -> Option<CourseAction> {
         &JsValue::UNDEFINED,
     )
     .ok()?;
-    Some(match addressed("plays").is_truthy() {
-        true => CourseAction::Try(choice),
-        false => CourseAction::Prepare(choice),
+    Some(if addressed("plays").is_truthy() {
+        CourseAction::Try(choice)
+    } else {
+        CourseAction::Prepare(choice)
     })
 }
 

@@ -192,17 +192,16 @@ impl Compositor {
 
     /// Draws the frame that the page has just painted.
     fn draw(&self, frame: &Frame) -> Result<(), JsValue> {
-        let ((width, height), context) = (self.size(), &self.context);
+        let (width, height) = self.size();
+        let context = &self.context;
         let above_notes = height - self.notes.height();
         context.set_fill_style_str(self.theme.colour(Ink::Paper));
         context.fill_rect(0.0, 0.0, width, height);
         context.set_fill_style_str(self.theme.colour(Ink::Ink));
         context.set_text_align("center");
         context.set_font(&format!("bold 12px {}", self.theme.font));
-        let (w, h) = (
-            width / self.stages.len() as f64,
-            above_notes - self.top - self.bar_height - self.caption_height,
-        );
+        let w = width / self.stages.len() as f64;
+        let h = above_notes - self.top - self.bar_height - self.caption_height;
         for (index, (stage, title)) in self.stages.iter().enumerate() {
             let x = w * index as f64;
             context.draw_image_with_html_canvas_element_and_dw_and_dh(stage, x, self.top, w, h)?;
@@ -302,7 +301,8 @@ async fn perform(clip: &Clip<'_>, compositor: &Compositor) -> Result<(), JsValue
     let (last, earlier) = clip.frames.split_last().ok_or("no frame")?;
     let clock = window()?.performance().ok_or("no clock")?;
     let length = f64::from(earlier.iter().map(|it| it.ms).sum::<u32>());
-    let (began, mut end) = (clock.now(), 0.0);
+    let began = clock.now();
+    let mut end = 0.0;
     for frame in earlier {
         end += f64::from(frame.ms);
         while clock.now() - began < end {

@@ -37,9 +37,10 @@ impl FileSource {
     /// The selection of a file or folder picker.
     pub(crate) fn picked(list: &FileList) -> Vec<Self> {
         let files: Vec<File> = (0..list.length()).filter_map(|at| list.get(at)).collect();
-        match files.first().is_some_and(|file| !path(file).is_empty()) {
-            true => vec![Self::Picked(files)],
-            false => files.into_iter().map(Self::File).collect(),
+        if files.first().is_some_and(|file| !path(file).is_empty()) {
+            vec![Self::Picked(files)]
+        } else {
+            files.into_iter().map(Self::File).collect()
         }
     }
 
@@ -75,7 +76,8 @@ impl FileSource {
 
 async fn walk(folder: &JsValue) -> Result<Vec<(String, Option<File>)>, String> {
     let mut stack = vec![(text(folder, "name"), folder.clone())];
-    let (mut files, mut count) = (Vec::new(), 0);
+    let mut files = Vec::new();
+    let mut count = 0;
     while let Some((path, entry)) = stack.pop() {
         if !is_folder(&entry) {
             let file = call_with_callbacks(&entry, "file").await;
@@ -101,7 +103,8 @@ async fn walk(folder: &JsValue) -> Result<Vec<(String, Option<File>)>, String> {
 
 /// The entries of a folder, which the browser gives in batches.
 async fn entries(folder: &JsValue) -> Option<Vec<JsValue>> {
-    let (reader, mut all) = (method(folder, "createReader", &[]).ok()?, Vec::new());
+    let reader = method(folder, "createReader", &[]).ok()?;
+    let mut all = Vec::new();
     loop {
         let batch = Array::from(&call_with_callbacks(&reader, "readEntries").await?);
         if batch.length() == 0 || all.len() > MAX_ENTRIES {

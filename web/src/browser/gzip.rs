@@ -40,7 +40,8 @@ pub(crate) async fn bytes_of(file: Blob) -> Result<Vec<u8>, JsValue> {
 async fn gunzip(file: &Blob, limit: f64) -> Result<Option<Blob>, JsValue> {
     let stream = pipe_through_gzip(file, "DecompressionStream")?;
     let reader: ReadableStreamDefaultReader = stream.get_reader().unchecked_into();
-    let (chunks, mut size) = (Array::new(), 0.0);
+    let chunks = Array::new();
+    let mut size = 0.0;
     loop {
         let read = JsFuture::from(reader.read()).await;
         let read = read.map_err(|_| t!("is a damaged gzip file"))?;

@@ -23,12 +23,10 @@ impl LabTests {
             catalogues: CATALOGUES,
             ..Staffing::of(&document)
         };
-        let (task, jobs) = (lab_task::read(FEEDBACK, &document)?, 0..MAX_REPORTS);
+        let task = lab_task::read(FEEDBACK, &document)?;
+        let jobs = 0..MAX_REPORTS;
         Ok(Self(Pool::with_staffing(
-            task,
-            (FEEDBACK, &document),
-            jobs,
-            staffing,
+            task, FEEDBACK, &document, jobs, staffing,
         )))
     }
 
@@ -63,15 +61,10 @@ impl LabTests {
             max_queued: 1,
             catalogues,
         };
-        let (task, jobs) = (
-            lab_task::read(VERDICTS, &document)?,
-            0..programs.len() as u64,
-        );
+        let task = lab_task::read(VERDICTS, &document)?;
+        let jobs = 0..programs.len() as u64;
         Ok(Self(Pool::with_staffing(
-            task,
-            (VERDICTS, &document),
-            jobs,
-            staffing,
+            task, VERDICTS, &document, jobs, staffing,
         )))
     }
 

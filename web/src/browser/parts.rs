@@ -45,9 +45,10 @@ macro_rules! register {
 
 /// What a system's second part registers. The default system's declarations are linked.
 const fn second_part(system: &System) -> System {
-    match is_default(system.spec.name) {
-        true => system.gallery(),
-        false => system.deferred(),
+    if is_default(system.spec.name) {
+        system.gallery()
+    } else {
+        system.deferred()
     }
 }
 

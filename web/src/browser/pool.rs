@@ -110,13 +110,14 @@ impl Pool {
 
     /// Starts these jobs of a task that the caller has read, so that no other kind is linked.
     pub fn with_task(task: Task, kind: &'static str, document: &Value, jobs: Range<u64>) -> Self {
-        Self::with_staffing(task, (kind, document), jobs, Staffing::of(document))
+        Self::with_staffing(task, kind, document, jobs, Staffing::of(document))
     }
 
     /// As [`Self::with_task`], with other workers than usual.
     pub fn with_staffing(
         task: Task,
-        (kind, document): (&'static str, &Value),
+        kind: &'static str,
+        document: &Value,
         jobs: Range<u64>,
         staffing: Staffing,
     ) -> Self {
@@ -134,7 +135,8 @@ impl Pool {
             started: Rc::default(),
             resolver: Rc::default(),
         };
-        let (workers, text) = (Rc::downgrade(&pool.started), document.to_string());
+        let workers = Rc::downgrade(&pool.started);
+        let text = document.to_string();
         let wake: Rc<dyn Fn()> = Rc::new(pool.waker());
         spawn_local(async move {
             let program = Program::load().await.ok();
@@ -144,7 +146,7 @@ impl Pool {
             }
             if let Some(workers) = workers.upgrade() {
                 let start =
-                    |_| Worker::start(program.as_ref()?, (kind, &text), &catalogues, &wake).ok();
+                    |_| Worker::start(program.as_ref()?, kind, &text, &catalogues, &wake).ok();
                 let count = worker::count(staffing.instances).min(staffing.max_workers);
                 workers.set(Some((0..count).map_while(start).collect()));
             }
@@ -161,9 +163,10 @@ impl Pool {
             return None;
         }
         self.assign();
-        let has_workers = match self.runs_code {
-            true => self.is_loading || !self.workers.is_empty(),
-            false => self.workers() > 0,
+        let has_workers = if self.runs_code {
+            self.is_loading || !self.workers.is_empty()
+        } else {
+            self.workers() > 0
         };
         // While the workers' wasm compiles, wait between slices: in WebKit, back-to-back slices
         // starve the compiler.
@@ -204,10 +207,8 @@ impl Pool {
     /// Takes the lowest unassigned job within the look-ahead window.
     fn take_job(&mut self) -> Option<u64> {
         self.requeued.pop_first().or_else(|| {
-            let (job, end) = (
-                self.next_job,
-                self.undelivered.start.saturating_add(LOOK_AHEAD),
-            );
+            let job = self.next_job;
+            let end = self.undelivered.start.saturating_add(LOOK_AHEAD);
             let in_window = job < end.min(self.undelivered.end);
             self.next_job += u64::from(in_window);
             in_window.then_some(job)
@@ -216,7 +217,8 @@ impl Pool {
 
     /// Fills the queues of the ready workers evenly. They take over the main thread's job.
     fn assign(&mut self) {
-        let (mut workers, max_queued) = (std::mem::take(&mut self.workers), self.max_queued);
+        let mut workers = std::mem::take(&mut self.workers);
+        let max_queued = self.max_queued;
         while let Some(worker) = (workers.iter_mut())
             .filter(|worker| worker.is_ready() && worker.jobs.len() < max_queued)
             .min_by_key(|worker| worker.jobs.len())

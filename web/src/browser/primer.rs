@@ -10,9 +10,10 @@ use web_sys::Url;
 pub(crate) fn url() -> Option<String> {
     let code = language::current();
     let is_translated = LANGUAGES[1..].iter().any(|(known, _)| *known == code);
-    let path = match is_translated {
-        true => format!("primer/{code}/"),
-        false => "primer/".to_owned(),
+    let path = if is_translated {
+        format!("primer/{code}/")
+    } else {
+        "primer/".to_owned()
     };
     match loader::parts_folder() {
         Some(_) => Package::current().is_none().then_some(path),

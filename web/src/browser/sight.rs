@@ -50,7 +50,8 @@ pub(crate) fn start(on_change: impl Fn() + 'static) -> Option<()> {
         }
         on_change();
     });
-    let (callback, options) = (callback.into_js_value(), Object::new());
+    let callback = callback.into_js_value();
+    let options = Object::new();
     Reflect::set(&options, &"rootMargin".into(), &MARGIN.into()).ok()?;
     let observers = Observers {
         position: IntersectionObserver::new(&callback, &options).ok()?,

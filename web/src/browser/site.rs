@@ -50,9 +50,12 @@ pub(crate) async fn download(path: &str, limit: usize) -> Result<Vec<u8>, String
     if !is_served() {
         return Err(t!("a page that was opened from a disk cannot read other files").into());
     }
-    let failed = |_| match window::is_offline() {
-        true => t!("you are offline, and it is not saved on this device"),
-        false => t!("it could not be downloaded from this site"),
+    let failed = |_| {
+        if window::is_offline() {
+            t!("you are offline, and it is not saved on this device")
+        } else {
+            t!("it could not be downloaded from this site")
+        }
     };
     let response = request(path).await.map_err(failed)?;
     match response.status() {

@@ -52,7 +52,8 @@ impl Surface {
         build: &mut dyn FnMut((f32, f32)) -> Scene,
     ) -> Option<Rc<Scene>> {
         self.attach();
-        let (canvas, shown) = (self.canvas.as_ref()?, self.shown.take());
+        let canvas = self.canvas.as_ref()?;
+        let shown = self.shown.take();
         let room = Some(canvas.size(theme.scale)).filter(|it| it.0 >= 1.0 && it.1 >= 1.0)?;
         let scale = theme.scale * zoom(room);
         let format = (canvas.size(scale), scale, pixel_ratio());

@@ -160,9 +160,10 @@ pub fn is_offline() -> bool {
 
 /// Why a scenario cannot be opened, after a part that it needs has failed to load.
 pub(crate) fn missing_part() -> &'static str {
-    super::sandbox::unavailable().unwrap_or(match is_offline() {
-        true => t!("you are offline, and a part that it needs is not saved on this device"),
-        false => t!("a part of the page could not be loaded"),
+    super::sandbox::unavailable().unwrap_or(if is_offline() {
+        t!("you are offline, and a part that it needs is not saved on this device")
+    } else {
+        t!("a part of the page could not be loaded")
     })
 }
 
@@ -171,9 +172,10 @@ pub(crate) fn missing_part() -> &'static str {
 /// If the site has a new version, a request to reload replaces the message.
 #[must_use]
 pub fn with_cause(message: &str) -> String {
-    match loader::is_outdated() && !is_offline() {
-        true => t!("Reload the page to use this in the new version.").into(),
-        false => with_offline_note(message),
+    if loader::is_outdated() && !is_offline() {
+        t!("Reload the page to use this in the new version.").into()
+    } else {
+        with_offline_note(message)
     }
 }
 
@@ -195,9 +197,10 @@ pub(crate) fn translate_loader_notices() {
 }
 
 fn with_offline_note(message: &str) -> String {
-    match is_offline() {
-        true => format!("{} {message}", t!("You are offline.")),
-        false => message.into(),
+    if is_offline() {
+        format!("{} {message}", t!("You are offline."))
+    } else {
+        message.into()
     }
 }
 

@@ -64,9 +64,10 @@ async fn try_evaluate(step: &Rc<Step>, solved: bool) -> Result<WorksheetStep, So
         shown = finish(Evaluation::of_attempt(step, &solution)?).await?;
         scenarios[0] = solution;
     }
-    let at = match solved || matches!(step.task, Task::Read) {
-        true => shown.stop,
-        false => original.start,
+    let at = if solved || matches!(step.task, Task::Read) {
+        shown.stop
+    } else {
+        original.start
     };
     let mut pictures = Vec::new();
     // A picture shows global state, which would spoil a question whose faults are hidden.

@@ -173,14 +173,16 @@ impl EarlyRun {
             ..
         } = &mut self.startup;
         playback.apply(Command::Suspend(is_suspended()));
-        let (elapsed, stop) = (playback.begin_frame(wall), deadline(SLICE_MS));
+        let elapsed = playback.begin_frame(wall);
+        let stop = deadline(SLICE_MS);
         if let Some(reason) = playback.play_frame(session, limits, elapsed, &mut || !stop.passed())
         {
             playback.apply(Command::Pause(reason));
         }
         let flash = FLASH_MS * playback.micros_per_ms();
         if self.present.0 != session.version() || self.present.1.is_outdated(session.now()) {
-            let (before, recent) = (&self.present.1, Span(flash as u64));
+            let before = &self.present.1;
+            let recent = Span(flash as u64);
             let present = session.present_after(before, recent, ActiveNodes::default());
             self.present = (session.version(), present);
         }

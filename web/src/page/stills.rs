@@ -83,7 +83,8 @@ fn replace_outdated(path: &std::path::Path, text: &str) {
 
 /// Checks one of the loader's generated files.
 fn check_generated(name: &str, text: &str) {
-    let (path, text) = (file("boot/generated").join(name), format!("{text}\n"));
+    let path = file("boot/generated").join(name);
+    let text = format!("{text}\n");
     if fs::read_to_string(&path).ok().as_ref() != Some(&text) {
         replace_outdated(&path, &text);
     }
@@ -138,10 +139,8 @@ fn the_switcher_has_a_different_picture_of_each_systems_opening_run() {
         assert!(!pictures.contains(&picture), "{}", listed.name);
         pictures.push(picture);
     }
-    let (all, path) = (
-        pictures.join("\n\n") + "\n",
-        file("src/features/systems/pictures.html"),
-    );
+    let all = pictures.join("\n\n") + "\n";
+    let path = file("src/features/systems/pictures.html");
     if fs::read_to_string(&path).ok().as_ref() != Some(&all) {
         replace_outdated(&path, &all);
     }

@@ -42,9 +42,10 @@ impl App {
             }
             Effect::Reload => window::reload(),
             Effect::LoadSystem(absent, then) => tasks::spawn(async move {
-                match parts::fetch(absent).await {
-                    true => app::send(then),
-                    false => app::send(UiAction::Notify(Some(system_load_error(absent)))),
+                if parts::fetch(absent).await {
+                    app::send(then)
+                } else {
+                    app::send(UiAction::Notify(Some(system_load_error(absent))))
                 }
             }),
             Effect::PrefetchSystems(missing) => tasks::spawn(async move {
@@ -63,7 +64,8 @@ impl App {
         let (Some(theme), state) = (&self.theme, &mut self.state) else {
             return;
         };
-        let (version, view) = (state.pictures.version, state.stage_view());
+        let version = state.pictures.version;
+        let view = state.stage_view();
         if let Some(scene) = self
             .stage
             .paint(version, &state.track.present, &view, theme)

@@ -28,9 +28,10 @@ pub(crate) struct Layout(pub(super) fn(&App, Callback<MouseEvent>) -> Html);
 impl Layout {
     /// That of a figure, or of any other page; `None` if it does not load.
     pub(crate) async fn load(is_figure: bool) -> Option<Self> {
-        match is_figure {
-            true => Some(Self(figure::page)),
-            false => with_controls().await.ok(),
+        if is_figure {
+            Some(Self(figure::page))
+        } else {
+            with_controls().await.ok()
         }
     }
 }
@@ -54,7 +55,8 @@ fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
         canvas,
         ..
     } = app;
-    let (view, context) = (&state.view, &PageContext::of(state));
+    let view = &state.view;
+    let context = &PageContext::of(state);
     let fill = |slot| loader::fill(slot, context);
     let is_loading = loading.awaited().next().is_some();
     let is_screen = view.ui.screen().is_some();

@@ -62,7 +62,10 @@ impl GifEncoder {
     /// The bounding box of the changed pixels; a single pixel if none changed.
     fn changed_rect(&self, pixels: &[u8]) -> Rect {
         let (width, height) = self.size;
-        let (mut left, mut right, mut top, mut bottom) = (width, 0, height, 0);
+        let mut left = width;
+        let mut right = 0;
+        let mut top = height;
+        let mut bottom = 0;
         for y in 0..height {
             for x in 0..width {
                 if self.differs(pixels, (y * width + x) * 4) {

@@ -96,7 +96,8 @@ impl Worker {
     /// Starts a worker on a task; `wake` is called on each message or error.
     pub(super) fn start(
         program: &Program,
-        (kind, task): (&str, &str),
+        kind: &str,
+        task: &str,
         catalogues: &[Uint8Array],
         wake: &Rc<dyn Fn()>,
     ) -> Result<Self, JsValue> {
@@ -106,7 +107,8 @@ impl Worker {
         let target: EventTarget = target.unchecked_into();
         let inbox = Array::new();
         let listeners = ["message", "error"].map(|name| {
-            let (inbox, wake) = (inbox.clone(), wake.clone());
+            let inbox = inbox.clone();
+            let wake = wake.clone();
             EventListener::new(&target, name, move |event| {
                 let message = event.dyn_ref().map_or(JsValue::FALSE, MessageEvent::data);
                 inbox.push(&message);

@@ -129,9 +129,10 @@ fn the_front_page_has_a_picture_of_a_run_of_each_lesson() {
             let run = *fresh.or(runs.first()).expect(&lesson.id);
             shown.push(look(run));
             // A fault may be a step's secret, and its first effects may answer a question.
-            let pictured = match lesson.steps.iter().any(|step| asks(step)) {
-                true => run.baseline(),
-                false => run.clone(),
+            let pictured = if lesson.steps.iter().any(|step| asks(step)) {
+                run.baseline()
+            } else {
+                run.clone()
             };
             let picture = picture(&busiest(&pictured, &before_answers(&steps, run)));
             assert!(!picture.contains("<text"), "{}", lesson.id);

@@ -35,7 +35,8 @@ pub(crate) fn listen(document: &Document) -> [EventListener; 3] {
             let clicks = event
                 .dyn_ref::<MouseEvent>()
                 .map_or(0, |event| event.detail());
-            let (label, before) = (button_label(event), first.borrow().clone());
+            let label = button_label(event);
+            let before = first.borrow().clone();
             let is_of_tap = (tapped.take()).is_some_and(|at| event.time_stamp() - at < TAP_MS);
             let has_strayed = is_of_tap && clicks > 0 && picture_of(event).is_none();
             if has_strayed {

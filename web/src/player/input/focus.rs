@@ -25,10 +25,8 @@ impl FocusKeeper {
     /// Follows the focus, and the input after which a component may render on its own.
     pub(super) fn listen(self: &Rc<Self>, document: &Document) -> [EventListener; 3] {
         ["focusin", "click", "keydown"].map(|name| {
-            let (keeper, options) = (
-                Rc::clone(self),
-                EventListenerOptions::run_in_capture_phase(),
-            );
+            let keeper = Rc::clone(self);
+            let options = EventListenerOptions::run_in_capture_phase();
             EventListener::new_with_options(document, name, options, move |event| {
                 if name == "focusin" {
                     let control = event.target().and_then(|target| target.dyn_into().ok());
@@ -57,7 +55,8 @@ impl FocusKeeper {
     }
 
     fn check(&self) -> Option<()> {
-        let (document, control) = (document()?, self.path.borrow().first()?.clone());
+        let document = document()?;
+        let control = self.path.borrow().first()?.clone();
         let active = document.active_element()?;
         let has_gone = !is_usable(&control);
         if active == control && !has_gone {

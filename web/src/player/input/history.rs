@@ -34,7 +34,8 @@ impl History {
         let returned_to = Rc::<Cell<Vec<String>>>::default();
         let listeners = web_sys::window().map(|target| {
             ["popstate", "hashchange"].map(|name| {
-                let (pending, returned_to) = (Rc::clone(&pending), Rc::clone(&returned_to));
+                let pending = Rc::clone(&pending);
+                let returned_to = Rc::clone(&returned_to);
                 EventListener::new(&target, name, move |event| {
                     if is_news(event, &returned_to) {
                         pending.take();
@@ -69,9 +70,12 @@ impl History {
     }
 
     pub(crate) fn set_title(&self, title: String) {
-        self.with_pending(|it| match it.is_new {
-            true => it.title = Some(title),
-            false => window::set_title(&title),
+        self.with_pending(|it| {
+            if it.is_new {
+                it.title = Some(title);
+            } else {
+                window::set_title(&title)
+            }
         });
     }
 
@@ -92,10 +96,12 @@ impl History {
     pub(crate) fn flush(&self) {
         let pending = self.pending.take();
         if let (Some(entry), Some(history)) = (pending.entry, window::history()) {
-            let (state, url) = (entry.state.into(), Some(&*entry.address));
-            drop(match pending.is_new {
-                true => history.push_state_with_url(&state, "", url),
-                false => history.replace_state_with_url(&state, "", url),
+            let state = entry.state.into();
+            let url = Some(&*entry.address);
+            drop(if pending.is_new {
+                history.push_state_with_url(&state, "", url)
+            } else {
+                history.replace_state_with_url(&state, "", url)
             });
         }
         if let Some(title) = pending.title {

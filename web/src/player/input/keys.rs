@@ -20,7 +20,8 @@ pub(crate) fn listen(
 
     [letters, clicked]: [&Rc<Cell<bool>>; 2],
 ) -> [EventListener; 2] {
-    let (letters, clicked) = (Rc::clone(letters), Rc::clone(clicked));
+    let letters = Rc::clone(letters);
+    let clicked = Rc::clone(clicked);
     let toggled = Rc::new(Cell::new(false));
     let toggles = Rc::clone(&toggled);
     let options = EventListenerOptions::enable_prevent_default;

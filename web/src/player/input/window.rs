@@ -139,10 +139,8 @@ fn drag_fault(
         .document()?
         .query_selector(".stage canvas")
         .ok()??;
-    let ((px, py), size) = (
-        position_on(&stage, pointer),
-        stage.get_bounding_client_rect(),
-    );
+    let (px, py) = position_on(&stage, pointer);
+    let size = stage.get_bounding_client_rect();
     let inside =
         (0.0..size.width()).contains(&px.into()) && (0.0..size.height()).contains(&py.into());
     let position = (inside && phase == PointerPhase::Up).then_some((px, py));
@@ -199,7 +197,8 @@ impl Browser {
         let over = Rc::new(Cell::new(false));
         let pointers = document.as_ref().map(|document| {
             POINTER_EVENTS.map(|(name, phase)| {
-                let (dragged, over) = (Rc::clone(&dragged), Rc::clone(&over));
+                let dragged = Rc::clone(&dragged);
+                let over = Rc::clone(&over);
                 let clicked = Rc::clone(&clicked);
                 EventListener::new(document, name, move |event| {
                     clicked.set(clicked.get() || phase == PointerPhase::Down);

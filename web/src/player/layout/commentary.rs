@@ -58,7 +58,8 @@ pub(crate) fn banner(context: &PageContext) -> Html {
     let long = title.chars().count() > SHORT_TITLE
         || description.chars().count() > SHORT_DESCRIPTION
         || description.lines().count() > 2;
-    let (open, count) = (view.ui.side.expanded.contains(&UNFOLDED), view.notes.len());
+    let open = view.ui.side.expanded.contains(&UNFOLDED);
+    let count = view.notes.len();
     let label = match (long, open) {
         (true, true) => t!("Show less").into(),
         (true, false) => t!("Show more").into(),
@@ -80,7 +81,9 @@ pub(crate) fn banner(context: &PageContext) -> Html {
 fn list(context: &PageContext) -> Html {
     let view = &context.view;
     let entry = |note: &Note| {
-        let (act, at, playing) = (context.act.clone(), note.at, view.clock.playing);
+        let act = context.act.clone();
+        let at = note.at;
+        let playing = view.clock.playing;
         let onclick = Callback::from(move |_: MouseEvent| {
             if playing {
                 act.emit(Action::Navigation(Navigation::Toggle));

@@ -14,7 +14,8 @@ use yew::prelude::*;
 
 /// The whole page. `retry` repeats the downloads that have failed.
 pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
-    let (view, context) = (&app.state.view, &PageContext::of(&app.state));
+    let view = &app.state.view;
+    let context = &PageContext::of(&app.state);
     let fill = |slot| loader::fill(slot, context);
     let is_complete = app.loading.awaited().next().is_none() && !app.loading.has_failed();
     let figure = view.figure.as_deref();

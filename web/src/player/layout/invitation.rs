@@ -11,7 +11,8 @@ use yew::prelude::*;
 
 /// The invitation beside or above the first system's run, on a visit by the bare address.
 pub(crate) fn invitation(context: &PageContext) -> Html {
-    let (view, tour) = (&context.view, commands::tour(&context.view));
+    let view = &context.view;
+    let tour = commands::tour(&context.view);
     let system_of = |demo: &str| {
         let system = LISTED.iter().find(|system| system.presets.contains(&demo));
         system.map_or_else(Callback::noop, |system| {

@@ -13,7 +13,8 @@ use yew::prelude::*;
 
 /// Renders the open side panel.
 pub(crate) fn open_panel(context: &PageContext, is_loading: bool) -> Html {
-    let (view, ui) = (&context.view, &context.view.ui);
+    let view = &context.view;
+    let ui = &context.view.ui;
     let Some(panel) = ui.shown_panel() else {
         return Html::default();
     };

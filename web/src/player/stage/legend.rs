@@ -109,11 +109,9 @@ fn kinds(view: &View, present: &Present, drawn: Kinds, second: bool) -> Vec<Entr
         if !seen.map_or(is_listed, |seen| (seen >> index) & 1 == 1) {
             continue;
         }
-        let (name, story, count) = (
-            kind.title,
-            kind.description,
-            present.in_flight_by_kind[index],
-        );
+        let name = kind.title;
+        let story = kind.description;
+        let count = present.in_flight_by_kind[index];
         let description = match seen {
             None => t!(
                 "{name}: {story}. In flight: {count}; sent so far: {sent}.",
@@ -175,7 +173,8 @@ struct LegendProps {
 #[hook]
 fn use_width(element: &NodeRef) -> Option<i32> {
     let width = use_state_eq(|| None);
-    let (element, measured) = (element.clone(), width.clone());
+    let element = element.clone();
+    let measured = width.clone();
     use_effect(move || {
         let now = element.cast::<Element>().map(|row| row.client_width());
         if now > Some(0) {
@@ -202,7 +201,8 @@ fn Legend(LegendProps { context, compared }: &LegendProps) -> Html {
     let items = others.iter().zip(shown).filter(|(_, shown)| *shown);
     let label = t!("Message types, in protocol order");
     let label = other.map_or(label.into(), |other| format!("{}: {label}", other.title));
-    let (is_open, set) = (*open, Callback::from(move |on| open.set(on)));
+    let is_open = *open;
+    let set = Callback::from(move |on| open.set(on));
     let close = set.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if is_open && event.key() == "Escape" {

@@ -19,9 +19,10 @@ pub(crate) fn or_caption(context: &PageContext, caption: Html) -> Html {
     let shown = view.shown_notes();
     let waits = shown.iter().any(|note| note.pause) && !view.clock.playing;
     let pauses = view.notes.iter().any(|note| note.pause);
-    let label = match view.is_over() {
-        true => t!("Replay"),
-        false => t!("Continue"),
+    let label = if view.is_over() {
+        t!("Replay")
+    } else {
+        t!("Continue")
     };
     html! {
         <div class={classes!("captions", (!shown.is_empty()).then_some("noted"))}>

@@ -38,7 +38,8 @@ pub(crate) fn in_figure(context: &PageContext) -> Html {
 }
 
 fn phase(context: &PageContext, state: &PhaseState) -> Html {
-    let (view, phase) = (&context.view, state.phase);
+    let view = &context.view;
+    let phase = state.phase;
     let kinds = state.kinds(view.present.kinds);
     let stories: Vec<String> = kinds
         .clone()

@@ -19,14 +19,16 @@ use yew::prelude::*;
 pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
     let view = &context.view;
     let clock = view.clock;
-    let (label, title) = match clock.playing {
-        true => (t!("Pause"), t!("Pause (space)")),
-        false => (t!("Play"), t!("Play (space)")),
+    let (label, title) = if clock.playing {
+        (t!("Pause"), t!("Pause (space)"))
+    } else {
+        (t!("Play"), t!("Play (space)"))
     };
     // A frame with sliders has them in the menu.
-    let [back, on] = match view.ui.mode.has_sliders {
-        true => Default::default(),
-        false => step_buttons(context),
+    let [back, on] = if view.ui.mode.has_sliders {
+        Default::default()
+    } else {
+        step_buttons(context)
     };
     html! {
         <section class="transport" aria-label={t!("Time")}>
@@ -50,7 +52,8 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
 
 /// The buttons that step back and forward.
 fn step_buttons(context: &PageContext) -> [Html; 2] {
-    let (unit, present) = (context.view.ui.timeline.step_unit, &context.view.present);
+    let unit = context.view.ui.timeline.step_unit;
+    let present = &context.view.present;
     let [back, on] = STEP_UNITS
         .iter()
         .find(|(which, ..)| *which == unit)
@@ -87,9 +90,10 @@ fn clock_note(view: &View) -> Html {
         (t!("skipping ahead").into(), Some(why))
     } else if clock.is_adjusted && clock.playing {
         let why = t!("The speed has changed, so that the run can be followed at this latency");
-        let text = match clock.speed > clock.normal_speed {
-            true => t!("sped up"),
-            false => t!("slowed"),
+        let text = if clock.speed > clock.normal_speed {
+            t!("sped up")
+        } else {
+            t!("slowed")
         };
         // Unlike the other notes, this one stays in a small frame.
         return html! { <><br /><small title={why}>{ text }</small></> };

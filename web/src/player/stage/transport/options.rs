@@ -22,12 +22,13 @@ pub(super) fn options(context: &PageContext) -> Html {
         Pace::Events => format!("{}/s", format_speed(clock.rate)),
     };
     let mode = &context.view.ui.mode;
-    let (label, face) = match mode.has_sliders || mode.hidden.contains(&Part::Speed) {
-        true => (t!("Playback options").into(), icon("more")),
-        false => (
+    let (label, face) = if mode.has_sliders || mode.hidden.contains(&Part::Speed) {
+        (t!("Playback options").into(), icon("more"))
+    } else {
+        (
             t!("{speed}: speed and playback options", speed),
             html! { speed },
-        ),
+        )
     };
     html! { <Dropdown class="playback-options" {label} {face} contents={dropdown::contents(context, contents)} /> }
 }

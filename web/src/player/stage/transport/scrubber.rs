@@ -30,7 +30,8 @@ const SHORT_GAP: f64 = 0.14;
 pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
     let view = &context.view;
     let part = |at: Time| view.timeline.fraction(at);
-    let (act, timeline) = (context.act.clone(), view.timeline.clone());
+    let act = context.act.clone();
+    let timeline = view.timeline.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let input = event.target_unchecked_into::<HtmlInputElement>();
         let at = timeline.time_at(input.value_as_number() / RESOLUTION);
@@ -92,7 +93,8 @@ fn Ticks(
         is_short,
     }: &TicksProps,
 ) -> Html {
-    let (mut responses, mut others) = (String::new(), Vec::new());
+    let mut responses = String::new();
+    let mut others = Vec::new();
     let stroke = if *is_short || ticks.len() > DENSE_TICKS {
         "24v3"
     } else {
@@ -102,7 +104,8 @@ fn Ticks(
         .iter()
         .filter(|(_, kind)| *kind == TickKind::Round)
         .count();
-    let (mut next_flag, mut compressed) = (0.0, String::new());
+    let mut next_flag = 0.0;
+    let mut compressed = String::new();
     let position = |at| (timeline.fraction(at) * RESOLUTION).round() as u32;
     let mut all = Vec::new();
     for it in timeline.breaks() {
