@@ -96,7 +96,8 @@ pub(crate) struct NumberProps {
 
 /// Parses and validates the field's text.
 fn read(text: &str, props: &NumberProps) -> Result<f64, String> {
-    let (min, max) = (props.typed_min.unwrap_or(props.min), props.max);
+    let min = props.typed_min.unwrap_or(props.min);
+    let max = props.max;
     let prompt = || t!("Type a number from {min} to {max}.", min, max);
     if text.trim().is_empty() {
         return Err(prompt());
@@ -151,7 +152,8 @@ impl Typing {
     /// Stores typed text and restarts the timer.
     fn typed(&self, text: String, props: &NumberProps) {
         let pause = read(&text, props).ok().map(|number| {
-            let (change, waits) = (props.change.clone(), Rc::new(Cell::new(true)));
+            let change = props.change.clone();
+            let waits = Rc::new(Cell::new(true));
             let over = Rc::clone(&waits);
             let pause = Timeout::new(DEBOUNCE_MS, move || {
                 over.set(false);
@@ -192,7 +194,8 @@ impl Typing {
         props: &NumberProps,
         then: impl Fn(&Self, &NumberProps, E) + 'static,
     ) -> Callback<E> {
-        let (typing, props) = (self.clone(), props.clone());
+        let typing = self.clone();
+        let props = props.clone();
         Callback::from(move |event| then(&typing, &props, event))
     }
 }
@@ -206,7 +209,8 @@ fn use_typing(props: &NumberProps) -> Typing {
         scale: use_mut_ref(Scale::default),
     };
     use_effect_with(props.value.to_bits(), {
-        let (typing, props) = (typing.clone(), props.clone());
+        let typing = typing.clone();
+        let props = props.clone();
         move |_| {
             if typing.error(&props).is_some() {
                 typing.discard();
@@ -252,9 +256,12 @@ fn text_input(props: &NumberProps, typing: &Typing) -> Html {
         props.leave.emit(());
     });
     let shown = typing.draft.as_ref().cloned();
-    let shown = shown.unwrap_or_else(|| match props.value.is_finite() {
-        true => props.value.to_string(),
-        false => String::new(),
+    let shown = shown.unwrap_or_else(|| {
+        if props.value.is_finite() {
+            props.value.to_string()
+        } else {
+            String::new()
+        }
     });
     let describes = format!(
         "{}-{}",
@@ -383,9 +390,10 @@ fn options(props: &ChoiceProps) -> Html {
         let end = (from..props.options.len()).find(|index| group(*index) != name);
         let end = end.unwrap_or(props.options.len());
         let alike = props.options[from..end].iter().map(option);
-        all.push(match name.is_empty() {
-            true => html! { <>{ for alike }</> },
-            false => html! { <optgroup key={name.to_string()} label={name.clone()}>{ for alike }</optgroup> },
+        all.push(if name.is_empty() {
+            html! { <>{ for alike }</> }
+        } else {
+            html! { <optgroup key={name.to_string()} label={name.clone()}>{ for alike }</optgroup> }
         });
         from = end;
     }

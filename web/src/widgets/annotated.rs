@@ -15,7 +15,8 @@ pub(crate) fn annotated(view: &View, text: &str) -> Html {
         let glossed = view.is_still().then(|| loader::inset(Inset::Glossed(part)));
         glossed.flatten().unwrap_or_else(|| unbroken_times(part))
     };
-    let (mut parts, mut from) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut from = 0;
     for (range, hue) in requests_in(text, &view.present, !view.ui.allows(Fact::OtherNodes)) {
         parts.push(words(&text[from..range.start]));
         from = range.end;
@@ -27,7 +28,8 @@ pub(crate) fn annotated(view: &View, text: &str) -> Html {
 
 /// A text in which no line breaks between a number and its unit of time. Its characters stay the same.
 pub(crate) fn unbroken_times(text: &str) -> Html {
-    let (mut parts, mut from) = (Vec::<Html>::new(), 0);
+    let mut parts = Vec::<Html>::new();
+    let mut from = 0;
     for range in times_in(text) {
         parts.push(text[from..range.start].into());
         from = range.end;

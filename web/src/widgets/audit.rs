@@ -44,8 +44,9 @@ pub(crate) fn use_auditor(system: &'static str, is_needed: bool) -> Option<Html>
             tasks::spawn(async move { setter.set(!parts::fetch(absent).await) });
         }
     });
-    missing.map(|_| match *has_failed {
-        true => html! { <p role="alert">{ window::with_cause(t!("The logs could not be loaded.")) }</p> },
-        false => html! { <p class="placeholder" role="status">{ t!("Loading…") }</p> },
+    missing.map(|_| if *has_failed {
+        html! { <p role="alert">{ window::with_cause(t!("The logs could not be loaded.")) }</p> }
+    } else {
+        html! { <p class="placeholder" role="status">{ t!("Loading…") }</p> }
     })
 }

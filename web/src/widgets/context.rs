@@ -33,7 +33,8 @@ impl PageContext {
 
     /// A callback that dispatches this action.
     pub(crate) fn on<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
-        let (act, action) = (self.act.clone(), action.into());
+        let act = self.act.clone();
+        let action = action.into();
         Callback::from(move |_| act.emit(action.clone()))
     }
 }

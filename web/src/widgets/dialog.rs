@@ -168,14 +168,17 @@ pub(crate) fn copy_callback(
     field: &NodeRef,
     status: &UseStateHandle<String>,
 ) -> Callback<MouseEvent> {
-    let (field, status) = (field.clone(), status.clone());
+    let field = field.clone();
+    let status = status.clone();
     Callback::from(move |_| {
-        let (field, status) = (field.clone(), status.clone());
+        let field = field.clone();
+        let status = status.clone();
         tasks::spawn(async move {
             let done = copy(&field).await;
-            status.set(match done {
-                true => t!("{name}: copied.", name),
-                false => t!("{name}: selected; press Ctrl+C or ⌘C.", name),
+            status.set(if done {
+                t!("{name}: copied.", name)
+            } else {
+                t!("{name}: selected; press Ctrl+C or ⌘C.", name)
             });
         });
     })

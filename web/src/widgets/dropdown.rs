@@ -48,12 +48,14 @@ pub(crate) fn items(context: &PageContext, commands: Vec<Command>) -> Html {
 
 #[component]
 pub(crate) fn Dropdown(props: &Props) -> Html {
-    let (root, button) = (use_node_ref(), use_node_ref());
+    let root = use_node_ref();
+    let button = use_node_ref();
     // The list's style, while it is open.
     let style = use_state_eq(|| None::<String>);
     let is_open = style.is_some();
     use_effect_with(is_open, {
-        let (root, style) = (root.clone(), style.setter());
+        let root = root.clone();
+        let style = style.setter();
         move |is_open| {
             let listeners = is_open.then(|| {
                 ["pointerdown", "focusin"]
@@ -64,7 +66,8 @@ pub(crate) fn Dropdown(props: &Props) -> Html {
     });
     // The focus returns to the button first, so that a dialog restores it there.
     let toggle = {
-        let (button, style) = (button.clone(), style.setter());
+        let button = button.clone();
+        let style = style.setter();
         Callback::from(move |()| {
             let Some(button) = button.cast::<HtmlElement>() else {
                 return;
@@ -96,14 +99,10 @@ pub(crate) fn Dropdown(props: &Props) -> Html {
 
 /// Places the list on the side of the button that has more room.
 fn placement(button: &Element) -> Option<String> {
-    let (rect, page) = (
-        button.get_bounding_client_rect(),
-        document()?.document_element()?,
-    );
-    let (above, below) = (
-        rect.top() as i32,
-        page.client_height() - rect.bottom() as i32,
-    );
+    let rect = button.get_bounding_client_rect();
+    let page = document()?.document_element()?;
+    let above = rect.top() as i32;
+    let below = page.client_height() - rect.bottom() as i32;
     let vertical = if above > below { "bottom" } else { "top" };
     let horizontal = if 2 * rect.right() as i32 > page.client_width() {
         "right"

@@ -31,7 +31,8 @@ pub(crate) fn edit<T: 'static>(
     id: &str,
     change: impl Fn(&Scenario, &T) -> Scenario + 'static,
 ) -> Callback<T> {
-    let (field, change): (Rc<str>, _) = (id.into(), Rc::new(change));
+    let field: Rc<str> = id.into();
+    let change = Rc::new(change);
     context.act.reform(move |value: T| {
         let change = Rc::clone(&change);
         Action::Edit(Edit::of_field(
@@ -68,7 +69,8 @@ pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
     };
     let id = if alone { "nodes" } else { role.plural };
     let value = f64::from(scenario.membership.count(index));
-    let (min, max) = (f64::from(role.bounds.0), f64::from(role.bounds.1));
+    let min = f64::from(role.bounds.0);
+    let max = f64::from(role.bounds.1);
     // A role whose default is already large gets its whole range.
     let logarithmic = f64::from(role.default_count) > SLIDER_NODES / 2.0;
     let reach = if logarithmic {
@@ -78,11 +80,12 @@ pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
     } else {
         SLIDER_CLIENTS
     };
-    let change = match index == scenario.spec.main_role() {
-        true => moving(context, id, |n: f64| Move::Size(n as u16)),
-        false => edit(context, id, move |s, n: &f64| {
+    let change = if index == scenario.spec.main_role() {
+        moving(context, id, |n: f64| Move::Size(n as u16))
+    } else {
+        edit(context, id, move |s, n: &f64| {
             with_count(s, index, *n as u16)
-        }),
+        })
     };
     let alone_serves = scenario
         .spec

@@ -41,7 +41,8 @@ struct GlossedProps {
 /// A component, so that a text is searched only when it changes.
 #[component]
 fn Glossed(GlossedProps { text }: &GlossedProps) -> Html {
-    let (mut parts, mut from) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut from = 0;
     for (range, term) in terms_in(text) {
         parts.push(unbroken_times(&text[from..range.start]));
         parts.push(html! { <Mention {term} text={text[range.clone()].to_owned()} /> });
@@ -59,18 +60,21 @@ struct MentionProps {
 
 #[component]
 fn Mention(MentionProps { term, text }: &MentionProps) -> Html {
-    let (link, tip) = (use_node_ref(), use_node_ref());
+    let link = use_node_ref();
+    let tip = use_node_ref();
     // The tooltip's style while it is shown.
     let shown = use_state_eq(|| None::<String>);
     use_effect_with(shown.is_some(), {
-        let (tip, shown) = (tip.clone(), shown.setter());
+        let tip = tip.clone();
+        let shown = shown.setter();
         move |_| {
             let listeners = tip.cast::<HtmlElement>().map(|tip| raise(&tip, &shown));
             move || drop(listeners)
         }
     });
     let show = {
-        let (link, shown) = (link.clone(), shown.setter());
+        let link = link.clone();
+        let shown = shown.setter();
         Callback::from(move |()| shown.set(link.cast::<Element>().and_then(|link| beside(&link))))
     };
     let hide = {
@@ -135,16 +139,15 @@ fn raise(tip: &HtmlElement, shown: &UseStateSetter<Option<String>>) -> Option<[E
 /// A position next to the link, on the side of it that has more room.
 fn beside(link: &Element) -> Option<String> {
     let root = web_sys::window()?.document()?.document_element()?;
-    let (wide, high) = (
-        f64::from(root.client_width()),
-        f64::from(root.client_height()),
-    );
+    let wide = f64::from(root.client_width());
+    let high = f64::from(root.client_height());
     let rect = link.get_bounding_client_rect();
     let width = WIDTH.min(wide - 2.0 * MARGIN);
     let left = rect.left().min(wide - width - MARGIN).max(MARGIN);
-    let (side, offset) = match rect.bottom() < high / 2.0 {
-        true => ("top", rect.bottom()),
-        false => ("bottom", high - rect.top()),
+    let (side, offset) = if rect.bottom() < high / 2.0 {
+        ("top", rect.bottom())
+    } else {
+        ("bottom", high - rect.top())
     };
     Some(format!("left:{left}px;width:{width}px;{side}:{offset}px"))
 }

@@ -71,7 +71,8 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
 
 /// Short labels for a node's faults, its lag, its part in a conflict, and its region.
 fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
-    let (condition, all_seen) = (actor.status, view.ui.allows(Fact::OtherNodes));
+    let condition = actor.status;
+    let all_seen = view.ui.allows(Fact::OtherNodes);
     let suspicions = suspicion_count(view, actor);
     let lag = if all_seen { lag } else { 0 };
     let by = (lag > 0).then(|| t!("{lag} behind", lag));

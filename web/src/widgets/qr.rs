@@ -10,7 +10,8 @@ pub(crate) type QrState = UseStateHandle<Option<Result<QrCode, String>>>;
 
 /// A callback that toggles the link's QR code.
 pub(crate) fn draw(link: &str, code: &QrState) -> Callback<MouseEvent> {
-    let (link, code) = (link.to_owned(), code.clone());
+    let link = link.to_owned();
+    let code = code.clone();
     Callback::from(move |_| {
         if code.is_some() {
             return code.set(None);

@@ -28,7 +28,8 @@ pub(crate) fn challenge(
     context: &PageContext,
     rule: &'static RemovableRule,
 ) -> Callback<MouseEvent> {
-    let (act, spec) = (context.act.clone(), context.view.scenario.spec);
+    let act = context.act.clone();
+    let spec = context.view.scenario.spec;
     Callback::from(move |_| {
         act.emit(UiAction::ShowDialog(None).into());
         match rules::challenge(spec, rule) {

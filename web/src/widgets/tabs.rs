@@ -47,7 +47,8 @@ pub(crate) fn Tabs(props: &TabsProps) -> Html {
         scroll_to(row, *open);
     });
     let onkeydown = {
-        let (choose, row) = (props.choose.clone(), row.clone());
+        let choose = props.choose.clone();
+        let row = row.clone();
         Callback::from(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
                 "ArrowRight" => (open + 1) % count,

@@ -21,9 +21,11 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn TypedText(props: &Props) -> Html {
     let timer = use_mut_ref(|| None::<Timeout>);
-    let (id, onblur) = (props.id, props.leave.clone());
+    let id = props.id;
+    let onblur = props.leave.clone();
     let oninput = {
-        let (timer, change) = (timer.clone(), props.change.clone());
+        let timer = timer.clone();
+        let change = props.change.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
             // An empty text stands for the default, which must not fill a field that was just cleared.
@@ -32,7 +34,8 @@ pub(crate) fn TypedText(props: &Props) -> Html {
             timer.replace(is_ready.then(|| Timeout::new(PAUSE_MS, move || change.emit(text))));
         })
     };
-    let (value, change) = (props.value.clone(), props.change.clone());
+    let value = props.value.clone();
+    let change = props.change.clone();
     let onchange = Callback::from(move |event: Event| {
         timer.take();
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();

@@ -18,12 +18,10 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
         text,
         violation,
     } = verdict;
-    let (
-        view,
-        Look {
-            class, icon: sign, ..
-        },
-    ) = (&context.view, Look::of(grade));
+    let view = &context.view;
+    let Look {
+        class, icon: sign, ..
+    } = Look::of(grade);
     let explains = view.can_explain();
     let with_reason = |mut actions: Vec<Action>| {
         let show = [
@@ -42,9 +40,10 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
             || !matches!(grade, Grade::Good | Grade::Unchecked);
         if explains && is_eventful {
             // Without a verdict, the button only leads to the reason.
-            let (text, why) = match text.is_empty() {
-                true => (t!("Show the result").into(), None),
-                false => (text, why),
+            let (text, why) = if text.is_empty() {
+                (t!("Show the result").into(), None)
+            } else {
+                (text, why)
             };
             let to_end = (!view.is_over() && !view.is_resting).then(|| Navigation::End.into());
             let onclick = with_reason(Vec::from_iter(to_end));

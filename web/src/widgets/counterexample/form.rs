@@ -71,7 +71,8 @@ pub(crate) fn form(inputs: &SearchForm, is_busy: bool, change: &Callback<SearchF
 }
 
 fn property(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
-    let (spec, chosen) = (inputs.search.scenario.spec, inputs.search.property);
+    let spec = inputs.search.scenario.spec;
+    let chosen = inputs.search.property;
     let any = (
         AttrValue::default(),
         t!("Any that the system claims").into(),
@@ -106,10 +107,8 @@ fn time_limit(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
 
 /// The field of a class of faults: a number of nodes, or a check box.
 fn limit(inputs: &SearchForm, class: FaultClass, change: &Callback<SearchForm>) -> Html {
-    let (id, limit) = (
-        format!("finder-{}", class.name()),
-        inputs.search.faults.limit(class),
-    );
+    let id = format!("finder-{}", class.name());
+    let limit = inputs.search.faults.limit(class);
     if class.is_counted() {
         let counts = (0..=class.max_limit(&inputs.search.scenario))
             .map(|it| AttrValue::from(it.to_string()));

@@ -105,10 +105,8 @@ impl Searcher {
             workers: 0,
             trials: 0,
         });
-        let (control, set_report) = (
-            Rc::new(Cell::new(Control::Continue)),
-            self.set_report.clone(),
-        );
+        let control = Rc::new(Cell::new(Control::Continue));
+        let set_report = self.set_report.clone();
         self.current.set(Some(control.clone()));
         let mut run = Run {
             report,
@@ -162,7 +160,8 @@ impl Run {
         let rules = removable_rules(finding.scenario.spec.name);
         let shrunk = self.shrink(finding).await?;
         self.report.allowance = shrunk.allowance;
-        let (mut replay, mut stop) = (Explaining::new(shrunk.best), deadline(SLICE));
+        let mut replay = Explaining::new(shrunk.best);
+        let mut stop = deadline(SLICE);
         while self.control.get() != Control::Discard {
             if replay.advance() {
                 return Ok(Stage::Found(described(replay.counterexample(rules), FOUND)));
@@ -183,7 +182,7 @@ impl Run {
             ..Staffing::of(&document)
         };
         let task = shrink_task(&document)?;
-        let mut pool = Pool::with_staffing(task, (SHRINK_KIND, &document), 0..MAX_JOBS, staffing);
+        let mut pool = Pool::with_staffing(task, SHRINK_KIND, &document, 0..MAX_JOBS, staffing);
         let mut shrunk = Shrunk::new(finding);
         self.last_report = 0.0;
         while !shrunk.is_final && self.report_progress(Stage::Shrinking(shrunk.tries)) {
@@ -198,7 +197,9 @@ impl Run {
     async fn search(&mut self, limit: f64) -> Result<Option<Finding>, Problem> {
         let trials = self.report.trials..MAX_JOBS;
         let mut pool = Pool::start("search", &self.report.search.to_value(), trials)?;
-        let (began, before, mut spent) = (Date::now(), self.report.seconds, 0.0);
+        let began = Date::now();
+        let before = self.report.seconds;
+        let mut spent = 0.0;
         while spent < limit && self.report_progress(Stage::Searching(spent / limit)) {
             let results = pool.results().await.unwrap_or_default();
             spent = (Date::now() - began) / 1000.0;

@@ -82,11 +82,12 @@ pub(crate) fn steps(
             </li>
         }
     };
-    let bug = match example.scenario.spec.is_programmable() {
-        true => t!("The workload requires this property, so this is a bug in the program."),
-        false => t!(
+    let bug = if example.scenario.spec.is_programmable() {
+        t!("The workload requires this property, so this is a bug in the program.")
+    } else {
+        t!(
             "Theory guarantees this property here, so this is a bug of Quorumscope. Please report it."
-        ),
+        )
     };
     html! {
         <>
@@ -132,7 +133,8 @@ pub(crate) fn open(
     example: &Rc<Counterexample>,
     opening: Opening,
 ) -> Callback<MouseEvent> {
-    let (act, example) = (context.act.clone(), Rc::clone(example));
+    let act = context.act.clone();
+    let example = Rc::clone(example);
     Callback::from(move |_| {
         let omission = example.omission();
         let at = match opening {
@@ -176,7 +178,9 @@ struct LinkProps {
 /// The link that opens at the violation; there is none if the page is a local file.
 #[component]
 fn Link(props: &LinkProps) -> Html {
-    let (field, status, example) = (use_node_ref(), use_state(String::new), &props.example.0);
+    let field = use_node_ref();
+    let status = use_state(String::new);
+    let example = &props.example.0;
     let choice = LinkView::at(example.at);
     let both = window::home().zip(address::link(&example.scenario, None).ok());
     let value = both.and_then(|(home, run)| share::link(&home, &run, &choice, None).ok());

@@ -10,7 +10,8 @@ use yew::prelude::*;
 
 /// The list of distances. A scenario's own regions are one more entry.
 pub(crate) fn distance(context: &PageContext) -> ChoiceProps {
-    let (id, chosen) = ("distance", spread_of(&context.view.scenario));
+    let id = "distance";
+    let chosen = spread_of(&context.view.scenario);
     let titles = SPREADS.iter().map(|spread| t(spread.0));
     let titles = titles.chain(chosen.is_none().then(|| t!("Other regions")));
     let options = titles.enumerate();

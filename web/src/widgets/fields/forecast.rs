@@ -16,10 +16,12 @@ pub(crate) fn size_warning(context: &PageContext) -> Html {
     if forecast.events < LARGE && fits {
         return Html::default();
     }
-    let (events, messages) = (rounded(forecast.events), rounded(forecast.in_flight));
-    let then = match fits {
-        true => text!("It takes a while to compute, and the event log keeps only the latest part."),
-        false => text!("That is more than this page has memory for: the run will stop early."),
+    let events = rounded(forecast.events);
+    let messages = rounded(forecast.in_flight);
+    let then = if fits {
+        text!("It takes a while to compute, and the event log keeps only the latest part.")
+    } else {
+        text!("That is more than this page has memory for: the run will stop early.")
     };
     let text = t!(
         "A large run: about {events} events, with up to {messages} messages in flight at once. {then}",

@@ -58,7 +58,8 @@ fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> S
     let system = scenario.spec.name;
     let is = |meaning| declared::means(system, name, meaning);
     let is_per_node = is(Meaning::Identifiers) && declared::per_node(system).any(|it| it.0 == name);
-    let (is_weights, is_quorums) = (is(Meaning::Weights), is(Meaning::Quorums));
+    let is_weights = is(Meaning::Weights);
+    let is_quorums = is(Meaning::Quorums);
     let nodes = match &value {
         Some(Value::Numbers(ids)) if is_per_node => ids.len(),
         Some(Value::Numbers(weights)) if is_weights && weights.len() > 1 => weights.len(),

@@ -125,7 +125,8 @@ impl Setting {
     }
 
     fn props(self, context: &PageContext) -> NumberProps {
-        let (set, (min, max, reach, step)) = (self.set, self.bounds);
+        let set = self.set;
+        let (min, max, reach, step) = self.bounds;
         let change = edit(context, self.id, move |scenario, value: &f64| {
             let mut changed = scenario.clone();
             set(&mut changed, *value);
@@ -348,7 +349,8 @@ pub(crate) fn control(
     parameter: &'static Parameter,
     leading: bool,
 ) -> Option<Control> {
-    let (scenario, name) = (&context.view.scenario, parameter.name);
+    let scenario = &context.view.scenario;
+    let name = parameter.name;
     let args = of.args(scenario);
     let applies = matches!(of, ParameterGroup::System) || workload::applies(args, name);
     let number = |mut setting: Setting| {
@@ -364,26 +366,30 @@ pub(crate) fn control(
     };
     Some(match parameter.value_type {
         ParameterType::Number { min, max } if name == RATE.name && (applies || leading) => number(
-            rate(number_setting(scenario, of, parameter, (min, max)), applies),
+            rate(number_setting(scenario, of, parameter, min, max), applies),
         ),
         _ if !applies => return None,
         ParameterType::Votes => number(quorum_setting(context, parameter)?),
         ParameterType::Number { min, max } => {
-            let mut setting = number_setting(scenario, of, parameter, (min, max));
+            let mut setting = number_setting(scenario, of, parameter, min, max);
             // A main setting with the cluster's own limit counts its nodes.
             if leading && max == i64::from(scenario.spec.roles[scenario.spec.main_role()].bounds.1)
             {
                 setting.bounds.2 = scenario.servers().into();
             }
-            match leading && max >= 1000 && !name.ends_with("per_mille") {
-                true => number(setting.log_scale(SLIDER_COUNT)),
-                false => number(setting),
+            if leading && max >= 1000 && !name.ends_with("per_mille") {
+                number(setting.log_scale(SLIDER_COUNT))
+            } else {
+                number(setting)
             }
         }
-        ParameterType::Span | ParameterType::Period => match leading {
-            true => number(duration_setting(scenario, of, parameter).log_scale(SLIDER_MS)),
-            false => number(duration_setting(scenario, of, parameter)),
-        },
+        ParameterType::Span | ParameterType::Period => {
+            if leading {
+                number(duration_setting(scenario, of, parameter).log_scale(SLIDER_MS))
+            } else {
+                number(duration_setting(scenario, of, parameter))
+            }
+        }
         ParameterType::Flag => {
             let options = [("false", t!("No")), ("true", t!("Yes"))];
             let options = (options.into_iter())
@@ -437,7 +443,8 @@ pub(crate) fn free_text(
 
 /// A setting that is a set of nodes: a switch for each.
 fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Parameter) -> Html {
-    let (scenario, name) = (&context.view.scenario, parameter.name);
+    let scenario = &context.view.scenario;
+    let name = parameter.name;
     let chosen = move |scenario: &Scenario| match effective_value(scenario, of, name) {
         Some(Value::Nodes(nodes)) => nodes,
         _ => Vec::new(),
@@ -453,7 +460,8 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
         .filter(is_valid);
     let all: Vec<NodeId> = all.collect();
     let toggle = Rc::new(move |scenario: &Scenario, node: NodeId| {
-        let (now, mut changed) = (chosen(scenario), scenario.clone());
+        let now = chosen(scenario);
+        let mut changed = scenario.clone();
         let others = scenario.membership.matching(NodeFilter::Any);
         let next: Vec<NodeId> = others
             .filter(|it| now.contains(it) != (*it == node))
@@ -489,7 +497,8 @@ fn number_setting(
     scenario: &Scenario,
     of: ParameterGroup,
     parameter: &'static Parameter,
-    (min, max): (i64, i64),
+    min: i64,
+    max: i64,
 ) -> Setting {
     let name = parameter.name;
     let (parts, unit) = scale(name);

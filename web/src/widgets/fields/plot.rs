@@ -20,7 +20,8 @@ pub(crate) fn prepared(
     context: &PageContext,
     prepare: impl Fn(&Scenario) -> (Scenario, String) + 'static,
 ) -> Option<Callback<MouseEvent>> {
-    let (act, view) = (context.act.clone(), Rc::clone(&context.view));
+    let act = context.act.clone();
+    let view = Rc::clone(&context.view);
     let is_offered = view.ui.may_open(Dialog::Sweep) && view.ui.allows(Fact::Future);
     is_offered.then(|| {
         Callback::from(move |_| {

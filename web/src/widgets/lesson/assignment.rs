@@ -37,15 +37,16 @@ pub(crate) fn keyword_field(terms: &Terms, on_change: &Callback<Terms>) -> Html 
 /// The exception to the rule that a keyword, and only a keyword, withholds the key.
 pub(crate) fn key_choice(terms: &Terms, on_change: &Callback<Terms>) -> Html {
     let mut toggled = terms.clone();
-    let (label, choice) = match terms.has_keyword() {
-        true => (
+    let (label, choice) = if terms.has_keyword() {
+        (
             t!("Practice with feedback: include answers and explanations"),
             &mut toggled.is_practice,
-        ),
-        false => (
+        )
+    } else {
+        (
             t!("Withhold answers and explanations"),
             &mut toggled.withholds,
-        ),
+        )
     };
     let checked = std::mem::replace(choice, !*choice);
     let onchange = on_change.reform(move |_: Event| toggled.clone());
@@ -83,7 +84,8 @@ pub(crate) struct Props {
 
 /// The fragment that contains an instructor's lessons, and what it gives away against their will.
 fn packed(own: &OwnLessons, is_withheld: bool) -> Result<(String, Vec<String>), String> {
-    let (mut bundle, mut warnings) = (own.bundle.clone(), Vec::new());
+    let mut bundle = own.bundle.clone();
+    let mut warnings = Vec::new();
     if is_withheld {
         let original = bundle.open().map_err(|error| error.to_string())?;
         warnings = giveaways(original.lessons.iter());

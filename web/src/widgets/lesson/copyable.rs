@@ -20,7 +20,8 @@ pub(crate) struct CopyableProps {
 pub(crate) fn Copyable(props: &CopyableProps) -> Html {
     /// The most bytes that a QR code holds.
     const QR_CAPACITY: usize = 2953;
-    let (field, status) = (use_node_ref(), use_state(String::new));
+    let field = use_node_ref();
+    let status = use_state(String::new);
     use_cleared_by(props.text.clone(), &status);
     let drawn: QrState = use_state(|| None);
     let fits = props.text.len() <= QR_CAPACITY;

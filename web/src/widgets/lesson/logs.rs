@@ -30,9 +30,10 @@ pub(crate) fn Logs(props: &Props) -> Html {
         Some(on_pick) => Inset::Hearing(&scenario, &props.witnesses, on_pick),
         None => Inset::Evidence(&scenario, &props.witnesses, props.is_revealed),
     };
-    loader::inset(board).unwrap_or_else(|| match has_failed {
-        true => html! { <p role="alert">{ window::with_cause(t!("The logs could not be loaded.")) }</p> },
-        false => html! { <p class="hint">{ t!("Loading the logs…") }</p> },
+    loader::inset(board).unwrap_or_else(|| if has_failed {
+        html! { <p role="alert">{ window::with_cause(t!("The logs could not be loaded.")) }</p> }
+    } else {
+        html! { <p class="hint">{ t!("Loading the logs…") }</p> }
     })
 }
 
