@@ -101,9 +101,10 @@ impl Instance for BrowserInstance {
         result.map_err(|error| {
             // Firefox calls a stack overflow an internal error.
             let name = error.unchecked_into::<Error>().name();
-            match name == "RangeError" || name == "InternalError" {
-                true => Trap::StackOverflow,
-                false => Trap::Other,
+            if name == "RangeError" || name == "InternalError" {
+                Trap::StackOverflow
+            } else {
+                Trap::Other
             }
         })
     }

@@ -59,9 +59,10 @@ pub fn begin(
 
 /// The text of a refusal. One for the size is a whole sentence, and needs no field's name.
 fn refusal(problem: &Problem) -> String {
-    match problem.path == "size" {
-        true => problem.message.clone(),
-        false => problem.to_string(),
+    if problem.path == "size" {
+        problem.message.clone()
+    } else {
+        problem.to_string()
     }
 }
 
