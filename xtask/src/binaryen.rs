@@ -72,7 +72,8 @@ fn optimize(mut files: Vec<&PathBuf>) -> Result<()> {
     (0..workers).into_par_iter().try_for_each(|worker| {
         let batch = files.iter().skip(worker).step_by(workers);
         let batch = batch.map(|file| format!("{0}\t{0}\n", file.display()));
-        let (shell, batch) = (project::shell()?, batch.collect::<String>());
+        let shell = project::shell()?;
+        let batch = batch.collect::<String>();
         // Binaryen warns hundreds of times about debug names, which it then strips.
         let binaryen = cmd!(shell, "node xtask/src/shrink.mjs").stdin(batch);
         let output = binaryen.ignore_status().output()?;

@@ -54,7 +54,8 @@ impl Builder {
 
 /// Builds the page into [`folder`], unless that holds a build of the present sources.
 pub(crate) fn build_if_stale() -> Result<()> {
-    let (started, stamp) = (SystemTime::now(), Stamp::new("draft", &folder()));
+    let started = SystemTime::now();
+    let stamp = Stamp::new("draft", &folder());
     // A build without npm is repeated, because npm may have been installed since.
     if stamp.is_current() && parts().join(lab::ENGINE).is_file() {
         return Ok(());
@@ -87,7 +88,8 @@ pub(crate) fn build(output: &Path) -> Result<()> {
 /// Generates a wasm module's JavaScript bindings in the folder `parts`, unless they are up to date.
 fn bind(wasm: &Path, name: &str, parts: &Path) -> Result<()> {
     let modified = |file: &Path| fs::metadata(file)?.modified();
-    let (built, bound) = (modified(wasm)?, parts.join(format!("{name}_bg.wasm")));
+    let built = modified(wasm)?;
+    let bound = parts.join(format!("{name}_bg.wasm"));
     if modified(&bound).ok() != Some(built) {
         module::bind(wasm, Glue::Module, name, parts, Profile::Draft)?;
         fs::File::options()

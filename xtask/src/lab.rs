@@ -21,7 +21,8 @@ const NOTICE: &str = include_str!("../quickjs-notice.txt");
 
 /// The files that run programs, and their licence notices.
 pub fn engine() -> Result<(Vec<site::File>, String)> {
-    let (root, scratch) = (project::root(), project::target().join("quickjs"));
+    let root = project::root();
+    let scratch = project::target().join("quickjs");
     let engine = quorumscope_quickjs::fetch(&root, &scratch)?;
     let polyfills = quorumscope_quickjs::fetch_polyfills(&root, &scratch)?;
     let licences = format!(
@@ -38,7 +39,8 @@ pub fn engine() -> Result<(Vec<site::File>, String)> {
 /// The file of the land, and its licence notice.
 pub fn land() -> Result<(site::File, String)> {
     tools::npm_packages()?;
-    let (shell, file) = (project::shell()?, project::target().join(LAND));
+    let shell = project::shell()?;
+    let file = project::target().join(LAND);
     let licence = cmd!(shell, "node xtask/src/land.mjs {file}").read()?;
     Ok(((LAND.into(), shell.read_binary_file(file)?), licence))
 }
@@ -47,7 +49,8 @@ pub fn land() -> Result<(site::File, String)> {
 pub fn build(folder: &Path) -> Result<()> {
     tools::npm_packages()?;
     let (mut files, licences) = engine()?;
-    let (shell, editor) = (project::shell()?, folder.join(EDITOR));
+    let shell = project::shell()?;
+    let editor = folder.join(EDITOR);
     let bundled = cmd!(shell, "node xtask/src/bundle.mjs {editor}").read()?;
     let (land, notice) = land()?;
     let all = format!("{licences}\n{bundled}\n\n{notice}\n");

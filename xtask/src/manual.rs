@@ -13,10 +13,12 @@ pub(crate) const LINK: &str = r#"<link rel="help" href="manual/">"#;
 
 /// Builds the manual into the folder of a site, and links the page to it.
 pub fn add(site: &Path) -> Result<()> {
-    let (shell, index) = (project::shell()?, site.join("index.html"));
+    let shell = project::shell()?;
+    let index = site.join("index.html");
     let page = shell.read_file(&index);
     let page = page.context("build the page first, with `cargo xtask build`")?;
-    let (folder, program) = (site.join(FOLDER), project::test_build("quorumscope")?);
+    let folder = site.join(FOLDER);
+    let program = project::test_build("quorumscope")?;
     cmd!(
         shell,
         "cargo run --locked --package xtask-manual -- {folder} {program}"

@@ -89,17 +89,17 @@ pub fn core_for_node(profile: Profile) -> Result<()> {
         Profile::Release => String::new(),
     };
     cargo(&format!("-p quorumscope-in-wasm {extra}"), profile)?;
-    let (core, folder) = (
-        profile.output("quorumscope_in_wasm.wasm"),
-        project::root().join("tests/wasm/pkg"),
-    );
+    let core = profile.output("quorumscope_in_wasm.wasm");
+    let folder = project::root().join("tests/wasm/pkg");
     bind(&core, Glue::Module, "quorumscope_in_wasm", &folder, profile)?;
     crate::lab::build(&folder)
 }
 
 fn cargo(selection: &str, profile: Profile) -> Result<()> {
     tools::wasm_target()?;
-    let (shell, wasm, profile) = (project::shell()?, tools::WASM, profile.name());
+    let shell = project::shell()?;
+    let wasm = tools::WASM;
+    let profile = profile.name();
     let selection = selection.split_whitespace();
     cmd!(
         shell,

@@ -28,7 +28,8 @@ pub fn seal(html: &str) -> Result<String> {
 #[must_use]
 pub fn with_origin(html: &str, url: &str) -> String {
     let origin = Vec::from_iter(url.split('/').take(3)).join("/");
-    let (bare, named) = ("-src 'self'", format!("-src 'self' {origin}"));
+    let bare = "-src 'self'";
+    let named = format!("-src 'self' {origin}");
     html.replace(&named, bare).replace(bare, &named)
 }
 

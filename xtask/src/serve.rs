@@ -93,7 +93,9 @@ fn respond(request: Request, folder: &Path, watch: Option<&Watch>) -> std::io::R
     };
     let with_body = *request.method() != Method::Head;
     // The library's own responses drop the Connection header.
-    let (mut out, headers, length) = (request.into_writer(), HEADERS.join("\r\n"), body.len());
+    let mut out = request.into_writer();
+    let headers = HEADERS.join("\r\n");
+    let length = body.len();
     write!(
         out,
         "HTTP/1.1 {status}\r\nContent-Type: {mime}\r\nContent-Length: {length}\r\n{headers}\r\n\r\n"

@@ -94,7 +94,8 @@ pub fn source() -> Result<String> {
 /// The asset that a line of `index.html` declares, if any.
 pub fn asset(line: &str) -> Option<Asset<'_>> {
     let value = |name: &str| line.split(name).nth(1)?.split('"').next();
-    let (kind, path) = (value("data-trunk rel=\"")?, value("href=\"")?);
+    let kind = value("data-trunk rel=\"")?;
+    let path = value("href=\"")?;
     match kind {
         "css" => Some(Asset::Style(path)),
         "copy-file" => Some(Asset::Copied(path)),
@@ -119,10 +120,8 @@ pub fn style(path: &str) -> Result<String> {
 pub fn feature_styles() -> Result<Vec<File>> {
     let mut files = Vec::new();
     for folder in project::shell()?.read_dir("web/src/features")? {
-        let (name, path) = (
-            folder.file_name().unwrap_or_default(),
-            folder.join("style.css"),
-        );
+        let name = folder.file_name().unwrap_or_default();
+        let path = folder.join("style.css");
         if path.is_file() {
             let code = Vec::from_iter(boot::code_lines(&fs::read_to_string(path)?)).join("\n");
             files.push((format!("{}.css", name.display()), code.into()));

@@ -290,7 +290,8 @@ fn tidy() -> Result<()> {
 
 fn js() -> Result<()> {
     tools::npm_packages()?;
-    let (shell, npm) = (project::shell()?, tools::NPM);
+    let shell = project::shell()?;
+    let npm = tools::NPM;
     cmd!(shell, "{npm} run check").run()?;
     Ok(())
 }

@@ -19,7 +19,8 @@ const TOOLS: &str = ".tools/programs";
 pub(crate) fn test() -> Result<()> {
     tools::install_for_quick_tier()?;
     install()?;
-    let (shell, page) = (shell()?, project::target().join("trunk"));
+    let shell = shell()?;
+    let page = project::target().join("trunk");
     cmd!(shell, "trunk build --locked --dist {page}").run()?;
     browser_tests::run(&[browser_tests::TRUNK], &page)
 }
@@ -32,9 +33,11 @@ pub(crate) fn post_build() -> Result<()> {
         Ok("release") => tools::npm_packages().map(|()| Profile::Release)?,
         _ => Profile::Draft,
     };
-    let (built, folder) = (module::page(Variant::Whole, profile)?, Path::new(&folder));
+    let built = module::page(Variant::Whole, profile)?;
+    let folder = Path::new(&folder);
     module::bind(&built.worker, Glue::Module, "worker", folder, profile)?;
-    let (page, needs) = (folder.join("index.html"), &site::Needs::new());
+    let page = folder.join("index.html");
+    let needs = &site::Needs::new();
     let html = fs::read_to_string(&page)?;
     fs::write(
         page,

@@ -186,7 +186,8 @@ fn missing(code: &str, texts: &[Text], translated: &BTreeMap<String, String>) ->
 /// Reports a translation whose fields, placeholders or links differ from the English, or whose
 /// brackets are unbalanced.
 fn mismatch(code: &str, english: &str, translation: &str) -> Option<String> {
-    let (actual, expected) = (fields(translation), fields(english));
+    let actual = fields(translation);
+    let expected = fields(english);
     let known = |name: &&String| {
         expected
             .iter()
@@ -198,10 +199,8 @@ fn mismatch(code: &str, english: &str, translation: &str) -> Option<String> {
         .find(|name| !actual.iter().any(|other| other.eq_ignore_ascii_case(name)));
     let unbalanced = ["{}", "[]"].iter().any(|pair| {
         let mut chars = pair.chars();
-        let (from, to) = (
-            chars.next().unwrap_or_default(),
-            chars.next().unwrap_or_default(),
-        );
+        let from = chars.next().unwrap_or_default();
+        let to = chars.next().unwrap_or_default();
         translation.matches(from).count() != translation.matches(to).count()
     });
     let problem = match (unknown, missing) {

@@ -151,7 +151,10 @@ fn field(name: &str, value: &Value) -> String {
         return code(name, value, "");
     }
     let parts: Vec<String> = match value {
-        Value::Object(fields) => ordered(fields, &NESTED).into_iter().map(pair).collect(),
+        Value::Object(fields) => ordered(fields, &NESTED)
+            .into_iter()
+            .map(|(key, value)| pair(key, value))
+            .collect(),
         Value::Array(names) if name == "names" => {
             let named = names.iter().enumerate().filter(|(_, name)| !name.is_null());
             let line = |(node, name)| format!("{node}: {}", inline(name));
@@ -210,7 +213,10 @@ fn pair(name: &str, value: &Value) -> String {
 fn inline(value: &Value) -> String {
     match value {
         Value::Object(fields) if !fields.is_empty() => {
-            let pairs: Vec<String> = ordered(fields, &NESTED).into_iter().map(pair).collect();
+            let pairs: Vec<String> = ordered(fields, &NESTED)
+                .into_iter()
+                .map(|(key, value)| pair(key, value))
+                .collect();
             format!("{{ {} }}", pairs.join(", "))
         }
         Value::Array(entries) => {

@@ -11,7 +11,8 @@ const TABS: [&str; 5] = ["Lesson", "Settings", "Faults", "Event log", "Inspect"]
 
 /// The introduction of the lesson with this number.
 pub(crate) fn introduction(lesson: &Lesson, number: usize) -> String {
-    let (summary, text) = (encode_text(&lesson.summary), prose(&lesson.introduction));
+    let summary = encode_text(&lesson.summary);
+    let text = prose(&lesson.introduction);
     let head = head(lesson, number, 0);
     panel(
         &format!(r#"{head}<p class="story">{summary}</p>{text}"#),
@@ -22,7 +23,8 @@ pub(crate) fn introduction(lesson: &Lesson, number: usize) -> String {
 /// The question and the options of the step with this index.
 pub(crate) fn step(lesson: &Lesson, number: usize, index: usize) -> String {
     let step = &lesson.steps[index];
-    let (title, question) = (encode_text(&step.title), prose(&step.question));
+    let title = encode_text(&step.title);
+    let question = prose(&step.question);
     let mut page = head(lesson, number, index + 1);
     page += &format!(r#"<h3 tabindex="-1">{title}</h3><div class="asks">{question}</div>"#);
     if let Task::Choice(options) = &step.task {
@@ -42,7 +44,8 @@ fn option(option: &Choice) -> String {
 
 fn panel(page: &str, has_run: bool) -> String {
     let tab = |title| {
-        let (open, title) = (title == TABS[0], encode_text(t(title)));
+        let open = title == TABS[0];
+        let title = encode_text(t(title));
         format!(r#"<button role="tab" class="tab" aria-selected="{open}">{title}</button>"#)
     };
     let tabs = TABS.map(tab).concat();
@@ -67,10 +70,8 @@ fn head(lesson: &Lesson, number: usize, open: usize) -> String {
         };
         format!(r#"<li><button class="dot"{current}>{sign}</button></li>"#)
     };
-    let (title, dots) = (
-        encode_text(&lesson.title),
-        signs.enumerate().map(dot).collect::<String>(),
-    );
+    let title = encode_text(&lesson.title);
+    let dots = signs.enumerate().map(dot).collect::<String>();
     let back = r#"<span class="button icon bare" inert></span>"#;
     format!(
         r#"<header class="chapter">{back}<h2 id="chapter">{number} · {title}</h2><ol class="dots" inert aria-hidden="true">{dots}</ol></header>"#

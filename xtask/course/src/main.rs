@@ -119,7 +119,8 @@ fn write(folder: &Path, language: &str) -> Result<()> {
         let course = library::course_with(outline);
         for (index, entry) in course.lessons.iter().enumerate() {
             let number = course.reading_number(index);
-            let (id, pages) = (&entry.lesson.id, preview::pages(&entry.lesson, number)?);
+            let id = &entry.lesson.id;
+            let pages = preview::pages(&entry.lesson, number)?;
             fs::write(path(id, "lesson.bin"), parsed(id)?)?;
             fs::write(path(id, "steps.json"), pages.to_string())?;
         }

@@ -27,9 +27,10 @@ pub(crate) fn html(lesson: &Lesson, index: usize) -> Result<String> {
     let screen = screen.with_context(|| format!("{} must be a screen with cards", step.name))?;
     let scenarios = step.scenarios()?;
     let start = Evaluation::new(step, &scenarios).finish()?.start;
-    let (class, title) = match screen.opens_full_page {
-        true => ("", &step.title),
-        false => ("visually-hidden", &lesson.title),
+    let (class, title) = if screen.opens_full_page {
+        ("", &step.title)
+    } else {
+        ("visually-hidden", &lesson.title)
     };
     let parts = [
         bar(lesson.steps.len(), index),
@@ -63,7 +64,9 @@ fn bar(steps: usize, open: usize) -> String {
 }
 
 fn stage(step: &Step, screen: &Screen, scenarios: &[Scenario], start: Time) -> String {
-    let (mut content, mut columns, is_pair) = (String::new(), 1, step.beside().is_some());
+    let mut content = String::new();
+    let mut columns = 1;
+    let is_pair = step.beside().is_some();
     for index in [0].into_iter().chain(step.beside()) {
         let (cards, mut rows) = rows(screen, &scenarios[index], start);
         let all = || cards.iter().flatten();
@@ -87,11 +90,9 @@ fn stage(step: &Step, screen: &Screen, scenarios: &[Scenario], start: Time) -> S
         columns = columns.max(cards[1].len());
         content += &rows;
     }
-    let (pair, label, loading) = (
-        only_if(is_pair, "pair"),
-        escaped(t!("Stage")),
-        escaped(t!("Loading…")),
-    );
+    let pair = only_if(is_pair, "pair");
+    let label = escaped(t!("Stage"));
+    let loading = escaped(t!("Loading…"));
     let wait =
         format!(r#"<p class="screen-wait" role="status"><span hidden><i></i>{loading}</span></p>"#);
     format!(
@@ -104,7 +105,8 @@ fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], S
     let mut session = Session::open(scenario);
     session.seek(start);
     session.continue_move(&mut || true);
-    let (reader, present) = (session.reader(), session.present(Span::ZERO));
+    let reader = session.reader();
+    let present = session.present(Span::ZERO);
     let cards = reader.with_world(|it| plain::cards(it, &present, &screen.details, false));
     let message = |recipient: &str, bit: usize, client: usize| {
         let request = reader.with_world(|it| Request::of_client(client, it, &present));
@@ -113,8 +115,11 @@ fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], S
             recipient,
             content = request.name
         );
-        let (look, label, name) = (look(&request), escaped(&label), escaped(&request.name));
-        let (choice, hidden) = (client << bit, only_if(client > 0, "hidden"));
+        let look = look(&request);
+        let label = escaped(&label);
+        let name = escaped(&request.name);
+        let choice = client << bit;
+        let hidden = only_if(client > 0, "hidden");
         format!(
             r#"<button class="tell {look}" aria-label="{label}" data-choice="{choice}" {hidden}>{name}</button>"#
         )
@@ -152,21 +157,21 @@ fn card(card: &Card, spoken: &str, is_narrow: bool) -> String {
     content.extend(card.votes.as_ref().map(|vote| votes(vote, is_narrow)));
     content.extend(card.timer.map(|_| tag("span", "timer", &timer)));
     content += only_if(!card.is_traitor, &span("record", card.state));
-    let (traitor, down, spoken) = (
-        only_if(card.is_traitor, "traitor"),
-        only_if(card.is_down, "down"),
-        escaped(spoken),
-    );
+    let traitor = only_if(card.is_traitor, "traitor");
+    let down = only_if(card.is_down, "down");
+    let spoken = escaped(spoken);
     format!(
         r#"<div class="node {traitor} {down}" role="img" aria-label="{spoken}">{content}</div>"#
     )
 }
 
 fn votes(votes: &Votes, is_narrow: bool) -> String {
-    let (held, needed) = (votes.voters.len(), votes.needed);
-    let text = match is_narrow {
-        true => t!("{held} of {needed}", held, needed),
-        false => t!("{held} of {needed} votes", held, needed),
+    let held = votes.voters.len();
+    let needed = votes.needed;
+    let text = if is_narrow {
+        t!("{held} of {needed}", held, needed)
+    } else {
+        t!("{held} of {needed} votes", held, needed)
     };
     let slot = |index: usize| {
         let voter = votes.voters.get(index);
@@ -187,7 +192,8 @@ fn votes(votes: &Votes, is_narrow: bool) -> String {
 
 fn controls(screen: &Screen, is_told: bool) -> String {
     let mut rows = screen.rows(0);
-    let (strong, has_rows) = (only_if(rows.is_empty(), "strong"), rows.len() > 1);
+    let strong = only_if(rows.is_empty(), "strong");
+    let has_rows = rows.len() > 1;
     if rows.is_empty() {
         let prompt = match screen.prompt.as_str() {
             "" if is_told => t!("Tap a message to change it."),
@@ -199,20 +205,16 @@ fn controls(screen: &Screen, is_told: bool) -> String {
         ));
     }
     let button = |&(label, choice): &(&str, usize)| {
-        let (label, pressed) = (
-            escaped(label),
-            only_if(has_rows && choice == 0, r#"aria-pressed="true""#),
-        );
+        let label = escaped(label);
+        let pressed = only_if(has_rows && choice == 0, r#"aria-pressed="true""#);
         format!(
             r#"<button class="button {strong}" data-choice="{choice}" {pressed}>{label}</button>"#
         )
     };
     let mut content = String::new();
     for (prompt, buttons) in rows {
-        let (prompt, buttons) = (
-            escaped(prompt),
-            buttons.iter().map(button).collect::<String>(),
-        );
+        let prompt = escaped(prompt);
+        let buttons = buttons.iter().map(button).collect::<String>();
         content += &format!(
             r#"<div role="group" aria-label="{prompt}"><span>{prompt}</span>{buttons}</div>"#
         );

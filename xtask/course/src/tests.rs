@@ -14,7 +14,8 @@ fn outline(id: &str) -> Curriculum {
 #[test]
 fn every_prebuilt_lesson_equals_the_parsed_one() {
     for id in prebuilt::OUTLINES {
-        let (outline, parsed) = (outline(id), library::course_with(id));
+        let outline = outline(id);
+        let parsed = library::course_with(id);
         assert_eq!(outline.reading_order(), parsed.reading_order());
         for (entry, parsed) in outline.lessons.iter().zip(&parsed.lessons) {
             let id = &parsed.lesson.id;
@@ -48,7 +49,8 @@ fn listing(lesson: &Lesson) -> String {
 
 #[test]
 fn each_outline_knows_all_goals_that_progress_can_name() {
-    let (outlines, mut retired) = (prebuilt::OUTLINES.map(outline), 0);
+    let outlines = prebuilt::OUTLINES.map(outline);
+    let mut retired = 0;
     for lesson in library::lessons() {
         let numbered = (1..=lesson.steps.len()).map(|it| format!("{}.{it}", lesson.id));
         let goals = lesson.steps.iter().filter(|step| step.goal().is_some());
@@ -69,12 +71,11 @@ fn each_outline_knows_all_goals_that_progress_can_name() {
 
 #[test]
 fn a_damaged_or_other_file_is_refused() {
-    let (course, file) = (outline("course"), prebuilt::write("raft").unwrap());
+    let course = outline("course");
+    let file = prebuilt::write("raft").unwrap();
     let raft = &course.lessons[course.find("raft").unwrap()];
-    let (page, other) = (
-        "<!doctype html>".repeat(999),
-        prebuilt::write("rpc").unwrap(),
-    );
+    let page = "<!doctype html>".repeat(999);
+    let other = prebuilt::write("rpc").unwrap();
     for file in [&[], &file[..file.len() / 2], page.as_bytes(), &other] {
         assert!(prebuilt::complete(raft, file).is_none());
         assert!(prebuilt::read_outline(file).is_none());
@@ -106,7 +107,8 @@ fn no_preview_depends_on_an_answer_or_shows_hidden_faults() {
         let [pages, keyless] = [&*lesson, &keyless].map(|it| preview::pages(it, 1).unwrap());
         assert_eq!(pages[0], keyless[0]);
         for (number, step) in (1..).zip(&lesson.steps) {
-            let (page, name) = (&pages[number], &step.name);
+            let page = &pages[number];
+            let name = &step.name;
             let has_text = page["html"]
                 .as_str()
                 .is_some_and(|text| text.contains("<p>"));

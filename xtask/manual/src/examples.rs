@@ -14,7 +14,8 @@ const TITLE: &str = "Open in the page";
 /// Links each code span that is a query, and each block that is a scenario, a lesson or a frame.
 /// `site` is the address of the page.
 pub(crate) fn link(shell: &Shell, program: &Path, site: &str, text: &str) -> Result<String> {
-    let (mut edits, mut in_link) = (Vec::new(), false);
+    let mut edits = Vec::new();
+    let mut in_link = false;
     let mut events = events(text);
     while let Some((event, range)) = events.next() {
         match event {

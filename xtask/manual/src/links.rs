@@ -49,7 +49,8 @@ pub(crate) fn adapt(shell: &Shell, file: &RelativePath, text: &str) -> Result<St
         if path.is_empty() || path.contains(':') {
             continue;
         }
-        let (target, source) = (resolve(file, path), &text[range.clone()]);
+        let target = resolve(file, path);
+        let source = &text[range.clone()];
         let address = match place(&target) {
             Some(there) => Some(format!("{}{anchor}", folder.relative(there))),
             None if target == "primer/index.md" => Some(format!("{}primer/{anchor}", site(&here))),

@@ -65,7 +65,8 @@ fn files(shell: &Shell) -> Result<Vec<RelativePathBuf>> {
 
 /// Writes what mdBook reads into `book`.
 fn stage(shell: &Shell, program: &Path, book: &Path) -> Result<()> {
-    let (files, source) = (files(shell)?, book.join("src"));
+    let files = files(shell)?;
+    let source = book.join("src");
     shell.write_file(source.join("SUMMARY.md"), contents::summary(shell, &files)?)?;
     for file in &files {
         let place = links::place(file).with_context(|| format!("{file} has no place"))?;

@@ -36,7 +36,8 @@ impl Build {
         if let Some(program) = &self.program {
             return Ok(path::absolute(program)?);
         }
-        let (shell, mut folder) = (project::shell()?, project::target());
+        let shell = project::shell()?;
+        let mut folder = project::target();
         let mut build = cmd!(
             shell,
             "cargo build --profile archive --locked --package quorumscope --features jit"
@@ -64,14 +65,14 @@ pub(crate) fn host() -> Result<String> {
 /// Writes the archive into `release/`, if its contents pass the test.
 pub(crate) fn release(build: &Build) -> Result<()> {
     let target = build.target.clone().map_or_else(host, Ok)?;
-    let (shell, name) = (project::shell()?, format!("quorumscope-{target}"));
+    let shell = project::shell()?;
+    let name = format!("quorumscope-{target}");
     let scratch = shell.create_temp_dir()?;
     shell.change_dir(scratch.path());
-    let (packed, unpacked) = (
-        shell.create_dir("packed")?,
-        shell.create_dir("a user's folder")?,
-    );
-    let (folder, program) = (packed.join(&name), format!("quorumscope{EXE_SUFFIX}"));
+    let packed = shell.create_dir("packed")?;
+    let unpacked = shell.create_dir("a user's folder")?;
+    let folder = packed.join(&name);
+    let program = format!("quorumscope{EXE_SUFFIX}");
     shell.write_file(folder.join(site::LICENCES), licences::of_cli(&target)?)?;
     shell.write_file(folder.join(lab::LICENCES), lab::engine()?.1)?;
     for file in ["LICENSE-APACHE", "LICENSE-MIT", "README.md"] {

@@ -48,8 +48,10 @@ fn check_tag(tag: &str) -> Result<()> {
 }
 
 fn publish() -> Result<()> {
-    let (shell, folder) = (project::shell()?, project::release());
-    let (mut files, mut lines) = (Vec::new(), String::new());
+    let shell = project::shell()?;
+    let folder = project::release();
+    let mut files = Vec::new();
+    let mut lines = String::new();
     for file in shell.read_dir(&folder)? {
         let (name, bytes) = site::read(&file)?;
         if name != sums::FILE && !name.starts_with('.') {
@@ -76,11 +78,12 @@ fn publish() -> Result<()> {
 }
 
 fn size_of(path: &Path) -> Result<u64> {
-    match path.is_dir() {
-        true => fs::read_dir(path)?
+    if path.is_dir() {
+        fs::read_dir(path)?
             .map(|entry| size_of(&entry?.path()))
-            .sum(),
-        false => Ok(fs::metadata(path)?.len()),
+            .sum()
+    } else {
+        Ok(fs::metadata(path)?.len())
     }
 }
 
@@ -147,7 +150,8 @@ mod tests {
     fn a_release_joins_the_site_unless_it_is_damaged() {
         let shell = project::shell().unwrap();
         let scratch = shell.create_temp_dir().unwrap();
-        let (folder, site) = (scratch.path(), scratch.path().join("site"));
+        let folder = scratch.path();
+        let site = scratch.path().join("site");
         shell.change_dir(folder);
         shell.write_file("old/a/b.js", "part").unwrap();
         let zip = archive::zip(&folder.join("old")).unwrap();

@@ -108,7 +108,8 @@ fn path_of(symbol: &str) -> String {
 
 /// The path and size of each function that a module defines.
 fn functions_of(wasm: &[u8]) -> Result<Vec<(String, usize)>> {
-    let (mut sizes, mut functions) = (Vec::new(), Vec::new());
+    let mut sizes = Vec::new();
+    let mut functions = Vec::new();
     for payload in Parser::new(0).parse_all(wasm) {
         match payload? {
             Payload::ImportSection(imports) => {

@@ -72,7 +72,8 @@ pub(crate) fn add_figures(url: Option<&str>) -> Result<()> {
 /// Splits, binds and optimizes the page's module, unless it and the tools are unchanged. Returns the
 /// folder of the result.
 fn pack(page: &PathBuf) -> Result<PathBuf> {
-    let (shell, folder) = (project::shell()?, split::scratch().join("packed"));
+    let shell = project::shell()?;
+    let folder = split::scratch().join("packed");
     let configuration = binaryen::CONFIGURATION.map(|name| project::root().join(name));
     let inputs = [page, &std::env::current_exe()?];
     let done = split::scratch().join(site::digest_of(configuration.iter().chain(inputs))?);

@@ -23,7 +23,8 @@ pub(crate) fn write(site: &Path, url: Option<&str>) -> Result<()> {
     let list = project::quorumscope(&["presets", "--json"])?;
     let presets = list.lines().map(serde_json::from_str);
     let presets: Vec<Value> = presets.collect::<Result<_, _>>()?;
-    let (shell, folder) = (project::shell()?, site.join("presets"));
+    let shell = project::shell()?;
+    let folder = site.join("presets");
     shell.write_file(site.join(PICTURE), include_bytes!("../preview.png"))?;
     let mut sections = String::new();
     for system in boot::systems()? {
@@ -63,7 +64,8 @@ fn escaped(text: &str) -> String {
 
 /// The HTML head of a preview page; `here` is its path from the site's root.
 fn head(title: &str, story: &str, here: &str, url: Option<&str>) -> String {
-    let (title, story) = (escaped(title), escaped(story));
+    let title = escaped(title);
+    let story = escaped(story);
     let own = url.map_or(String::new(), |url| {
         let current = sitemap::unversioned(url);
         format!("<meta property=\"og:url\" content=\"{url}{here}\"><link rel=\"canonical\" href=\"{current}{here}\">\n")

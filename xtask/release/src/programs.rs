@@ -9,8 +9,10 @@ use xtask::project;
 /// Returns a program's path, after installing it if necessary: prebuilt from conda-forge, or else
 /// with `cargo install` and these flags.
 pub(crate) fn install(name: &str, version: &str, flags: &[&str]) -> Result<PathBuf> {
-    let (shell, tools) = (project::shell()?, project::root().join(".tools/programs"));
-    let (prefix, file) = (tools.join(name), format!("bin/{name}{EXE_SUFFIX}"));
+    let shell = project::shell()?;
+    let tools = project::root().join(".tools/programs");
+    let prefix = tools.join(name);
+    let file = format!("bin/{name}{EXE_SUFFIX}");
     let find = || {
         [name.into(), tools.join(&file), prefix.join(&file)]
             .into_iter()

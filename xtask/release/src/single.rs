@@ -57,7 +57,8 @@ struct Part {
 impl Part {
     /// Generates glue that defines the global `NAME_module`.
     fn bind(built: &Path, name: &str, profile: Profile) -> Result<Self> {
-        let (scratch, global) = (project::target().join("single"), format!("{name}_module"));
+        let scratch = project::target().join("single");
+        let global = format!("{name}_module");
         module::bind(built, Glue::Global(&global), name, &scratch, profile)?;
         let wasm = scratch.join(format!("{name}_bg.wasm"));
         let wasm = fs::read(&wasm).with_context(|| wasm.display().to_string())?;

@@ -56,7 +56,9 @@ fn write_parts(modules: &Needs, scratch: &Path, folder: &Path) -> Result<Needs> 
             users.entry(stem).or_default().insert(part);
         }
     }
-    let (mut own, mut shared, mut chunks) = (BTreeMap::new(), Vec::new(), Vec::new());
+    let mut own = BTreeMap::new();
+    let mut shared = Vec::new();
+    let mut chunks = Vec::new();
     for (stem, parts) in users {
         let wasm = fs::read(scratch.join(format!("{stem}.wasm")))?;
         if let Some(part) = stem.strip_prefix("split_") {
@@ -67,7 +69,8 @@ fn write_parts(modules: &Needs, scratch: &Path, folder: &Path) -> Result<Needs> 
             shared.push(wasm);
         }
     }
-    let (mut needs, mut files) = (Needs::new(), Vec::new());
+    let mut needs = Needs::new();
+    let mut files = Vec::new();
     let mut write = |name: String, wasm: Vec<u8>, parts: BTreeSet<&str>| {
         for part in parts {
             needs.entry(part.into()).or_default().push(name.clone());

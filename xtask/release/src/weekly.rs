@@ -103,7 +103,8 @@ pub(crate) fn run(step: Step) -> Result<()> {
 }
 
 fn oldest_rust(toolchain: Option<&str>) -> Result<()> {
-    let (shell, wasm) = (project::shell()?, tools::WASM);
+    let shell = project::shell()?;
+    let wasm = tools::WASM;
     let manifest = shell.read_file("Cargo.toml")?;
     let oldest = manifest
         .lines()
@@ -147,7 +148,8 @@ fn all(results: impl Iterator<Item = Result<()>>) -> Result<()> {
 
 fn soak(program: &Path, plan: &str, sample: &Sample) -> Result<()> {
     let end = Instant::now() + Duration::from_millis(sample.scale(SOAK_MILLISECONDS));
-    let (mut from, batch) = (sample.seed, sample.scale(BATCH));
+    let mut from = sample.seed;
+    let batch = sample.scale(BATCH);
     while from == sample.seed || Instant::now() < end {
         let arguments = format!("soak {plan} --from {from} --seeds {batch}");
         run_batch(program, &arguments).with_context(|| format!("`cargo xtask {arguments}`"))?;
@@ -164,7 +166,8 @@ fn soak(program: &Path, plan: &str, sample: &Sample) -> Result<()> {
 /// Runs the program quietly; an error has its output.
 fn run_batch(program: &Path, arguments: &str) -> Result<()> {
     let path = project::target().join("soak.log");
-    let (log, started) = (std::fs::File::create(&path)?, Instant::now());
+    let log = std::fs::File::create(&path)?;
+    let started = Instant::now();
     let mut child = Command::new(program)
         .args(arguments.split(' '))
         .stdout(log.try_clone()?)
@@ -188,7 +191,8 @@ fn run_batch(program: &Path, arguments: &str) -> Result<()> {
 }
 
 fn test(module: &str, sample: &Sample) -> Result<()> {
-    let (shell, Sample { seed, percent }) = (project::shell()?, sample);
+    let shell = project::shell()?;
+    let Sample { seed, percent } = sample;
     let command = || {
         cmd!(
             shell,

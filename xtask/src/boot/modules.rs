@@ -48,7 +48,9 @@ impl Joiner<'_> {
         }
         ensure!(!self.started.contains(&constant), "{file} imports itself");
         self.started.push(constant.clone());
-        let (source, mut body, mut exports) = ((self.read)(file)?, String::new(), Vec::new());
+        let source = (self.read)(file)?;
+        let mut body = String::new();
+        let mut exports = Vec::new();
         for line in code_lines(&source) {
             let unsupported = || format!("{file}: the build does not support `{line}`");
             if let Some(clause) = line.strip_prefix("import ") {

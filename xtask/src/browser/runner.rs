@@ -38,7 +38,8 @@ impl Selection {
 
     /// Runs the tests, and prints their report in one piece.
     fn run(&self, page: &Path, downloads: Option<&Path>) -> Result<()> {
-        let (shell, runner) = (project::shell()?, costs::runner(Some(&self.file)));
+        let shell = project::shell()?;
+        let runner = costs::runner(Some(&self.file));
         let output = browser::with_browsers(shell.cmd(&runner[0]).args(&runner[1..]))
             .env("QUORUMSCOPE_PAGE", page)
             .envs(downloads.map(|folder| ("RELEASED", folder)))

@@ -28,7 +28,8 @@ pub fn add(site: &Path, parts: &Path, url: Option<&str>) -> Result<()> {
     let stills = shell.create_temp_dir()?;
     project::course_tool(&[parts, stills.path()])?;
     let own = project::root().join("lessons").join(FOLDER);
-    let (languages, style) = (languages()?, style(&["style.css", "gallery.css"])?);
+    let languages = languages()?;
+    let style = style(&["style.css", "gallery.css"])?;
     for code in &languages {
         let topics = fs::read(stills.path().join(format!("{code}.json")))?;
         let topics: Vec<Value> = serde_json::from_slice(&topics)?;
@@ -74,7 +75,8 @@ fn figures(topic: &Value) -> &[Value] {
 
 /// The upper part of a still. Its sentence stands below as text, which keeps its size on a phone.
 fn picture(figure: &Value, text: &str) -> String {
-    let (file, height) = (escape(field(figure, "file")), &figure["height"]);
+    let file = escape(field(figure, "file"));
+    let height = &figure["height"];
     format!(
         "<img src=\"{file}\" alt=\"{text}\" width=\"640\" height=\"{height}\" \
          style=\"aspect-ratio:640/{height}\" loading=\"lazy\">"
@@ -87,7 +89,8 @@ impl Gallery<'_> {
     }
 
     fn write(&self, site: &Path) -> Result<()> {
-        let (shell, folder) = (project::shell()?, site.join(self.folder()));
+        let shell = project::shell()?;
+        let folder = site.join(self.folder());
         shell.write_file(folder.join("index.html"), policy::seal(&self.index())?)?;
         for topic in self.topics {
             let file = folder.join(format!("{}.html", field(topic, "name")));
@@ -100,7 +103,8 @@ impl Gallery<'_> {
     }
 
     fn link_from_primer(&self, site: &Path) -> Result<()> {
-        let (root, title) = (self.edition.root(), self.edition.say("Figures"));
+        let root = self.edition.root();
+        let title = self.edition.say("Figures");
         let link = format!(
             "<a href=\"{root}{}\" data-optional>{title}</a>",
             self.folder()
@@ -109,12 +113,12 @@ impl Gallery<'_> {
         insert_once(&primer, &link, "</nav>")
     }
 
-    fn page(&self, file: &str, (title, description): (&str, &str), main: &str) -> String {
-        let header = header(self.edition, self.languages, (FOLDER, file));
+    fn page(&self, file: &str, title: &str, description: &str, main: &str) -> String {
+        let header = header(self.edition, self.languages, FOLDER, file);
         let offer = offer(self.edition, "Use");
         let body = format!("{header}<main class=\"gallery\">\n{main}</main>\n{offer}");
         let head = format!("<style>{}</style>", self.style);
-        document(self.edition, (title, description), &head, &body)
+        document(self.edition, title, description, &head, &body)
     }
 
     /// What a reader without a script must do to a line.
@@ -130,7 +134,9 @@ impl Gallery<'_> {
 
     fn index(&self) -> String {
         let title = self.edition.say("Figures for your notes");
-        let (lead, url, hint) = (self.edition.say(LEAD), escape(self.url), self.hint());
+        let lead = self.edition.say(LEAD);
+        let url = escape(self.url);
+        let hint = self.hint();
         let mut main = format!(
             "<h1>{title}</h1>\n<p>{lead}</p>\n\
              <p><code>&lt;script src=\"<span data-site>{url}</span>embed.js\" async>&lt;/script></code></p>{hint}\n\
@@ -147,7 +153,7 @@ impl Gallery<'_> {
             );
         }
         let description = lead.split_inclusive('.').next().unwrap_or_default();
-        self.page("", (&title, description), &(main + "</ul>\n"))
+        self.page("", &title, description, &(main + "</ul>\n"))
     }
 
     fn topic(&self, topic: &Value) -> String {
@@ -164,24 +170,22 @@ impl Gallery<'_> {
             let [name, title] = ["name", "title"].map(|key| escape(field(other, key)));
             let _ = writeln!(main, "<a href=\"{name}.html\">{title}</a>");
         }
-        self.page(
-            &format!("{name}.html"),
-            (&title, &asks),
-            &(main + "</nav>\n"),
-        )
+        self.page(&format!("{name}.html"), &title, &asks, &(main + "</nav>\n"))
     }
 
     fn card(&self, figure: &Value) -> String {
         let fields = ["name", "title", "sentence", "link"];
         let [name, title, sentence, link] = fields.map(|key| escape(field(figure, key)));
-        let (forms, picture) = (forms(figure), picture(figure, &title));
+        let forms = forms(figure);
+        let picture = picture(figure, &title);
         let line = field(figure, "line")
             .replace("](./", &format!("]({}{}", self.url, self.folder()))
             .replace(
                 &format!("]({}", self.edition.root()),
                 &format!("]({}", self.url),
             );
-        let (line, summary) = (escape(&line), self.edition.say("Use"));
+        let line = escape(&line);
+        let summary = self.edition.say("Use");
         format!(
             "<li id=\"{name}\"><figure{forms}><a href=\"{link}\">{picture}</a>\
              <figcaption><b>{title}</b> {sentence}</figcaption></figure>\

@@ -29,21 +29,23 @@ pub(super) fn page(
     let root = edition.root();
     // Deferred scripts wait for the text, and a figure loads only once it is near the viewport.
     let head = format!("<style>{style}</style>\n<script src=\"{root}embed.js\" defer></script>");
-    let header = header(edition, languages, (FOLDER, ""));
+    let header = header(edition, languages, FOLDER, "");
     let main = main(blocks, edition);
     let offer = offer(edition, "Use this figure");
     let body = format!("{header}<main>\n{main}</main>\n{offer}");
-    document(edition, (&title, &description), &head, &body)
+    document(edition, &title, &description, &head, &body)
 }
 
 /// A page around its body. The title and the description are HTML.
 pub(super) fn document(
     edition: &Edition,
-    (title, description): (&str, &str),
+    title: &str,
+    description: &str,
     head: &str,
     body: &str,
 ) -> String {
-    let (code, root) = (&edition.code, edition.root());
+    let code = &edition.code;
+    let root = edition.root();
     format!(
         "<!doctype html>\n<html lang=\"{code}\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
@@ -57,11 +59,7 @@ pub(super) fn document(
 }
 
 /// The header of a file in a folder of the site.
-pub(super) fn header(
-    edition: &Edition,
-    languages: &[String],
-    (folder, file): (&str, &str),
-) -> String {
+pub(super) fn header(edition: &Edition, languages: &[String], folder: &str, file: &str) -> String {
     let root = edition.root();
     let own = edition.say("Primer");
     let mut places = match folder {
@@ -120,9 +118,10 @@ fn main(blocks: &[Block<'_>], edition: &Edition) -> String {
         };
         let mut content = String::new();
         for run in group.chunk_by(|block, next| block.is_in_table() && next.is_in_table()) {
-            content += &match run[0].is_in_table() {
-                true => table(run, edition),
-                false => element(run[0], own_anchor, edition),
+            content += &if run[0].is_in_table() {
+                table(run, edition)
+            } else {
+                element(run[0], own_anchor, edition)
             };
         }
         let _ = match group[0] {
@@ -239,7 +238,8 @@ pub(super) fn offer(edition: &Edition, summary: &str) -> String {
     let summary = edition.say(summary);
     let mut forms = String::new();
     for form in ["Markdown", "Obsidian", "HTML"] {
-        let (value, label) = (form.to_lowercase(), edition.say(form));
+        let value = form.to_lowercase();
+        let label = edition.say(form);
         let _ = write!(
             forms,
             "<label><input type=\"radio\" value=\"{value}\">{label}</label>"

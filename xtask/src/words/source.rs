@@ -95,7 +95,9 @@ struct Found {
 
 /// The texts of the sources, the presets and the glossary.
 fn found(default_system: &str) -> Result<Vec<Found>> {
-    let (root, mut files, mut all) = (project::root(), Vec::new(), Vec::new());
+    let root = project::root();
+    let mut files = Vec::new();
+    let mut all = Vec::new();
     let mut add = |file: String, source: &str, texts: Vec<String>| {
         let parts = texts
             .iter()
@@ -109,9 +111,10 @@ fn found(default_system: &str) -> Result<Vec<Found>> {
     files.retain(|file| !IGNORED_FILES.iter().any(|prefix| file.starts_with(prefix)));
     for file in files {
         let source = fs::read_to_string(root.join(&file))?;
-        let texts = match file.ends_with(".md") {
-            true => Ok(lesson_texts(&source)),
-            false => source_texts(&source, file.starts_with("core")),
+        let texts = if file.ends_with(".md") {
+            Ok(lesson_texts(&source))
+        } else {
+            source_texts(&source, file.starts_with("core"))
         };
         let texts = texts.map_err(|error| anyhow!("{file}: {error}"))?;
         if let Some(system) = file.strip_suffix("/build.rs") {
@@ -134,7 +137,8 @@ fn relative(path: &Path) -> Result<String> {
 
 /// All texts, each once.
 pub(super) fn texts() -> Result<Vec<Text>> {
-    let (mut texts, mut known) = (Vec::<Text>::new(), BTreeMap::new());
+    let mut texts = Vec::<Text>::new();
+    let mut known = BTreeMap::new();
     let default_system = crate::boot::default_system()?;
     for Found { file, texts: found } in found(&default_system)? {
         for (english, part) in found {
@@ -256,7 +260,8 @@ fn source_texts(source: &str, implicit: bool) -> Result<Vec<String>, String> {
 /// file.
 fn extract(stream: TokenStream, parent: &str, implicit: bool, texts: &mut Vec<String>) {
     let implicit = implicit && !IGNORED_CALLS.contains(&parent.trim_end_matches('!'));
-    let (mut before, mut first) = (String::new(), true);
+    let mut before = String::new();
+    let mut first = true;
     // The last name that was read: for a literal in a struct, that of its field.
     let mut field = String::new();
     let mut tokens = stream.into_iter().peekable();

@@ -120,9 +120,9 @@ impl Checker for ConsistentCut {
                     .unwrap_or_else(|| vec![None; context.membership.total().into()]);
                 sent[node.index()].get_or_insert(transfers_in(label));
                 if sent.contains(&None) {
-                    drop(self.open.insert(snapshot_in(label), sent))
+                    self.open.insert(snapshot_in(label), sent);
                 } else {
-                    drop(self.closed.insert(snapshot_in(label), ()))
+                    self.closed.insert(snapshot_in(label), ());
                 }
             }
             Some((RECEIVED, label)) => {
