@@ -95,12 +95,12 @@ pub struct Ring {
     pub has_quorum: bool,
     /// The contents of all slots, clockwise, if they can hold different values. The list is empty
     /// if the ring counts only matching votes.
-    pub inputs: Vec<Input>,
+    pub inputs: Vec<RingInput>,
 }
 
 /// The content of a slot that shows its own value, or of several slots with the same content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Input {
+pub struct RingInput {
     /// The letter or digit of the value.
     pub letter: char,
     /// The colour of the value.
@@ -126,7 +126,7 @@ pub enum InputSource {
     Default,
 }
 
-impl Input {
+impl RingInput {
     /// One empty slot.
     pub const AWAITED: Self = Self::new(' ', Hue::SLATE, InputSource::Awaited);
 
@@ -184,13 +184,13 @@ impl Ring {
     /// Returns the ring with these values in its first slots. The remaining slots are empty, and a
     /// ring that has a quorum is closed if none remains.
     #[must_use]
-    pub fn with_inputs(mut self, inputs: impl IntoIterator<Item = Input>) -> Self {
+    pub fn with_inputs(mut self, inputs: impl IntoIterator<Item = RingInput>) -> Self {
         let is_merged = self.needed > Self::MAX_SEPARATE_INPUTS;
         self.inputs.clear();
         for mut input in inputs.into_iter().filter(|input| input.count > 0) {
             if is_merged {
                 input.from = None;
-                let is_equal = |known: &&mut Input| {
+                let is_equal = |known: &&mut RingInput| {
                     known.letter == input.letter && known.source == input.source
                 };
                 if let Some(known) = self.inputs.iter_mut().find(is_equal) {
@@ -209,9 +209,9 @@ impl Ring {
             }
         }
         if listed < self.needed {
-            self.inputs.push(Input {
+            self.inputs.push(RingInput {
                 count: self.needed - listed,
-                ..Input::AWAITED
+                ..RingInput::AWAITED
             });
         }
         self.is_closed = self.has_quorum && self.held >= self.needed;

@@ -7,7 +7,7 @@ use crate::model::stage::{Hue, Text};
 /// A tree of blocks with a column for each view, so that a view without a block is a gap.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
-pub struct Chain {
+pub struct ChainDiagram {
     /// The node that knows the blocks.
     pub node: NodeId,
     /// Its title, which names that node.
@@ -27,17 +27,17 @@ pub struct Chain {
     /// The words in a past view without a block.
     pub gap: Text,
     /// What is written above the blocks.
-    pub annotation: Option<Annotation>,
+    pub annotation: Option<BlockRemark>,
     /// What the tree shows, in sentences for screen readers.
     pub description: Vec<String>,
 }
 
-impl Chain {
+impl ChainDiagram {
     /// No stage shows more blocks than this.
     pub const BLOCKS: usize = 12;
 }
 
-/// A box in a [`Chain`].
+/// A box in a [`ChainDiagram`].
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct ChainBlock {
@@ -94,7 +94,7 @@ pub struct Certificate {
 /// A remark on two blocks, given by their indices in [`Chain::blocks`], the older first.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub enum Annotation {
+pub enum BlockRemark {
     /// A bracket that spans them.
     Bracket([usize; 2], Text),
     /// An arrow from the newer block to the older one.

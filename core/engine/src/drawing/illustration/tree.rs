@@ -6,7 +6,7 @@ use crate::model::stage::{Hue, Text};
 /// The newest part of a tree of blocks. The page assigns the rows and shows the heights that fit.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
-pub struct Tree {
+pub struct BlockTree {
     /// The blocks of the last [`Tree::HEIGHTS`] heights, and any older block with a marker. Parents
     /// come before their children, and the order must not change between frames.
     pub blocks: Vec<TreeBlock>,
@@ -16,12 +16,12 @@ pub struct Tree {
     pub key: Text,
 }
 
-impl Tree {
+impl BlockTree {
     /// No stage shows more heights than this.
     pub const HEIGHTS: u32 = 24;
 }
 
-/// A box in a [`Tree`].
+/// A box in a [`BlockTree`].
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct TreeBlock {
@@ -34,7 +34,7 @@ pub struct TreeBlock {
     /// Its colour.
     pub hue: Hue,
     /// The kind of branch that it is on.
-    pub branch: Branch,
+    pub branch: BranchKind,
     /// Whether it is filled with its colour, and not only outlined.
     pub solid: bool,
     /// A second line in the box: `2/3`.
@@ -48,7 +48,7 @@ pub struct TreeBlock {
 /// The kind of branch that a block is on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Branch {
+pub enum BranchKind {
     /// The main chain: a straight, bold row.
     #[default]
     Main,

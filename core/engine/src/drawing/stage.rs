@@ -15,7 +15,7 @@ mod values;
 pub use arrangement::{Arrangement, Flow, Group, Link, Slot};
 pub use card::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone};
 pub use principal::Principal;
-pub use rings::{Input, InputSource, Ring, RingSource, Rings};
+pub use rings::{RingInput, InputSource, Ring, RingSource, Rings};
 pub use spoken::duration;
 pub use values::{NodeDecision, Values};
 
@@ -168,7 +168,7 @@ pub struct Headline {
     pub title: Text,
     /// The key metrics. The stage shows the first [two](Self::SHOWN), which are those of the run's
     /// topic, and the inspector all.
-    pub figures: Vec<Figure>,
+    pub figures: Vec<HeadlineMetric>,
     /// Why the system currently cannot make progress, derived from global state that no node sees.
     /// The full text is a whole sentence without its full stop, because an ending may quote it.
     pub alert: Option<Text>,
@@ -181,7 +181,7 @@ impl Headline {
 
 /// A live metric in the header of the main visualization.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Figure {
+pub struct HeadlineMetric {
     /// What is measured, in lower case: `commit index`.
     pub label: String,
     /// Its value; [`Tone::Bad`] while something is wrong.
@@ -190,7 +190,7 @@ pub struct Figure {
     pub counts_messages: bool,
 }
 
-impl Figure {
+impl HeadlineMetric {
     /// A metric with this label and value.
     #[must_use]
     pub fn new(label: impl Into<String>, value: impl Into<Text>) -> Self {

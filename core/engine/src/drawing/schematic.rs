@@ -5,7 +5,7 @@
 
 mod job;
 
-pub use job::{Block, Cargo, Counts, Job, Replica, Task, TaskState, Worker};
+pub use job::{InputBlock, Cargo, Counts, Job, Replica, TaskAttempt, TaskState, Worker};
 
 use crate::base::time::{Span, Time};
 use crate::model::protocol::NodeId;
@@ -21,13 +21,13 @@ pub type Build<T> = fn(&dyn World, &[InFlight]) -> Option<T>;
 #[non_exhaustive]
 pub enum Schematic {
     /// Requests on their way through queues to cores.
-    Queues(Build<Queues>),
+    Queues(Build<ServiceQueues>),
     /// Caches between their readers and an origin.
     Caches(Build<Caches>),
     /// The data flow of a MapReduce job.
     Job(Build<Job>),
     /// The quorums of a read and a write.
-    Quorums(Build<Quorums>),
+    Quorums(Build<QuorumOperation>),
     /// The values that Byzantine nodes have sent, as labelled spokes between the round nodes.
     Arrows(Build<Arrows>),
 }
@@ -35,11 +35,11 @@ pub enum Schematic {
 /// The machines of a service, and its clients' results.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Queues {
+pub struct ServiceQueues {
     /// Every node but the clients, by ID.
-    pub machines: Vec<Machine>,
+    pub machines: Vec<ServiceMachine>,
     /// The results of each client.
-    pub clients: Vec<Results>,
+    pub clients: Vec<ClientResults>,
     /// How many results of one client are kept.
     pub kept: usize,
     /// The links that their first node avoids, as after failed health checks.
@@ -71,7 +71,7 @@ pub struct Uptime {
 /// A node that forwards or processes requests.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Machine {
+pub struct ServiceMachine {
     /// Whether work can wait here.
     pub has_queue: bool,
     /// The colours of the oldest entries of its queue.
@@ -93,9 +93,9 @@ pub struct Machine {
 /// How the requests of a client have ended.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Results {
+pub struct ClientResults {
     /// The latest, each with its time.
-    pub latest: Vec<(Time, Ending)>,
+    pub latest: Vec<(Time, RequestEnding)>,
     /// How many have ended in all.
     pub count: usize,
 }
@@ -103,7 +103,7 @@ pub struct Results {
 /// How a request has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Ending {
+pub enum RequestEnding {
     /// With a response.
     Served,
     /// With a fallback response.
@@ -148,7 +148,7 @@ pub struct Read {
 /// The latest completed operation of a store. A read comes with the write that it must see.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Quorums {
+pub struct QuorumOperation {
     /// What each replica stores now.
     pub replicas: Vec<Vec<Cell>>,
     /// The replicas whose replies completed the read.

@@ -5,7 +5,7 @@
 
 use crate::base::rng::mix;
 use crate::base::time::Time;
-use crate::declarations::needs::{self, Input, Need};
+use crate::declarations::needs::{self, ScenarioInput, Need};
 use crate::fault::{Family, FaultInjection, names};
 use crate::model::parameter::{Args, Value};
 use crate::registry::deferred;
@@ -97,7 +97,7 @@ pub fn has_effect(scenario: &Scenario, setting: &str) -> bool {
     let needs = deferred::needs(scenario.spec.name);
     let holds = |condition: &needs::Condition| condition.holds(scenario, value);
     let is_met = |need: &Need| {
-        !matches!(need.input, Input::Setting(own) if own == setting) || need.any.iter().any(holds)
+        !matches!(need.input, ScenarioInput::Setting(own) if own == setting) || need.any.iter().any(holds)
     };
     needs.iter().all(is_met)
 }

@@ -11,12 +11,12 @@ mod plot;
 mod tree;
 mod vote_table;
 
-pub use chain::{Annotation, BlockState, Certificate, Chain, ChainBlock};
+pub use chain::{BlockRemark, BlockState, Certificate, ChainDiagram, ChainBlock};
 pub use log_grid::{Log, LogGrid, LogRow, Record};
 pub use node_panel::{BuildPanel, NamedValue, NodePanel};
-pub use plot::Plot;
-pub use tree::{Branch, Tree, TreeBlock};
-pub use vote_table::{Tally, VoteRound, VoteTable};
+pub use plot::PredictionPlot;
+pub use tree::{BranchKind, BlockTree, TreeBlock};
+pub use vote_table::{VoteTally, VoteRound, VoteTable};
 
 use crate::base::setters::setters;
 use crate::model::protocol::NodeId;
@@ -222,9 +222,9 @@ pub enum Panel {
         highlighted: Option<usize>,
     },
     /// A plot beside the nodes.
-    Plot(Plot),
+    Plot(PredictionPlot),
     /// A tree of blocks, which gets more room than the nodes.
-    Tree(Tree),
+    Tree(BlockTree),
 }
 
 /// Intervals that the diagram draws as bars on a node's line. A crash also ends one.

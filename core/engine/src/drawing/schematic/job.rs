@@ -13,7 +13,7 @@ pub struct Job {
     /// The distinct words of the input.
     pub words: Vec<&'static str>,
     /// The blocks of the input. Each has the map task of its index.
-    pub blocks: Vec<Block>,
+    pub blocks: Vec<InputBlock>,
     /// The number of reduce tasks.
     pub reduces: usize,
     /// The target number of replicas of a block.
@@ -23,7 +23,7 @@ pub struct Job {
     /// The DataNodes, which follow them.
     pub workers: Vec<Worker>,
     /// All attempts at tasks, in the order in which they began.
-    pub tasks: Vec<Task>,
+    pub tasks: Vec<TaskAttempt>,
     /// Whether the client has yet to store its file.
     pub is_storing: bool,
     /// The counts that the client has read.
@@ -42,7 +42,7 @@ impl Job {
 /// A block of the input.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Block {
+pub struct InputBlock {
     /// Its name, once it has one.
     pub name: String,
     /// Its words in order, if it has few.
@@ -74,7 +74,7 @@ pub struct Replica {
 /// An attempt at a task.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Task {
+pub struct TaskAttempt {
     /// Its DataNode.
     pub node: NodeId,
     /// Whether it reduces, or else maps.

@@ -1,6 +1,6 @@
 //! The default visualization of a system, derived from node summaries.
 
-use super::{Arrangement, Card, Figure, Headline, MessageLabel, Row, Text, Tone, Visuals};
+use super::{Arrangement, Card, HeadlineMetric, Headline, MessageLabel, Row, Text, Tone, Visuals};
 use crate::model::protocol::NodeId;
 use crate::t;
 use crate::trace::Transit;
@@ -30,10 +30,10 @@ impl dyn World {
             .map(NodeId)
             .collect();
         let (done, asked) = self.answered(&clients);
-        let answered = Figure::new(t!("answered"), format!("{done} / {asked}"));
+        let answered = HeadlineMetric::new(t!("answered"), format!("{done} / {asked}"));
         let mut figures = Vec::from_iter((!clients.is_empty()).then_some(answered));
         let flights = self.in_flight_count().to_string();
-        figures.push(Figure::new(t!("in flight"), flights));
+        figures.push(HeadlineMetric::new(t!("in flight"), flights));
         Headline {
             title: t(self.scenario().spec.title).into(),
             figures,

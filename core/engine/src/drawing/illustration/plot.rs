@@ -5,7 +5,7 @@ use crate::model::stage::{Hue, Text};
 /// A measured curve over a predicted one. Both axes are linear, and y starts at 0.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
-pub struct Plot {
+pub struct PredictionPlot {
     /// What the y axis counts: `Infected nodes`.
     pub title: Text,
     /// What the x axis counts: `round`.

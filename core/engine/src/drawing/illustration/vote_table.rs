@@ -42,7 +42,7 @@ pub struct VoteRound {
     /// The proposed values that the node has received.
     pub proposals: Vec<NamedValue>,
     /// A column for each kind of vote.
-    pub tallies: Vec<Tally>,
+    pub tallies: Vec<VoteTally>,
     /// Whether it stays in view when later rounds need the room, as the round of a lock does.
     pub is_pinned: bool,
 }
@@ -50,7 +50,7 @@ pub struct VoteRound {
 /// The votes of one kind in one round.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
-pub struct Tally {
+pub struct VoteTally {
     /// The kind of vote.
     pub title: Text,
     /// Each value with its voters in ascending order, the most voted first; `None` is a vote for

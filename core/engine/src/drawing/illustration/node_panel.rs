@@ -1,6 +1,6 @@
 //! A panel beside the ordinary stage that shows what one node knows, or the logs of all servers.
 
-use super::{Chain, LogGrid, VoteTable};
+use super::{ChainDiagram, LogGrid, VoteTable};
 use crate::model::protocol::NodeId;
 use crate::model::stage::Hue;
 use crate::world::World;
@@ -17,7 +17,7 @@ pub enum NodePanel {
     /// The votes that a node holds.
     Votes(BuildPanel<VoteTable>),
     /// The blocks that a node knows.
-    Chain(BuildPanel<Chain>),
+    Chain(BuildPanel<ChainDiagram>),
     /// The logs of these servers. The grid must depend on no other server, since a single node's
     /// view asks only for that node.
     Logs(fn(&dyn World, &[NodeId]) -> LogGrid),
