@@ -91,7 +91,10 @@ fn kept(world: &dyn World) -> Option<String> {
     let mut all = world.properties().iter();
     let property = all.rfind(|status| status.is_satisfied())?.promise;
     let title = world.scenario().spec.property_title(property.name);
-    Some(t!("The run satisfies “{title}”.", title))
+    Some(t!(
+        "The property “{title}” was checked and was not violated.",
+        title
+    ))
 }
 
 /// A clause as a sentence. A node's name keeps its case.

@@ -11,16 +11,16 @@ pub(super) mod sequel;
 
 use super::explainer::{Explainer, Reason};
 use super::measure::{Record, violated_at, work};
-use super::trials::Trials;
-use super::{OutcomeKind, explainer, story, timeouts};
+use super::{OutcomeKind, explainer, timeouts};
 use bottleneck::Bottleneck;
 use causes::{Contrast, Inquiry};
 use diagnosis::Finding;
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::fault::{ActionKind, names};
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use std::cell::{OnceCell, RefCell};
@@ -51,8 +51,6 @@ pub(crate) struct Seen {
     pub(super) short_timeout: Option<(Span, &'static str)>,
     /// Whether an overloaded run also fails under a load that it can carry.
     pub(super) fails_under_light_load: bool,
-    /// When a system without reasons of its own reacted to a fault, and the sentence of its story.
-    pub(super) reaction: Option<(Time, String)>,
     pub(super) bottleneck: Option<Bottleneck>,
     /// The gravest property, if a staged run keeps it.
     pub(super) kept: Option<&'static Property>,
@@ -140,9 +138,9 @@ impl Evidence {
     /// however far the run has been played.
     pub(super) async fn of_violation(
         world: &dyn World,
-        Violation {
+        FirstViolation {
             property, witness, ..
-        }: Violation<'_>,
+        }: FirstViolation<'_>,
     ) -> Self {
         let scenario = world.scenario();
         let explainer = explainer(world.scenario());
@@ -187,7 +185,7 @@ impl Evidence {
         }
         let kind = finding.kind();
         let mut seen = Seen::default();
-        let incidental = Violation::gravest(world.properties(), &|it| !it.is_of_progress());
+        let incidental = FirstViolation::gravest(world.properties(), &|it| !it.is_of_progress());
         seen.given_up = incidental.map(|it| it.property);
         seen.violation =
             incidental.map(|gravest| Breach::new(scenario, gravest.property, gravest.witness.at));
@@ -222,8 +220,6 @@ impl Evidence {
             if budget.afford(world) {
                 seen.own = (explainer.held)(world).await;
             }
-        } else if kind == OutcomeKind::Tolerated && spare.afford(world) {
-            seen.reaction = story::main_reaction(scenario).await;
         }
         let mut all = Self::new(world, run, finding, seen, &trials).await;
         if explainer.timeouts.is_empty()

@@ -6,15 +6,15 @@ use super::compare::Evidence;
 use super::compare::diagnosis::Finding;
 use super::compare::factors::{Cause, actions, without};
 use super::measure::violated_at;
-use super::replay::{replay, until};
 use super::story::{Beat, Part, Story};
-use super::trials::Trials;
 use super::word::{self, Dated};
 use super::{Grade, Outcome, OutcomeKind, explain_at, explainer, subject};
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{ActionKind, Family, FaultInjection};
+use quorumscope_engine::replay::trials::Trials;
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -45,9 +45,9 @@ pub async fn deciding_event(
             Some(earlier) => Some(trials.run(&earlier).await?),
             None => None,
         };
-    let is_old = |Violation {
+    let is_old = |FirstViolation {
                       property, witness, ..
-                  }: &Violation<'_>| {
+                  }: &FirstViolation<'_>| {
         witness.at < since
             || before
                 .as_ref()
@@ -59,7 +59,7 @@ pub async fn deciding_event(
         return None;
     }
     let new = || {
-        Violation::gravest(world.properties(), &|it| {
+        FirstViolation::gravest(world.properties(), &|it| {
             it.may_lead(scenario) && !is_old(it)
         })
     };
@@ -99,7 +99,6 @@ pub async fn deciding_event(
     at = at.max(failure.unwrap_or_default());
     evidence.run.leaders.failover.take_if(|it| it.at < since);
     (evidence.run.leaders.disturbance).take_if(|disturbance| disturbance.at < since);
-    evidence.seen.reaction.take_if(|(at, _)| *at < since);
     (evidence.run.voters.holdup).take_if(|holdup| holdup.to < since || holdup.to > at);
     Some((at, outcome_at(evidence, at, has_future, old)))
 }
@@ -115,7 +114,7 @@ pub async fn concluding_event(
     let world = &*trials.run(scenario).await?;
     let requests = Requests::of(world);
     if requests.answered == requests.asked
-        && Violation::leading(world).is_some()
+        && FirstViolation::leading(world).is_some()
         && let Some((at, outcome)) = deciding_event(scenario, action, stories).await
         && outcome.kind == OutcomeKind::Violated
     {
@@ -202,7 +201,7 @@ fn outcome_at(
     mut evidence: Evidence,
     at: Time,
     has_future: bool,
-    old: Option<Violation<'_>>,
+    old: Option<FirstViolation<'_>>,
 ) -> Outcome {
     evidence.seen.given_up.take_if(|_| old.is_some());
     // The stage counts only up to that instant.

@@ -19,13 +19,13 @@ mod watch;
 mod whole;
 mod words;
 
-use super::slices::pause;
 use super::story_explainer;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, issued_requests, open};
 use quorumscope_engine::{t, text};
@@ -176,8 +176,6 @@ pub struct Story {
     pub(crate) cause: Option<Beat>,
     /// Whether too few voters are left at its end.
     pub(crate) lacks_quorum: bool,
-    /// The time and the sentence of its first repair, or else of its first detection.
-    reaction: Option<(Time, String)>,
 }
 
 impl Story {
@@ -210,7 +208,7 @@ pub fn is_possible(scenario: &Scenario) -> bool {
     scenario.script.iter().any(FaultInjection::is_failure)
 }
 
-/// The stories of a scenario's run, in [`slices`](super::slices). A very long run or script has
+/// The stories of a scenario's run, in [`slices`](quorumscope_engine::replay::slices). A very long run or script has
 /// those of its beginning.
 pub async fn of(scenario: &Scenario) -> Vec<Story> {
     if !is_possible(scenario) {
@@ -236,18 +234,6 @@ pub async fn of(scenario: &Scenario) -> Vec<Story> {
     stories
 }
 
-/// The reaction to the fault that costs most time. Of equals, it is that to the last.
-pub(super) async fn main_reaction(scenario: &Scenario) -> Option<(Time, String)> {
-    cues(scenario).first()?;
-    let mut stories = of(scenario).await;
-    stories.retain(|story| story.reaction.is_some() && story.has(Part::Fault));
-    let lateness = |story: &Story| match story.ending {
-        Some(Ending::Late(span)) => span,
-        _ => Span::ZERO,
-    };
-    stories.into_iter().max_by_key(lateness)?.reaction
-}
-
 /// By how much each late response of an ended run is late, against the run without faults. A story
 /// follows only one of them.
 #[must_use]
@@ -264,5 +250,5 @@ pub fn delays(run: &dyn World, fault_free: &dyn World) -> Vec<Span> {
 /// The words of a scenario's system.
 #[must_use]
 pub fn cues(scenario: &Scenario) -> &'static [Cue] {
-    deferred::cues(scenario.spec.name)
+    registry::system(scenario.spec.name).cues()
 }

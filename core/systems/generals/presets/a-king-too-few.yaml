@@ -13,8 +13,8 @@ preset:
     control: rounds
     at_ms: 400
     sentence: >
-      The only king is a traitor, and G2 adopts his RETREAT while the others attack. It takes f + 1
-      phases to be sure of one loyal king.
+      The only king is a traitor, and general 2 adopts his RETREAT while the others attack. It takes
+      f + 1 phases to be sure of one loyal king.
     proof: >
       scenario("settings.rounds") == 1 and scenario("script.0.node") == 0 and rule(name = obey-king,
       node = 2) and report("generals.2.state.decision") == "RETREAT" and attack == 2 and violated

@@ -14,8 +14,8 @@ preset:
     control: rounds
     at_ms: 700
     sentence: >
-      The first king, a traitor, left the generals divided. The second is loyal: G2 has no strong
-      majority and adopts his value, so all agree.
+      The first king, a traitor, left the generals divided. The second is loyal: general 2 has no
+      strong majority and adopts his value, so all agree.
     proof: >
       scenario("script.0.node") == 0 and report("generals.2.state.phases.0.value") !=
       report("generals.1.state.phases.0.value") and report("generals.2.state.phases.1.king") == 1

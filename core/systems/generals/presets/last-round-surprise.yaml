@@ -14,8 +14,8 @@ preset:
     control: m
     at_ms: 200
     sentence: >
-      A traitor shows G1 a second signed order in the last round, too late to relay it to G2. Two
-      traitors need three rounds.
+      A traitor shows general 1 a second signed order in the last round, too late to relay it to
+      general 2. Two traitors need three rounds.
     proof: >
       byzantine == 2 and max(delivered.round) == 2 and delivered(from = 3, to = 1, kind = retreat,
       round = 2) and rule(name = expose, node = 1) and not rule(name = expose, node = 2) and not

@@ -13,8 +13,8 @@ preset:
     control: m
     at_ms: 222
     sentence: >
-      The third round lets G1 relay the second signed order, which only he got. So G2 will hold the
-      same orders, and decide the same.
+      The third round lets general 1 relay the second signed order, which only he got. So general 2
+      will hold the same orders, and decide the same.
     proof: >
       count(delivered(kind = retreat, round < 3)) == 1 and delivered(from = 1, to = 2, kind =
       retreat, round = 3, time_ms > at_ms) and rule(name = expose, node = 2) and retreat == 2 and

@@ -14,8 +14,8 @@ preset:
     control: "n:3..4"
     at_ms: 200
     sentence: >
-      Lieutenant G1 hears ATTACK from the commander and RETREAT from G2. He cannot tell who lies: a
-      lying G2 would look the same.
+      General 1 hears ATTACK from the commander and RETREAT from general 2. He cannot tell who lies:
+      a lying general 2 would look the same.
     proof: >
       servers == 3 and delivered(from = 0, to = 1, kind = attack) and delivered(from = 2, to = 1,
       kind = retreat, lie = false) and count(delivered(to = 1)) == 2 and not rule(name = expose)

@@ -12,7 +12,7 @@ preset:
     control: make-the-commander-lie
     at_ms: 200
     sentence: >
-      Lieutenant G1 breaks the tie by trusting the commander. That is right here, but only because
+      General 1 breaks the tie by trusting the commander. That is right here, but only because
       the commander happens to be loyal.
     proof: >
       scenario("settings.tie") == "own" and distinct(delivered(to = 1).kind) == 2 and

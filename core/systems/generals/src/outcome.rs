@@ -8,13 +8,14 @@ use crate::spec::faulty::{is_bound, is_faulty};
 use crate::spec::{Algorithm, Tie, properties, settings, vector};
 use crate::{AlgorithmState, General};
 use count::{Count, Counts};
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::outcome::explainer::{Explainer, Reason, fields};
-use quorumscope_engine::outcome::figure::{Figure, VoteRow, VoteTable};
+use quorumscope_engine::outcome::figure::{Figure, VoteCounts, VoteRow};
 use quorumscope_engine::outcome::timeouts::Timeout;
+use quorumscope_engine::outcome::work;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::World;
@@ -70,7 +71,7 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
     let undecided = generals(world).iter().filter(is_undecided);
     let undecided = undecided.map(|general| general.context.id());
     undecided
-        .filter(|it| Condition::of(world, *it).is_correct())
+        .filter(|it| NodeCondition::of(world, *it).is_correct())
         .collect()
 }
 
@@ -81,14 +82,11 @@ fn achieved(world: &dyn World) -> String {
     if !generals(world).iter().any(has_stake) {
         return t!("No lieutenant is loyal, so nobody is left to mislead.").into();
     }
-    let loyal = generals(world)
-        .iter()
-        .filter(|general| is_bound(world, general.context.id()));
-    let count = loyal.filter(|it| !it.decisions.is_empty()).count();
-    t!(
-        "{count:# loyal general has|# loyal generals have} decided on an order.",
-        count
-    )
+    if waiting(world).is_empty() {
+        work::conclusion(world)
+    } else {
+        t!("The loyal generals have not finished deciding.").into()
+    }
 }
 
 fn awaited(world: &dyn World) -> Option<String> {
@@ -215,7 +213,7 @@ fn why_they_agree(
         _ if is_uncontested => t!("Every vote that a loyal general counted was for that order."),
         Algorithm::Om if is_commander_loyal && has_tie => "",
         Algorithm::Om if is_commander_loyal => t!(
-            "The loyal lieutenants relay the commander's true order, and outvote what is false or missing."
+            "The lieutenants tell each other which order they received, and the commander's true order has the majority."
         ),
         Algorithm::Om if all_take_default => {
             t!("No order has a majority for any loyal lieutenant, so all take the default.")
@@ -252,7 +250,7 @@ fn decisions(world: &dyn World, shown: &[&Count]) -> String {
     say(template, &fields).text
 }
 
-fn table(world: &dyn World, shown: &[&Count]) -> VoteTable {
+fn table(world: &dyn World, shown: &[&Count]) -> VoteCounts {
     let heading = match generals(world)[0].state {
         AlgorithmState::Oral(_) => t!("The order according to"),
         AlgorithmState::Signed(_) => t!("Signed order, first brought by"),
@@ -272,7 +270,7 @@ fn table(world: &dyn World, shown: &[&Count]) -> VoteTable {
     };
     let values = Order::ALL.map(|order| t(order.name()).to_owned());
     let rows = shown.iter().map(row).collect();
-    let mut table = VoteTable::new(world, heading.into(), values.into(), rows);
+    let mut table = VoteCounts::new(world, heading.into(), values.into(), rows);
     table.faulty.clone_from(&table.voters);
     table
         .faulty

@@ -7,10 +7,11 @@ use super::run::Run;
 use super::statement::{Law, Statement, law};
 use super::templates::sentences;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_explain::outcome::Cause;
 
@@ -133,14 +134,14 @@ pub(super) const LAWS: &[Law] = &[
         &["a traitor and lied to", "a traitor and kept {count"],
         |said| on_links(said, &["dictate"]),
     ),
-    law(&["was one more fault"], |said| {
+    law(&["This summary leaves out"], |said| {
         let faults = said.run.world.begun_actions().into_iter();
         let count = faults.filter(|begun| begun.has_acted).count() as u64;
         let says = said.outcome().says();
         let place = sentences(&says)
             .iter()
             .position(|own| *own == said.sentence);
-        place > Some(3) && said.number("count") + 3 <= count
+        place > Some(3) && (2..=count.saturating_sub(3)).contains(&said.number("count"))
     }),
     law(&["The latency was"], |said| {
         let longest = said.run.scenario().latency.upper_bound().unwrap();
@@ -148,7 +149,7 @@ pub(super) const LAWS: &[Law] = &[
     }),
     law(&["The rule “{title}” was removed"], |said| {
         let scenario = said.run.scenario();
-        let mut rules = quorumscope_systems::removable_rules(scenario.spec.name).iter();
+        let mut rules = registry::system(scenario.spec.name).removable().iter();
         let named = rules.find(|rule| rule.term == said.text("title"));
         blames(said, "settings.broken")
             && named.map(|rule| rule.name) == removable::removed(&scenario.settings)

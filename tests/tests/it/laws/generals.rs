@@ -20,13 +20,8 @@ pub(super) const LAWS: &[Law] = &[
         obeys(said.run, said.node("first"), said.text("order"))
             && (said.field("other")).is_none_or(|other| obeys(said.run, said.node("second"), other))
     }),
-    law(&["decided on an order"], |said| {
-        let deciders = BTreeSet::from_iter(said.run.decisions().map(|event| event.node));
-        said.number("count")
-            <= deciders
-                .iter()
-                .filter(|node| said.run.is_honest(**node))
-                .count() as u64
+    law(&["have not finished deciding"], |said| {
+        said.run.longer(256).decisions().count() > said.run.decisions().count()
     }),
     law(&["No lieutenant is loyal"], |said| {
         said.run
@@ -66,7 +61,7 @@ pub(super) const LAWS: &[Law] = &[
         BTreeSet::from_iter(votes.map(|(_, order)| order)).len() == 1
             && BTreeSet::from_iter(loyal.map(|transit| transit.kind)).len() <= 1
     }),
-    law(&["outvote what is false"], |said| {
+    law(&["true order has the majority"], |said| {
         let settings = &said.run.scenario().settings;
         settings.name("commanders") == Some("each")
             || said.run.is_honest(NodeId(0))

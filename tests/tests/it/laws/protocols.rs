@@ -7,7 +7,7 @@ use crate::outcomes::oracle::Trace;
 use quorumscope_engine::model::protocol::{About, Claim, NodeId};
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::trace::EventKind;
-use quorumscope_explain::outcome::figure::{Figure, VoteTable};
+use quorumscope_explain::outcome::figure::{Figure, VoteCounts};
 use std::collections::BTreeSet;
 
 pub(super) const VOTES: &[Law] = &[
@@ -184,7 +184,7 @@ pub(super) const LIES: &[Law] = &[
                 event.node == said.node("who") && said.agrees("round", label.view.into())
             })
     }),
-    law(&["and moved on to view"], |said| {
+    law(&["gave up on the leader, {who}"], |said| {
         let is_faulty = |at| {
             !said.run.is_honest(said.node("who"))
                 || !said.run.state(at).joins(said.node("who"), said.node("who"))
@@ -196,7 +196,7 @@ pub(super) const LIES: &[Law] = &[
                 .run
                 .offices()
                 .iter()
-                .any(|(round, ..)| said.agrees("round", (*round).into()))
+                .any(|(round, _, leader)| *round > 1 && *leader == said.node("new"))
     }),
     law(
         &[
@@ -206,7 +206,7 @@ pub(super) const LIES: &[Law] = &[
             "Only the view-change timeout",
             "A node counts each voter",
             "unless it carries a newer QC",
-            "They move on once",
+            "A leader is replaced once",
         ],
         |said| has_its_sizes(said) && follows_its_rules(said),
     ),
@@ -251,7 +251,7 @@ pub(super) const LIES: &[Law] = &[
 ];
 
 /// The table of votes, once each of its rows is found in the trace.
-pub(super) fn table<'a>(said: &'a Statement<'_>) -> &'a VoteTable {
+pub(super) fn table<'a>(said: &'a Statement<'_>) -> &'a VoteCounts {
     let Some(Figure::Votes(table)) = said.outcome().figure() else {
         panic!("no table for {}", said.sentence);
     };

@@ -10,8 +10,7 @@ use quorumscope_engine::analysis::verdict::verdicts;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::world::{World, open};
 use quorumscope_explain::outcome;
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_explain::outcome::{Cause, story};
+use quorumscope_explain::outcome::Cause;
 
 pub(super) fn has(statement: &Statement<'_>) -> bool {
     let Statement {
@@ -22,14 +21,6 @@ pub(super) fn has(statement: &Statement<'_>) -> bool {
     } = *statement;
     has_text(run, place, sentence)
         || alone(run, place).is_some_and(|alone| has_text(&alone, place, sentence))
-        || is_reaction(run, place, sentence)
-}
-
-/// Whether a reason quotes a story's beat as the system's reaction.
-fn is_reaction(run: &Run, place: Place<'_>, sentence: &str) -> bool {
-    matches!(place, Place::Reason(outcome) if outcome.says().contains("The system reacted"))
-        && (finish(story::of(run.scenario())).iter())
-            .any(|story| story.beats.iter().any(|beat| beat.says.contains(sentence)))
 }
 
 /// The run that has only the fault to which a reason gives the blame, and so breaks its assumption.

@@ -5,13 +5,17 @@ use super::run::{Run, State};
 use super::statement::{Law, Statement, law};
 use crate::outcomes::replays::without;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_explain::outcome::Cause;
 
 pub(super) const LAWS: &[Law] = &[
     law(
-        &["{which}, the violation", "faults], the violation"],
+        &[
+            "{which}, the violation",
+            "no faults, the violation",
+            "faults], the violation",
+        ],
         |said| {
             holds_in_replay(said, |replay| {
                 replay.world.properties()[said.outcome().property().unwrap()].holds()
@@ -19,7 +23,11 @@ pub(super) const LAWS: &[Law] = &[
         },
     ),
     law(
-        &["{which}, every request", "faults], every request"],
+        &[
+            "{which}, every request",
+            "no faults, every request",
+            "faults], every request",
+        ],
         |said| {
             holds_in_replay(said, |replay| {
                 replay.is_done() && replay.answered() == replay.requests().count() as u64
@@ -27,11 +35,19 @@ pub(super) const LAWS: &[Law] = &[
         },
     ),
     law(
-        &["{which}, {count:one request", "faults], {count:one request"],
+        &[
+            "{which}, {count:one request",
+            "no faults, {count:one request",
+            "faults], {count:one request",
+        ],
         |said| holds_in_replay(said, |replay| replay.answered() == said.number("count")),
     ),
     law(
-        &["{which}, the run would", "faults], the run would"],
+        &[
+            "{which}, the run would",
+            "no faults, the run would",
+            "faults], the run would",
+        ],
         |said| holds_in_replay(said, Run::is_done),
     ),
     law(
@@ -46,17 +62,28 @@ pub(super) const LAWS: &[Law] = &[
     law(
         &[
             "{which}, no correct {leader} would have been",
+            "no faults, no correct {leader} would have been",
             "faults], no correct {leader} would have been",
             "{which}, no correct {leader} would have had",
+            "no faults, no correct {leader} would have had",
             "faults], no correct {leader} would have had",
         ],
         |said| holds_in_replay(said, |replay| keeps_its_leaders(replay, said.run)),
     ),
-    law(&["{which}, no request", "faults], no request"], |said| {
-        holds_in_replay(said, |replay| replay.failed() == 0 && replay.answered() > 0)
-    }),
     law(
-        &["{which}, only {failed", "faults], only {failed"],
+        &[
+            "{which}, no request",
+            "no faults, no request",
+            "faults], no request",
+        ],
+        |said| holds_in_replay(said, |replay| replay.failed() == 0 && replay.answered() > 0),
+    ),
+    law(
+        &[
+            "{which}, only {failed",
+            "no faults, only {failed",
+            "faults], only {failed",
+        ],
         |said| holds_in_replay(said, |replay| replay.failed() == said.number("failed")),
     ),
     law(
@@ -92,6 +119,9 @@ fn refers_to(said: &Statement<'_>, removed: &[Cause]) -> bool {
     let begun = said.run.world.begun_actions();
     let is_removed = |index: usize| removed.contains(&Cause::Action(index));
     let first = begun.iter().find(|begun| is_removed(begun.index));
+    if said.says("If there had been no faults") || said.says("in a run with no faults") {
+        return !has_setting && first.is_some() && is_calm();
+    }
     let Some(which) = said.field("which") else {
         let lacks_faults = said.says("no faults");
         return has_setting
@@ -106,7 +136,6 @@ fn refers_to(said: &Statement<'_>, removed: &[Cause]) -> bool {
     };
     let mut acted = begun.iter().filter(|begun| begun.has_acted);
     match which {
-        "any fault" => is_calm(),
         "this fault" | "these faults" if said.outcome().causes().is_empty() => {
             acted.all(|begun| is_removed(begun.index) || !begun.action.is_failure())
         }
@@ -114,13 +143,54 @@ fn refers_to(said: &Statement<'_>, removed: &[Cause]) -> bool {
             let mut causes = said.outcome().causes().iter();
             causes.all(|cause| matches!(cause, Cause::Setting(_)) || removed.contains(cause))
         }
-        _ if which.contains(" at ") => which.ends_with(&format!(
+        _ if which.starts_with("the fault") => which.ends_with(&format!(
             " at {}",
             duration(first.action.at.since(Time::ZERO))
         )),
-        // The first, second or last fault is one of several.
-        _ => acted.any(|begun| !is_removed(begun.index)),
+        _ => {
+            let missing = acted.filter(|begun| is_removed(begun.index));
+            names_faults(said, &Vec::from_iter(missing.map(|begun| begun.action)))
+        }
     }
+}
+
+/// Whether a name such as "the crash of replica 2" fits the type and the nodes of these actions.
+fn names_faults(said: &Statement<'_>, actions: &[&FaultInjection]) -> bool {
+    const NOUNS: &[(&str, &[&str])] = &[
+        ("the crash", &["crash"]),
+        ("the restart", &["restart"]),
+        ("the pause", &["pause"]),
+        ("the silence", &["silence"]),
+        ("the isolation", &["isolate"]),
+        ("the slowdown", &["weaken"]),
+        ("the attack", &["corrupt"]),
+        ("the partition", &["partition"]),
+        ("the load spike", &["surge"]),
+        ("the loss", &["cut", "omit", "tamper"]),
+        ("the duplication", &["duplicate", "tamper"]),
+        ("the delay", &["slow", "tamper"]),
+        ("the reordering", &["reorder"]),
+    ];
+    let which = said.text("which");
+    let Some((_, types)) = NOUNS.iter().find(|(noun, _)| which.starts_with(noun)) else {
+        return false;
+    };
+    // A crash is removed together with the restart that ends it.
+    let is_named = |action: &&FaultInjection| types.contains(&action.fault.name);
+    let has_type = actions.iter().any(is_named)
+        && (actions.iter()).all(|action| {
+            is_named(action) || !action.is_failure() || action.fault.name == "restart"
+        });
+    let is_struck = |node| {
+        let mut all = actions.iter().copied().filter(is_named);
+        all.any(|action| {
+            let parameters = ["node", "peer", "from", "to"];
+            (parameters.iter()).any(|name| action.args.fixed_node(name) == Some(node))
+        })
+    };
+    let has_no_nodes =
+        which.ends_with("of messages") || !which.contains(" of ") && !which.contains(" by ");
+    has_type && (has_no_nodes || said.each("which", is_struck))
 }
 
 /// The inputs that the replay behind a cost may lack. Only a failure names them in its remedy.

@@ -6,10 +6,10 @@ use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{DropReason, EventKind};
 use quorumscope_explain::outcome::{self, timeouts};
-use quorumscope_systems::declared;
 use quorumscope_testkit::read;
 
 pub(super) const LAWS: &[Law] = &[
@@ -58,7 +58,10 @@ pub(super) const LAWS: &[Law] = &[
             action.fault.title == said.text("title") && said.is_time("time", action.at)
         })
     }),
-    law(&["The run satisfies"], |said| {
+    law(&["Some requests timed out"], |said| {
+        said.run.failed() > 0 && said.run.violated().is_empty()
+    }),
+    law(&["was checked and was not violated"], |said| {
         let spec = said.run.scenario().spec;
         let mut kept = said
             .run
@@ -88,7 +91,7 @@ pub(super) const LAWS: &[Law] = &[
     law(&["# other requests} got only"], |said| {
         said.number("more") == fallbacks(said.run)
     }),
-    law(&["failed without any fault too"], |said| {
+    law(&["failed even if there had been no faults"], |said| {
         let calm = said.run.baseline();
         calm.failed() > 0 || !calm.violated().is_empty() || !calm.is_done() || has_alarm(calm)
     }),
@@ -195,7 +198,7 @@ pub(super) const LAWS: &[Law] = &[
 ];
 
 fn is_done_with_patience(said: &Statement<'_>) -> bool {
-    let own = declared::timeouts(said.run.scenario().spec.name);
+    let own = registry::system(said.run.scenario().spec.name).timeouts();
     [2, 4, 8, 16, 32, 64, 128].into_iter().any(|factor| {
         let patient = timeouts::scaled(said.run.scenario(), own, factor);
         Run::of(&Scenario {

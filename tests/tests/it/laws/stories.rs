@@ -10,7 +10,6 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::Sign;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::trace::{Event, EventKind};
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::story;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -19,7 +18,7 @@ use std::ops::Range;
 pub(super) const EVENT: Law = law(&[], |said| {
     let cues = story::cues(said.run.scenario()).iter();
     let mut cues =
-        cues.filter(|cue| cue.says.contains(said.template) || cue.again.contains(said.template));
+        cues.filter(|cue| cue.caption.contains(said.template) || cue.again.contains(said.template));
     cues.any(|cue| {
         said.beat().nodes.iter().all(|node| {
             said.run
@@ -142,14 +141,6 @@ pub(super) const LAWS: &[Law] = &[
     law(&["has reached the higher"], |said| {
         steps_down(said)
             .is_some_and(|at| (said.span().start..=said.beat().during.start).contains(&at))
-    }),
-    law(&["The system reacted at"], |said| {
-        let stories = finish(story::of(said.run.scenario()));
-        let mut beats = stories.iter().flat_map(|story| &story.beats[1..]);
-        let says = said.outcome().says();
-        let (_, later) = says.split_once(said.sentence).unwrap();
-        let reaction = super::sentences(later.trim_start())[0];
-        beats.any(|beat| said.is_time("time", beat.during.start) && beat.says.contains(reaction))
     }),
     law(&["enough other replicas answer"], |said| {
         said.requests().any(|request| {

@@ -59,7 +59,7 @@ fn no_cure_is_claimed_that_another_fault_would_spoil() {
         &json!({ "script": script }),
         "no-quorum",
         &json!([2]),
-        "Without any fault",
+        "If there had been no faults",
     );
     let three = json!({ "script": [crash(0, 0), crash(1, 0), crash(2, 0)] });
     assert_outcome(
@@ -191,7 +191,12 @@ fn a_fault_that_only_hastens_a_violation_is_not_blamed() {
     let document = json!({ "protocol": "detector", "nodes": 4, "script": [
         { "at_ms": 750, "do": "slow", "extra_ms": 500, "from": 1, "to": 0, "until_ms": 1250 },
         { "at_ms": 987, "do": "partition", "groups": [[1], [0, 2, 3]] }] });
-    assert_outcome(&document, "violated", &json!([0]), "Without any fault");
+    assert_outcome(
+        &document,
+        "violated",
+        &json!([0]),
+        "If there had been no faults",
+    );
 }
 
 #[test]

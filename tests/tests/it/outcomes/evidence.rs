@@ -81,7 +81,7 @@ fn a_fault_is_not_blamed_for_the_draws_of_another() {
         let world = run(&read(&json!({ "seed": seed, "script": script })));
         let says = outcome::of(&*world).unwrap().says();
         assert!(
-            !(says.contains("delayed") && says.contains("ithout the first fault")),
+            !(says.contains("delayed") && says.contains("ithout the delay")),
             "{seed}: {says}"
         );
     }
@@ -178,7 +178,7 @@ fn no_single_fault_is_blamed_for_an_outage_that_needs_two() {
         &crash,
         "recovered",
         "Server 2 crashed at 987 ms.",
-        &["ithout the fault at", "ithout this fault"],
+        &["ithout the ", "ithout this fault"],
     );
 }
 
@@ -196,7 +196,7 @@ fn no_bystander_is_blamed_and_no_fault_is_hidden() {
         "?n=7",
         &[at(0, "crash", 0), at(0, "crash", 5)],
         "tolerated",
-        "without the first fault.",
+        "without the crash of replica 0.",
         &[],
     );
     check(
@@ -374,7 +374,7 @@ fn a_fault_that_has_ended_is_not_said_to_go_on() {
         "?protocol=detector&seed=815",
         &[at(323, "restart", 1)],
         "unguaranteed",
-        "holds eventually",
+        "may continue for a while",
         &["no more messages"],
     );
 }

@@ -3,8 +3,8 @@
 use super::evidence::{at, check};
 use quorumscope_engine::fault;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::{self, story};
 use quorumscope_export::link;
 use quorumscope_testkit::{read, run};
@@ -71,7 +71,13 @@ fn a_cost_beyond_the_outage_is_told() {
     slowdown["until_ms"] = 7000.into();
     let script = [at(400, "crash", 2), at(1100, "restart", 2), slowdown];
     let query = "?n=4&f=1&attack=silent&latency=100";
-    check(query, &script, "recovered", "without the fault at 3 s", &[]);
+    check(
+        query,
+        &script,
+        "recovered",
+        "without the delay of messages from replica 1",
+        &[],
+    );
 }
 
 #[test]
@@ -109,9 +115,9 @@ fn a_stale_read_says_what_it_read() {
 }
 
 #[test]
-fn a_job_that_survives_a_crash_tells_its_repair() {
+fn a_job_that_survives_a_crash_tells_its_cost() {
     let script = [at(1500, "crash", 2)];
-    for said in ["The lost tasks are scheduled again.", "The job took"] {
+    for said in ["DataNode 2 crashed at 1.5 s.", "The job took"] {
         check("?preset=parallelism&n=4", &script, "tolerated", said, &[]);
     }
 }
@@ -142,7 +148,8 @@ fn faults_are_named_and_not_counted() {
 #[test]
 fn of_several_faults_the_costliest_is_named() {
     let script = [at(3500, "isolate", 4), slow(20_000, 0, 500)];
-    let said = "Without the fault at 20 s, only 4 requests would have failed.";
+    let said =
+        "Without the delay of messages from load balancer 0, only 4 requests would have failed.";
     let query = "?preset=availability&n=5";
     check(query, &script, "requests-failed", said, &[]);
 }

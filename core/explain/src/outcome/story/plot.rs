@@ -6,7 +6,7 @@ use super::watch::{self, Mark, Onset, Seen};
 use super::whole::Whole;
 use super::{About, Beat, Ending, Part, Story, words};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
+use quorumscope_engine::declarations::cue::{Cue, CueRole, Sign};
 use quorumscope_engine::fault::{Family, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
@@ -145,7 +145,7 @@ impl<'a> Plot<'a> {
             let recent = waves.iter_mut().rev();
             let mut recent = recent.take_while(|it| mark.at.since(it.first.at) < self.delay);
             // One sentence must be true of all nodes of a wave.
-            let names_round = self.cues[mark.cue].says.contains("{round}");
+            let names_round = self.cues[mark.cue].caption.contains("{round}");
             let key = |mark: &Mark| (mark.cue, mark.other, names_round.then_some(mark.label.view));
             match recent.find(|wave| key(wave.first) == key(mark)) {
                 Some(wave) if wave.nodes.contains(&mark.node) => {}
@@ -188,8 +188,8 @@ impl<'a> Plot<'a> {
             let mut waves = self.waves.iter().take_while(|it| it.first.at <= done);
             waves.any(|it| it.cue.role == role && !it.cue.is_minor)
         };
-        let has_detection = has_major(Role::Detection);
-        let has_repair = has_major(Role::Recovery);
+        let has_detection = has_major(CueRole::Detection);
+        let has_repair = has_major(CueRole::Recovery);
         let is_stalled = matches!(ending, Some(Ending::NoQuorum | Ending::Blocked));
         let mut told: Vec<Wave<'a>> = Vec::new();
         for (index, wave) in self.waves.iter().enumerate() {
@@ -209,17 +209,19 @@ impl<'a> Plot<'a> {
                 // Without a quorum, the first timeout shows that nothing helps.
                 _ if ending == Some(Ending::NoQuorum) => {
                     told.is_empty()
-                        && cue.role == Role::Detection
+                        && cue.role == CueRole::Detection
                         && !(cue.is_minor && has_detection)
                 }
-                Role::Detection if *at > done => {
+                CueRole::Detection if *at > done => {
                     times == 0 && other.is_some_and(|it| self.subjects.contains(&it))
                 }
-                Role::Detection if has_recovered && self.scenario().membership.is_client(*node) => {
+                CueRole::Detection
+                    if has_recovered && self.scenario().membership.is_client(*node) =>
+                {
                     self.leads_to(index, done)
                 }
-                Role::Detection if times == 0 => !(cue.is_minor && has_detection),
-                Role::Detection => {
+                CueRole::Detection if times == 0 => !(cue.is_minor && has_detection),
+                CueRole::Detection => {
                     // Another node, or another slot, may time out in the round that was told.
                     let is_told_round = |other: &Wave<'_>| {
                         other.first.cue == wave.first.cue
@@ -234,7 +236,7 @@ impl<'a> Plot<'a> {
                         && !repeats_round
                 }
                 _ if times > 0 => false,
-                Role::Setback => *at <= done && !is_stalled && self.is_setback(index),
+                CueRole::Setback => *at <= done && !is_stalled && self.is_setback(index),
                 _ if cue.is_minor
                     && !is_stalled
                     && self.onset.laggard.is_some_and(|it| it.1 >= Some(*at)) =>
@@ -272,10 +274,12 @@ impl<'a> Plot<'a> {
         }
         let usurper = self.run.succession.usurper(round);
         let mut later = self.waves[index..].iter().filter(|wave| {
-            wave.cue.role != Role::Setback && !self.scenario().membership.is_client(wave.first.node)
+            wave.cue.role != CueRole::Setback
+                && !self.scenario().membership.is_client(wave.first.node)
         });
         later.next().is_some_and(|next| {
-            next.cue.role == Role::Detection && usurper.is_none_or(|turn| turn.at <= next.first.at)
+            next.cue.role == CueRole::Detection
+                && usurper.is_none_or(|turn| turn.at <= next.first.at)
         })
     }
 
@@ -301,7 +305,7 @@ impl<'a> Plot<'a> {
         if finale.ending == Some(Ending::Failed) {
             told.retain(|wave| {
                 wave.first.at <= finale.done
-                    || wave.cue.role == Role::Recovery
+                    || wave.cue.role == CueRole::Recovery
                     || wave.first.other.is_some()
             });
         }
@@ -315,7 +319,7 @@ impl<'a> Plot<'a> {
         if worse == Some(Ending::Violated) {
             told.retain(|wave| {
                 !self.is_violated_by(wave.first.at)
-                    || wave.cue.role == Role::Detection
+                    || wave.cue.role == CueRole::Detection
                         && !self.is_violated_by(Time(wave.first.at.0.saturating_sub(1)))
             });
             closing.retain(|beat| !self.is_violated_by(beat.during.start));
@@ -339,7 +343,6 @@ impl<'a> Plot<'a> {
             actions,
             cause: self.cause(),
             lacks_quorum: state.lacks_quorum(),
-            reaction: self.reaction(&told, &beats),
             beats,
             ending: worse.or(finale.ending),
             is_masked: self.is_masked(&finale, state),
@@ -347,11 +350,13 @@ impl<'a> Plot<'a> {
                 .iter()
                 .map(|wave| wave.cue.means)
                 .find(|it| !it.is_empty()),
-            noticed: (told.iter().filter(|wave| wave.cue.role == Role::Detection))
-                .flat_map(|wave| &wave.marks)
-                .filter(|mark| !self.subjects.contains(&mark.node))
-                .map(|mark| mark.at)
-                .min(),
+            noticed: (told
+                .iter()
+                .filter(|wave| wave.cue.role == CueRole::Detection))
+            .flat_map(|wave| &wave.marks)
+            .filter(|mark| !self.subjects.contains(&mark.node))
+            .map(|mark| mark.at)
+            .min(),
         }
     }
 
@@ -375,19 +380,6 @@ impl<'a> Plot<'a> {
             says,
             words::subjects(scenario, &changes),
         ))
-    }
-
-    /// The beat of the first repair that is told, or else of the first detection.
-    fn reaction(&self, told: &[Wave<'_>], beats: &[Beat]) -> Option<(Time, String)> {
-        let major = told.iter().filter(|wave| !wave.cue.is_minor);
-        let wave = major.min_by_key(|wave| wave.cue.role != Role::Recovery)?;
-        let mut with_nodes = beats.iter().filter(|beat| !beat.nodes.is_empty());
-        with_nodes.find_map(|beat| {
-            let says = words::cue(&*self.run.world, wave.cue.says, wave.first, &beat.nodes);
-            // A reason has no room for the "Timeout." before it.
-            let last = says.rsplit(". ").next()?;
-            (beat.says.starts_with(&says)).then(|| (beat.during.start, last.into()))
-        })
     }
 
     /// The fault, the waves and the `closing` beats in order, and then the beat of a worse ending.
@@ -492,14 +484,14 @@ impl<'a> Plot<'a> {
         }
         let is_retry = has_recovered && self.scenario().membership.is_client(wave.first.node);
         let part = match wave.cue.role {
-            Role::Detection if !is_retry => Part::Detection,
-            Role::Setback => Part::NoRecovery,
+            CueRole::Detection if !is_retry => Part::Detection,
+            CueRole::Setback => Part::NoRecovery,
             _ => Part::Recovery,
         };
         let template = if wave.is_again {
             wave.cue.again
         } else {
-            wave.cue.says
+            wave.cue.caption
         };
         beats.add(part, at, String::new(), &[]);
         if let Some(beat) = beats.all.last_mut() {
@@ -517,7 +509,7 @@ impl<'a> Plot<'a> {
             return None;
         };
         let blames = |wave: &Wave<'_>| {
-            wave.cue.role == Role::Detection
+            wave.cue.role == CueRole::Detection
                 && wave.is_reaction()
                 && !wave.nodes.contains(&node)
                 && wave.first.other.is_none_or(|other| other == node)
@@ -534,5 +526,5 @@ impl<'a> Plot<'a> {
 fn has_recovery(waves: &[Wave<'_>]) -> bool {
     waves
         .iter()
-        .any(|wave| wave.cue.role == Role::Recovery && !wave.cue.is_minor)
+        .any(|wave| wave.cue.role == CueRole::Recovery && !wave.cue.is_minor)
 }

@@ -9,9 +9,9 @@ use crate::outcome::compare::factors::{Cause, is_among};
 use crate::outcome::figure::Figure;
 use crate::outcome::measure::Fault;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
-use quorumscope_engine::text::template::say;
+use quorumscope_engine::text::template::{Fields, say};
 
 fn of_faults(evidence: &Evidence) -> Option<&Contrast> {
     (evidence.contrasts.iter()).find(|contrast| contrast.is_of_faults())
@@ -100,20 +100,16 @@ pub(super) fn causes(evidence: &Evidence) -> Vec<CauseSentence> {
     }
     if !told.rest.is_empty() {
         all.push(CauseSentence::timeless(t!(
-            "There {count:was one more fault|were # more faults}.",
+            "This summary leaves out {count} more faults.",
             count = told.rest.len()
         )));
     }
     all
 }
 
-/// The words that point to the faults which a replay lacks, among those that the ending has told.
-/// There are none if no short words would be exact.
+/// Returns the words by which a sentence refers to the faults that a replay lacks, such as "this
+/// fault" or "the crash of replica 2". Returns `None` if no short words would be exact.
 fn reference(evidence: &Evidence, contrast: &Contrast) -> Option<String> {
-    // Such a replay also lacks the faults that the ending leaves out, or that come after a violation.
-    if contrast.scope == Scope::AllFaults {
-        return Some(t!("any fault").into());
-    }
     let ToldFaults { groups, rest } = told_faults(evidence);
     let is_removed = |fault: &&Fault| is_among(fault, &contrast.removed);
     let told = groups.iter().flat_map(|group| &group.faults).chain(&rest);
@@ -123,20 +119,30 @@ fn reference(evidence: &Evidence, contrast: &Contrast) -> Option<String> {
     if kept.is_empty() && count > 0 && !lacks_others {
         return Some(t!("{count:this fault|these faults}", count));
     }
-    let place = (groups.iter()).position(|group| group.faults == removed && !lacks_others)?;
-    let at = removed[0].action.at;
-    let time = since_start(at);
-    let has_time = at > Time::ZERO && groups[place].sentence.contains(&time);
-    if has_time && (kept.iter()).all(|fault| since_start(fault.action.at) != time) {
-        Some(t!("the {count:fault|faults} at {time}", count, time))
-    } else if place == 0 {
-        Some(t!("the first {count:fault|# faults}", count))
-    } else if place + 1 == groups.len() && rest.is_empty() {
-        Some(t!("the last {count:fault|# faults}", count))
-    } else {
-        let is_second = place == 1 && count == 1 && groups[0].faults.len() == 1;
-        is_second.then(|| t!("the second fault").into())
-    }
+    let group = (groups.iter()).find(|group| group.faults == removed && !lacks_others)?;
+    group.name(&evidence.run.setup, &kept).or_else(|| {
+        let at = removed[0].action.at;
+        let time = since_start(at);
+        let has_time = at > Time::ZERO && group.sentence.contains(&time);
+        let is_unique = (kept.iter()).all(|fault| since_start(fault.action.at) != time);
+        (has_time && is_unique).then(|| t!("the {count:fault|faults} at {time}", count, time))
+    })
+}
+
+/// Adds the fields that say which faults a replay lacks: `which` for some of them, or `calm` for all.
+/// Returns `None` if the faults cannot be named.
+fn with_missing_faults<'a>(
+    fields: Fields<'a>,
+    evidence: &Evidence,
+    contrast: &Contrast,
+) -> Option<Fields<'a>> {
+    Some(match contrast.scope {
+        Scope::Fault => fields.text("which", reference(evidence, contrast)?),
+        // "These faults" would not be exact. Such a replay also lacks the faults that the ending
+        // leaves out, and those that come after a violation.
+        Scope::AllFaults | Scope::SettingsWithoutFaults => fields.text("calm", ""),
+        Scope::Settings => fields,
+    })
 }
 
 /// What the faults have cost, or else what would have helped, as the chosen replay shows.
@@ -145,74 +151,84 @@ pub(super) fn replay(evidence: &Evidence) -> Option<String> {
     if let Gain::Slowest(usual) = contrast.gain {
         return cost(evidence, contrast, usual);
     }
-    let [without_faults, with_settings] = remedy_templates(evidence, contrast)?;
+    let template = remedy_template(evidence, contrast)?;
     let requests = contrast.replay.requests;
-    let fields = fields(&evidence.run.setup)
+    let mut fields = fields(&evidence.run.setup)
         .number("count", requests.answered as u64)
         .number("failed", requests.failed as u64);
-    if contrast.is_of_faults() {
-        let fields = fields.text("which", reference(evidence, contrast)?);
-        return Some(say(without_faults, &fields).text);
+    if !contrast.is_of_faults() {
+        let values = settings::values(&contrast.replay, &contrast.removed);
+        fields = fields.text("some", values);
     }
-    let lacks_faults = contrast.scope == Scope::SettingsWithoutFaults;
-    let fields = fields
-        .text(
-            "some",
-            settings::values(&contrast.replay, &contrast.removed),
-        )
-        .maybe("calm", lacks_faults.then_some(""));
-    Some(say(with_settings, &fields).text)
+    Some(say(template, &with_missing_faults(fields, evidence, contrast)?).text)
 }
 
-/// The templates for a replay's gain: one for a replay without faults, and one for other settings.
-fn remedy_templates(evidence: &Evidence, contrast: &Contrast) -> Option<[&'static str; 2]> {
+/// Returns the template that says what a replay has changed, and how it went better.
+fn remedy_template(evidence: &Evidence, contrast: &Contrast) -> Option<&'static str> {
     let requests = contrast.replay.requests;
     let counts_jobs = evidence.run.setup.spec.words.jobs;
     let counts_requests = requests.asked > 0 && !counts_jobs;
-    Some(match contrast.gain {
+    let [without_some, without_all, with_settings] = match contrast.gain {
         Gain::NoViolation => [
             "Without {which}, the violation would not have occurred.",
+            "If there had been no faults, the violation would not have occurred.",
             "With {some}[{?calm} and no faults], the violation would not have occurred.",
         ],
         Gain::MoreWork if counts_jobs && contrast.replay.is_unfinished => return None,
         // The replay may have another number of requests, so its total is not given.
         Gain::MoreWork if counts_requests && requests.answered == requests.asked => [
             "Without {which}, every request would have been answered.",
+            "If there had been no faults, every request would have been answered.",
             "With {some}[{?calm} and no faults], every request would have been answered.",
         ],
         Gain::MoreWork if counts_requests => [
             "Without {which}, {count:one request|# requests} would have been answered.",
+            "If there had been no faults, {count:one request|# requests} would have been answered.",
             "With {some}[{?calm} and no faults], {count:one request|# requests} would have been \
                 answered.",
         ],
         Gain::MoreWork | Gain::NoStall => [
             "Without {which}, the run would have finished.",
+            "If there had been no faults, the run would have finished.",
             "With {some}[{?calm} and no faults], the run would have finished.",
         ],
-        // That all nodes are a quorum is no news.
-        Gain::Quorum if contrast.scope == Scope::AllFaults => return None,
-        Gain::Quorum => [
-            "Without {which}, there would have been a quorum.",
-            "With {some}[{?calm} and no faults], there would have been a quorum.",
-        ],
+        Gain::Quorum => {
+            return match contrast.scope {
+                Scope::Fault => Some("Without {which}, there would have been a quorum."),
+                // Nobody needs to be told that all nodes together are a quorum.
+                Scope::AllFaults => None,
+                Scope::Settings | Scope::SettingsWithoutFaults => {
+                    Some("With {some}[{?calm} and no faults], there would have been a quorum.")
+                }
+            };
+        }
         Gain::NoReplacement if evidence.explainer.collects_votes => [
             "Without {which}, no correct {leader} would have had to start again.",
+            "If there had been no faults, no correct {leader} would have had to start again.",
             "With {some}[{?calm} and no faults], no correct {leader} would have had to start again.",
         ],
         Gain::NoReplacement => [
             "Without {which}, no correct {leader} would have been replaced.",
+            "If there had been no faults, no correct {leader} would have been replaced.",
             "With {some}[{?calm} and no faults], no correct {leader} would have been replaced.",
         ],
         Gain::Failed(0) => [
             "Without {which}, no request would have failed.",
+            "If there had been no faults, no request would have failed.",
             "With {some}[{?calm} and no faults], no request would have failed.",
         ],
         Gain::Failed(_) => [
             "Without {which}, only {failed:one request|# requests} would have failed.",
+            "If there had been no faults, only {failed:one request|# requests} would have failed.",
             "With {some}[{?calm} and no faults], only {failed:one request|# requests} would have \
                 failed.",
         ],
         Gain::Slowest(_) => return None,
+    };
+    Some(match contrast.scope {
+        Scope::Fault => without_some,
+        Scope::AllFaults => without_all,
+        Scope::Settings | Scope::SettingsWithoutFaults => with_settings,
     })
 }
 
@@ -229,16 +245,17 @@ fn cost(evidence: &Evidence, contrast: &Contrast, usual: Span) -> Option<String>
         return None;
     }
     let template = if run.setup.spec.words.jobs {
-        "{asked:The job|The slowest job} took {time}, compared with {usual} without {which}."
+        "{asked:The job|The slowest job} took {time}, compared with {usual}[ without {which}]\
+            [{?calm} in a run with no faults]."
     } else {
-        "The slowest request took {time}, compared with {usual} without {which}."
+        "The slowest request took {time}, compared with {usual}[ without {which}]\
+            [{?calm} in a run with no faults]."
     };
     let fields = fields(&run.setup)
         .number("asked", run.requests.asked as u64)
         .text("time", duration(own))
-        .text("usual", duration(usual))
-        .text("which", reference(evidence, contrast)?);
-    Some(say(template, &fields).text)
+        .text("usual", duration(usual));
+    Some(say(template, &with_missing_faults(fields, evidence, contrast)?).text)
 }
 
 /// Says that the faults are not the first cause.
@@ -246,5 +263,5 @@ pub(super) fn fails_anyway(evidence: &Evidence) -> Option<String> {
     // A replay without them has said it with a figure.
     let is_told = chosen(evidence).is_some_and(Contrast::is_of_faults);
     (evidence.seen.failing_baseline.is_some() && !is_told)
-        .then(|| t!("The run would have failed without any fault too.").into())
+        .then(|| t!("The run would have failed even if there had been no faults.").into())
 }

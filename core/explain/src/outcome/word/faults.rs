@@ -8,16 +8,16 @@ use super::since_start;
 use crate::outcome::compare::factors::{Cause, is_among};
 use crate::outcome::measure::Fault;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use quorumscope_engine::text::language::numeral;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// The most sentences about faults. The remaining faults are counted.
-const MAX_SENTENCES: usize = 3;
+/// The most sentences about faults. If more would be needed, the last counts the remaining faults.
+const MAX_SENTENCES: usize = 4;
 
 /// This many similar faults of links or of clocks share a sentence without their details.
 const MANY: usize = 3;
@@ -52,6 +52,7 @@ pub(super) struct Group<'a> {
     pub(super) sentence: String,
     /// The latest instant that the sentence tells of.
     pub(super) known_from: Time,
+    wording: Wording,
 }
 
 /// The faults that an ending tells, in the order of their beginnings.
@@ -108,9 +109,38 @@ pub(super) fn tell<'a>(
         let wording = summary.as_ref().filter(|_| are_many).unwrap_or(&first);
         groups.push(wording.group(setup, &members));
     }
-    ToldFaults {
-        groups,
-        rest: rest.into_iter().map(|(_, fault)| fault).collect(),
+    let mut rest = Vec::from_iter(rest.into_iter().map(|(_, fault)| fault));
+    if !rest.is_empty()
+        && let Some(last) = groups.pop()
+    {
+        rest.extend(last.faults);
+    }
+    ToldFaults { groups, rest }
+}
+
+impl Group<'_> {
+    /// Returns a name for these faults, such as "the crash of replica 2". Returns `None` if there is
+    /// no short name, or if a reader could take it to include one of the `others`.
+    pub(super) fn name(&self, setup: &Scenario, others: &[&Fault]) -> Option<String> {
+        let own = &self.wording;
+        let noun = own.noun(self.faults[0])?;
+        let is_included = |fault: &&Fault| {
+            let other = Wording::new(setup, fault);
+            let is_on_route = own.is_two_way
+                || other.is_two_way
+                || (own.from.is_none() || own.from == other.from)
+                    && (own.to.is_none() || own.to == other.to);
+            let node = fault.action.args.fixed_node("node");
+            // The name of a link's fault has the ends of the link, and no other node.
+            let has_node =
+                !noun.contains("{who}") || node.is_none_or(|id| self.nodes.contains(&id));
+            other.noun(fault) == Some(noun) && is_on_route && has_node
+        };
+        if others.iter().any(is_included) || noun.contains("{who}") && self.nodes.is_empty() {
+            return None;
+        }
+        let fields = (own.with_route(Fields::new(&setup.membership))).nodes("who", &self.nodes);
+        Some(say(noun, &fields).text)
     }
 }
 
@@ -297,6 +327,36 @@ impl Wording {
         }
     }
 
+    /// Returns the template of a noun phrase for a fault with this wording, if it is a common one.
+    /// Unlike the noun that the fault declares, the phrase names the nodes, and repeats the verb of
+    /// the fault's sentence, so that a reader can tell which sentence is meant.
+    fn noun(&self, fault: &Fault) -> Option<&'static str> {
+        let how = fault.action.args.name("how");
+        Some(match fault.action.fault.name {
+            names::CRASH => text!("the {who:crash|crashes} of {who}"),
+            names::RESTART => text!("the {who:restart|restarts} of {who}"),
+            names::PAUSE => text!("the {who:pause|pauses} of {who}"),
+            names::SILENCE => text!("the silence of {who}"),
+            names::ISOLATE => text!("the isolation of {who}"),
+            names::WEAKEN => text!("the slowdown of {who}"),
+            names::CORRUPT => text!("the attack by {who}"),
+            names::PARTITION | names::SURGE => fault.action.noun(),
+            _ if self.template == LOST || how == Some("drop") => text!(
+                "the loss of messages[ from {from}][ to {to}][ between {one} and {other}][ to and from {both}]"
+            ),
+            _ if self.template == DUPLICATED || how == Some("duplicate") => text!(
+                "the duplication of messages[ from {from}][ to {to}][ between {one} and {other}][ to and from {both}]"
+            ),
+            _ if self.template == DELAYED || how.is_some() => text!(
+                "the delay of messages[ from {from}][ to {to}][ between {one} and {other}][ to and from {both}]"
+            ),
+            _ if self.template == REORDERED => text!(
+                "the reordering of messages[ from {from}][ to {to}][ between {one} and {other}][ to and from {both}]"
+            ),
+            _ => return None,
+        })
+    }
+
     /// The wording that many faults like this one can share, if there is such a wording.
     fn summary(&self, fault: &Fault) -> Option<Self> {
         let mut summary = self.clone();
@@ -354,6 +414,7 @@ impl Wording {
             faults: members.iter().map(|(_, fault)| *fault).collect(),
             nodes,
             known_from: self.until.unwrap_or(members[0].1.action.at),
+            wording: self.clone(),
         }
     }
 

@@ -81,11 +81,6 @@ fn add_mechanism(draft: &mut Draft, evidence: &Evidence) {
     if draft.notes.is_empty() && matches!(finding, Finding::Tolerated) {
         draft.add(voters(run));
     }
-    if let Some((at, reaction)) = seen.reaction.as_ref().filter(|_| draft.notes.is_empty()) {
-        let time = since_start(*at);
-        let lead = t!("The system reacted at {time}, as follows.", time);
-        draft.add([lead, reaction.clone()]);
-    }
 }
 
 /// Adds why the good result proves less than it seems to.
@@ -99,6 +94,10 @@ fn add_caveats(draft: &mut Draft, evidence: &Evidence) {
     match finding {
         Finding::TooLate => {
             draft.add([t!("The work was done before any fault had an effect.").into()]);
+        }
+        // The title says that requests timed out, and the result does not count a program's requests.
+        Finding::Tolerated if run.has_timed_out => {
+            draft.add([t!("Some requests timed out, which is not a violation.").into()]);
         }
         Finding::Unguaranteed(property) => draft.add(unguaranteed(run, *property)),
         Finding::Unchecked(Some((property, reason))) => {

@@ -11,8 +11,8 @@ use quorumscope_engine::check::property::{
     RunStatus, Witness,
 };
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::decisions::no_decision;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
@@ -56,7 +56,7 @@ fn guarantee(faults: &FaultAssumptions) -> Guarantee {
     if !is_in_time(faults, Span::ZERO) {
         Guarantee::Never(t!("At this latency, the last message can arrive after dawn.").into())
     } else if faults.disturbed || faults.faulty_clocks + faults.ever_crashed() > 0 || faults.lost {
-        Guarantee::NotNow(t!("No number of acknowledgements helps if one can go missing.").into())
+        Guarantee::NotNow(t!("If the last message is lost, one general may attack alone, and more acknowledgements cannot prevent that.").into())
     } else {
         Guarantee::Promised
     }

@@ -21,21 +21,27 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let template = match (committed, aborted) {
         (0, 0) => text!("No participant has decided[. {Who} {who:stays|stay} in doubt]"),
         (_, 0) => text!(
-            "{committed} of {all:# participant|# participants} committed[. {Who} {who:stays|stay} in doubt]"
+            "{committed} of {all:# participant|# participants} committed[, and {open:the other one has|the other # have} not decided][. {Who} {who:stays|stay} in doubt]"
         ),
         (0, _) => {
             text!(
-                "{aborted} of {all:# participant|# participants} aborted[. {Who} {who:stays|stay} in doubt]"
+                "{aborted} of {all:# participant|# participants} aborted[, and {open:the other one has|the other # have} not decided][. {Who} {who:stays|stay} in doubt]"
             )
         }
         _ => text!(
-            "{committed} of {all} participants committed, but {aborted} aborted[. {Who} {who:stays|stay} in doubt]"
+            "{committed} of {all} participants committed, but {aborted} aborted[, and {open:the other one has|the other # have} not decided][. {Who} {who:stays|stay} in doubt]"
         ),
     };
-    let fields = Fields::new(run.membership())
+    let all = participants(run).count() as u64;
+    let mut fields = Fields::new(run.membership())
         .number("committed", committed)
         .number("aborted", aborted)
-        .number("all", participants(run).count() as u64)
+        .number("all", all)
         .nodes("who", &in_doubt);
+    // The participants in doubt are named anyway, so the count is needed only if there are others.
+    let undecided = all - committed - aborted;
+    if undecided > in_doubt.len() as u64 {
+        fields = fields.number("open", undecided);
+    }
     Some(say(template, &fields).text)
 }

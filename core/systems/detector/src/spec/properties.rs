@@ -138,7 +138,7 @@ fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             if assumptions.faulty_clocks == 0 && !assumptions.may_have(FaultEffect::Ongoing) =>
         {
             Guarantee::NotNow(
-                t!("After a fault it holds eventually, which may be after the end of the run.")
+                t!("After a fault, false suspicions may continue for a while, and the run could end before they stop.")
                     .into(),
             )
         }
@@ -177,12 +177,12 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             patience = timeout
         ));
     }
-    match assumptions.disturbed || assumptions.byzantine > 0 {
-        true if settings.mode == Mode::Swim => {
-            Guarantee::NotNow(t!("A lost or late ping or ack looks like a crash.").into())
-        }
-        true => Guarantee::NotNow(t!("A lost or late heartbeat looks like a crash.").into()),
-        false => Guarantee::Promised,
+    if !assumptions.disturbed && assumptions.byzantine == 0 {
+        Guarantee::Promised
+    } else if settings.mode == Mode::Swim {
+        Guarantee::NotNow(t!("A lost or late ping or ack looks like a crash.").into())
+    } else {
+        Guarantee::NotNow(t!("A lost or late heartbeat looks like a crash.").into())
     }
 }
 

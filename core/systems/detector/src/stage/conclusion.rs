@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::spec::metrics::false_positives;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
@@ -11,11 +11,16 @@ use quorumscope_engine::text::template::{Fields, say};
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let nodes = || (0..run.membership().total()).map(NodeId);
     let live: Vec<NodeId> = nodes()
-        .filter(|node| Condition::of(run.world, *node).takes_part())
+        .filter(|node| NodeCondition::of(run.world, *node).takes_part())
         .collect();
     let is_suspected = |peer: &NodeId| live.iter().any(|it| run.node(*it).suspects[peer.index()]);
     let suspected: Vec<NodeId> = nodes().filter(is_suspected).collect();
-    let template = if suspected.is_empty() {
+    let mistakes = false_positives(run.world) as u64;
+    let template = if suspected.is_empty() && mistakes == 0 {
+        text!("No node is suspected at the end. There were no false positives")
+    } else if mistakes == 0 {
+        text!("{Who} {who:is|are} suspected at the end. There were no false positives")
+    } else if suspected.is_empty() {
         text!(
             "No node is suspected at the end. There {count:was # false positive|were # false positives}"
         )
@@ -26,6 +31,6 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     };
     let fields = Fields::new(run.membership())
         .nodes("who", &suspected)
-        .number("count", false_positives(run.world) as u64);
+        .number("count", mistakes);
     Some(say(template, &fields).text)
 }

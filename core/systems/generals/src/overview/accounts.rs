@@ -2,10 +2,12 @@
 
 use crate::General;
 use crate::spec::{Algorithm, settings};
-use quorumscope_engine::analysis::space_time::Arrow;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::analysis::space_time::MessageArrow;
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
+use quorumscope_engine::drawing::stage::Observer;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Observer;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
@@ -13,8 +15,8 @@ use quorumscope_engine::{t, text};
 
 pub(super) const COMMANDER: NodeId = NodeId(0);
 
-pub(crate) const ACCOUNTS: &[Written] = &[
-    Written::new(&["three-generals-liar", "four-generals-liar"], &[one_liar])
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
+    WrittenAccount::new(&["three-generals-liar", "four-generals-liar"], &[one_liar])
         .and_experiments(&["Try three generals"])
         .given(|world| only_traitor(world, "flip").is_some())
         .after(RELAYS)
@@ -23,15 +25,15 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 ];
 
 const RELAYS: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Start, |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, at, .. }| {
         let orders = arrows(world, |arrow| arrow.transit.from == COMMANDER);
         let sentence = t!(
             "The commander orders {order}. No loyal general knows who the traitor is.",
             order = order_of(world, orders.first()?)
         );
-        Some(about(Step::new(at, sentence), &orders))
+        Some(about(AccountStep::new(at, sentence), &orders))
     }),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let relays = arrows(world, |arrow| {
             arrow.transit.from != COMMANDER && !arrow.transit.forged
         });
@@ -39,42 +41,44 @@ const RELAYS: &[WrittenStep] = &[
             "The commander might be lying, so the lieutenants compare: each must relay the order that he got."
         );
         Some(about(
-            Step::new(relays.first()?.transit.sent, sentence),
+            AccountStep::new(relays.first()?.transit.sent, sentence),
             &relays,
         ))
     }),
     WrittenStep::showing(
         Trigger::Where(delivers_lie),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let lies = arrows(world, |arrow| arrow.transit.forged);
             let lie = lies.first()?;
-            let sentence = t!(
-                "Lieutenant {node} lies, and relays {order}. An oral message has no signature that could expose him.",
-                node = world.scenario().membership.short(lie.transit.from),
-                order = order_of(world, lie)
+            let template = text!(
+                "{Who} lies, and relays {order}. An oral message has no signature that could expose him."
             );
-            Some(about(Step::new(at, sentence), &lies))
+            let fields = Fields::new(&world.scenario().membership)
+                .node("who", lie.transit.from)
+                .text("order", order_of(world, lie));
+            let sentence = say(template, &fields).text;
+            Some(about(AccountStep::new(at, sentence), &lies))
         },
     ),
 ];
 
 fn delivers_lie(event: &Event, _: &dyn World) -> bool {
-    Arrow::of(event).is_some_and(|arrow| arrow.transit.forged)
+    MessageArrow::of(event).is_some_and(|arrow| arrow.transit.forged)
 }
 
 /// The messages that pass a test, in the order of their arrival.
-fn arrows(world: &dyn World, test: fn(&Arrow) -> bool) -> Vec<Arrow> {
-    let all = world.event_log().events.iter().filter_map(Arrow::of);
+fn arrows(world: &dyn World, test: fn(&MessageArrow) -> bool) -> Vec<MessageArrow> {
+    let all = world.event_log().events.iter().filter_map(MessageArrow::of);
     all.filter(test).collect()
 }
 
-fn order_of(world: &dyn World, arrow: &Arrow) -> &'static str {
+fn order_of(world: &dyn World, arrow: &MessageArrow) -> &'static str {
     world.kinds()[usize::from(arrow.transit.kind)].title
 }
 
 /// The same step, about these messages and the generals at their ends.
-fn about(mut step: Step, arrows: &[Arrow]) -> Step {
-    for Arrow { transit, .. } in arrows {
+fn about(mut step: AccountStep, arrows: &[MessageArrow]) -> AccountStep {
+    for MessageArrow { transit, .. } in arrows {
         step.messages.push(transit.message);
         for node in [transit.from, transit.to] {
             if !step.nodes.contains(&node) {
@@ -105,13 +109,13 @@ pub(super) fn only_traitor(world: &dyn World, behaviour: &str) -> Option<NodeId>
 }
 
 /// The messages that reach a general.
-pub(super) fn heard_by(world: &dyn World, general: NodeId) -> impl Iterator<Item = Arrow> {
-    let arrows = world.event_log().events.iter().filter_map(Arrow::of);
+pub(super) fn heard_by(world: &dyn World, general: NodeId) -> impl Iterator<Item = MessageArrow> {
+    let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     arrows.filter(move |arrow| arrow.lost.is_none() && arrow.transit.to == general)
 }
 
 /// What a loyal lieutenant hears in OM(1), and whether he obeys.
-fn one_liar(world: &dyn World) -> Option<Step> {
+fn one_liar(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let traitor = only_traitor(world, "flip").filter(|node| *node != COMMANDER)?;
     let loyal = scenario
@@ -128,20 +132,19 @@ fn one_liar(world: &dyn World) -> Option<Step> {
     let (_, decision, _) = run.node(loyal).decisions.last()?;
     let template = match (truths.len(), decision.name() == name(order)) {
         (1, false) => text!(
-            "Lieutenant {node} hears {order} from one general and {second} from the other. He cannot tell who lies, and disobeys a loyal commander."
+            "{Who} hears {order} from one general and {second} from the other. He cannot tell who lies, and disobeys a loyal commander."
         ),
         (2.., true) => text!(
-            "Lieutenant {node} hears {order} from {count} generals and {second} from one. The lie is outvoted, and he obeys."
+            "{Who} hears {order} from {count} generals and {second} from one. The lie is outvoted, and he obeys."
         ),
         _ => return None,
     };
     let fields = Fields::new(&scenario.membership)
-        .text("node", scenario.membership.short(loyal))
+        .node("who", loyal)
         .text("order", name(order))
         .text("second", name(lie))
         .number("count", truths.len() as u64);
-    let mut point = Step::naming(world.now(), say(template, &fields));
-    point.nodes.push(loyal);
+    let mut point = AccountStep::naming(world.now(), say(template, &fields));
     point
         .messages
         .extend([order.transit.message, lie.transit.message]);

@@ -3,14 +3,15 @@
 use super::accounts::{COMMANDER, heard_by, only_traitor};
 use crate::General;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Side, Step, Twins, Written};
+use quorumscope_engine::declarations::account::{AccountStep, Side, Twins, WrittenAccount};
+use quorumscope_engine::drawing::stage::Observer;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Observer;
-use quorumscope_engine::t;
+use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
 
-pub(super) const WHO_LIES: Written =
-    Written::of_twins(["three-generals-liar", "three-generals-traitor"], who_lies);
+pub(super) const WHO_LIES: WrittenAccount =
+    WrittenAccount::of_twins(["three-generals-liar", "three-generals-traitor"], who_lies);
 
 fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     let liar = only_traitor(relayed, "flip").filter(|node| *node != COMMANDER)?;
@@ -34,38 +35,34 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     if order == second || !is_common {
         return None;
     }
-    let node = membership.short(loyal);
-    let (sentence, verdict) = match (heard.len(), choice == order) {
+    let fields = Fields::new(membership)
+        .node("who", loyal)
+        .node("misled", misled)
+        .text("choice", choice)
+        .text("order", order)
+        .text("second", second);
+    let (template, verdict) = match (heard.len(), choice == order) {
         (2, false) => (
-            t!(
-                "Lieutenant {node} hears the same in both runs, so he does the same: {choice}. In one of them, that disobeys a loyal commander.",
-                node,
-                choice
+            text!(
+                "{Who} hears the same in both runs, so he does the same: {choice}. In one of them, that disobeys a loyal commander."
             ),
             t!("A loyal lieutenant disobeys"),
         ),
         (3.., true) => (
-            t!(
-                "Lieutenant {node} cannot tell who lies, and need not: {order} has a majority, and is right in both runs.",
-                node,
-                order
+            text!(
+                "{Who} cannot tell who lies, and need not: {order} has a majority, and is right in both runs."
             ),
             t!("The loyal lieutenants obey"),
         ),
         _ => return None,
     };
     let relay = heard_by(relayed, loyal).find(|arrow| arrow.transit.from == liar)?;
+    let opening = text!(
+        "In one run, a loyal commander orders {order}. In the other, he lies, and tells {misled} {second}."
+    );
     let lead = vec![
-        Step::new(
-            Time::ZERO,
-            t!(
-                "In one run, a loyal commander orders {order}. In the other, he lies, and tells lieutenant {liar} {second}.",
-                order,
-                second,
-                liar = membership.short(misled)
-            ),
-        ),
-        Step::new(
+        AccountStep::new(Time::ZERO, say(opening, &fields).text),
+        AccountStep::new(
             relay.transit.sent,
             t!(
                 "The lieutenants relay their orders. One of them says {second}: a lie in one run, and the truth in the other.",
@@ -81,7 +78,7 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
             t!("The loyal lieutenants agree"),
         ),
     ];
-    let point = Step::new(relayed.now().max(split.now()), sentence);
+    let point = AccountStep::new(relayed.now().max(split.now()), say(template, &fields).text);
     Some(Twins::new(lead, point, sides))
 }
 

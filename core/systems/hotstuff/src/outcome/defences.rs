@@ -8,11 +8,11 @@ use crate::spec::stages::index::CERTIFIED;
 use crate::stage::{EMPTY, empty_name};
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
 use quorumscope_bft::outcome::{Defence, Premise, argue, guards};
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
@@ -37,10 +37,12 @@ const ORPHANS: Defence = (
         attack costs time, but never agreement.",
     Premise::Overlap,
 );
+// This sentence gives no view. Each block takes a view, so readers would mistake the high number
+// for a count of failed leaders.
 const FAILOVER: Defence = (
-    "The replicas gave up on the leader, {who}, and moved on to view {round} (each block takes one view).",
-    "They move on once a quorum of {quorum} has timed out, and the next leader continues from \
-        the newest block that they have certified.",
+    "The replicas gave up on the leader, {who}, and {new} took over.",
+    "A leader is replaced once a quorum of {quorum} replicas has timed out, and the new leader \
+        continues from the newest certified block that they report.",
     Premise::Rules,
 );
 
@@ -67,8 +69,8 @@ struct Reader {
     orphaning: Option<(u32, NodeId)>,
     /// The first faulty leader on which a correct replica has timed out since the last QC.
     suspected: Option<NodeId>,
-    /// The first view that replaced such a leader, and that leader.
-    failover: Option<(u32, NodeId)>,
+    /// The first such leader that was replaced, and the correct leader that took over.
+    failover: Option<(NodeId, NodeId)>,
 }
 
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
@@ -96,11 +98,14 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     if let Some(guard) = guards::explain(world, &[]).filter(|_| attack.is_none()) {
         return Some(guard);
     }
-    let (defence, (view, leader)) =
-        attack.or(reader.failover.map(|failover| (FAILOVER, failover)))?;
-    let fields = (fields(world).node("who", leader).number("round", view))
-        .number("quorum", world.scenario().votes().quorum);
-    Some(argue(world, defence, &fields))
+    let fields = fields(world).number("quorum", world.scenario().votes().quorum);
+    if let Some((defence, (view, leader))) = attack {
+        let fields = fields.node("who", leader).number("round", view);
+        return Some(argue(world, defence, &fields));
+    }
+    let (old, new) = reader.failover?;
+    let fields = fields.node("who", old).node("new", new);
+    Some(argue(world, FAILOVER, &fields))
 }
 
 impl Reader {
@@ -122,11 +127,12 @@ impl Reader {
                 let forked = self.forked.filter(|it| it.0 == label.view);
                 self.orphaning = self.orphaning.or(forked);
             }
-            EventKind::Claimed(Claim::Entered { round, leader })
+            EventKind::Claimed(Claim::Entered { leader, .. })
                 if leader != self.suspected
-                    && leader.is_some_and(|leader| Condition::of(past, leader).is_correct()) =>
+                    && leader
+                        .is_some_and(|leader| NodeCondition::of(past, leader).is_correct()) =>
             {
-                let failover = self.suspected.take().map(|leader| (round, leader));
+                let failover = self.suspected.take().zip(leader);
                 self.failover = self.failover.or(failover);
             }
             _ => {}
@@ -148,7 +154,7 @@ impl Reader {
             let leader = replica.leader_of(label.view);
             self.suspected = self
                 .suspected
-                .or(Some(leader).filter(|it| !Condition::of(past, *it).is_correct()));
+                .or(Some(leader).filter(|it| !NodeCondition::of(past, *it).is_correct()));
         }
     }
 }

@@ -12,8 +12,8 @@ use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext, Property,
     RunStatus,
 };
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{declare, t, text};
@@ -156,7 +156,9 @@ impl Checker for Progress {
         let waiting: Vec<NodeId> = self.occupancy.waiting().map(|(it, _)| it.node).collect();
         let is_stuck = !waiting.is_empty() && self.status.is_quiescent() && self.status.is_drained;
         let violation = is_stuck.then(|| {
-            let fields = Fields::new(&present.membership).nodes("who", &waiting);
+            let mut in_order = waiting.clone();
+            in_order.sort_unstable();
+            let fields = Fields::new(&present.membership).nodes("who", &in_order);
             let says = say("{who} {who:waits|wait} for the critical section forever: no message or timer is left", &fields);
             witness(present.now, &waiting, &[], says.text)
         });

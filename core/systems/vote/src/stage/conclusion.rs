@@ -1,7 +1,8 @@
 //! The outcome of a run, for the caption at rest.
 
 use super::Run;
-use quorumscope_engine::t;
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
 
 /// How many processes decided which value.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
@@ -9,24 +10,28 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         run.nodes
             .iter()
             .filter(|node| node.decided == Some(value))
-            .count()
+            .count() as u64
     };
     let zeros = deciders(false);
     let ones = deciders(true);
-    let all = run.nodes.len();
-    Some(match (zeros, ones) {
-        (0, 0) => t!("None of the {all} processes has decided", all),
-        (0, count) | (count, 0) => t!(
-            "{count} of {all} processes decided {value}",
-            count,
-            all,
-            value = u8::from(ones > 0)
+    let all = run.nodes.len() as u64;
+    let template = match (zeros, ones) {
+        (0, 0) => text!("None of the {all} processes has decided"),
+        (0, _) | (_, 0) => text!(
+            "{count} of {all} processes decided {value}[, and {open:the other one has|the other # have} not decided]"
         ),
-        _ => t!(
-            "{zeros} of {all} processes decided 0, but {ones} decided 1",
-            zeros,
-            ones,
-            all
+        _ => text!(
+            "{zeros} of {all} processes decided 0, but {ones} decided 1[, and {open:the other one has|the other # have} not decided]"
         ),
-    })
+    };
+    let mut fields = Fields::new(run.membership())
+        .number("count", zeros + ones)
+        .number("all", all)
+        .number("zeros", zeros)
+        .number("ones", ones)
+        .number("value", ones > 0);
+    if zeros + ones < all {
+        fields = fields.number("open", all - zeros - ones);
+    }
+    Some(say(template, &fields).text)
 }

@@ -2,17 +2,17 @@
 
 use super::Page;
 use crate::address;
-use crate::scene::layout::Layout;
-use crate::scene::signs::Sign;
-use crate::scene::stage::draw_stage;
 use crate::state::features::figure::Illustrating;
 use crate::state::snippet::Snippet;
 use crate::view::figure::TellingInstant;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::Callouts;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::signs::Sign;
+use quorumscope_scene::stage::draw_stage;
 use quorumscope_systems::comparison::paired_with;
 use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
@@ -151,7 +151,10 @@ fn a_count_of_the_whole_run_rests_where_it_is_complete() {
 fn a_run_without_damage_states_what_sets_it_apart() {
     for (preset, says) in [
         ("two-choices", "within 246 ms."),
-        ("own-anti-entropy", "The run satisfies “Convergence”."),
+        (
+            "own-anti-entropy",
+            "The property “Convergence” was checked and was not violated.",
+        ),
         ("a-loyal-king", "Generals 1, 2 and 3 obey ATTACK."),
     ] {
         let sentence = open_alike(preset).1.sentence.replace('\u{a0}', " ");
