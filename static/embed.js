@@ -186,7 +186,7 @@ import { adoptStyle } from './embed-style.js';
 
     /** Forgets the frame that a figure has removed. */
     #close() {
-      const reason = 'the figure went back to its still';
+      const reason = 'the figure went back to its preview image';
       this.#frame = undefined;
       this.#ready?.reject(new Error(reason));
       this.#forget(reason);

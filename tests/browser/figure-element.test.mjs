@@ -181,7 +181,7 @@ test('a call is rejected if its figure fails to load', async () => {
   const answer = host.locator('#a').evaluate((figure) => figure.call('play').catch((error) => error.message));
   await wait(host, 100);
   await frame.evaluate(() => globalThis.send('error', { code: 'not-loaded' }));
-  assert.match(await answer, /went back to its still/);
+  assert.match(await answer, /went back to its preview image/);
 });
 
 test('a scenario that is refused keeps the still, although the frame has drawn another run', async () => {

@@ -98,7 +98,7 @@ test('six formats are offered at first, and the keyboard and Search reach the ot
   await page.keyboard.press('d');
   const dialog = page.getByRole('dialog', { name: 'Files' });
   const titles = () => dialog.locator('.card:visible b').allInnerTexts();
-  const first = ['Stage (PNG)', 'Story (PNG)', 'Space-time diagram (SVG)', 'Print or PDF', 'Video', 'Scenario (JSON)'];
+  const first = ['Stage (PNG)', 'Step by step (PNG)', 'Space-time diagram (SVG)', 'Print or PDF', 'Video', 'Scenario (JSON)'];
   await becomes(async () => (await titles()).join(), first.join());
   await dialog.getByRole('button', { name: /^Scenario/ }).focus();
   for (const key of ['Tab', 'Enter', 'Tab']) await page.keyboard.press(key);

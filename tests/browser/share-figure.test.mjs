@@ -49,7 +49,7 @@ test('the author chooses the setting, the picture and the sentence, whose words 
   const dialog = await webPage(page);
   await dialog.getByLabel('Setting', { exact: true }).selectOption('None');
   await dialog.getByLabel('Shows').selectOption('Space-time diagram');
-  await dialog.getByLabel('Remark').fill(WORDS);
+  await dialog.getByLabel('Your caption').fill(WORDS);
   const host = await withoutScript(await written(dialog));
   const element = host.locator('quorumscope-run');
   const given = await Promise.all(['figure', 'view', 't', 'caption'].map((name) => element.getAttribute(name)));

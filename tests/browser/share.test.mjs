@@ -63,7 +63,7 @@ test('a remark reaches the recipient as text at the shared moment, and leaves th
     const page = await openPage({ path: `?preset=crashed-primary&${moment}` });
     const dialog = await share(page);
     const [address, plain] = [page.url(), await handed(dialog, 'Link')];
-    const field = dialog.getByLabel('Remark (up to 200 characters)');
+    const field = dialog.getByLabel('Your caption (up to 200 characters)');
     await field.fill(remark);
     await dialog.getByRole('checkbox', { name: 'This moment', checked: true, disabled: true }).waitFor();
     await accessible(page, 'dialog[open]');
@@ -257,7 +257,7 @@ test('a picture and an animation come with Markdown that links them to the run',
   await dialog.getByRole('button', { name: 'Picture', exact: true }).click();
   await dialog.getByLabel('As an exercise').waitFor({ state: 'hidden' });
   const markdown = async () => /^\[!\[.+\]\((.+)\)\]\((.+)\)$/.exec(await dialog.getByRole('textbox', { name: 'Markdown' }).inputValue());
-  for (const name of ['Stage (PNG)', 'Story (PNG)', 'GIF']) {
+  for (const name of ['Stage (PNG)', 'Step by step (PNG)', 'GIF']) {
     const [file] = await Promise.all([page.waitForEvent('download', { timeout: 60_000 }), dialog.getByRole('button', { name }).click()]);
     await becomes(async () => (await markdown())?.[1], file.suggestedFilename());
   }

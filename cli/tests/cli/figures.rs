@@ -6,7 +6,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome;
 use quorumscope_export::escape;
 use quorumscope_export::link::{LinkExtras, fragment};
-use quorumscope_model::run::names::Names;
+use quorumscope_session::names::Names;
 use quorumscope_systems::{self as systems, presets};
 use serde_json::json;
 

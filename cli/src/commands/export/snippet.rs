@@ -60,7 +60,7 @@ pub(super) fn write(
     }
     if let Some(language) = snippet.language.filter(|code| *code != "en") {
         style::warn(&format!(
-            "the still is in English, and only the live figure has lang={language}; Share in the page translates both"
+            "the preview image is in English, because lang={language} applies only to the live figure; to translate both, use Share in the page"
         ));
     }
     let html = match runner.complete(scenario, snippet.html(page, "en")) {

@@ -7,13 +7,13 @@
 use super::figure::{Figure, MAX_CAPTION};
 use super::link_view::LinkView;
 use crate::edit::number::parse_lenient;
-use crate::playback::SPEEDS;
 use crate::study::ROUTE;
-use crate::ui::{LANGUAGES, MAX_CASE, Part, RestPoint, TableKind};
+use crate::ui::{BottomPanel, Content, LANGUAGES, MAX_CASE, Panel, Part, RestPoint, TableKind};
 use quorumscope_engine::base::time::{Time, format_float};
 use quorumscope_engine::t;
 use quorumscope_export::exercise;
 use quorumscope_export::link::is_parameter;
+use quorumscope_session::playback::SPEEDS;
 use quorumscope_systems::bound_map::Cost;
 
 /// The maximum duration of a run.
@@ -21,50 +21,25 @@ const MAX_SECONDS: f64 = 1e6;
 /// The highest number of an event.
 const MAX_EVENT: f64 = 1e12;
 
-/// The tabs of the bottom panel and of the side panel.
-const TAB_GROUPS: [&[Part]; 2] = [
-    &[
-        Part::SpaceTime,
-        Part::Table,
-        Part::Charts,
-        Part::Path,
-        Part::Failures,
-        Part::Bound,
-    ],
-    &[
-        Part::Settings,
-        Part::Faults,
-        Part::Log,
-        Part::Inspect,
-        Part::Scenarios,
-    ],
-];
-
-/// The name of the panel *Side by side* in `view` and in links.
-pub(crate) const COMPARISON: &str = "comparison";
-
 /// The name of a figure's table of votes in `view`.
 pub(crate) const VOTES: &str = "votes";
 
-/// The valid values of `view`.
-pub const VIEWS: [&str; 16] = [
-    "stage",
-    VOTES,
-    "overview",
-    COMPARISON,
-    "spacetime",
-    "table",
-    "charts",
-    "path",
-    "failures",
-    "bound",
-    "audit",
-    "settings",
-    "faults",
-    "log",
-    "inspect",
-    "scenarios",
-];
+/// Returns the valid values of `view`, in the order in which an error message lists them.
+fn view_names() -> Vec<&'static str> {
+    let mut names = vec!["stage", VOTES];
+    for panel in Panel::ALL {
+        if !panel.is_tab() {
+            names.extend(panel.name());
+        }
+    }
+    for panel in BottomPanel::ALL {
+        names.extend(panel.name());
+    }
+    for tab in Panel::tabs() {
+        names.extend(tab.name());
+    }
+    names
+}
 
 /// The former values of `view` and `hide`, each with its present name. Existing links use them.
 const FORMER_NAMES: [(&str, &str); 8] = [
@@ -78,8 +53,6 @@ const FORMER_NAMES: [(&str, &str); 8] = [
     ("ledger", "table"),
 ];
 
-/// The panels hidden on a read-only page.
-const EDITORS: [Part; 3] = [Part::Settings, Part::Faults, Part::Scenarios];
 /// The links hidden in an exercise, because they would reveal its answer.
 const EXITS: [Part; 1] = [Part::Home];
 
@@ -149,8 +122,8 @@ impl Options {
     /// Whether the side panel is shown: in a frame, only for a lesson or if `view` names one of its tabs.
     #[must_use]
     pub fn shows_side(&self) -> bool {
-        self.shows(Part::Side, TAB_GROUPS[1], !self.is_bare_frame())
-            || self.views.contains(&COMPARISON) && !self.hidden.contains(&Part::Side)
+        self.shows(Part::Side, !self.is_bare_frame())
+            || self.names_view(Panel::Comparison.name()) && !self.hidden.contains(&Part::Side)
     }
 
     /// Whether the bottom panel is shown: in a frame, only for a lesson, if `view` names one of its
@@ -159,7 +132,7 @@ impl Options {
     pub fn shows_bottom_panel(&self) -> bool {
         let alone =
             self.hidden.contains(&Part::Stage) && !self.shows_side() && !self.shows_sliders();
-        self.shows(Part::Bottom, TAB_GROUPS[0], !self.is_bare_frame() || alone)
+        self.shows(Part::Bottom, !self.is_bare_frame() || alone)
             || self.views == [TableKind::Audit.name()]
     }
 
@@ -168,7 +141,7 @@ impl Options {
     pub fn shows_sliders(&self) -> bool {
         self.is_bare_frame()
             && !self.locked
-            && (self.views.contains(&"overview") || self.figure.is_some())
+            && (self.names_view(Panel::Overview.name()) || self.figure.is_some())
     }
 
     /// Whether the page is a frame without a lesson, which shows only the stage by default.
@@ -183,11 +156,16 @@ impl Options {
         self.lesson.get_or_insert_default();
     }
 
-    fn shows(&self, region: Part, tabs: &[Part], by_default: bool) -> bool {
+    /// Returns whether the parameter `view` lists a view, given its name from the table of views.
+    pub(crate) fn names_view(&self, name: Option<&'static str>) -> bool {
+        name.is_some_and(|name| self.views.contains(&name))
+    }
+
+    fn shows(&self, region: Part, by_default: bool) -> bool {
         let shown = |tab: &Part| {
             !self.hidden.contains(tab) && (by_default || self.views.contains(&tab.name()))
         };
-        !self.hidden.contains(&region) && tabs.iter().any(shown)
+        !self.hidden.contains(&region) && region.tabs().iter().any(shown)
     }
 }
 
@@ -208,7 +186,7 @@ pub fn options(pairs: &[(String, String)]) -> Options {
         options.errors.push(notice.into());
     }
     complete_figure(&mut options, pairs);
-    if options.view.tabs.cost.is_some() && !options.views.contains(&Part::Bound.name()) {
+    if options.view.tabs.cost.is_some() && !options.names_view(BottomPanel::Bound.name()) {
         options.view.tabs.cost = None;
         let notice = t!("cost has an effect only with view=bound.");
         options.errors.push(notice.into());
@@ -218,22 +196,29 @@ pub fn options(pairs: &[(String, String)]) -> Options {
         options.hidden.extend(EXITS);
     }
     if options.locked {
-        options.hidden.extend(EDITORS);
-        if options.views.contains(&"overview") {
+        for tab in Panel::tabs() {
+            if tab.content() == Content::Editor {
+                options.hidden.push(Part::SideTab(tab));
+            }
+        }
+        if options.names_view(Panel::Overview.name()) {
             options
                 .errors
                 .push(t!("view=overview has no effect, because the run is read-only.").into());
         }
     }
-    if options.embed && !options.is_bare_frame() && options.views.contains(&"overview") {
+    if options.embed && !options.is_bare_frame() && options.names_view(Panel::Overview.name()) {
         options
             .errors
             .push(t!("view=overview has no effect in a lesson.").into());
     }
     // A host that hides the charts wants no other analysis either, unless it asks for it.
-    for part in [Part::Path, Part::Failures, Part::Bound] {
-        if options.hidden.contains(&Part::Charts) && !options.views.contains(&part.name()) {
-            options.hidden.push(part);
+    if options.hidden.contains(&Part::CHARTS) {
+        for tab in BottomPanel::tabs() {
+            let is_other_analysis = tab.content() != Content::Run && tab != BottomPanel::Chart(0);
+            if is_other_analysis && !options.names_view(tab.name()) {
+                options.hidden.push(Part::BottomTab(tab));
+            }
         }
     }
     let unnamed = displaced_tabs(&options.views);
@@ -351,12 +336,15 @@ fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) 
 /// The tabs to hide because `views` names others of their group.
 fn displaced_tabs(views: &[&'static str]) -> Vec<Part> {
     let is_named = |part: &Part| views.contains(&part.name());
-    let groups = TAB_GROUPS.into_iter().filter(|it| it.iter().any(is_named));
-    groups
-        .flatten()
-        .copied()
-        .filter(|it| !is_named(it))
-        .collect()
+    let mut displaced = Vec::new();
+    for region in [Part::Bottom, Part::Side] {
+        let mut tabs = region.tabs();
+        if tabs.iter().any(is_named) {
+            tabs.retain(|tab| !is_named(tab));
+            displaced.append(&mut tabs);
+        }
+    }
+    displaced
 }
 
 /// Parses one parameter; the error describes the expected value.
@@ -367,10 +355,10 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "present" => options.present = Some(first_step(value)?),
         "caption" | "chart" | "twin" | "then" => {}
         "autoplay" => options.autoplay = Some(parse_bool(value)?),
-        "t" => options.view.moment = Some(from_seconds(number((0.0, MAX_SECONDS), value)?)),
-        "event" => options.view.event = Some(number((1.0, MAX_EVENT), value)? as u64),
+        "t" => options.view.moment = Some(from_seconds(number(0.0, MAX_SECONDS, value)?)),
+        "event" => options.view.event = Some(number(1.0, MAX_EVENT, value)? as u64),
         "rest" => options.view.rest = parse_bool(value)?.then(RestPoint::default),
-        "speed" => options.view.speed = Some(number(SPEEDS, value)?),
+        "speed" => options.view.speed = Some(number(SPEEDS.0, SPEEDS.1, value)?),
         "loop" => match value.split_once("..") {
             Some((from, to)) => options.loop_range = Some(loop_range(from, to)?),
             None => options.looping = parse_bool(value)?,
@@ -388,13 +376,13 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         }
         "lesson" => options.request_custom_lesson(),
         "chapter" => options.lesson.get_or_insert_default().0 = value.chars().take(60).collect(),
-        "step" => options.lesson.get_or_insert_default().1 = number((0.0, 999.0), value)? as usize,
+        "step" => options.lesson.get_or_insert_default().1 = number(0.0, 999.0, value)? as usize,
         "beside" => options.view.comparison = Some(value.trim().parse()?),
         "projector" => options.projector = parse_bool(value)?,
         "pace" => options.view.by_events = one_of(&["steady", "events"], value)? == "events",
         "cost" => options.view.tabs.cost = Cost::named(one_of(&Cost::ALL.map(Cost::name), value)?),
         "hide" => options.hidden.extend(parts(value)?),
-        "view" => options.views = names(&VIEWS, value)?,
+        "view" => options.views = names(&view_names(), value)?,
         "controls" if !parse_bool(value)? => options.hidden.push(Part::Controls),
         "editable" => options.locked = !parse_bool(value)?,
         "reveal" => {
@@ -420,7 +408,7 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "controls" | "s" | "term" | "editor" | "lesson-editor" | "checker" => {}
         // The game reads this.
         "case" if value.is_empty() => {}
-        "case" => drop(number((1.0, MAX_CASE.into()), value)?),
+        "case" => drop(number(1.0, MAX_CASE.into(), value)?),
         // A step reads this, to lead back to a section of the primer.
         "primer" => {}
         super::share::HANDOVER => {}
@@ -437,9 +425,9 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
 /// Parses the number of a step, or a moment such as `2.5s`.
 fn first_step(value: &str) -> Result<FirstStep, String> {
     Ok(match value.strip_suffix('s') {
-        Some(seconds) => FirstStep::At(from_seconds(number((0.0, MAX_SECONDS), seconds)?)),
+        Some(seconds) => FirstStep::At(from_seconds(number(0.0, MAX_SECONDS, seconds)?)),
         None if value.is_empty() => FirstStep::Index(0),
-        None => FirstStep::Index(number((1.0, 999.0), value)? as usize - 1),
+        None => FirstStep::Index(number(1.0, 999.0, value)? as usize - 1),
     })
 }
 
@@ -461,7 +449,7 @@ fn parse_bool(value: &str) -> Result<bool, String> {
     }
 }
 
-fn number((from, to): (f64, f64), value: &str) -> Result<f64, String> {
+fn number(from: f64, to: f64, value: &str) -> Result<f64, String> {
     let number = parse_lenient(value).ok();
     let number = number.filter(|number| (from..=to).contains(number));
     let [from, to] = [from, to].map(format_float);
@@ -477,7 +465,7 @@ fn number((from, to): (f64, f64), value: &str) -> Result<f64, String> {
 
 /// Parses a start and a later end, in seconds.
 fn loop_range(from: &str, to: &str) -> Result<(f64, f64), String> {
-    let second = |text| number((0.0, MAX_SECONDS), text).ok();
+    let second = |text| number(0.0, MAX_SECONDS, text).ok();
     let both = second(from).zip(second(to));
     both.filter(|(from, to)| from < to)
         .ok_or_else(|| t!("two times of a run in seconds, the earlier one first").into())
@@ -499,8 +487,10 @@ fn names(known: &[&'static str], value: &str) -> Result<Vec<&'static str>, Strin
 
 /// Parses a comma-separated list of parts.
 fn parts(value: &str) -> Result<impl Iterator<Item = Part>, String> {
-    let given = names(&Part::ALL.map(Part::name), value)?.into_iter();
-    Ok(given.filter_map(|name| Part::ALL.into_iter().find(|it| it.name() == name)))
+    let all = Part::all();
+    let known = Vec::from_iter(all.iter().map(|part| part.name()));
+    let given = names(&known, value)?.into_iter();
+    Ok(given.filter_map(move |name| all.iter().copied().find(|part| part.name() == name)))
 }
 
 /// Replaces a former name of a part of the page with the present one.

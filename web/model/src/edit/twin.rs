@@ -3,11 +3,12 @@
 use super::setup::check;
 use super::variation::{Variation, apply_variation, setting_of, title};
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_export::link::{differences, find_in, missing_systems, query_of, read_over};
 use quorumscope_systems::comparison::{short_title, title_alone};
-use quorumscope_systems::{self as systems, Absent, presets, presets_of};
+use quorumscope_systems::{Absent, presets};
 
 /// How the second run of a figure comes from the first.
 #[derive(Clone, Debug)]
@@ -38,7 +39,7 @@ impl Twin {
         of_preset
             .first()
             .copied()
-            .or_else(|| systems::absent(value))
+            .or_else(|| registry::system(value).missing_to_run())
     }
 
     /// Reads a value of the parameter. `authors` is the run that `link` opens.
@@ -50,12 +51,12 @@ impl Twin {
         }
         match value.parse() {
             Ok(Variation::Systems(_)) => Err(t!(
-                "twin={value} names two runs, and a figure has room for one.",
+                "twin={value} names two runs, but a figure has room for only one more run.",
                 value
             )),
             Ok(variation) => Ok(Self::Variation(variation)),
             Err(_) => Err(t!(
-                "twin={value} is no preset, no system, and no change such as nodes:7.",
+                "twin={value} is not a preset, a system, or a change such as nodes:7.",
                 value
             )),
         }
@@ -85,7 +86,12 @@ impl Twin {
                 scenario: varied.scenario,
             }),
         };
-        run.map_err(|problem| t!("The twin of this run cannot be made: {problem}", problem))
+        run.map_err(|problem| {
+            t!(
+                "The second run of this figure cannot be made: {problem}",
+                problem
+            )
+        })
     }
 }
 
@@ -139,7 +145,7 @@ fn preset_title(preset: &Preset, run: &Scenario) -> String {
 
 /// The author's title, or else that of the run's preset or system.
 fn run_title(run: &Scenario) -> String {
-    let mut presets = presets_of(run.spec.name).iter();
+    let mut presets = registry::system(run.spec.name).presets().iter();
     match (run.title(), presets.find(|own| own.scenario() == *run)) {
         (given, _) if !given.is_empty() => given,
         (_, Some(preset)) => preset_title(preset, run),

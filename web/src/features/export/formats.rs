@@ -64,15 +64,15 @@ pub(super) const EXPORT_FORMATS: [(&str, &[ExportFormat]); 5] = [
             ),
             export_format(
                 "story-png",
-                text!("Story (PNG)"),
+                text!("Step by step (PNG)"),
                 text!(
-                    "Three to six captioned stills: the phases of the run, or the beats of its failure."
+                    "Three to six pictures with captions, which show the phases of the run or the steps of a failure."
                 ),
             ),
             export_format(
                 "story-svg",
-                text!("Story (SVG)"),
-                text!("The captioned stills, sharp at any size."),
+                text!("Step by step (SVG)"),
+                text!("The same pictures with captions, sharp at any size."),
             ),
             export_format(
                 "reason-svg",

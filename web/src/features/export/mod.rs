@@ -25,7 +25,7 @@ use quorumscope_model::action::UiAction;
 use quorumscope_model::action::commands::MORE_FORMATS;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::Dialog;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use save::{ExportedFile, Options};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -117,7 +117,7 @@ fn Files(context: &PageContext) -> Html {
     // Playback may have gone on into the repeats, which would make up most of a diagram.
     let repeats = saved.view.clock.repeats_from.filter(|_| other.is_none());
     let (from, to) = chosen.unwrap_or((0.0, repeats.map_or(whole.1, Time::ms)));
-    let options = options((from, to), *size, *compress);
+    let options = options(from, to, *size, *compress);
     let busy = matches!(*job, Job::Running(..));
     let card = |format: &'static ExportFormat| {
         let refused = job.clone();
@@ -182,7 +182,7 @@ fn offers(
     }
 }
 
-fn options((from, to): (f64, f64), size: Option<Size>, compress: bool) -> Options {
+fn options(from: f64, to: f64, size: Option<Size>, compress: bool) -> Options {
     let from = instant(from);
     let to = instant(to);
     Options {

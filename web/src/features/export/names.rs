@@ -50,7 +50,8 @@ fn content_label(kind: &str) -> &str {
     match kind.split('-').next().unwrap_or_default() {
         "diagram" | "svg" | "tikz" => "space-time",
         "mermaid" => "sequence",
-        "gif" => "film",
+        "gif" | "film" => "animation",
+        "story" => "steps",
         other => other,
     }
 }
@@ -63,7 +64,7 @@ fn when(view: &View, what: &str, range: Stretch) -> String {
         view.scenario.until
     };
     match what {
-        "scenario" | "reason" | "story" => String::new(),
+        "scenario" | "reason" | "steps" => String::new(),
         "stage" | "chart" => format!("-at-{}", ms(view.present.now)),
         _ if range.from == Time::ZERO && range.to >= end => String::new(),
         _ => format!("-{}-to-{}", ms(range.from), ms(range.to)),

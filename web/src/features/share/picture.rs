@@ -32,7 +32,7 @@ pub(super) fn Picture(props: &Props) -> Html {
     let on_image = use_callback((), move |name: Option<String>, ()| image.set(name));
     html! {
         <div class="as-picture">
-            <p>{ t!("For notes, slides and README files: save this moment, the run's story in a few stills, or an animation of what the page plays.") }</p>
+            <p>{ t!("For notes, slides and README files: save a picture of this moment, a few pictures that show the run step by step, or an animation of the playback.") }</p>
             { loader::inset(Inset::Pictures(context, &on_image)) }
             <p><button type="button" class="button" onclick={context.on(UiAction::ShowDialog(Some(Dialog::Files)))}>{ t!("Other sizes and time ranges…") }</button></p>
             <p hidden={props.image.is_none()}>{ t!("Put the file beside your document. This Markdown shows it and links it to the run:") }</p>

@@ -15,7 +15,7 @@ pub(super) fn field(sharing: &ShareState, has_link: bool) -> Html {
     let value = sharing.chosen.figure.caption.clone();
     html! {
         <div class="field stack remark" hidden={!has_link && value.is_empty()}>
-            <label for="share-remark">{ t!("Remark (up to {count} characters)", count = MAX_CAPTION) }</label>
+            <label for="share-remark">{ t!("Your caption (up to {count} characters)", count = MAX_CAPTION) }</label>
             <input id="share-remark" type="text" dir="auto" maxlength={MAX_CAPTION.to_string()} placeholder={t!("Optional: your own words")} {value} {oninput} />
         </div>
     }

@@ -5,9 +5,10 @@ use crate::fault::actions::{
     KIND, SENDER, SEQUENCE, VIEW, check_message, message_number, message_pattern,
 };
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::model::spec::Choice;
 use crate::network::NodeAction;
+use crate::primitives::membership::NodeFilter;
 
 pub(crate) const DICTATE: Fault = Fault {
     name: names::DICTATE,
@@ -37,7 +38,7 @@ pub(crate) const DICTATE: Fault = Fault {
                 min: 0,
                 max: MAX_WHOLE,
             },
-            "The number of a message that a puppet holds back. Default: the first that matches.",
+            "The number of a message that a node with the behaviour `puppet` holds back. Default: the first that matches.",
         ),
         Parameter::required("to", ParameterType::Node(NodeFilter::Any), "The recipient."),
         Parameter::required(
