@@ -47,10 +47,10 @@ pub(crate) type Outcome = Result<ExitCode, String>;
 
 const STATUS: &str = "Exit status:
   0  the run ended, and no property was violated
-  1  a property was violated (`run`, `search`, `soak` and `fuzz` only), a submitted run misses its goal or has somebody else's seed (`check`), a lesson has an error (`lesson check`), a picture is outdated or cannot be compared (`figures --check`), a student's run has no answer (`lesson variants`), or a program fails a lab (`lesson test`)
-  2  the input was rejected; the reason is on standard error. `check` still marks all that it can read, and `figures` draws the other figures
-  3  the run exceeds `--max-events` or `--max-memory`: it was refused or stopped. Or the machine has no memory for a user's program, or `search` finished no run in its time
-  130  Ctrl-C interrupted `search`, `sweep`, `check` or `lesson test`, which printed its result so far";
+  1  the command found a failure. `run`, `search`, `soak`, `fuzz`: a property was violated. `check`: a submitted run misses its goal or has somebody else's seed. `lesson check`: a lesson has an error. `figures --check`: a picture is outdated or cannot be compared. `lesson variants`: a question has no answer in some student's run. `lesson test`: the program fails the lab
+  2  the input was rejected, and standard error says why. `check` still marks the codes that it can read, and `figures` still draws the valid figures
+  3  a limit was reached: the run was refused or stopped because it exceeds `--max-events` or `--max-memory`, the machine has too little memory for a user's program, or `search` could not finish a single run in the time allowed
+  130  Ctrl-C interrupted `search`, `sweep`, `check` or `lesson test`, and the command printed its partial result";
 
 /// The default layout of the help, with the first steps after the summary.
 const HELP: &str = "{about}
@@ -75,38 +75,38 @@ pub(crate) struct Cli {
 
 #[derive(Subcommand)]
 pub(crate) enum Command {
-    /// Run a scenario and print a summary on a terminal, or else its report as JSON
+    /// Run a scenario. Prints a summary on a terminal, and a JSON report into a pipe or a file
     Run(run::Args),
     /// Print a commented starter scenario for a system
     New(new::Args),
-    /// List the presets: the named scenarios
+    /// List the presets, which are the ready-made scenarios
     Presets(presets::Args),
     /// List the chapters of the course
     Chapters(chapters::Args),
-    /// Write and check lessons: Markdown files with runs and questions
+    /// Write and check lessons, which are Markdown files with runs and questions
     #[command(subcommand)]
     Lesson(lesson::Command),
     /// Mark students' result codes by replaying their runs
     Check(check::Args),
-    /// Describe a system: what its scenarios can contain, and its properties and rules
+    /// Describe a system: the fields that its scenarios accept, its properties and its rules
     Describe(describe::Args),
     /// Print the JSON Schema of scenario files, for completion and checks in an editor
     Schema(schema::Args),
-    /// Compare the consensus systems by cluster size: the cost of a decision, and of a failed leader
+    /// Compare what a decision and a failed leader cost in each consensus system, by cluster size
     Compare(compare::Args),
-    /// Make one node fail in every way, and print a table of what became of each run
+    /// Make one node fail in each possible way, and print a table of the results
     Failures(failures::Args),
-    /// Export a run, or a time range of it
+    /// Export a whole run or a time range as a diagram, a picture or data
     Export(export::Args),
-    /// Write or refresh the pictures of the figures in Markdown notes
+    /// Create or update the preview images of the figures in Markdown notes
     Figures(figures::Args),
     /// Print a link that contains a scenario and the first digits of its trace hash
     Link(link::Args),
-    /// Search for a run that violates a property, then shrink and print it
+    /// Search for a run that violates a property, and print a simplified scenario that reproduces it
     Search(search::Args),
     /// Run a scenario for many values of some fields, and print a table or a chart
     Sweep(sweep::Args),
-    /// Run random scenarios and print the first that fails
+    /// Run random scenarios, and print the first scenario that fails
     Soak(soak::Args),
     /// Fuzz the link and scenario parsers, and print the first input that fails
     Fuzz(fuzz::Args),

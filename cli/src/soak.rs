@@ -28,13 +28,13 @@ pub use shrink::shrink;
 /// Which kind of scenario is generated, and which properties must hold in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Plan {
-    /// Any faults in Byzantine consensus, with at most f nodes that are Byzantine or lose state: no property may be violated.
+    /// Inject any faults into Byzantine consensus, but let at most f nodes be Byzantine or lose their state. No property may be violated.
     Safety,
-    /// The same, but faults end and at most f nodes stay faulty: every request must get a response.
+    /// Like `safety`, but the faults end, and at most f nodes stay faulty. Every request must get a response.
     Liveness,
-    /// Any faults, in any system: no guaranteed property may be violated.
+    /// Inject any faults into any system. No guaranteed property may be violated.
     Given,
-    /// Enough equivocating nodes to fill the intersection of two quorums: agreement should be violated.
+    /// Make enough nodes equivocate to fill the intersection of two quorums. Agreement should be violated.
     Beyond,
 }
 

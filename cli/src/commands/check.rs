@@ -21,13 +21,13 @@ pub(crate) struct Args {
     /// Files or folders with result codes, or - for standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<String>,
-    /// A lesson or course file of your own that the codes are for; may be repeated
+    /// Your own lesson or course file that the codes belong to. Repeat the option for several files
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
-    /// What to mark, such as raft,paxos,lab-echo or labs; by default those of your lessons in which a code has work, or else all work in the codes, which for a gradebook must be in one chapter
+    /// The chapters, labs or lessons to mark, such as raft,paxos,lab-echo or labs. By default, the command marks each of your own lessons that some student has worked on. If there is no such lesson, it marks all work in the codes; a gradebook then requires that all of this work is in one chapter
     #[arg(long, value_name = "NAMES")]
     only: Vec<String>,
-    /// Your course keyword: flag codes with another or none, and check all seeds against it
+    /// Your course keyword. Codes with a different keyword or without one are flagged, and every seed is checked against this keyword
     #[arg(long, value_name = "WORD")]
     keyword: Option<String>,
     /// Print CSV with one row for each student and step
@@ -36,17 +36,17 @@ pub(crate) struct Args {
     /// Print CSV with one row for each student, to import into a learning management system
     #[arg(long, conflicts_with = "csv")]
     gradebook: bool,
-    /// The system that imports the gradebook; by default, the one that the input came from
+    /// The learning management system that will import the gradebook. The default is the system that exported the input
     #[arg(long, requires = "gradebook", conflicts_with = "csv")]
     #[arg(value_name = "NAME", value_parser = ["moodle", "canvas", "brightspace", "moodle-worksheet"])]
     lms: Option<String>,
-    /// The column that identifies the students, by its heading or its number from 1
+    /// The column that identifies the students. Give its heading, or its number counted from 1
     #[arg(long, value_name = "COLUMN")]
     id_column: Option<String>,
-    /// Give no point for a step that fails but was made by another version, instead of leaving its student out
+    /// Keep a student in the gradebook even if a step fails that was made with another version of Quorumscope. That step earns no point. By default, such a student is left out
     #[arg(long, requires = "gradebook", conflicts_with = "csv")]
     import_other_versions: bool,
-    /// Replace the grades that a Moodle grading worksheet already has, instead of leaving their students out
+    /// Replace the grades that a Moodle grading worksheet already contains. By default, students who already have a grade are left out
     #[arg(long, requires = "gradebook", conflicts_with = "csv")]
     replace_grades: bool,
     /// Write the students' programs to this new or empty folder

@@ -7,10 +7,11 @@ use super::runner::Runner;
 use super::{Outcome, print};
 use costs::Costs;
 use quorumscope_engine::declarations::failover::FailoverCost;
-use quorumscope_engine::model::decision::{Cost, DELAY};
+use quorumscope_engine::model::decision::{DELAY, DecisionCost};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::{self as systems, declared};
+use quorumscope_systems::{self as systems, FrontEndFields};
 use std::io::{self, Write};
 use std::process::ExitCode;
 
@@ -19,7 +20,7 @@ pub(crate) struct Args {
     /// Cluster sizes, separated by commas
     #[arg(long, value_delimiter = ',', default_values_t = [4, 7, 10, 13, 31])]
     nodes: Vec<u16>,
-    /// Systems, separated by commas; by default all that reach consensus
+    /// The systems to compare, separated by commas. The default is all consensus systems
     #[arg(long, value_delimiter = ',', value_name = "NAMES")]
     systems: Vec<String>,
     /// Print CSV
@@ -119,7 +120,7 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
         )
     };
     // Delays are counted by the clock, so nothing but the network may take time.
-    let cost = Cost::between(&*runner.run(&with)?, &*runner.run(&without)?);
+    let cost = DecisionCost::between(&*runner.run(&with)?, &*runner.run(&without)?);
     let bytes = if costs.counts_bytes() {
         run(&with)?.bytes_sent().zip(run(&without)?.bytes_sent())
     } else {
@@ -131,7 +132,7 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
     } else {
         None
     };
-    let failover = match declared::failover(spec.name) {
+    let failover = match registry::system(spec.name).failover() {
         Some(failover) => failover.cost(spec, nodes, run)?,
         None => None,
     };

@@ -38,10 +38,10 @@ pub(crate) struct Args {
     /// End of the time range, in milliseconds of simulated time
     #[arg(long, value_name = "MS", value_parser = instant, allow_negative_numbers = true)]
     to: Option<Time>,
-    /// The instant of `stage-svg` or `figure-html`, in milliseconds of simulated time; by default the link's moment, or else the end of the run or the figure's own instant
+    /// The moment that `stage-svg` or `figure-html` shows, in milliseconds of simulated time. The default is the moment in the link. If the link has none, `stage-svg` shows the end of the run, and `figure-html` shows the figure's key moment
     #[arg(long, value_name = "MS", value_parser = instant, allow_negative_numbers = true)]
     at: Option<Time>,
-    /// Fit a figure to a slide or to an A4 column, or say which time range would fit
+    /// Fit the picture to a slide or to an A4 column. If the picture does not fit, the command says which time range would
     #[arg(long, value_parser = sizes())]
     size: Option<Size>,
     /// For `figure-html`: the address of the Quorumscope page that runs the figure

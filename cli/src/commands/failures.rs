@@ -5,9 +5,9 @@ use super::link::Page;
 use super::{Outcome, limits, print, style};
 use console::{Alignment, measure_text_width, pad_str};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::OutcomeKind;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_export::Size;
 use quorumscope_export::link::{ENGINE, LinkExtras, fragment};
 use quorumscope_model::edit::variation::{Variation, apply_variation};
@@ -22,22 +22,22 @@ const STRIP: usize = 30;
 pub(crate) struct Args {
     #[command(flatten)]
     input: Input,
-    /// The server that fails, by its number; by default the leader, or else server 0
+    /// The number of the server that fails. The default is the leader, or server 0 if there is no leader
     #[arg(long, value_name = "NUMBER")]
     node: Option<u16>,
-    /// Add a column: a system such as raft, two such as raft,paxos, or a change such as nodes:7
+    /// Add a column for comparison. Give a system (raft), two systems (raft,paxos), or a change of the scenario (nodes:7)
     #[arg(long, value_name = "SYSTEM")]
     beside: Option<String>,
-    /// Print JSON, in which each row has its link
+    /// Print JSON, with a link to the run of each row
     #[arg(long, group = "format")]
     json: bool,
     /// Print CSV
     #[arg(long, group = "format")]
     csv: bool,
-    /// Print a figure in SVG
+    /// Print the table as an SVG picture
     #[arg(long, group = "format")]
     svg: bool,
-    /// Lay the figure out for a slide or for an A4 column; by default, for a page of notes
+    /// Lay the picture out for a slide or for an A4 column. The default layout is for a page of notes
     #[arg(long, conflicts_with_all = ["json", "csv"], requires = "svg", value_parser = super::export::sizes())]
     size: Option<Size>,
     #[command(flatten)]

@@ -15,18 +15,18 @@ use quorumscope_export::source::with_line_feeds;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-const HELP: &str = "A figure is a picture inside a link to the live figure:
+const HELP: &str = "In Markdown, a figure is a preview image inside a link to the live simulation:
   [![SENTENCE](figures/scaling.svg)](https://example.org/quorumscope/?preset=scaling&figure)
 
-This command makes such a line from ![](LINK), and draws its picture into the folder `figures` beside the note. A sentence that you have written stays. No picture is replaced: an edited link gets a new one.";
+This command turns each ![](LINK) into such a line, and saves the image in the folder `figures` beside the Markdown file. If you have written the sentence yourself, the command keeps it. No image file is ever overwritten: after you edit a link, the command writes a new file.";
 
 #[derive(clap::Args)]
 #[command(after_help = HELP)]
 pub(crate) struct Args {
-    /// Markdown files in UTF-8 of at most 16 MiB, or folders of them
+    /// Markdown files, or folders that contain them. Each file must be in UTF-8 and at most 16 MiB long
     #[arg(required = true)]
     notes: Vec<PathBuf>,
-    /// Change nothing, and exit with status 1 if something is outdated or cannot be compared
+    /// Change nothing, and exit with status 1 if a figure is outdated or cannot be compared
     #[arg(long)]
     check: bool,
     #[command(flatten)]

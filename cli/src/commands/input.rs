@@ -27,7 +27,7 @@ pub(super) const EXCERPT: &str = "\n  | ";
 pub(crate) struct Input {
     #[command(flatten)]
     source: Source,
-    /// For the system own: the main JavaScript file, with those that it imports, or a folder; repeat it to add more
+    /// For the system `own`: the program's main JavaScript file, or a folder with the program. Imported files are included. Repeat the option to add more files
     #[arg(long, value_name = "FILE")]
     code: Vec<PathBuf>,
 }
@@ -38,7 +38,7 @@ struct Source {
     /// A file, a link, or - for standard input
     #[arg(value_parser = wildcards::one)]
     scenario: Option<String>,
-    /// A preset by its name; `quorumscope presets` lists them
+    /// The name of a preset. `quorumscope presets` lists the names
     #[arg(long, value_name = "NAME", value_parser = named(), hide_possible_values = true)]
     preset: Option<&'static Preset>,
 }

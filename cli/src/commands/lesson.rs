@@ -19,13 +19,13 @@ use std::process::ExitCode;
 pub(crate) enum Command {
     /// Print a lesson to start from: a template, or a copy of a chapter
     New {
-        /// The chapter to copy, by name or number; `quorumscope chapters` lists them
+        /// The name or number of the chapter to copy. `quorumscope chapters` lists the chapters
         #[arg(long, value_name = "CHAPTER")]
         from: Option<String>,
     },
-    /// Run every claim, figure and solution of lessons over many seeds, and report by line
+    /// Test a lesson's claims, computed values and solutions with many seeds, and report each problem with its line number
     Check(check::Args),
-    /// Print a step's text with its figures filled in, or the values of queries on its runs
+    /// Print a step's text with its computed values filled in, or evaluate queries on the step's runs
     Show(show::Args),
     /// Test a program against a lab, as the page does
     Test(test::Args),
@@ -46,10 +46,10 @@ pub(crate) enum Command {
 /// Whether a link holds a lesson's key.
 #[derive(clap::Args)]
 pub(crate) struct Key {
-    /// Leave out the key and the explanations even without a keyword: `check` grades the answers
+    /// Leave out the answer key and the explanations, even if you set no keyword. Use `check` to grade the answers
     #[arg(long)]
     withhold: bool,
-    /// Keep the key and the explanations despite a keyword, for practice with feedback
+    /// Keep the answer key and the explanations even if you set a keyword, so that students can practise with feedback
     #[arg(long, conflicts_with = "withhold")]
     practice: bool,
 }

@@ -21,7 +21,7 @@ pub(crate) struct Args {
     /// The system to simulate
     #[arg(value_parser = system::named(), ignore_case = true)]
     system: &'static Spec,
-    /// For the system own: the scenario of a lab, with its starter program
+    /// For the system `own`: print the scenario of this lab, with its starter program
     #[arg(long, value_name = "NAME", value_parser = PossibleValuesParser::new(labs::names()))]
     lab: Option<String>,
     /// The file format

@@ -28,19 +28,19 @@ use std::process::ExitCode;
 pub(crate) struct Args {
     #[command(flatten)]
     input: Input,
-    /// Override the scenario's random seed: a number, any text, or "random" (the report gives the seed used)
+    /// Override the scenario's random seed with a number, any text, or "random". The report says which seed was used
     #[arg(long, value_name = "SEED", value_parser = seed)]
     seed: Option<u64>,
-    /// Print a summary for people; the default on a terminal
+    /// Print a readable summary. This is the default on a terminal
     #[arg(long, group = "format")]
     summary: bool,
-    /// Print the report as JSON; the default in a pipe or a file
+    /// Print the report as JSON. This is the default when the output goes to a pipe or a file
     #[arg(long, group = "format")]
     json: bool,
     /// Print the events as JSON Lines instead of the report
     #[arg(long, group = "format")]
     trace: bool,
-    /// For the system own: print the servers' console to standard error
+    /// For the system `own`: print the servers' console output to standard error
     #[arg(long)]
     log: bool,
     #[command(flatten)]

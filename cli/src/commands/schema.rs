@@ -8,7 +8,7 @@ use std::process::ExitCode;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// Cover only this system; omit it for all systems
+    /// Print the schema for this system only. The default is all systems
     #[arg(value_parser = system::named(), ignore_case = true)]
     system: Option<&'static Spec>,
 }

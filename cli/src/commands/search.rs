@@ -8,11 +8,11 @@ use super::workers::Workers;
 use super::{Outcome, interrupt, limits, output, print, style};
 use crate::parallel::in_order;
 use crate::reference;
+use quorumscope_engine::registry;
 use quorumscope_exploration::search::{
     Counterexample, Coverage, Finding, RUNS_PER_TRIAL, Search, Shrinking, Trial,
 };
 use quorumscope_export::link::{ENGINE, LinkExtras, fragment};
-use quorumscope_systems::removable_rules;
 use serde_json::Value;
 use std::ops::ControlFlow;
 use std::process::ExitCode;
@@ -29,25 +29,25 @@ const MAX_RUNS: u64 = 1_000_000_000_000;
 pub(crate) struct Args {
     #[command(flatten)]
     input: Input,
-    /// The property to violate, guaranteed or not; by default, any that the system claims
+    /// The property to violate, whether or not it is guaranteed. By default, the search tries every property that the system claims
     #[arg(long, value_name = "NAME")]
     property: Option<String>,
     /// Ignore the violations that theory allows under a run's settings and faults
     #[arg(long)]
     guaranteed_only: bool,
-    /// Stop searching after this time, and shrinking after as long again; without it and `--runs`, search for 10
+    /// Stop searching after this many seconds. Simplifying a counterexample may take as long again. Without `--seconds` and `--runs`, the search lasts 10 seconds
     #[arg(long, value_name = "N", value_parser = seconds, conflicts_with = "shard")]
     seconds: Option<Duration>,
-    /// Stop after this many runs; the result is then the same on any number of threads
+    /// Stop after this many runs. The result then does not depend on the number of threads
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_RUNS))]
     runs: Option<u64>,
-    /// Change the fault model, as in `byzantine=2,partitions=no`
+    /// Change which faults the search may inject, as in `byzantine=2,partitions=no`
     ///
     /// `crashes`, `byzantine` and `state-loss` take a number of nodes. `loss`, `delays`,
     /// `duplication`, `partitions`, `clocks`, `membership` and `pauses` take `yes` or `no`.
     #[arg(long, value_name = "CLASS=LIMIT", value_delimiter = ',', value_parser = limit)]
     faults: Vec<(String, Value)>,
-    /// Continue after a counterexample, and print one line for each
+    /// Continue after a counterexample, and print one line for each counterexample
     #[arg(long)]
     all: bool,
     #[command(flatten)]
@@ -81,7 +81,8 @@ impl Args {
             return Err("--shard needs --runs, the number of runs of all shards together".into());
         }
         let (scenario, main) = self.input.read_with_main()?;
-        let mut search = Search::new(&scenario).against(removable_rules(scenario.spec.name));
+        let mut search =
+            Search::new(&scenario).against(registry::system(scenario.spec.name).removable());
         search.guaranteed_only = self.guaranteed_only;
         let mut document = search.to_value();
         document["property"] = self.property.clone().into();
@@ -226,7 +227,7 @@ impl Args {
     ) -> Result<(), String> {
         let finding = Finding::from_value(finding).map_err(|problem| problem.to_string())?;
         let (shrinking, is_minimal) = self.shrink(search, &finding);
-        let rules = removable_rules(search.scenario.spec.name);
+        let rules = registry::system(search.scenario.spec.name).removable();
         // The explanation takes one more run, for which a user who has pressed Ctrl-C may not wait.
         let is_urgent = interrupt::requested() && search.scenario.spec.is_programmable();
         let example = (!is_urgent).then(|| shrinking.counterexample().explained(rules));

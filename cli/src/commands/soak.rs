@@ -15,16 +15,16 @@ pub(crate) struct Args {
     /// Which scenarios to generate, and which properties to check
     #[arg(value_enum, default_value = "safety")]
     plan: Plan,
-    /// The system to test; omit it to test each that the plan supports in turn
+    /// The system to test. By default, every system that the plan supports is tested in turn
     #[arg(long, value_name = "SYSTEM", value_parser = system())]
     system: Option<&'static Spec>,
-    /// With `given`: draw all settings together, inject no fault, and require liveness
+    /// With the plan `given`: choose all settings at random, inject no faults, and require liveness
     #[arg(long)]
     no_faults: bool,
-    /// With `given`: turn the audit on, and make any number of nodes Byzantine
+    /// With the plan `given`: turn the audit on, and make any number of nodes Byzantine
     #[arg(long, conflicts_with = "no_faults")]
     audit: bool,
-    /// With `given`: limit the bandwidth, and require that a light load is served despite a fault
+    /// With the plan `given`: limit the bandwidth, and require that a light load is served despite a fault
     #[arg(long, conflicts_with_all = ["no_faults", "audit"])]
     light_load: bool,
     /// Number of scenarios to generate
@@ -78,11 +78,14 @@ impl Args {
         of.retain(|spec| !audit || is_offered(spec));
         of.retain(|spec| !light_load || has_sizes(spec.workload));
         let threads = available_parallelism().map_or(1, |count| count.get() as u64);
-        let failure = match no_faults {
-            true => fault_free::search(&of, from, seeds, threads),
-            false if audit => audited::search(&of, from, seeds, threads),
-            false if light_load => light_load::search(&of, from, seeds, threads),
-            false => search(plan, &of, from, seeds, threads),
+        let failure = if no_faults {
+            fault_free::search(&of, from, seeds, threads)
+        } else if audit {
+            audited::search(&of, from, seeds, threads)
+        } else if light_load {
+            light_load::search(&of, from, seeds, threads)
+        } else {
+            search(plan, &of, from, seeds, threads)
         };
         if let Some(failure) = failure {
             eprintln!("scenario {}: {}", failure.seed, failure.says);

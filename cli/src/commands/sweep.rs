@@ -8,15 +8,16 @@ use super::workers::Workers;
 use super::{Outcome, interrupt, output, print, style};
 use crate::parallel::in_order;
 use quorumscope_engine::base::problem::Problem;
-use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::declarations::metric::Metric;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_exploration::sweep::{
     DEFAULT_SEEDS, Execution, MAX_EVENTS, Results, Row, Status, Sweep, written,
 };
 use quorumscope_export::Size;
 use quorumscope_export::sweep::{Figure, csv_header, csv_line, link, usual_metric};
-use quorumscope_systems::closed_forms;
+use quorumscope_systems::FrontEndFields;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -31,17 +32,17 @@ const FLUSH_EVERY: Duration = Duration::from_millis(200);
 pub(crate) struct Args {
     #[command(flatten)]
     input: Input,
-    /// A field and its values, as in `n=3,5,7` or `loss=0..30:5`; up to four
+    /// A field and its values, as in `n=3,5,7` or `loss=0..30:5`. Repeat the option for up to four fields
     ///
     /// A field is a link parameter, or a path in the scenario such as `latency.max_ms`.
     /// A range includes its end, and its step is 1 unless given. A list may hold numbers, ranges,
-    /// names, `true` and `false`. A field without values gets a range around its present value.
+    /// names, `true` and `false`. If you give no values, the sweep uses a range around the field's current value.
     #[arg(long, value_name = "FIELD=VALUES", required = true)]
     vary: Vec<String>,
-    /// Runs for each combination, with the scenario's seed and those after it
+    /// The number of runs for each combination of values. The runs use consecutive seeds, starting with the scenario's seed
     #[arg(long, value_name = "N", default_value_t = DEFAULT_SEEDS)]
     seeds: u64,
-    /// A metric of the system, or `violations`; by default all. A chart shows the first
+    /// A metric of the system, or `violations`. The default is all metrics. A chart shows only the first metric
     #[arg(long, value_name = "NAME", value_delimiter = ',')]
     metric: Vec<String>,
     /// Print a chart as SVG in place of the table
@@ -50,13 +51,13 @@ pub(crate) struct Args {
     /// Print a link that opens the sweep in the page, and run nothing
     #[arg(long, group = "chart", conflicts_with = "shard")]
     link: bool,
-    /// Draw two fields as a heat map, even if the second has few values
+    /// Draw two fields as a heat map, even if the second field has few values
     #[arg(long, requires = "chart")]
     heat_map: bool,
     /// The title of the chart; by default, the name of the system
     #[arg(long, value_name = "TEXT", requires = "chart")]
     title: Option<String>,
-    /// Fit the SVG to a slide or to an A4 column, on white
+    /// Fit the SVG to a slide or to an A4 column, with a white background
     #[arg(long, value_parser = sizes(), requires = "svg", conflicts_with = "link")]
     size: Option<Size>,
     #[command(flatten)]
@@ -119,7 +120,7 @@ impl Args {
     }
 
     fn chart(&self, sweep: &Sweep) -> Result<(), String> {
-        let forms = closed_forms(sweep.scenario().spec.name);
+        let forms = registry::system(sweep.scenario().spec.name).closed_forms();
         let mut results = Results::new(sweep, forms).map_err(|problem| refusal(&problem))?;
         let metric: &Metric = match sweep.metrics().first() {
             Some(first) if !self.metric.is_empty() => first,

@@ -23,7 +23,7 @@ impl Threads {
 pub(crate) struct Workers {
     #[command(flatten)]
     threads: Threads,
-    /// Do only the K-th of N consecutive parts of the work, K from 1 to N
+    /// Split the work into N consecutive parts, and do only part K, counted from 1
     #[arg(long, value_name = "K/N", value_parser = shard)]
     pub(super) shard: Option<Shard>,
 }

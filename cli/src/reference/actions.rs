@@ -13,22 +13,22 @@ const EXAMPLES: &str = include_str!("actions.jsonl");
 const NOTES: &[(&str, &str)] = &[
     (
         "restart",
-        "`lost_writes` requires `\"keeps\": \"stale\"`. The service and gossip can undo only \
-         their latest writes, and warn of more. Without `old_messages`, every message \
-         sent to the node before the restart is lost, as with TCP. One that arrives while the node \
-         is down is always lost.",
+        "`lost_writes` requires `\"keeps\": \"stale\"`. The service and gossip systems can undo only \
+         their latest writes, and give a warning if you ask for more. Without `old_messages`, every \
+         message that was sent to the node before the restart is lost, as with TCP. A message that \
+         arrives while the node is down is always lost.",
     ),
     (
         "omit",
-        "Only pBFT, HotStuff, Hadoop and the generals deliver corrupted messages; elsewhere `checksum: false` gets a warning. `checksum` requires `\"cause\": \"corruption\"`. `capacity` and `service_ms` must be given \
-         together, and exclude `per_mille`, `peer` and `kinds`.",
+        "Only pBFT, HotStuff, Hadoop and the generals deliver corrupted messages; in other systems, `checksum: false` gets a warning. `checksum` requires `\"cause\": \"corruption\"`. `capacity` and `service_ms` must be given \
+         together, and cannot be combined with `per_mille`, `peer` or `kinds`.",
     ),
     (
         "tamper",
         "`extra_ms` is required with `\"how\": \"delay\"`, and rejected otherwise. \
-         `quorumscope run --trace` shows the message numbers. A message that is held back, or waits \
-         behind one, is in flight, and its delay is added after the wait. One in a receive buffer \
-         has already arrived.",
+         `quorumscope run --trace` shows the message numbers. A message that is held back, or that waits \
+         behind such a message, still counts as in flight, and the extra delay is added after the \
+         wait. A message in a receive buffer has already arrived.",
     ),
     (
         "slow",
@@ -36,14 +36,14 @@ const NOTES: &[(&str, &str)] = &[
     ),
     (
         "pause",
-        "The node's clock runs on, and its work stands still. Of overlapping pauses, the \
-         last to end sets the order. An action that would make it take a step \
-         meanwhile gets a warning. A restart does not end the pause.",
+        "The node's clock keeps running, but its work stops. If pauses overlap, the pause that ends \
+         last decides whether the node first handles its messages or its timers. An action that would \
+         make the paused node take a step gets a warning. A restart does not end the pause.",
     ),
     (
         "drift",
-        "`ppm` is in parts per million: 50000 is 5 % fast. Timers that are running follow the \
-         clock when the drift begins and when it ends.",
+        "`ppm` is in parts per million: 50000 is 5 % fast. When the drift begins or ends, the timers \
+         that are already running change their speed with the clock.",
     ),
     (
         "corrupt",
@@ -51,13 +51,14 @@ const NOTES: &[(&str, &str)] = &[
     ),
     (
         "dictate",
-        "With `from` and without `message`, that node is Byzantine from now on, and lies in its next \
+        "If you give `from` but not `message`, that node becomes Byzantine, and lies in its next \
          matching message to `to`. Its other messages go out unchanged. A second action that matches \
-         the false message changes it further. A node with the behaviour `puppet` holds its messages \
-         back instead, and the action takes the held one with this number, or else the first that \
-         matches `from`, `kinds`, `view` and `sequence`.",
+         the false message changes that message further. A node with the behaviour `puppet` holds its \
+         messages back instead. The action then applies to the held message with the number \
+         `message`, or else to the first held message that matches `from`, `kinds`, `view` and \
+         `sequence`.",
     ),
-    ("event", "`to` and `recipients` exclude each other."),
+    ("event", "Give either `to` or `recipients`, but not both."),
 ];
 
 /// Symbolic node names, which are resolved when the action runs, with their meanings.
@@ -70,7 +71,7 @@ pub(crate) const NODE_WORDS: [(&str, &str); 4] = [
 
 /// The actions that a system accepts.
 pub fn accepted(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
-    actions::of(spec)
+    actions::accepted_by(spec)
 }
 
 /// The fields of an action that a system accepts: not every system has keys, or stores values.

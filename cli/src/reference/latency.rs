@@ -116,7 +116,7 @@ pub(crate) const MODELS: &[Model] = &[
             Field::required(
                 "round_trip_ms",
                 FieldType::Matrix,
-                "The round-trip time from the row's region to the column's. Required unless all \
+                "The round-trip time from the region of the row to the region of the column. Required unless all \
                  regions are built in.",
             )
             .or("built in"),

@@ -2,13 +2,13 @@
 
 use quorumscope_engine::model::removable::{self, RemovableRule};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::language::t;
-use quorumscope_systems::removable_rules;
 
 /// The protocol rule that the setting `broken: name` disables.
 pub(crate) fn find(spec: &Spec, name: &str) -> Option<&'static RemovableRule> {
-    let mut rules = removable_rules(spec.name).iter();
+    let mut rules = registry::system(spec.name).removable().iter();
     rules.find(|rule| rule.name == name)
 }
 
@@ -46,11 +46,10 @@ pub fn fields(spec: &Spec, rule: &RemovableRule) -> Vec<(&'static str, String)> 
 #[must_use]
 pub fn introduction() -> String {
     format!(
-        "The values of the setting `{}`, which runs the protocol without one of its rules. Each \
-         lists that rule with its `term`, which the setting accepts too, \
-         a property that can then be violated, and a hint for violating it. A \
-         `setup` gives the scenario fields under which the rule matters, and a `bug` is a report \
-         of this mistake in a real system.",
+        "The setting `{}` runs the protocol without one of its rules. Each value below gives the \
+         rule, a property that can be violated without the rule, and a hint on how to violate that \
+         property. The setting also accepts the rule's `term`. A `setup` gives the scenario fields \
+         under which the rule matters, and a `bug` is a report of this mistake in a real system.",
         removable::SETTING
     )
 }

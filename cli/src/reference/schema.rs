@@ -9,9 +9,9 @@ mod script;
 mod types;
 
 use super::parameters::default_value;
-use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::scenario::top_level;
 use quorumscope_engine::text::language::t;
 use quorumscope_systems as systems;
@@ -74,7 +74,7 @@ pub fn of(specs: &[&'static Spec]) -> Value {
         json!({ "anyOf": Value::from_iter(specs.iter().map(|it| link_words::presets(it))) });
     schema["properties"]["preset"] = types::described(
         link_words::or_description(presets),
-        "The scenario that the other fields change, or else the entry of this one in the gallery.",
+        "The name of a preset, which the other fields then change. In a preset's own file, this field describes the preset instead.",
     );
     schema["$schema"] = "http://json-schema.org/draft-07/schema#".into();
     schema["title"] = "Quorumscope scenario".into();

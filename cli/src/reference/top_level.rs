@@ -26,29 +26,29 @@ pub(crate) const MAIN_FIELDS: [(&str, &str); 17] = [
     ("latency", "The one-way delay of messages."),
     (
         "fifo",
-        "Whether channels are FIFO: from one node to another, a message arrives at the later of its \
-         own time and its predecessor's arrival. A lost message delays nothing. Default: false, \
-         unless the system needs such channels.",
+        "Whether messages from one node to another arrive in the order in which they were sent \
+         (FIFO). A message that would overtake an earlier one waits for it, unless the earlier \
+         message is lost. Default: false, unless the system needs such channels.",
     ),
     (
         "processing_ms",
-        "How long a server takes to handle one received message. Others queue meanwhile. Default: 0.",
+        "How long a server takes to handle one received message. Other messages wait in a queue meanwhile. Default: 0.",
     ),
     (
         "bandwidth_mbit",
         "The bandwidth of a server's uplink in Mbit/s, in systems whose workload has `request_bytes`. \
-         It sends one copy of a message at a time. Default: unlimited.",
+         The uplink sends one copy of a message at a time. Default: unlimited.",
     ),
     ("workload", "The requests that clients issue."),
     ("settings", "The system's parameters, such as timeouts."),
     (
         "code",
-        "The JavaScript program of the system `own`: a text, or `main` and `files` by name.",
+        "The JavaScript program of the system `own`: either its source text, or an object with `main` and `files`.",
     ),
     ("script", "The faults and other actions to inject."),
     (
         "notes",
-        "A list of captions for moments of the run. Each has `at_ms` and `text`, and \
+        "A list of captions for moments of the run. Each note has `at_ms` and `text`, and \
          `pause: true` if playback should pause there.",
     ),
 ];

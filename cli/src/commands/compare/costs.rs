@@ -7,8 +7,9 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::metric::{THROUGHPUT, response_times};
 use quorumscope_engine::model::decision::DELAY;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::replay::trials;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::{timeouts, trials};
+use quorumscope_explain::outcome::timeouts;
 use serde_json::{Value, json};
 
 /// The requests in flight, unless a flag gives them.
@@ -20,16 +21,16 @@ const PATIENCE: u64 = 100;
 
 #[derive(Clone, Copy, Default, PartialEq, clap::Args)]
 pub(super) struct Costs {
-    /// How long a server takes to handle one message; this flag and the next three add throughput
+    /// How long a server takes to handle one message. This option and each of the next three add the throughput to the table
     #[arg(long, value_name = "MS")]
     processing_ms: Option<f64>,
-    /// The bandwidth of a server's uplink; adds the bytes of a decision and of a failover
+    /// The bandwidth of a server's uplink. With this option, the table also shows how many bytes a decision and a failover take
     #[arg(long, value_name = "MBIT")]
     bandwidth_mbit: Option<f64>,
     /// The size of a request
     #[arg(long, value_name = "BYTES", requires = "bandwidth_mbit")]
     request_bytes: Option<u32>,
-    /// The requests in flight while throughput is measured; 32 by default
+    /// The number of requests in flight while throughput is measured. The default is 32
     #[arg(long, value_name = "COUNT")]
     concurrency: Option<u32>,
 }

@@ -10,7 +10,7 @@ pub(crate) struct Args {
     /// Lesson or course files, or - for standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<String>,
-    /// How many seeds to try besides each step's own
+    /// How many seeds to try in addition to each step's own seed
     #[arg(long, value_name = "N", default_value_t = check::SEEDS, value_parser = clap::value_parser!(u32).range(..=10_000))]
     seeds: u32,
 }

@@ -12,10 +12,10 @@ pub(crate) struct Args {
     /// A lesson file, or - for standard input
     #[arg(value_parser = wildcards::one)]
     file: String,
-    /// Only the step with this number
+    /// Print only the step with this number
     #[arg(long, value_name = "N")]
     step: Option<usize>,
-    /// Print the value of this query instead of the text; may be repeated
+    /// Print the value of this query instead of the text. Repeat the option for several queries
     #[arg(
         long,
         value_name = "QUERY",

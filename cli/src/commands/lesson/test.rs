@@ -16,13 +16,13 @@ use std::rc::Rc;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// A built-in lab, named as for `new own --lab`; a lesson file or link; or - for standard input
+    /// The name of a built-in lab (as for `new own --lab`), a lesson file, a lesson's link, or - for standard input
     #[arg(value_parser = wildcards::one)]
     lab: String,
-    /// The JavaScript file that the lab asks for, with those that it imports, or a folder; repeat it to add more
+    /// The JavaScript file that the lab asks for, or a folder with the program. Imported files are included. Repeat the option to add more files
     #[arg(long, value_name = "FILE", required = true)]
     code: Vec<PathBuf>,
-    /// The number or name of the step, if several are labs
+    /// The number or name of the step to test, if the lesson has several labs
     #[arg(long, value_name = "STEP")]
     step: Option<String>,
     /// If the program fails, write the failing scenario to this file, as JSON
@@ -119,10 +119,12 @@ fn test(step: &Rc<Step>, attempt: &Scenario) -> Result<Report, String> {
 }
 
 fn save(output: &Destination, has_verdict: bool) -> Result<(), String> {
-    let extent = match has_verdict {
-        false => Extent::Missing,
-        true if interrupt::requested() => Extent::Partial,
-        true => Extent::Whole,
+    let extent = if !has_verdict {
+        Extent::Missing
+    } else if interrupt::requested() {
+        Extent::Partial
+    } else {
+        Extent::Whole
     };
     if !output.finish(extent)? {
         return Ok(());

@@ -20,16 +20,16 @@ pub(crate) struct Args {
     /// A lesson or course file, a built-in chapter by name or number, or `course` for all chapters
     #[arg(value_parser = wildcards::one)]
     lesson: String,
-    /// An export of your learning management system, a list of names or ids, or - for standard input
+    /// A class list exported from your learning management system, a list of names or IDs, or - for standard input
     #[arg(value_parser = wildcards::one)]
     class_list: String,
-    /// Your course keyword; give `check` the same one
+    /// Your course keyword. Give the same keyword to `check` later
     #[arg(long, value_name = "WORD")]
     keyword: String,
     /// The URL of a Quorumscope page, used as the links' prefix
     #[arg(long, value_name = "ADDRESS")]
     page: Option<String>,
-    /// The path of your file from that page: the links then name it, and do not contain it
+    /// The path at which you host the lesson file, relative to the page. The links then refer to that file instead of containing the lesson
     #[arg(long, value_name = "PATH", conflicts_with = "withhold")]
     hosted: Option<String>,
     /// Leave out the columns of the answer key, for a mail merge

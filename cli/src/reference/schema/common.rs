@@ -72,7 +72,7 @@ fn names() -> Value {
 }
 
 fn notes() -> Value {
-    let when = "When it appears, in milliseconds of simulated time.";
+    let when = "When the note appears, in milliseconds of simulated time.";
     let pause = with_default(json!({ "type": "boolean" }), false);
     let caption = text(1, Note::MAX_CHARACTERS);
     let fields = properties([

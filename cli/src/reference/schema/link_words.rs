@@ -3,15 +3,15 @@
 use super::types::{described, integer, list, one_of, properties};
 use super::{Properties, reference};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::top_level;
 use quorumscope_engine::text::language::t;
 use quorumscope_export::link::field_of;
-use quorumscope_systems::presets_of;
 use serde_json::{Value, json};
 
 /// The names of a system's presets.
 pub(super) fn presets(spec: &Spec) -> Value {
-    match presets_of(spec.name) {
+    match registry::system(spec.name).presets() {
         [] => false.into(),
         all => json!({ "enum": Value::from_iter(all.iter().map(|it| it.name)) }),
     }
@@ -43,7 +43,7 @@ pub(super) fn of(spec: &'static Spec, fields: &Value) -> Properties {
         let nodes = json!({ "anyOf": [integer(0, u16::MAX.into()), list(reference("node"), 0)] });
         let nodes = described(
             nodes,
-            "The Byzantine nodes: how many, from the first, or a list.",
+            "The Byzantine nodes: either a list of nodes, or their number, counted from the first server that can be Byzantine.",
         );
         let names = one_of(
             spec.behaviours
@@ -52,7 +52,7 @@ pub(super) fn of(spec: &'static Spec, fields: &Value) -> Properties {
         );
         let attack = described(
             json!({ "enum": Value::from_iter(spec.behaviours.iter().map(|it| it.name)) }),
-            "A behaviour for `f` servers, with the occasion that it needs.",
+            "A Byzantine behaviour for `f` servers. The clients, settings and faults that the behaviour needs are added too.",
         );
         let behaviour = described(names, "What the Byzantine nodes do.");
         all.extend(properties([

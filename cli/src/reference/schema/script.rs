@@ -15,11 +15,11 @@ use serde_json::{Value, json};
 /// Defines `action`: any action that one of these systems accepts.
 pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definitions) {
     let start = with_default(ms(), 0);
-    let says = "When it happens, in milliseconds of simulated time.";
+    let says = "When the action happens, in milliseconds of simulated time.";
     definitions.define("action.at_ms", described(start, says));
-    let says = "When it ends; later than at_ms. Default: never.";
+    let says = "When the action ends, which must be later than at_ms. Default: never.";
     definitions.define("action.until_ms", described(ms(), says));
-    let says = "Whether it waits for a leader that it names, and moves if its node is removed.";
+    let says = "If true, an action that names the leader waits until there is a leader, and an action whose node is removed moves to another node.";
     let flag = with_default(json!({ "type": "boolean" }), false);
     definitions.define("action.must_act", described(flag, says));
     let mut cases = Vec::new();
@@ -75,18 +75,17 @@ fn fields(
     definitions: &mut Definitions,
 ) -> Properties {
     let field = |parameter: &Parameter| {
-        let schema = match depends_on_system(parameter) {
-            true => json!({}),
-            false
-                if owner.starts_with("action.")
-                    && matches!(
-                        parameter.value_type,
-                        ParameterType::Node(_) | ParameterType::NodeOrAll
-                    ) =>
-            {
-                json!({ "anyOf": [types::of(spec, parameter), types::list(reference("node"), 1)] })
-            }
-            false => types::of(spec, parameter),
+        let schema = if depends_on_system(parameter) {
+            json!({})
+        } else if owner.starts_with("action.")
+            && matches!(
+                parameter.value_type,
+                ParameterType::Node(_) | ParameterType::NodeOrAll
+            )
+        {
+            json!({ "anyOf": [types::of(spec, parameter), types::list(reference("node"), 1)] })
+        } else {
+            types::of(spec, parameter)
         };
         let schema = types::annotated(schema, parameter, parameters);
         let shared = definitions.share(&format!("{owner}.{}", parameter.name), schema);

@@ -78,10 +78,12 @@ fn argument(arg: &Arg) -> [String; 3] {
     let shown = arg.get_action().takes_values() && !arg.is_hide_default_value_set();
     let defaults = arg.get_default_values().iter().filter(|_| shown);
     let defaults: Vec<_> = defaults.map(|value| value.to_string_lossy()).collect();
-    let default = match defaults.is_empty() {
-        true if arg.is_required_set() => "**required**".into(),
-        true => String::new(),
-        false => code(defaults.join(",")),
+    let default = if !defaults.is_empty() {
+        code(defaults.join(","))
+    } else if arg.is_required_set() {
+        "**required**".into()
+    } else {
+        String::new()
     };
     let meaning = format!("{}.{}", help(arg.get_help()), possible_values(arg));
     [code(arg), default, meaning]
@@ -130,15 +132,15 @@ fn findings() -> String {
         ),
         (
             Finding::NotReproduced,
-            "The run misses the goal, or refutes an answer that is claimed to be right. Exit status 1.",
+            "The run misses the goal, or shows that an answer is wrong although the code claims that it is right. Exit status 1.",
         ),
         (
             Finding::OtherVersion,
-            "The run misses the goal, but another version of Quorumscope made the run or the code. `--gradebook` leaves its student out, unless you add `--import-other-versions`.",
+            "The run misses the goal, but another version of Quorumscope made the run or the code. `--gradebook` leaves this student out, unless you add `--import-other-versions`.",
         ),
         (
             Finding::Claimed,
-            "A prediction, or a goal without its run: there is nothing to replay.",
+            "The step is a prediction, or a goal that was submitted without its run, so there is nothing to replay.",
         ),
         (
             Finding::Unknown,

@@ -4,9 +4,10 @@ use super::markdown::{banner, code, codes, commas, plain, section, table};
 use super::{actions, assert_current, parameters, rules, specs, states};
 use quorumscope::reference::removable;
 use quorumscope_engine::fault::Behaviour;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::removable::RemovableRule;
 use quorumscope_engine::model::spec::{Choice, Spec};
+use quorumscope_engine::primitives::membership::Membership;
+use quorumscope_engine::registry;
 use quorumscope_engine::text::template::capital;
 use quorumscope_systems::{self as systems, System};
 
@@ -23,8 +24,8 @@ pub(super) fn index() -> String {
         ]
     };
     banner("This page is generated from the registry of systems")
-        + "# Systems\n\nA system's page has its idea, three runs to try and what is simplified, and \
-           then its rules. Its reference lists the settings, properties and presets. \
+        + "# Systems\n\nEach system has a page that explains the idea, suggests three runs to try, says what is \
+           simplified, and lists the rules. The system's reference lists the settings, properties and presets. \
            [Sources](../guides/sources.md) says which citations were checked.\n\n"
         + table(
             ["system", "`protocol`", "summary", "settings and presets"],
@@ -145,7 +146,7 @@ fn removable_rules(spec: &Spec) -> String {
             .collect();
         format!("### `{}`: {}\n\n{fields}\n", rule.name, plain(rule.title))
     };
-    let rules = systems::removable_rules(spec.name);
+    let rules = registry::system(spec.name).removable();
     let link = rules.first().map(|rule| {
         format!(
             " In a link: `?protocol={}&broken={}`.",
