@@ -15,5 +15,6 @@ pub mod situation;
 pub mod space_time;
 pub mod staleness;
 pub mod stays;
+mod titles;
 pub mod verdict;
 pub mod voters;

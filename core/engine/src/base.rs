@@ -2,6 +2,8 @@
 
 pub mod copy_on_write;
 pub(crate) mod distributions;
+pub mod fnv;
+pub(crate) mod interning;
 pub mod json;
 pub mod persistent_list;
 pub mod persistent_map;

@@ -1,7 +1,6 @@
 //! What a system declares for viewers: presets, metrics, charts, experiments and closed forms.
 //!
-//! No trace depends on these. A system lists them in its [`System`](crate::registry::System) and
-//! its [`Extras`](crate::registry::Extras).
+//! No trace depends on these. A system lists them in its [`System`](crate::registry::System).
 
 pub mod account;
 pub mod attack;
@@ -15,7 +14,6 @@ pub mod demo;
 pub mod experiment;
 pub mod facts;
 pub mod failover;
-pub mod ignored;
 pub mod lesson;
 pub mod log_format;
 pub mod meaning;

@@ -16,6 +16,8 @@ pub mod check;
 #[forbid(unsafe_code)]
 pub mod declarations;
 #[forbid(unsafe_code)]
+pub mod drawing;
+#[forbid(unsafe_code)]
 pub mod fault;
 #[forbid(unsafe_code)]
 pub mod model;
@@ -23,7 +25,11 @@ pub mod model;
 pub mod network;
 #[forbid(unsafe_code)]
 pub mod outcome;
+#[forbid(unsafe_code)]
+pub mod primitives;
 pub mod registry;
+#[forbid(unsafe_code)]
+pub mod replay;
 #[forbid(unsafe_code)]
 pub mod scenario;
 #[forbid(unsafe_code)]

@@ -1,10 +1,9 @@
-//! What systems use to explain their runs, and replays within a budget. The crate
-//! `quorumscope-explain` builds outcomes and stories from these.
+//! What a system supplies to explain its runs: its explainer, the picture of a reason, and the
+//! measures of its work and its timeouts.
+//!
+//! The crate `quorumscope-explain` builds outcomes and stories from these.
 
 pub mod explainer;
 pub mod figure;
-pub mod replay;
-pub mod slices;
 pub mod timeouts;
-pub mod trials;
 pub mod work;

@@ -1,11 +1,20 @@
-//! Replays a run to read its events, in bounded memory.
+//! Runs a scenario again, to answer what the run at hand cannot tell.
+//!
+//! A run is a pure function of its scenario, so a second run can recover events that the first did
+//! not keep. This module reads those events in bounded memory. [`trials`] runs changed scenarios
+//! within a budget, [`ignored`] finds the inputs that have no effect, and [`slices`] divides long
+//! computations so that the page stays responsive.
 
-use super::slices::pause;
-use super::trials::SLICE;
+pub mod ignored;
+pub mod slices;
+pub mod trials;
+
 use crate::scenario::Scenario;
 use crate::trace::{Event, event_index};
 use crate::world::{World, open};
+use slices::pause;
 use std::ops::ControlFlow;
+use trials::SLICE;
 
 /// How many events may pile up before they are discarded.
 const MAX_KEPT: usize = 1 << 14;

@@ -4,6 +4,10 @@
 //! (both in script order), and then queue entries in the order in which they were scheduled.
 //! Traces, hashes and links depend on it.
 //!
+//! The modules below this one know a run only as a [`World`]. [`Spec::bare`] connects a protocol to
+//! the simulation, and this module also implements those methods of `dyn World` that are generic or
+//! that only some downloads need.
+//!
 //! The engine is compiled once; only `nodes::typed`, `nodes::effect_sink`, `visuals` and half of
 //! `messages::absorb` are instantiated for each protocol.
 
@@ -22,8 +26,9 @@ mod visuals;
 
 use crate::model::omission::Probe;
 use crate::model::protocol::Protocol;
+use crate::model::spec::Spec;
 use crate::scenario::Scenario;
-use crate::world::World;
+use crate::world::{Start, World};
 use nodes::Nodes;
 use nodes::typed::TypedNodes;
 use run::Run;
@@ -39,49 +44,40 @@ struct Simulation {
     open: OpenNodes,
 }
 
-/// The factory for runs of a system; all code instantiated for its protocol is behind it.
-#[derive(Clone, Copy)]
-pub struct Start {
-    open: OpenNodes,
-}
-
-/// The factory for protocol `P`: the value of a system's
-/// [`Spec::start`](crate::model::spec::Spec::start).
-#[must_use]
-pub const fn start<P: Protocol>() -> Start {
-    Start {
-        open: TypedNodes::<P>::open,
-    }
-}
-
-impl Start {
-    /// Opens a run of a scenario.
-    pub fn run(self, scenario: &Scenario) -> Box<dyn World> {
-        Box::new(Simulation::new(
-            &scenario.clone().with_node_names(),
-            self.open,
-        ))
-    }
-
-    /// Opens a run whose nodes notify `probe` when they skip a disabled protocol rule.
-    pub fn probed(self, scenario: &Scenario, probe: &Rc<dyn Probe>) -> Box<dyn World> {
-        let scenario = &scenario.clone().with_node_names();
-        Box::new(Simulation {
-            run: Run::new(scenario),
-            nodes: (self.open)(scenario, Some(probe)),
-            open: self.open,
-        })
+impl Spec {
+    /// A minimal spec: a name, a state machine, and defaults for everything else.
+    ///
+    /// Chain the builder methods to it: `Spec::bare::<P>("…").title("…").roles(…)`.
+    #[must_use]
+    pub const fn bare<P: Protocol>(name: &'static str) -> Self {
+        let start = Start {
+            open: |scenario, probe| Simulation::start(scenario, probe, TypedNodes::<P>::open),
+        };
+        Self::with_defaults(name, start)
     }
 }
 
 impl Simulation {
-    /// A run that has not begun.
-    fn new(scenario: &Scenario, open: OpenNodes) -> Self {
-        Self {
+    /// Starts a run. Inlining would copy this function into the download of every system.
+    #[inline(never)]
+    fn start(
+        scenario: &Scenario,
+        probe: Option<&Rc<dyn Probe>>,
+        open: OpenNodes,
+    ) -> Box<dyn World> {
+        let scenario = &scenario.clone().with_node_names();
+        Box::new(Self {
             run: Run::new(scenario),
-            nodes: open(scenario, None),
+            nodes: open(scenario, probe),
             open,
-        }
+        })
+    }
+
+    /// Starts a run whose internals a test can read.
+    #[cfg(feature = "test-support")]
+    fn for_test(scenario: &Scenario) -> Box<Self> {
+        let world: Box<dyn std::any::Any> = crate::world::open(scenario);
+        world.downcast().expect("every system starts a simulation")
     }
 }
 
@@ -99,14 +95,14 @@ pub fn single_node<P: crate::model::protocol::Protocol>(
     let context = NodeContext::new(id, scenario, nodes::typed::settings::<P>(scenario));
     (
         context,
-        Moment::new((0, 0), Rng::new(scenario.seed, Stream::Nodes), id, 0),
+        Moment::new(0, 0, Rng::new(scenario.seed, Stream::Nodes), id, 0),
     )
 }
 
 /// The most timer slots that a run has in use until an instant.
 #[cfg(feature = "test-support")]
 pub fn peak_timer_slots(scenario: &Scenario, until: crate::base::time::Time) -> usize {
-    let mut world = Simulation::new(scenario, scenario.spec.start.open);
+    let mut world = Simulation::for_test(scenario);
     world.run_until(until, u64::MAX);
     world.run.state.timers.peak_len()
 }
@@ -114,7 +110,7 @@ pub fn peak_timer_slots(scenario: &Scenario, until: crate::base::time::Time) -> 
 /// The most bytes that the event queue takes in a run, and the most messages that are in flight.
 #[cfg(feature = "test-support")]
 pub fn peak_queue_size(scenario: &Scenario) -> (usize, usize) {
-    let mut world = Simulation::new(scenario, scenario.spec.start.open);
+    let mut world = Simulation::for_test(scenario);
     let mut bytes = 0;
     let mut in_flight = 0;
     while !world.run_until(crate::base::time::Time::NEVER, 100) {

@@ -1,6 +1,6 @@
 //! User-facing text: translation, sentence templates and display names.
 
-pub mod display_names;
+mod display_names;
 pub mod language;
 pub mod lines;
 pub mod template;

@@ -6,7 +6,8 @@
 use crate::base::time::{Span, Time};
 use crate::check::property::PropertyStatus;
 use crate::fault::FaultInjection;
-use crate::model::protocol::{Facts, Kind, NodeDetails, NodeId, NodeSummary};
+use crate::model::omission::Probe;
+use crate::model::protocol::{Kind, NodeDetails, NodeId, NodeSummary, StateFields};
 use crate::network::Impairment;
 use crate::scenario::Scenario;
 use crate::trace::annotation::TimedAnnotation;
@@ -16,7 +17,21 @@ use crate::trace::{DropReason, EventId, MessageId, Transit};
 use std::any::Any;
 use std::rc::Rc;
 
-pub use crate::simulation::{Start, start};
+/// Starts a run whose nodes report to a probe, if one is given.
+type OpenRun = fn(&Scenario, Option<&Rc<dyn Probe>>) -> Box<dyn World>;
+
+/// The factory for runs of a system; all code instantiated for its protocol is behind it.
+#[derive(Clone, Copy)]
+pub struct Start {
+    pub(crate) open: OpenRun,
+}
+
+impl Start {
+    /// Opens a run whose nodes notify `probe` when they skip a disabled protocol rule.
+    pub fn probed(self, scenario: &Scenario, probe: &Rc<dyn Probe>) -> Box<dyn World> {
+        (self.open)(scenario, Some(probe))
+    }
+}
 
 /// What has become of a script action that has begun.
 #[derive(Clone, Copy, Debug)]
@@ -135,7 +150,7 @@ pub struct Snapshot {
 /// Starts a run of a scenario at time zero.
 #[must_use]
 pub fn open(scenario: &Scenario) -> Box<dyn World> {
-    scenario.spec.start.run(scenario)
+    (scenario.spec.start.open)(scenario, None)
 }
 
 /// All requests issued so far, grouped by node.
@@ -180,8 +195,8 @@ pub trait World: Any {
     /// A node's full observable state; for an equivocating node, that of its first instance.
     fn details(&self, node: NodeId) -> NodeDetails;
 
-    /// Only the `Facts` part of a node's observable state, which can be much cheaper to compute.
-    fn facts(&self, node: NodeId) -> Facts;
+    /// Only the `StateFields` part of a node's observable state, which can be much cheaper to compute.
+    fn facts(&self, node: NodeId) -> StateFields;
 
     /// A node's current status: its faults, queues, load and clock.
     fn node_status(&self, node: NodeId) -> NodeStatus;

@@ -78,6 +78,8 @@ fn adapted(path: &str, original: &str, name: &Name) -> Result<String> {
     let mut text = original
         .replace("quorumscope_core::engine::", "quorumscope_engine::")
         .replace("model::knob::", "model::parameter::")
+        .replace("model::membership::", "primitives::membership::")
+        .replace("model::stage::", "drawing::stage::")
         .replace(
             "\"protocol\": \"echo\"",
             &format!("\"protocol\": \"{name}\""),

@@ -11,14 +11,14 @@ use crate::{t, text};
 #[derive(Clone, Copy, Debug)]
 pub struct Need {
     /// The input.
-    pub input: Input,
+    pub input: ScenarioInput,
     /// The conditions, of which one is enough.
     pub any: &'static [Condition],
 }
 
 /// What has a [`Need`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Input {
+pub enum ScenarioInput {
     /// The setting with this name.
     Setting(&'static str),
     /// The rule with this name, as the value of `broken`.
@@ -28,9 +28,9 @@ pub enum Input {
     Paths(&'static [&'static str]),
 }
 
-impl Input {
+impl ScenarioInput {
     /// Whether it is this field with this value. The `prefix` is that of an action or of `cast`.
-    pub(super) fn is(self, prefix: &str, name: &str, value: &Value) -> bool {
+    pub(crate) fn is(self, prefix: &str, name: &str, value: &Value) -> bool {
         let is_meant = |path: &&str| {
             let rest = path.strip_prefix(prefix);
             match (rest.and_then(|rest| rest.strip_prefix(name)), value) {
@@ -49,7 +49,7 @@ impl Input {
 }
 
 const fn need(paths: &'static [&'static str], any: &'static [Condition]) -> Need {
-    let input = Input::Paths(paths);
+    let input = ScenarioInput::Paths(paths);
     Need { input, any }
 }
 
@@ -105,7 +105,7 @@ pub const LIMITED_BANDWIDTH: &[Condition] = &[Condition::When(
 )];
 
 /// The needs of every workload that has the field in their condition.
-pub(super) const OF_WORKLOADS: &[Need] = &[
+pub(crate) const OF_WORKLOADS: &[Need] = &[
     need(&["gap_ms"], &[Condition::Is("arrivals", &["closed"])]),
     need(&["zipf_per_mille"], &[Condition::AtLeast("keys", 2)]),
     need(
@@ -125,7 +125,7 @@ pub(super) const OF_WORKLOADS: &[Need] = &[
 ];
 
 /// The needs of the actions that all systems share.
-pub(super) const OF_ACTIONS: &[Need] = &[
+pub(crate) const OF_ACTIONS: &[Need] = &[
     need(
         &["wear.main_role"],
         &[Condition::When(
@@ -157,7 +157,7 @@ pub(super) const OF_ACTIONS: &[Need] = &[
 ];
 
 /// A setting, a workload parameter or a role's node count, by name.
-pub(super) fn lookup(scenario: &Scenario, name: &str) -> Option<Value> {
+pub(crate) fn lookup(scenario: &Scenario, name: &str) -> Option<Value> {
     let given = (scenario.settings.0.get(name)).or_else(|| scenario.workload.0.get(name));
     let mut roles = scenario.membership.role_ranges();
     let mut count = || roles.find(|(role, _)| role.plural == name);
@@ -166,7 +166,7 @@ pub(super) fn lookup(scenario: &Scenario, name: &str) -> Option<Value> {
 
 impl Condition {
     /// Whether it holds for an input with this value.
-    pub(super) fn holds(self, scenario: &Scenario, input: &Value) -> bool {
+    pub(crate) fn holds(self, scenario: &Scenario, input: &Value) -> bool {
         let is_on = |name| match lookup(scenario, name) {
             None | Some(Value::Flag(false) | Value::Number(0)) => false,
             Some(Value::Span(span)) => span.0 > 0,
@@ -216,7 +216,7 @@ impl Condition {
 
 impl Need {
     /// Why an input is ignored in a scenario that meets none of the conditions.
-    pub(super) fn reason(&self, scenario: &Scenario) -> String {
+    pub(crate) fn reason(&self, scenario: &Scenario) -> String {
         match self.any {
             [Condition::When(_, sentence)] => t(sentence).into(),
             [Condition::Never(why)] => t!("No effect: {why}.", why = t(why)),

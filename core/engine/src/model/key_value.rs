@@ -2,11 +2,10 @@
 
 use crate::fault::{FaultInjection, names};
 use crate::model::parameter::{Args, Parameter, Value};
-use crate::model::protocol::Op;
 use crate::model::spec::Spec;
 use crate::model::workload;
+use crate::primitives::operation::WrittenValue;
 use crate::scenario::Scenario;
-use std::fmt;
 
 /// The names of the first keys; the others are numbered.
 const KEYS: [&str; 3] = ["x", "y", "z"];
@@ -63,31 +62,6 @@ impl Scenario {
     }
 }
 
-impl Op {
-    /// This call with an argument. That also replaces the lower half of its random bits, on which
-    /// the traces of stored links depend.
-    pub(crate) const fn with_argument(self, argument: u32) -> Self {
-        Self {
-            random_bits: self.random_bits >> 32 << 32 | argument as u64,
-            argument: Some(argument),
-            ..self
-        }
-    }
-}
-
-/// The value of a write.
-///
-/// Nodes store and send a write's identity: its client and request number. Each identity stands for
-/// one value, which the script gives or the run numbers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum WrittenValue {
-    /// A whole number.
-    Number(i64),
-    /// A text.
-    Text(&'static str),
-}
-
 impl WrittenValue {
     /// The maximum length of a text, in characters.
     pub const MAX_CHARACTERS: usize = 16;
@@ -99,24 +73,6 @@ impl WrittenValue {
             Value::Number(number) => Some(Self::Number(*number)),
             Value::Name(text) => Some(Self::Text(text)),
             _ => None,
-        }
-    }
-}
-
-impl fmt::Display for WrittenValue {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Number(number) => number.fmt(f),
-            Self::Text(text) => text.fmt(f),
-        }
-    }
-}
-
-impl From<WrittenValue> for serde_json::Value {
-    fn from(value: WrittenValue) -> Self {
-        match value {
-            WrittenValue::Number(number) => number.into(),
-            WrittenValue::Text(text) => text.into(),
         }
     }
 }

@@ -4,11 +4,12 @@
 //! forms, query links, random scenarios and shrinking all iterate over parameters, so a new parameter
 //! needs only its declaration.
 
+use crate::base::interning::interned;
 use crate::base::setters::setters;
 use crate::base::time::Span;
 use crate::model::protocol::NodeId;
+use crate::primitives::membership::NodeFilter;
 use litemap::LiteMap;
-use std::sync::{Mutex, PoisonError};
 
 /// The declaration of one parameter.
 #[derive(Clone, Copy, Debug)]
@@ -191,19 +192,6 @@ pub enum DefaultValue {
     Of(fn(&Args) -> Value),
 }
 
-/// Which nodes a parameter accepts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NodeFilter {
-    /// Any node.
-    Any,
-    /// Nodes whose role can be made Byzantine.
-    Corruptible,
-    /// Nodes whose role can be made Byzantine and is not a pure client.
-    Serving,
-    /// Nodes whose role issues requests.
-    Requesting,
-}
-
 /// The type of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ParameterType {
@@ -318,17 +306,6 @@ impl Value {
     pub fn text(text: &str) -> Self {
         Self::Name(interned(text))
     }
-}
-
-/// Interns a string: each distinct text is stored once and never freed.
-pub(crate) fn interned(text: &str) -> &'static str {
-    static SORTED: Mutex<Vec<&'static str>> = Mutex::new(Vec::new());
-    let mut known = SORTED.lock().unwrap_or_else(PoisonError::into_inner);
-    let place = known.partition_point(|other| *other < text);
-    if known.get(place) != Some(&text) {
-        known.insert(place, text.to_owned().leak());
-    }
-    known[place]
 }
 
 /// Values by parameter name; omitted parameters are absent unless a default was filled in.

@@ -8,165 +8,36 @@
 //! the simulation; a [`Signed`] body needs the signer's own [`NodeContext`]; a set of [`Voters`]
 //! accepts only authenticated senders. So no protocol code can forge a certificate, only omit it.
 
-use crate::base::time::{Span, Time};
-use crate::model::membership::Membership;
+use crate::base::time::Time;
+use crate::drawing::stage::{MainValue, Observer, RingSource, Staging};
 use crate::model::parameter::Args;
 use crate::model::sizes::{HEADER, Sizes};
 use crate::model::spec::Spec;
-use crate::model::stage::{Observer, Principal, RingSource, Staging};
-use serde::Serialize;
+use crate::primitives::membership::Membership;
 use std::any::Any;
-use std::fmt::{self, Debug};
+use std::fmt::Debug;
 use std::rc::Rc;
 
 pub use crate::model::node_view::{
-    Cell, Facts, NodeDetails, NodeSummary, Votes, counted, op_names, value_name,
+    LogSlot, NodeDetails, NodeSummary, StateFields, Votes, counted, op_names, value_name,
 };
 pub use crate::model::voters::Voters;
-pub use claim::{Claim, Command, Results};
+pub use crate::primitives::claim::{Claim, Command, Results};
+pub use crate::primitives::label::{About, Label};
+pub use crate::primitives::node::{DiskState, NodeId};
+pub use crate::primitives::operation::Op;
+pub use crate::primitives::rule::Rule;
 pub use context::{AuthenticatedSender, NodeContext, Signed};
 pub use effects::{Effect, Effects, Out};
 pub use moment::Moment;
-pub use names::{Kind, Rule};
+pub use names::Kind;
 pub use scripted::ScriptedEvent;
 
-mod claim;
 mod context;
 mod effects;
 mod moment;
 mod names;
 mod scripted;
-
-/// A node's ID: servers are 0..n, and clients follow.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[serde(transparent)]
-pub struct NodeId(pub u16);
-
-impl NodeId {
-    /// This node's index in per-node lists.
-    #[must_use]
-    pub const fn index(self) -> usize {
-        self.0 as usize
-    }
-}
-
-impl fmt::Display for NodeId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.0)
-    }
-}
-
-/// One operation of one client: its name is `c<client>#<number>`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Op {
-    /// The client that issues it.
-    pub client: NodeId,
-    /// Its timestamp: increases with each request of that client, from 1.
-    pub number: u32,
-    /// Whether it is read-only.
-    pub read: bool,
-    /// The operation type: an index into [`Spec::operation_types`].
-    #[serde(skip)]
-    pub verb: u8,
-    /// Its key, if operations have keys.
-    #[serde(skip)]
-    pub key: u32,
-    /// Its service time on a machine of normal speed, if the system models work.
-    #[serde(skip)]
-    pub work: Span,
-    /// Random bits fixed per operation. To make a random choice for it, mix them with a value that
-    /// identifies the choice.
-    #[serde(skip)]
-    pub random_bits: u64,
-    /// Distinguishes operations that a Byzantine client gave the same number; 0 for a correct
-    /// client.
-    #[serde(skip)]
-    pub variant: u8,
-    /// A bit mask of those of the first sixteen nodes that cannot authenticate the request; 0 for a
-    /// correct client.
-    #[serde(skip)]
-    pub unverified_by: u16,
-    /// Which of its client's identities issues it; 0 unless the workload has a `concurrency`.
-    #[serde(skip)]
-    pub identity: u16,
-    /// The argument that the script gave to this call, in a system whose calls take one.
-    #[serde(skip)]
-    pub argument: Option<u32>,
-}
-
-impl Op {
-    /// How many nodes, from ID 0, [`Op::unverified_by`] can mark.
-    pub const MARKED: u16 = 16;
-
-    /// An operation without key, service time or random bits, for tests and simple uses.
-    #[must_use]
-    pub const fn plain(client: NodeId, number: u32, read: bool) -> Self {
-        Self {
-            client,
-            number,
-            read,
-            verb: read as u8,
-            key: 0,
-            work: Span::ZERO,
-            random_bits: 0,
-            variant: 0,
-            unverified_by: 0,
-            identity: 0,
-            argument: None,
-        }
-    }
-
-    /// The key of its client and identity. A session has one request outstanding at a time.
-    #[inline]
-    #[must_use]
-    pub fn session(&self) -> u32 {
-        u32::from(self.client.0) << 16 | u32::from(self.identity)
-    }
-
-    /// Whether `node` can authenticate the request as its client's.
-    #[must_use]
-    pub const fn verified_by(&self, node: NodeId) -> bool {
-        node.0 >= Self::MARKED || self.unverified_by >> node.0 & 1 == 0
-    }
-}
-
-impl fmt::Display for Op {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "c{}#{}", self.client, self.number)?;
-        match self.variant {
-            0 => Ok(()),
-            other => write!(f, "{}", char::from(b'a' + other.min(25))),
-        }
-    }
-}
-
-/// The protocol-independent header of a message: view, sequence number and digest.
-///
-/// To put anything else into these fields, write a named encoder with its decoder beside it. The
-/// encoding is part of the trace, so it cannot change.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Label {
-    /// View, round or term.
-    pub view: u32,
-    /// Sequence number or slot; for a client's request, its number.
-    pub sequence: u64,
-    /// The digest of the value that it refers to; 0 is the null request or none.
-    pub digest: u64,
-}
-
-/// How to interpret the [`Label`] of a message kind or a rule.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum About {
-    /// A client's request; the label's sequence number is the client's request number.
-    Request,
-    /// A sequence number in a view.
-    Number,
-    /// The state after executing up to a sequence number, in any view.
-    State,
-    /// A view, and no sequence number.
-    View,
-}
 
 /// A message of a protocol.
 pub trait Message: Clone + Debug + 'static {
@@ -265,19 +136,6 @@ impl<P: Protocol> Clone for Input<'_, P> {
 
 impl<P: Protocol> Copy for Input<'_, P> {}
 
-/// What a restarted node finds on its disk.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DiskState {
-    /// All writes survive.
-    Everything,
-    /// All but this many of its most recent writes.
-    AllBut(u32),
-    /// Its latest saved image of this name, such as a checkpoint.
-    Image(&'static str),
-    /// An empty disk.
-    Nothing,
-}
-
 /// A fast path for message delivery; returns whether it handled the message.
 ///
 /// It may do so only if [`Protocol::step`] would emit no effect, and must then make the same state
@@ -308,9 +166,9 @@ pub trait Protocol: Clone + Debug + 'static {
     /// `None`, the reason counts the requests instead.
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = |_| None;
 
-    /// The principal value of a node's card, which it keeps at any size; with `None`, the first row.
+    /// The main value of a node's card, which it keeps at any size; with `None`, the first row.
     /// The page asks for that of every node in every frame.
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> = |_, _| None;
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> = |_, _| None;
 
     /// The votes that each node counts. A system that has these gets round nodes, with a ring for
     /// each round of votes, and a node's card opens only when the node is selected.
@@ -394,7 +252,7 @@ pub trait Protocol: Clone + Debug + 'static {
     }
 
     /// Only `NodeDetails::facts`. Override it to avoid building the logs of thousands of nodes.
-    fn facts(&self) -> Facts {
+    fn facts(&self) -> StateFields {
         self.details().facts
     }
 

@@ -5,6 +5,7 @@
 
 mod actions;
 mod builder;
+mod display_names;
 mod words;
 
 use crate::base::problem::Problem;
@@ -13,16 +14,16 @@ use crate::base::setters::setters;
 use crate::base::time::Span;
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::Property;
+use crate::drawing::illustration::{Illustrate, NodePanel, Stays};
+use crate::drawing::schematic::Schematic;
+use crate::drawing::stage::{Card, Hue, Values};
 use crate::fault::{Behaviour, Fault};
 use crate::model::decision::Decision;
-use crate::model::illustration::{Illustrate, NodePanel, Stays};
-use crate::model::membership::{Membership, Role};
-use crate::model::node_view::Cell;
+use crate::model::node_view::LogSlot;
 use crate::model::parameter::{self, Args, Parameter, ParameterType, ValidationError, Value};
 use crate::model::programmable::Programmable;
 use crate::model::protocol::{About, Kind, Label, NodeId, Rule};
-use crate::model::schematic::Schematic;
-use crate::model::stage::{Card, Hue, Values};
+use crate::primitives::membership::{Membership, Role};
 use crate::scenario::Scenario;
 use crate::text;
 use crate::text::template::Fields;
@@ -141,7 +142,7 @@ pub struct Spec {
     /// The diagram label for a `Claim::Reached`, given its index into `Spec::stages`.
     pub mark: fn(u8, Label) -> Option<String>,
     /// The cuts that diagrams draw, if it records any.
-    pub cuts: Option<Cuts>,
+    pub cuts: Option<CutDefinition>,
     /// The intervals that diagrams draw as bars, such as stays in a critical section.
     pub stays: Option<Stays>,
     /// The values that its messages state, if they can conflict.
@@ -245,7 +246,7 @@ pub enum Focus {
 
 /// How to find the cuts of a run in its trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Cuts {
+pub struct CutDefinition {
     /// The index into `Spec::stages` that a node reports when it records its state. The
     /// `Label::view` of that report identifies the cut.
     pub stage: u8,
@@ -400,7 +401,7 @@ impl Spec {
 
     /// The stage of a slot; `None` until a value is accepted.
     #[must_use]
-    pub fn stage(&self, cell: &Cell) -> Option<&'static Stage> {
+    pub fn stage(&self, cell: &LogSlot) -> Option<&'static Stage> {
         self.stages.get(usize::from(cell.stage?))
     }
 

@@ -1,7 +1,6 @@
 //! What a system supplies to explain the outcomes of its runs.
 
-use super::figure::{Figure, VoteTable};
-use super::slices::Sliced;
+use super::figure::{Figure, VoteCounts};
 use super::timeouts::Timeout;
 use super::work;
 use crate::analysis::operations::Operations;
@@ -9,6 +8,7 @@ use crate::analysis::requests::{are_abandoned, unissued, waiting_clients};
 pub use crate::analysis::voters::Electorate;
 use crate::check::property::{Property, Witness};
 use crate::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
+use crate::replay::slices::Sliced;
 use crate::scenario::Scenario;
 use crate::t;
 use crate::text::template::{Fields, say};
@@ -215,7 +215,7 @@ impl Reason {
     /// The reason for a violation in which two values each got a quorum. Row `k` of the table holds
     /// the votes for value `k`; who is in both quorums tells why.
     #[must_use]
-    pub fn two_quorums(world: &dyn World, fact: String, table: VoteTable) -> Self {
+    pub fn two_quorums(world: &dyn World, fact: String, table: VoteCounts) -> Self {
         let table = table.marking_overlap(t!("in both quorums"));
         let quorums = [0, 1].map(|value| table.rows[value].voters_for(value));
         let mut correct = table.marked.clone();

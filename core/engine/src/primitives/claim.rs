@@ -1,6 +1,8 @@
 //! `Claim`, which a node reports to the property checkers, and operator commands to a cluster.
 
-use super::{Label, NodeId, Op};
+use super::label::Label;
+use super::node::NodeId;
+use super::operation::Op;
 use crate::base::time::Span;
 use smallvec::SmallVec;
 use std::rc::Rc;

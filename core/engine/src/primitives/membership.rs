@@ -1,9 +1,9 @@
 //! Cluster membership: the roles of a system and the number of nodes in each.
 
+use crate::base::interning::interned;
 use crate::base::setters::setters;
-use crate::model::parameter::{NodeFilter, interned};
-use crate::model::protocol::NodeId;
-use crate::{t, text};
+use crate::primitives::node::NodeId;
+use crate::text;
 use std::ops::Range;
 
 /// The most roles that a system may have.
@@ -104,14 +104,36 @@ impl Role {
         }
     }
 
-    /// A count with the role's noun: `1 replica`, `4 replicas`.
+    /// What one node is called in a sentence: `load balancer`.
     #[must_use]
-    pub fn counted(&self, count: u16) -> String {
-        match count {
-            1 => format!("1 {}", t(self.noun())),
-            many => format!("{many} {}", t(self.nouns())),
-        }
+    pub fn noun(&self) -> &'static str {
+        self.shown.map_or(self.name, |name| name.one)
     }
+
+    /// What several are called in a sentence: `load balancers`.
+    #[must_use]
+    pub fn nouns(&self) -> &'static str {
+        self.shown.map_or(self.plural, |name| name.many)
+    }
+
+    /// The prefix of a node's number in its short name: `LB`.
+    #[must_use]
+    pub fn prefix(&self) -> String {
+        (self.shown).map_or_else(|| self.letter.into(), |name| name.prefix.into())
+    }
+}
+
+/// Which nodes a parameter accepts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NodeFilter {
+    /// Any node.
+    Any,
+    /// Nodes whose role can be made Byzantine.
+    Corruptible,
+    /// Nodes whose role can be made Byzantine and is not a pure client.
+    Serving,
+    /// Nodes whose role issues requests.
+    Requesting,
 }
 
 /// The position of a role's nodes in the layout.
@@ -252,13 +274,6 @@ impl Membership {
     /// The entries of the scenario's field `request_names`, each with its request's number.
     pub fn request_names(&self) -> impl Iterator<Item = (u64, &'static str)> + use<> {
         (1..).zip(self.request_names.lines())
-    }
-
-    /// The same as they are shown: those of the presets have translations.
-    pub fn shown_request_names(&self) -> impl Iterator<Item = (u64, String)> + use<> {
-        // The context keeps an author's name from being taken for a word of the page.
-        let shown = |name| crate::text::language::t(&format!("request name\u{4}{name}")).into();
-        (self.request_names()).map(move |(number, name)| (number, shown(name)))
     }
 
     /// Replaces the names that the system gives to unnamed nodes, one per line.
@@ -466,13 +481,6 @@ impl Membership {
             (Some(role), None) => (role.noun(), role.nouns()),
             _ => (text!("node"), text!("nodes")),
         }
-    }
-
-    /// What a node is called in a sentence: `replica 2`, or its given name.
-    #[must_use]
-    pub fn name(&self, node: NodeId) -> String {
-        let numbered = || format!("{} {node}", t(self.role(node).noun()));
-        self.given_name(node).map_or_else(numbered, String::from)
     }
 
     /// What a node is called where its role is clear: `2`, or its given name.

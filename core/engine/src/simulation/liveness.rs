@@ -4,17 +4,12 @@ use super::nodes::Nodes;
 use super::run::{Run, State};
 use crate::base::sorted;
 use crate::base::time::{Span, Time};
-use crate::check::assumptions::{FaultEffect, effect};
 use crate::check::common_properties::Unbounded;
 use crate::check::property::Reachability;
-use crate::fault::Family;
-use crate::model::parameter::{ParameterType, Value};
+use crate::model::parameter::ParameterType;
 use crate::model::protocol::NodeId;
-use crate::model::sizes::{SIGNATURE, SIGNED, Sizes};
-use crate::model::workload::has_sizes;
 use crate::network::Network;
 use crate::network::latency::Latency;
-use crate::scenario::Scenario;
 use crate::simulation::nodes::state::NodeState;
 use std::ops::Range;
 
@@ -52,48 +47,6 @@ impl Reachability for Uptimes<'_> {
         let since = self.since(&mut reached, count)?;
         let own = &self.nodes[node.index()];
         (is_honest && own.up && self.network.has_normal_timing()).then(|| since.max(own.up_since))
-    }
-}
-
-/// How long all requests that can be in flight occupy one server, if that load is light: it would
-/// take at most a third of the server's time even if the shortest timer repeated all of it.
-///
-/// For each request, a server may handle two messages from each node, and send each server the
-/// request and a vote of every server. It may also have to prove its whole log window, with a
-/// certificate from each server. Faults that add messages, bunch them or change a node's speed can
-/// cause overload under any load.
-fn light_load(scenario: &Scenario) -> Option<Span> {
-    let adds_no_load = scenario.script.iter().all(|action| {
-        action.fault.family != Family::Byzantine
-            && !action.delivers_corruption(scenario.spec)
-            && matches!(effect(action), None | Some(FaultEffect::Loss))
-    });
-    let servers = u64::from(scenario.servers());
-    let multicast = |bytes: u64| match scenario.bandwidth_kbit() {
-        Some(rate) => Span(bytes.saturating_mul(servers * 8000) / u64::from(rate)).min(Span::MAX),
-        None => Span::ZERO,
-    };
-    let request = multicast(Sizes::of(scenario).requests(1) + servers * SIGNED);
-    let in_flight = u64::from(scenario.clients()) * u64::from(scenario.concurrency());
-    let load = (request + scenario.queue_allowance()).times(in_flight.max(1));
-    let is_hasty =
-        |value: &Value| matches!(value, Value::Span(timer @ Span(1..)) if timer.0 / 3 < load.0);
-    let window = scenario
-        .settings
-        .number("window")
-        .unwrap_or(0)
-        .unsigned_abs();
-    (adds_no_load
-        && has_sizes(scenario.spec.workload)
-        && !scenario.settings.0.values().any(is_hasty))
-    .then(|| load + multicast(window * servers * servers * SIGNATURE))
-}
-
-impl Scenario {
-    /// The part of a wait in queues that counts as latency. Under a light load, that is what the
-    /// load explains: a longer queue is the protocol's own doing.
-    pub(crate) fn excused_wait(&self, wait: Span) -> Span {
-        light_load(self).map_or(wait, |it| it.min(wait))
     }
 }
 

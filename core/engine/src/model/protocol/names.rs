@@ -1,8 +1,8 @@
-//! The kinds of message and the rules of a protocol, as reports and captions name them.
+//! The kinds of message of a protocol, as reports and captions name them.
 
 use super::About;
 use crate::base::setters::setters;
-use crate::model::stage::Hue;
+use crate::drawing::stage::Hue;
 use serde::Serialize;
 
 /// A message type, with its names for the UI and reports.
@@ -31,7 +31,7 @@ pub struct Kind {
     /// Its colour, if not the usual one for its place among the kinds.
     #[serde(skip)]
     pub hue: Option<Hue>,
-    /// Its shape likewise, as the place of the kind that usually has it, or as [`CROSS`](crate::model::shape::CROSS).
+    /// Its shape likewise, as the place of the kind that usually has it, or as [`CROSS`](crate::drawing::shape::CROSS).
     #[serde(skip)]
     pub shape: Option<u8>,
 }
@@ -84,45 +84,5 @@ impl Kind {
     #[must_use]
     pub const fn titled(self, title: &'static str) -> Self {
         Self { title, ..self }
-    }
-}
-
-/// A rule of a protocol, as its source states it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Rule {
-    /// A short name that never changes, such as `prepared`.
-    pub name: &'static str,
-    /// The narration when a node applies it: a template for
-    /// [`say`](crate::text::template::say). `{who}` is the node; `{slot}`, `{round}` and
-    /// `{op}` come from the label. In a voting system, `{quorum}` is the quorum size, `{prepares}`
-    /// one fewer, and `{weak}` is f + 1.
-    #[serde(rename = "says")]
-    pub description: &'static str,
-    /// Paper and section.
-    pub source: &'static str,
-    /// How to interpret its label.
-    pub about: About,
-    /// Whether it is narrated for beginners; `{who}` may then be several nodes.
-    #[serde(rename = "news")]
-    pub narrated: bool,
-}
-
-impl Rule {
-    /// A rule to chain the builder methods to.
-    #[must_use]
-    pub const fn new(name: &'static str, about: About) -> Self {
-        Self {
-            name,
-            description: "",
-            source: "",
-            about,
-            narrated: false,
-        }
-    }
-
-    setters! {
-        description: &'static str,
-        source: &'static str,
-        narrated: bool,
     }
 }

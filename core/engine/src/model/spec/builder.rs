@@ -1,8 +1,8 @@
 //! Builds a [`Spec`] in a constant expression.
 
 use super::{
-    ArgumentCheck, Choice, Cuts, Focus, Machine, NodeNames, Sentences, Stage, Uses, ValueHue, Verb,
-    WRITE_AND_READ, Words, default_machine,
+    ArgumentCheck, Choice, CutDefinition, Focus, Machine, NodeNames, Sentences, Stage, Uses,
+    ValueHue, Verb, WRITE_AND_READ, Words, default_machine,
 };
 use crate::base::problem::Problem;
 use crate::base::quorum::Quorums;
@@ -10,26 +10,23 @@ use crate::base::setters::setters;
 use crate::base::time::Span;
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::Property;
+use crate::drawing::illustration::{Illustrate, NodePanel, Stays};
+use crate::drawing::schematic::Schematic;
+use crate::drawing::stage::{Card, Values};
 use crate::fault::{Behaviour, Fault};
 use crate::model::decision::Decision;
-use crate::model::illustration::{Illustrate, NodePanel, Stays};
-use crate::model::membership::{Membership, Role};
 use crate::model::parameter::{Args, Parameter, ValidationError, Value};
 use crate::model::programmable::Programmable;
-use crate::model::protocol::{Kind, Label, NodeId, Protocol, Rule};
-use crate::model::schematic::Schematic;
+use crate::model::protocol::{Kind, Label, NodeId, Rule};
 use crate::model::spec::Spec;
-use crate::model::stage::{Card, Values};
 use crate::model::workload;
+use crate::primitives::membership::{Membership, Role};
 use crate::scenario::Scenario;
-use crate::world::{self, World};
+use crate::world::{Start, World};
 
 impl Spec {
-    /// A minimal spec: a name, a state machine, and defaults for everything else.
-    ///
-    /// Chain the builder methods to it: `Spec::bare::<P>("…").title("…").roles(…)`.
-    #[must_use]
-    pub const fn bare<P: Protocol>(name: &'static str) -> Self {
+    /// The defaults of every field, for [`Spec::bare`].
+    pub(crate) const fn with_defaults(name: &'static str, start: Start) -> Self {
         Self {
             name,
             title: name,
@@ -98,7 +95,7 @@ impl Spec {
             members_setting: None,
             programmable: None,
             labels: &[],
-            start: world::start::<P>(),
+            start,
         }
     }
 
@@ -219,7 +216,7 @@ impl Spec {
         default_timeout: fn(&str, &Args, Span) -> Option<Span>,
         value_name: fn(u64) -> Option<String>,
         mark: fn(u8, Label) -> Option<String>,
-        cuts: Option<Cuts>,
+        cuts: Option<CutDefinition>,
         stays: Option<Stays>,
         illustration: Option<Illustrate>,
         summary_rows: fn(&Card) -> usize,

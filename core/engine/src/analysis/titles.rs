@@ -1,0 +1,42 @@
+//! The translated titles of a system's properties, their violations and its rules.
+//!
+//! Verdicts and traces name these by identifiers that never change. The titles come from the
+//! system's declarations, and from the audit for the properties that the audit adds.
+
+use crate::audit::properties::{ACCOUNTABLE_SAFETY, NO_FALSE_ACCUSATION};
+use crate::base::table::lookup;
+use crate::model::spec::Spec;
+use crate::registry;
+use crate::text::language::t;
+use crate::text::template::capital;
+
+/// The titles of the properties that the audit adds, without their checkers.
+const AUDITED: &[(&str, &str)] = &[
+    (NO_FALSE_ACCUSATION.name, NO_FALSE_ACCUSATION.title),
+    (ACCOUNTABLE_SAFETY.name, ACCOUNTABLE_SAFETY.title),
+];
+
+impl Spec {
+    /// The translated title of a property, by its identifier: `Liveness` for `progress`.
+    #[must_use]
+    pub fn property_title(&self, name: &str) -> String {
+        let own = self.properties.iter().find(|own| own.name == name);
+        let title = own.map(|own| own.title).or_else(|| lookup(AUDITED, name));
+        capital(t(title.filter(|title| !title.is_empty()).unwrap_or(name)))
+    }
+
+    /// The translated name of a violation of a property: `Stale read` for `fresh`.
+    #[must_use]
+    pub fn violation(&self, property: &str) -> String {
+        match lookup(registry::system(self.name).violations(), property) {
+            Some(own) => t(own).into(),
+            None => crate::t!("{title} violated", title = self.property_title(property)),
+        }
+    }
+
+    /// The translated textbook term for a rule that traces record; its name if it has none.
+    #[must_use]
+    pub fn rule_term(&self, name: &'static str) -> &'static str {
+        lookup(registry::system(self.name).terms(), name).map_or(name, t)
+    }
+}

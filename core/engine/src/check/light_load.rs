@@ -1,0 +1,53 @@
+//! How much queueing the load of a scenario explains.
+//!
+//! Liveness guarantees count that much of a wait as latency, and blame the protocol for the rest.
+
+use super::assumptions::{FaultEffect, effect};
+use crate::base::time::Span;
+use crate::fault::Family;
+use crate::model::parameter::Value;
+use crate::model::sizes::{SIGNATURE, SIGNED, Sizes};
+use crate::model::workload::has_sizes;
+use crate::scenario::Scenario;
+
+/// How long all requests that can be in flight occupy one server, if that load is light: it would
+/// take at most a third of the server's time even if the shortest timer repeated all of it.
+///
+/// For each request, a server may handle two messages from each node, and send each server the
+/// request and a vote of every server. It may also have to prove its whole log window, with a
+/// certificate from each server. Faults that add messages, bunch them or change a node's speed can
+/// cause overload under any load.
+fn light_load(scenario: &Scenario) -> Option<Span> {
+    let adds_no_load = scenario.script.iter().all(|action| {
+        action.fault.family != Family::Byzantine
+            && !action.delivers_corruption(scenario.spec)
+            && matches!(effect(action), None | Some(FaultEffect::Loss))
+    });
+    let servers = u64::from(scenario.servers());
+    let multicast = |bytes: u64| match scenario.bandwidth_kbit() {
+        Some(rate) => Span(bytes.saturating_mul(servers * 8000) / u64::from(rate)).min(Span::MAX),
+        None => Span::ZERO,
+    };
+    let request = multicast(Sizes::of(scenario).requests(1) + servers * SIGNED);
+    let in_flight = u64::from(scenario.clients()) * u64::from(scenario.concurrency());
+    let load = (request + scenario.queue_allowance()).times(in_flight.max(1));
+    let is_hasty =
+        |value: &Value| matches!(value, Value::Span(timer @ Span(1..)) if timer.0 / 3 < load.0);
+    let window = scenario
+        .settings
+        .number("window")
+        .unwrap_or(0)
+        .unsigned_abs();
+    (adds_no_load
+        && has_sizes(scenario.spec.workload)
+        && !scenario.settings.0.values().any(is_hasty))
+    .then(|| load + multicast(window * servers * servers * SIGNATURE))
+}
+
+impl Scenario {
+    /// The part of a wait in queues that counts as latency. Under a light load, that is what the
+    /// load explains: a longer queue is the protocol's own doing.
+    pub(crate) fn excused_wait(&self, wait: Span) -> Span {
+        light_load(self).map_or(wait, |it| it.min(wait))
+    }
+}

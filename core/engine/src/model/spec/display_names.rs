@@ -1,0 +1,33 @@
+//! The names that people see for a system's choices, stages, timers and rounds.
+//!
+//! An identifier in a scenario, a link or a report never changes, so its declaration may give a
+//! better name. All names are English, and are translated where they are shown.
+
+use super::Spec;
+use crate::base::table::lookup;
+use crate::text::language::t;
+use crate::text::template::capital;
+
+impl Spec {
+    /// The translated label of a parameter's value: `Power of two choices` for `two-choices`.
+    #[must_use]
+    pub fn choice_label(&self, parameter: &str, value: &str) -> String {
+        let mut all = self.parameters.iter().chain(self.workload);
+        let own = all.find(|own| own.name == parameter);
+        let label = own.and_then(|own| lookup(own.labels, value));
+        capital(t(label.unwrap_or(value)))
+    }
+
+    /// The English name of a stage, a timer, a kind of work or a fact, by its identifier.
+    #[must_use]
+    pub fn word<'a>(&self, name: &'a str) -> &'a str {
+        let stage = self.stages.iter().find(|stage| stage.name == name);
+        (lookup(self.labels, name).or(stage.map(|stage| stage.title))).unwrap_or(name)
+    }
+
+    /// The English name of what its nodes enter: a round, unless the label `entered-round` says otherwise.
+    #[must_use]
+    pub fn entered_word(&self) -> Option<&'static str> {
+        lookup(self.labels, "entered-round").or(self.words.round)
+    }
+}

@@ -1,0 +1,132 @@
+//! The operations that clients request, and the values that they write.
+
+use super::node::NodeId;
+use crate::base::time::Span;
+use serde::Serialize;
+use std::fmt;
+
+/// One operation of one client: its name is `c<client>#<number>`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Op {
+    /// The client that issues it.
+    pub client: NodeId,
+    /// Its timestamp: increases with each request of that client, from 1.
+    pub number: u32,
+    /// Whether it is read-only.
+    pub read: bool,
+    /// The operation type: an index into
+    /// [`Spec::operation_types`](crate::model::spec::Spec::operation_types).
+    #[serde(skip)]
+    pub verb: u8,
+    /// Its key, if operations have keys.
+    #[serde(skip)]
+    pub key: u32,
+    /// Its service time on a machine of normal speed, if the system models work.
+    #[serde(skip)]
+    pub work: Span,
+    /// Random bits fixed per operation. To make a random choice for it, mix them with a value that
+    /// identifies the choice.
+    #[serde(skip)]
+    pub random_bits: u64,
+    /// Distinguishes operations that a Byzantine client gave the same number; 0 for a correct
+    /// client.
+    #[serde(skip)]
+    pub variant: u8,
+    /// A bit mask of those of the first sixteen nodes that cannot authenticate the request; 0 for a
+    /// correct client.
+    #[serde(skip)]
+    pub unverified_by: u16,
+    /// Which of its client's identities issues it; 0 unless the workload has a `concurrency`.
+    #[serde(skip)]
+    pub identity: u16,
+    /// The argument that the script gave to this call, in a system whose calls take one.
+    #[serde(skip)]
+    pub argument: Option<u32>,
+}
+
+impl Op {
+    /// How many nodes, from ID 0, [`Op::unverified_by`] can mark.
+    pub const MARKED: u16 = 16;
+
+    /// An operation without key, service time or random bits, for tests and simple uses.
+    #[must_use]
+    pub const fn plain(client: NodeId, number: u32, read: bool) -> Self {
+        Self {
+            client,
+            number,
+            read,
+            verb: read as u8,
+            key: 0,
+            work: Span::ZERO,
+            random_bits: 0,
+            variant: 0,
+            unverified_by: 0,
+            identity: 0,
+            argument: None,
+        }
+    }
+
+    /// The key of its client and identity. A session has one request outstanding at a time.
+    #[inline]
+    #[must_use]
+    pub fn session(&self) -> u32 {
+        u32::from(self.client.0) << 16 | u32::from(self.identity)
+    }
+
+    /// Whether `node` can authenticate the request as its client's.
+    #[must_use]
+    pub const fn verified_by(&self, node: NodeId) -> bool {
+        node.0 >= Self::MARKED || self.unverified_by >> node.0 & 1 == 0
+    }
+
+    /// This call with an argument. That also replaces the lower half of its random bits, on which
+    /// the traces of stored links depend.
+    pub(crate) const fn with_argument(self, argument: u32) -> Self {
+        Self {
+            random_bits: self.random_bits >> 32 << 32 | argument as u64,
+            argument: Some(argument),
+            ..self
+        }
+    }
+}
+
+impl fmt::Display for Op {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "c{}#{}", self.client, self.number)?;
+        match self.variant {
+            0 => Ok(()),
+            other => write!(f, "{}", char::from(b'a' + other.min(25))),
+        }
+    }
+}
+
+/// The value of a write.
+///
+/// Nodes store and send a write's identity: its client and request number. Each identity stands for
+/// one value, which the script gives or the run numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum WrittenValue {
+    /// A whole number.
+    Number(i64),
+    /// A text.
+    Text(&'static str),
+}
+
+impl fmt::Display for WrittenValue {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Number(number) => number.fmt(f),
+            Self::Text(text) => text.fmt(f),
+        }
+    }
+}
+
+impl From<WrittenValue> for serde_json::Value {
+    fn from(value: WrittenValue) -> Self {
+        match value {
+            WrittenValue::Number(number) => number.into(),
+            WrittenValue::Text(text) => text.into(),
+        }
+    }
+}
