@@ -8,6 +8,10 @@
 #[path = "../../core/engine/src/text/language/encode.rs"]
 #[expect(unreachable_pub, reason = "the core exports these items")]
 mod encode;
+#[path = "../../core/engine/src/base/fnv.rs"]
+#[expect(unreachable_pub, reason = "the core exports these items")]
+#[allow(dead_code, reason = "catalogues need only the 32-bit hash")]
+mod fnv;
 #[path = "../../core/course/src/lesson/segments.rs"]
 mod segments;
 mod source;

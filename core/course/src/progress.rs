@@ -4,6 +4,7 @@ use super::assignment::{Learner, folded_id};
 use super::lesson::{Accusation, Lesson, fingerprint};
 use super::library;
 use litemap::LiteMap;
+use quorumscope_engine::base::fnv;
 use quorumscope_engine::base::json::{Field, MAX_WHOLE};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::model::protocol::NodeId;
@@ -222,17 +223,9 @@ impl Progress {
     }
 }
 
-/// 64-bit FNV-1a.
-pub(crate) fn hash(text: &str) -> u64 {
-    const BASIS: u64 = 0xcbf2_9ce4_8422_2325;
-    const PRIME: u64 = 0x0100_0000_01b3;
-    let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(PRIME);
-    text.bytes().fold(BASIS, mix)
-}
-
 /// A hash, truncated to the integers that every JSON parser preserves.
 fn seed(keyword: &str, who: &str, step: &str) -> Option<u64> {
-    let hash = hash(&format!("{keyword}\n{who}\n{step}"));
+    let hash = fnv::hash64(format!("{keyword}\n{who}\n{step}").bytes());
     (!keyword.is_empty()).then_some(hash & MAX_WHOLE as u64)
 }
 

@@ -8,7 +8,8 @@
 //! kept under the name `STEP@FINGERPRINT`, where no other answer replaces it.
 
 use super::{Figures, Node, Run, Step, Tag, Task};
-use crate::progress::{Progress, Record, hash};
+use crate::progress::{Progress, Record};
+use quorumscope_engine::base::fnv;
 use quorumscope_export::link;
 use quorumscope_export::source::SourceError;
 use serde_json::{Value, json};
@@ -53,7 +54,7 @@ fn write_words(nodes: &[Node], words: &mut String) {
 }
 
 fn digest(prefix: &str, text: &str) -> String {
-    let hash = hash(text);
+    let hash = fnv::hash64(text.bytes());
     format!("{prefix}{:08x}", (hash ^ hash >> 32) as u32)
 }
 

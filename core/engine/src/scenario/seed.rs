@@ -1,5 +1,6 @@
 //! Seeds given as text, such as a student's ID.
 
+use crate::base::fnv;
 use crate::base::json::{Field, MAX_WHOLE, is_numeral};
 use crate::base::problem::Problem;
 use serde_json::Value;
@@ -14,11 +15,8 @@ pub(crate) const MAX_SEED_CHARACTERS: usize = 200;
 /// Input from users goes through [`parse_seed`], which rejects mistyped numbers.
 #[must_use]
 pub fn seed_of_text(text: &str) -> u64 {
-    const BASIS: u64 = 0xcbf2_9ce4_8422_2325;
-    const PRIME: u64 = 0x0100_0000_01b3;
     let text = text.trim();
-    let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(PRIME);
-    number(text).unwrap_or_else(|| text.bytes().fold(BASIS, mix) & MAX_WHOLE.unsigned_abs())
+    number(text).unwrap_or_else(|| fnv::hash64(text.bytes()) & MAX_WHOLE.unsigned_abs())
 }
 
 /// Validates a text as the field `seed` does, and returns its [`seed_of_text`].

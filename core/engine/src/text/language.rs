@@ -5,6 +5,7 @@
 
 mod encode;
 
+use crate::base::fnv;
 pub use encode::{catalogue, digest};
 use std::cell::RefCell;
 

@@ -1,13 +1,14 @@
 //! Encodes a message catalogue.
 //!
 //! `xtask` includes this file by its path, so that it need not compile the core. It must therefore
-//! use nothing but the standard library.
+//! use nothing but the standard library and `fnv`, which `xtask` includes too.
+
+use super::fnv;
 
 /// The catalogue key of an English text: its 32-bit FNV-1a hash.
 #[must_use]
 pub fn digest(english: &str) -> u32 {
-    let mix = |digest: u32, byte: u8| (digest ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    english.bytes().fold(0x811c_9dc5, mix)
+    fnv::hash32(english.bytes())
 }
 
 /// Encodes pairs of English text and translation as a catalogue for `load_catalogue`.
