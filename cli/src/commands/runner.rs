@@ -7,12 +7,12 @@ use quorumscope_engine::analysis::budget::{history_bytes, recorded_bytes};
 use quorumscope_engine::analysis::forecast::{Measure, beyond, requests};
 use quorumscope_engine::analysis::load;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, event_index};
 use quorumscope_engine::world::{World, open};
-use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_model::state::snippet::Snippet;
 use std::task::Poll;
 

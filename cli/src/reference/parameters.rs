@@ -1,14 +1,16 @@
 //! Describes a parameter (a setting, or a field of an action): its type, default and meaning.
 
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::parameter::{
-    self, MAX_CHARACTERS, NodeFilter, Parameter, ParameterType, defaults,
+    self, MAX_CHARACTERS, Parameter, ParameterType, defaults,
 };
 use quorumscope_engine::model::removable;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::NodeFilter;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::write_value;
 use quorumscope_engine::text::language::t;
-use quorumscope_systems::declared::{self, Meaning};
 use serde_json::Value;
 
 /// The values that a parameter accepts.
@@ -33,7 +35,9 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
         ParameterType::Nodes => "list of nodes".into(),
         ParameterType::Members => "list of server nodes".into(),
         ParameterType::Groups => "list of disjoint lists of nodes".into(),
-        ParameterType::Paths if declared::means(spec.name, parameter.name, Meaning::Quorums) => {
+        ParameterType::Paths
+            if registry::system(spec.name).means(parameter.name, Meaning::Quorums) =>
+        {
             "list of lists of distinct nodes".into()
         }
         ParameterType::Paths => "list of paths, each a list of distinct nodes".into(),

@@ -1,7 +1,7 @@
 //! Turns the narration templates of rules and stages into sentences, with symbols for their values.
 
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text::template::{Fields, say};
 
 /// The fields of a template, each with its symbol and its meaning. Asterisks enclose a variable.

@@ -3,14 +3,15 @@
 use super::generator::latency;
 use crate::{SeededRng, pick, some};
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::fault::actions;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::removable;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::Membership;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
-use quorumscope_systems::declared::{self, Meaning};
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 
@@ -124,7 +125,9 @@ pub(super) fn parameters(
         // The default program serves only the default workload.
         spec.workload
             .iter()
-            .filter(|parameter| !declared::means(spec.name, parameter.name, Meaning::Problem))
+            .filter(|parameter| {
+                !registry::system(spec.name).means(parameter.name, Meaning::Problem)
+            })
             .map(|parameter| ("workload", parameter)),
     )
 }
@@ -148,7 +151,7 @@ pub(super) fn random_membership(rng: &mut SeededRng, spec: &'static Spec) -> Mem
 
 /// A random script action that the system supports, including Byzantine behaviours.
 fn random_action(rng: &mut SeededRng, spec: &'static Spec, membership: Membership) -> Value {
-    let offered: Vec<&Fault> = actions::of(spec).collect();
+    let offered: Vec<&Fault> = actions::accepted_by(spec).collect();
     let own = spec.actions;
     let fault = if !own.is_empty() && rng.random_ratio(1, 3) {
         pick(rng, own)
@@ -222,7 +225,7 @@ pub(super) fn value(
     membership: Membership,
 ) -> Value {
     let total = u64::from(membership.total());
-    let is = |meaning| declared::means(spec.name, parameter.name, meaning);
+    let is = |meaning| registry::system(spec.name).means(parameter.name, meaning);
     match parameter.value_type {
         ParameterType::Node(among) => {
             let candidates: Vec<u16> = membership.matching(among).map(|node| node.0).collect();

@@ -3,9 +3,10 @@
 use crate::{SeededRng, pick, some};
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::fault::Behaviour;
-use quorumscope_engine::model::parameter::{NodeFilter, ParameterType};
+use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use rand::RngExt;
 use serde_json::{Value, json};

@@ -5,11 +5,11 @@ use crate::request::request_label;
 use crate::session::Session;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, Claim, DiskState, Input, NodeContext, NodeDetails, NodeSummary, Op, Out,
     Protocol, Rule,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::identities::{Identity, Sequential};
 
 /// The messages, timer and rules through which a [`Client`] takes part in a protocol.
@@ -64,7 +64,7 @@ impl Client {
     }
 
     fn send<P: Replicated>(&self, op: Op, rule: &'static Rule, out: &mut Out<P>) {
-        out.because(rule, request_label(op));
+        out.record_rule(rule, request_label(op));
         out.multicast(P::request(op));
         out.set_timer(P::RETRY, self.timeout);
     }
@@ -82,7 +82,7 @@ impl Client {
         if by >= self.quorums.weak()
             && let Some(op) = self.session.finish(result)
         {
-            out.because(P::ACCEPT_REPLY, request_label(op));
+            out.record_rule(P::ACCEPT_REPLY, request_label(op));
             out.cancel_timer(P::RETRY);
             out.claim(Claim::Answered {
                 op,

@@ -3,10 +3,10 @@
 use crate::request::hex;
 use quorumscope_engine::check::common_properties::{describe_write, write_of};
 use quorumscope_engine::check::consistency::value_of;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, DiskState, NodeContext, NodeDetails, NodeSummary, Op, Voters, Votes,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{t, text};
 use std::collections::VecDeque;
 

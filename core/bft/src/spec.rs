@@ -3,12 +3,13 @@
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};
-use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::spec::Choice;
 use quorumscope_engine::model::workload::{
     ARRIVALS, CONCURRENCY, GAP, RATE, READS, REQUEST_BYTES, REQUESTS,
 };
 use quorumscope_engine::network::ByzantineAct;
+use quorumscope_engine::primitives::membership::NodeFilter;
 
 /// The workload settings.
 pub const WORKLOAD: &[Parameter] = &[

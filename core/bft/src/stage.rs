@@ -7,8 +7,10 @@ use crate::request::NULL;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::audit::Audit;
 use quorumscope_engine::check::property::Witness;
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone,
+};
 use quorumscope_engine::model::protocol::{NodeId, Op, value_name};
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
@@ -152,14 +154,14 @@ pub fn ranked(world: &dyn World, audit: &Audit<'_>, digest: u64, empty: &str) ->
 
 /// A client's latest request, filled by the matching replies.
 #[must_use]
-pub fn client_principal(world: &dyn World, node: NodeId) -> Principal {
-    let mut principal = Principal::of_row(latest_request(world, node));
+pub fn client_main_value(world: &dyn World, node: NodeId) -> MainValue {
+    let mut main_value = MainValue::of_row(latest_request(world, node));
     if let Some(votes) = world.summary(node).votes {
-        principal.level = principal
+        main_value.level = main_value
             .level
             .max(votes.held.min(votes.needed) as f32 / votes.needed.max(1) as f32);
     }
-    principal
+    main_value
 }
 
 fn latest_request(world: &dyn World, node: NodeId) -> Row {

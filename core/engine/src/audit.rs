@@ -24,12 +24,12 @@ pub use transcripts::Statements;
 use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::check::monitor::Monitor;
-use crate::model::membership::Membership;
 use crate::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
+use crate::primitives::membership::Membership;
 use crate::registry;
 use crate::scenario::Scenario;
 use crate::t;
@@ -111,7 +111,7 @@ pub fn enabled(scenario: &Scenario) -> Result<Scenario, ValidationError> {
 
 /// The audit of a run so far; `None` without the setting.
 #[must_use]
-pub fn of(world: &dyn World) -> Option<Audit<'_>> {
+pub fn run_audit(world: &dyn World) -> Option<Audit<'_>> {
     let (recorder, correct) = world.recorder()?;
     let transcripts = (recorder as &dyn Any).downcast_ref()?;
     Some(Audit::new(transcripts, world.scenario(), correct))
@@ -129,7 +129,14 @@ pub(crate) struct Instant {
 pub(crate) trait Recorder: Any {
     fn boxed(&self) -> Box<dyn Recorder>;
 
-    fn sent(&mut self, scenario: &Scenario, body: u32, message: (NodeId, &dyn Any), when: Instant);
+    fn sent(
+        &mut self,
+        scenario: &Scenario,
+        body: u32,
+        sender: NodeId,
+        message: &dyn Any,
+        when: Instant,
+    );
 
     /// The body is a garbled message, which is nobody's statement [1].
     fn garbled(&mut self, body: u32);

@@ -8,15 +8,15 @@ use crate::reference::removable;
 use crate::reference::rules::{legend, sentence};
 use crate::reference::top_level::MAIN_FIELDS;
 use quorumscope_engine::fault::{Behaviour, Fault};
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::KNOWN_REGIONS;
+use quorumscope_engine::primitives::membership::Membership;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::text::language::t;
 use quorumscope_engine::text::template::capital;
-use quorumscope_systems as systems;
 use serde_json::Value;
 
 /// The sections that have entries for a system.
@@ -181,7 +181,8 @@ fn settings(spec: &Spec) -> Section {
 }
 
 fn removable_rules(spec: &Spec) -> Section {
-    let entries = systems::removable_rules(spec.name)
+    let entries = registry::system(spec.name)
+        .removable()
         .iter()
         .map(|rule| Entry {
             paragraphs: Vec::new(),
@@ -315,7 +316,7 @@ fn properties(spec: &Spec) -> Section {
 }
 
 fn metrics(spec: &Spec) -> Section {
-    let entries = systems::metrics_of(spec.name).iter();
+    let entries = registry::system(spec.name).metrics().iter();
     let entries = entries.map(|one| entry(one.name, t(one.title), t(one.description)));
     let introduction = "The fields of `metrics` in a report.";
     section(&["metrics"], "Metrics", introduction, entries)

@@ -4,19 +4,19 @@ use super::super::run::warnings;
 use super::super::runner::Runner;
 use super::super::{Outcome, print, style};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome;
-use quorumscope_explain::outcome::slices::pause;
 use quorumscope_export::Size;
 use quorumscope_model::address::link_view::LinkView;
 use quorumscope_model::narration::reason_figure;
-use quorumscope_model::run::names::Names;
-use quorumscope_model::scene::figure::{self, Stage};
-use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::state::still::view_in_slices;
 use quorumscope_model::state::strip::Strip;
+use quorumscope_scene::figure::{self, Stage};
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_session::names::Names;
 use quorumscope_systems::comparison::title_alone;
-use quorumscope_systems::presets_of;
 use std::process::ExitCode;
 
 /// A figure without a time range.
@@ -95,7 +95,7 @@ impl Still {
 fn title(scenario: &Scenario, is_exercise: bool) -> String {
     let own = Some(scenario.title()).filter(|title| !title.is_empty());
     let of_preset = || {
-        let mut presets = presets_of(scenario.spec.name).iter();
+        let mut presets = registry::system(scenario.spec.name).presets().iter();
         let preset = presets.find(|preset| preset.scenario() == *scenario)?;
         Some(title_alone(preset)?.into())
     };

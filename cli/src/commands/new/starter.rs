@@ -3,15 +3,17 @@
 use super::document::{Content, Item};
 use crate::reference::parameters::{choices, default_value};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::spec::{Spec, Words};
 use quorumscope_engine::model::workload::{GAP, READS, REQUESTS};
+use quorumscope_engine::primitives::membership::Membership;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::language::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::open;
-use quorumscope_systems::declared::{self, Meaning};
+use quorumscope_systems::FrontEndFields;
 use serde_json::{Value, json};
 
 /// How many settings a starter shows. A system lists its most important ones first.
@@ -105,7 +107,7 @@ fn membership(spec: &Spec) -> Item {
 
 fn workload(spec: &Spec) -> Vec<Item> {
     let shown = |parameter: &&Parameter| {
-        declared::means(spec.name, parameter.name, Meaning::Problem)
+        registry::system(spec.name).means(parameter.name, Meaning::Problem)
             || [REQUESTS.name, GAP.name, READS.name].contains(&parameter.name)
     };
     let item = |parameter: &Parameter| {
@@ -146,12 +148,12 @@ fn setting(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> Item {
     let default = default_value(parameter, siblings);
     let names = choices(spec, parameter).into_iter().map(|(name, _)| name);
     let names = names.collect::<Vec<_>>().join(", ");
-    let mut comment = match names.is_empty() {
-        true if parameter.name.ends_with("per_mille") => {
-            first_sentence(says).trim_end_matches('.').to_owned() + ", in thousandths."
-        }
-        true => first_sentence(says),
-        false => format!("{}: one of {names}.", capital(t(parameter.title))),
+    let mut comment = if !names.is_empty() {
+        format!("{}: one of {names}.", capital(t(parameter.title)))
+    } else if parameter.name.ends_with("per_mille") {
+        first_sentence(says).trim_end_matches('.').to_owned() + ", in thousandths."
+    } else {
+        first_sentence(says)
     };
     if let (None, Some((_, meaning))) = (&default, says.split_once(" Default: ")) {
         comment += &format!(" null means {}", first_sentence(meaning));
@@ -190,7 +192,7 @@ fn story(spec: &'static Spec) -> Story {
         .is_some_and(|role| role.default_count == 1);
     let Words { leads, follows, .. } = spec.words;
     let is_brief = is_brief(spec);
-    let fault = declared::starter_fault(spec.name);
+    let fault = registry::system(spec.name).starter_fault();
     let is_isolated = follows.is_some() || has_own_role || fault == Some("isolate");
     match (leads.filter(|_| is_isolated), liar) {
         (Some(leader), _) if !is_brief => isolated_leader(t(leader), follows.map(t)),

@@ -11,16 +11,17 @@ use crate::commands::link::Page;
 use crate::commands::style::{BAD, CAUTION, FAINT, PLAIN, QUOTED, STRONG};
 use crate::reference;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::declarations::metric::{
     ANSWERED, ASKED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER,
     Metric, STALE, THROUGHPUT, Unit, throughput_caveat,
 };
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use quorumscope_explain::outcome;
-use quorumscope_systems as systems;
+use quorumscope_systems::FrontEndFields;
 use quorumscope_systems::comparison::title_alone;
 
 /// The most lines of one entry in the timeline.
@@ -40,7 +41,10 @@ pub(super) fn summary(
     page: &Page,
     main: &MainFile,
 ) -> String {
-    let mut presets = systems::presets_of(scenario.spec.name).iter().copied();
+    let mut presets = registry::system(scenario.spec.name)
+        .presets()
+        .iter()
+        .copied();
     let preset = presets.find(|preset| preset.scenario() == *scenario);
     let mut sheet = Sheet::new(main);
     add_head(&mut sheet, world, preset);
@@ -68,7 +72,7 @@ pub(super) fn summary(
 /// Whether a preset scripts each step on the way to a violation. Its timeline gets as
 /// much room as that of a user's script.
 fn is_worked_example(preset: &Preset, scenario: &Scenario) -> bool {
-    let steps = systems::declared::timeline(scenario.spec.name).step_actions;
+    let steps = registry::system(scenario.spec.name).timeline().step_actions;
     let mut actions = scenario.script.iter();
     !preset.expects.breaks.is_empty() && actions.any(|action| steps.contains(&action.fault.name))
 }
@@ -165,7 +169,8 @@ fn add_outcome(sheet: &mut Sheet, world: &dyn World) {
 
 /// The headline metrics, in the system's order.
 fn metrics(world: &dyn World) -> String {
-    let all = systems::metrics_of(world.scenario().spec.name)
+    let all = registry::system(world.scenario().spec.name)
+        .metrics()
         .iter()
         .enumerate();
     let measured = all.filter_map(|(place, metric)| {

@@ -4,8 +4,8 @@
 use super::stored::{self, Holder};
 use super::{batch_hue, batch_name};
 use crate::session::Session;
+use quorumscope_engine::drawing::stage::{Card, Cell, MainValue, Observer, Ring, Rings, Row, Text};
 use quorumscope_engine::model::protocol::{Kind, Label, NodeId, Op};
-use quorumscope_engine::model::stage::{Card, Cell, Observer, Principal, Ring, Rings, Row, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::World;
@@ -19,7 +19,7 @@ pub fn working_on(world: &dyn World, slot: u64, batch: &[Op], is_final: bool) ->
     let name = batch_name(world, batch, EMPTY);
     Rings {
         slot,
-        value: Principal::new(name, batch_hue(world, batch), f32::from(is_final)),
+        value: MainValue::new(name, batch_hue(world, batch), f32::from(is_final)),
         ..Rings::default()
     }
 }

@@ -10,10 +10,10 @@ use quorumscope_engine::analysis::operations::{Operations, key_name};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::check::common_properties::write_of;
 use quorumscope_engine::check::consistency::{value_of, write_id};
-use quorumscope_engine::model::protocol::{NodeId, Op, Voters};
-use quorumscope_engine::model::stage::{
-    Card, Cell, Cells, Fill, Hue, MessageLabel, Observer, Principal, Row, Text, Tone,
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, MessageLabel, Observer, Row, Text, Tone,
 };
+use quorumscope_engine::model::protocol::{NodeId, Op, Voters};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
@@ -56,12 +56,12 @@ pub fn card<P: Holder>(run: &Observer<'_, P>, node: NodeId, mut card: Card) -> C
 
 /// A server's first value, or the result that leads at a client.
 #[must_use]
-pub fn principal<P: Holder>(run: &Observer<'_, P>, node: NodeId) -> Option<Principal> {
+pub fn main_value<P: Holder>(run: &Observer<'_, P>, node: NodeId) -> Option<MainValue> {
     if !run.world.scenario().stores_keys() {
         return None;
     }
-    let principal = Principal::of_card(card(run, node, Card::default()));
-    principal.hue.is_some().then_some(principal)
+    let main_value = MainValue::of_card(card(run, node, Card::default()));
+    main_value.hue.is_some().then_some(main_value)
 }
 
 /// The label of a reply: the value that it claims.
@@ -108,10 +108,12 @@ pub(super) fn answered(scenario: &Scenario, log: &EventLog, transit: &Transit) -
 /// A result in the colour of the write that it identifies: the value of a read, or `ok`.
 pub(super) fn result_cell(names: Operations<'_>, op: Op, result: u64) -> Cell {
     let is_invented = value_of(result) != result;
-    let text = match op.read {
-        true => names.stored(result),
-        false if result == write_id(op.client, op.number) => t!("ok").into(),
-        false => forged().into(),
+    let text = if op.read {
+        names.stored(result)
+    } else if result == write_id(op.client, op.number) {
+        t!("ok").into()
+    } else {
+        forged().into()
     };
     let write = write_of(result).filter(|_| !is_invented);
     let hue = write.map_or(Hue::SLATE, |(client, number)| {
@@ -132,7 +134,7 @@ fn values_row<P: Holder>(run: &Observer<'_, P>, node: NodeId, service: &Service)
             ..value
         }
     };
-    let cells = Vec::from_iter(service.store.entries().iter().map(cell));
+    let cells = Vec::from_iter(service.store.entries().map(cell));
     let note = match false_claim(run, node, service) {
         Some(result) => Text::from(t!("says {value}", value = names.stored(result))).observed(),
         None if cells.is_empty() => names.initial_value().into(),

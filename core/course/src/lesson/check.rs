@@ -9,13 +9,13 @@ use super::{Accusation, Evaluation, Goal, Lesson, Outcome, Step, Task, Tolerance
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::json::{clipped, quoted, unknown};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::fault::names;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::scenario::{Scenario, top_level};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use quorumscope_export::source::{Position, SourceError};
-use quorumscope_systems as systems;
 use std::ops::RangeInclusive;
 use std::pin::pin;
 use std::rc::Rc;
@@ -277,7 +277,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
 
     fn check_display(&mut self, scenario: &Scenario) {
         let step = self.step;
-        let charts = systems::charts_of(scenario.spec.name)
+        let charts = registry::system(scenario.spec.name)
+            .charts()
             .iter()
             .map(|chart| chart.name);
         let shared = ["stage", "spacetime", "table", "failures"];

@@ -6,9 +6,9 @@
 //! [`beyond`].
 
 use crate::base::time::{Span, Time};
-use crate::model::membership::Membership;
 use crate::model::parameter::{self, Value};
 use crate::model::workload::{ARRIVALS, CONCURRENCY, RATE, REQUESTS};
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use crate::trace::event_log::RequestRecord;
 use crate::world::{World, issued_requests, open};
@@ -42,7 +42,7 @@ pub type Measure = fn(&dyn World) -> u64;
 
 /// What one operation costs, on average.
 #[derive(Clone, Copy, Debug, Default)]
-struct Cost {
+struct OperationCost {
     events: i128,
     in_flight: i128,
     /// The time between the starts of consecutive operations; in microseconds, like `latency`.
@@ -118,7 +118,7 @@ fn by_pilot(scenario: &Scenario, measure: Measure) -> u64 {
 }
 
 /// The size of a run whose operations have this cost.
-fn total(scenario: &Scenario, cost: Cost) -> Forecast {
+fn total(scenario: &Scenario, cost: OperationCost) -> Forecast {
     let whole = i128::from(scenario.until.0);
     let number = |name| scenario.workload.number(name).unwrap_or(0);
     let clients = i128::from(scenario.clients()) * i128::from(scenario.concurrency());
@@ -139,7 +139,7 @@ fn total(scenario: &Scenario, cost: Cost) -> Forecast {
 }
 
 /// What an operation costs in this scenario.
-fn cost(scenario: &Scenario, measure: Measure) -> Cost {
+fn cost(scenario: &Scenario, measure: Measure) -> OperationCost {
     let membership = scenario.membership;
     let largest = (0..membership.roles().len())
         .filter(|role| membership.roles()[*role].serves)
@@ -149,8 +149,9 @@ fn cost(scenario: &Scenario, measure: Measure) -> Cost {
         return run_trial(scenario, membership, measure);
     };
     let tried = TRIAL_SIZES.map(|count| run_trial(scenario, membership.with(role, count), measure));
-    let grown = |part: fn(&Cost) -> i128| extrapolate(tried.each_ref().map(part), max.into());
-    Cost {
+    let grown =
+        |part: fn(&OperationCost) -> i128| extrapolate(tried.each_ref().map(part), max.into());
+    OperationCost {
         events: grown(|cost| cost.events),
         in_flight: grown(|cost| cost.in_flight),
         period: tried[2].period,
@@ -174,7 +175,7 @@ fn extrapolate(found: [i128; 3], at: i128) -> i128 {
 }
 
 /// Runs a few operations of one client with these servers.
-fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> Cost {
+fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> OperationCost {
     let client = usize::from(membership.servers());
     let mut world = open(&single_client(scenario, membership));
     let mut peak = 0;
@@ -211,7 +212,7 @@ fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> C
         } else {
             so_far * i128::from(scenario.until.0).max(passed) / passed
         };
-        return Cost {
+        return OperationCost {
             events,
             in_flight: peak as i128,
             period: i128::MAX,
@@ -220,7 +221,7 @@ fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> C
         };
     };
     let more = (done.len() as i128 - 1).max(1);
-    Cost {
+    OperationCost {
         events: i128::from(measure(world.as_ref()).saturating_sub(first)) / more,
         in_flight: peak as i128,
         period: i128::from(last.since(*begun).0) / more,

@@ -2,8 +2,8 @@
 
 use crate::base::sorted::ascending;
 use crate::base::time::{Span, Time};
+use crate::drawing::stage::duration;
 use crate::model::protocol::NodeId;
-use crate::model::stage::duration;
 use crate::text::template::{Fields, say};
 use crate::trace::meter::Meter;
 use crate::world::{Device, Usage, World, issued_requests};

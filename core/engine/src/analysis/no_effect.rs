@@ -2,9 +2,9 @@
 
 use crate::base::table::lookup;
 use crate::fault::{FaultInjection, names};
-use crate::model::parameter::{NodeFilter, ParameterType};
-use crate::registry::deferred;
-use crate::registry::linked::registry;
+use crate::model::parameter::ParameterType;
+use crate::primitives::membership::NodeFilter;
+use crate::registry;
 use crate::t;
 use crate::trace::event_log::ActionWarning;
 use crate::world::World;
@@ -76,6 +76,6 @@ fn reason(world: &dyn World, index: u32, action: &FaultInjection) -> Option<Stri
 /// What the behaviour of a `corrupt` action needs in order to act, if its system says so.
 #[must_use]
 pub fn need(system: &str, action: &FaultInjection) -> Option<&'static str> {
-    let needs = deferred::lookup(registry().behaviour_needs, system, |it| it.attacks.needs)?;
+    let needs = registry::system(system).behaviour_needs();
     lookup(needs, action.args.name("behaviour")?)
 }

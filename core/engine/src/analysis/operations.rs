@@ -6,11 +6,11 @@
 
 use crate::check::consistency::{has_siblings, value_of};
 use crate::check::property::Witness;
-use crate::model::key_value::WrittenValue;
-use crate::model::membership::Membership;
-use crate::model::omission::Fact;
+use crate::model::omission::OmissionDetail;
 use crate::model::protocol::{About, NodeId, Op, value_name};
 use crate::model::spec::Spec;
+use crate::primitives::membership::Membership;
+use crate::primitives::operation::WrittenValue;
 use crate::scenario::Scenario;
 use crate::t;
 use crate::text::template::{Arg, capital};
@@ -291,17 +291,17 @@ fn digits(text: &str) -> Option<(u32, &str)> {
 
 /// A fact of an omission as a value in a sentence, with the names that it has in this run.
 #[must_use]
-pub fn fact_value(world: &dyn World, fact: Fact<'_>) -> Arg {
+pub fn fact_value(world: &dyn World, fact: OmissionDetail<'_>) -> Arg {
     let names = Operations::of(world);
     match fact {
-        Fact::Number(number) => Arg::Number(number),
-        Fact::Span(span) => Arg::Text(span.to_string()),
-        Fact::Node(node) => Arg::Nodes(vec![node]),
-        Fact::Nodes(nodes) => Arg::Nodes(nodes.to_vec()),
-        Fact::Op(op) => Arg::Text(names.name(*op)),
-        Fact::Key(key) => Arg::Text(key_name(key)),
-        Fact::Text(text) => Arg::Text(text.into()),
-        Fact::Digest(digest) => Arg::Text(match world.event_log().value(digest) {
+        OmissionDetail::Number(number) => Arg::Number(number),
+        OmissionDetail::Span(span) => Arg::Text(span.to_string()),
+        OmissionDetail::Node(node) => Arg::Nodes(vec![node]),
+        OmissionDetail::Nodes(nodes) => Arg::Nodes(nodes.to_vec()),
+        OmissionDetail::Op(op) => Arg::Text(names.name(*op)),
+        OmissionDetail::Key(key) => Arg::Text(key_name(key)),
+        OmissionDetail::Text(text) => Arg::Text(text.into()),
+        OmissionDetail::Digest(digest) => Arg::Text(match world.event_log().value(digest) {
             _ if digest == 0 => t(world.scenario().spec.sentences.null).into(),
             Some(ops) => names.resolve(&value_name(ops)),
             None => t!("an unknown digest").into(),

@@ -1,11 +1,11 @@
 //! The count of requests: how many were asked for, and how they have ended.
 
 use crate::base::time::{Span, Time};
-use crate::check::condition::Condition;
+use crate::check::condition::NodeCondition;
 use crate::fault::{ActionKind, FaultInjection, names};
-use crate::model::parameter::NodeFilter;
 use crate::model::protocol::NodeId;
 use crate::model::workload::REQUESTS;
+use crate::primitives::membership::NodeFilter;
 use crate::trace::event_log::RequestRecord;
 use crate::world::{World, issued_requests};
 
@@ -109,8 +109,9 @@ pub(crate) fn waiting(world: &dyn World) -> impl Iterator<Item = &RequestRecord>
     let is_cut_off = is_steady(world) && now >= world.scenario().until;
     issued_requests(world).filter(move |request| {
         let is_due = !is_cut_off || now.since(request.at) > OVERDUE;
-        let client = world.node_status(request.op.client);
-        request.is_open_at(now) && is_due && Condition::runs_program(&client)
+        // A node's status is costly, so it is read only for the few requests that are open.
+        let client = || world.node_status(request.op.client);
+        request.is_open_at(now) && is_due && NodeCondition::runs_program(&client())
     })
 }
 

@@ -1,12 +1,12 @@
 //! What is so at one instant of a run, without any replay: whether its work goes on, and which
 //! violation leads. Every view reads these facts here, beside a node's
-//! [`Condition`](crate::check::condition::Condition) and the count of [`Requests`].
+//! [`Condition`](crate::check::condition::NodeCondition) and the count of [`Requests`].
 
 use super::requests::{self, Requests};
 use super::voters::is_advancing;
 use crate::check::common_properties::PROGRESS;
 use crate::check::property::{Property, PropertyStatus, Witness};
-use crate::model::stage::Text;
+use crate::drawing::stage::Text;
 use crate::scenario::Scenario;
 use crate::world::World;
 
@@ -31,7 +31,7 @@ pub fn confirmed(world: &dyn World, alert: Option<Text>) -> Option<Text> {
 
 /// The first violation of one property.
 #[derive(Clone, Copy, Debug)]
-pub struct Violation<'a> {
+pub struct FirstViolation<'a> {
     /// The property's place among those of the run.
     pub index: usize,
     /// The violated property.
@@ -40,7 +40,7 @@ pub struct Violation<'a> {
     pub witness: &'a Witness,
 }
 
-impl<'a> Violation<'a> {
+impl<'a> FirstViolation<'a> {
     /// The most severe of those that pass a test; of equally severe ones, that listed first.
     #[must_use]
     pub fn gravest(all: &'a [PropertyStatus], counts: &dyn Fn(&Self) -> bool) -> Option<Self> {

@@ -5,8 +5,8 @@
 
 use crate::base::time::Time;
 use crate::check::property::PropertyStatus;
-use crate::model::membership::Membership;
 use crate::model::protocol::{Claim, NodeId, value_name};
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use crate::trace::{DropReason, Event, EventId, EventKind, Transit};
 use crate::{t, text};
@@ -89,7 +89,7 @@ fn round_step(min: f64) -> f64 {
 
 /// A message to one recipient, delivered or lost.
 #[derive(Clone, Copy, Debug)]
-pub struct Arrow {
+pub struct MessageArrow {
     /// The message, as sent to one recipient.
     pub transit: Transit,
     /// When it arrived or was lost.
@@ -98,7 +98,7 @@ pub struct Arrow {
     pub lost: Option<DropReason>,
 }
 
-impl Arrow {
+impl MessageArrow {
     /// The arrow that ends at an event, if that is a delivery or a drop.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
@@ -117,7 +117,7 @@ impl Arrow {
 
 /// The kind of event that a marker represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum MarkerKind {
     /// A node reached a tentative protocol state, which may still change.
     Reached(&'static str),
     /// A node reached a final protocol state, such as committed.
@@ -138,7 +138,7 @@ pub enum Kind {
     Noted,
 }
 
-impl Kind {
+impl MarkerKind {
     /// Its name in a legend.
     #[must_use]
     pub fn name(self) -> String {
@@ -170,7 +170,7 @@ pub struct Marker {
     /// Its node; `None` if it concerns all nodes.
     pub node: Option<NodeId>,
     /// Its kind.
-    pub kind: Kind,
+    pub kind: MarkerKind,
     /// Whether it marks the end of a script action.
     pub over: bool,
 }
@@ -182,7 +182,7 @@ impl Marker {
         let mut node = Some(event.node);
         let kind = match &event.kind {
             EventKind::Claimed(claim) => claimed(claim, scenario)?,
-            EventKind::TimerFired { .. } => Kind::Timeout,
+            EventKind::TimerFired { .. } => MarkerKind::Timeout,
             EventKind::ActionStarted(index) | EventKind::ActionEnded(index) => {
                 // Skip an action whose target, such as `leader`, matched no node.
                 let action = scenario.script.get(*index as usize);
@@ -190,9 +190,9 @@ impl Marker {
                     .filter(|action| action.is_resolved())?
                     .args
                     .node("node");
-                Kind::Action
+                MarkerKind::Action
             }
-            EventKind::Violated { .. } => Kind::Violated,
+            EventKind::Violated { .. } => MarkerKind::Violated,
             _ => return None,
         };
         Some(Self {
@@ -205,21 +205,21 @@ impl Marker {
     }
 }
 
-fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
+fn claimed(claim: &Claim, scenario: &Scenario) -> Option<MarkerKind> {
     let spec = scenario.spec;
     Some(match claim {
         Claim::Reached { stage, .. } => {
             let stage = spec.stages.get(usize::from(*stage))?;
             if stage.is_final {
-                Kind::Final(spec.word(stage.name))
+                MarkerKind::Final(spec.word(stage.name))
             } else {
-                Kind::Reached(spec.word(stage.name))
+                MarkerKind::Reached(spec.word(stage.name))
             }
         }
-        Claim::Applied { .. } => Kind::Executed(spec.words.done),
-        Claim::Answered { .. } => Kind::Answered,
+        Claim::Applied { .. } => MarkerKind::Executed(spec.words.done),
+        Claim::Answered { .. } => MarkerKind::Answered,
         Claim::Entered { round, .. } if *round > 0 => {
-            Kind::Entered(spec.entered_word().unwrap_or(text!("round")))
+            MarkerKind::Entered(spec.entered_word().unwrap_or(text!("round")))
         }
         Claim::Entered { .. } => return None,
         Claim::RoundChangeRequested { .. }
@@ -230,7 +230,7 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
         | Claim::SetClock { .. }
         | Claim::Suspects { .. }
         | Claim::Voted { .. }
-        | Claim::Truncated { .. } => Kind::Noted,
+        | Claim::Truncated { .. } => MarkerKind::Noted,
     })
 }
 
@@ -309,8 +309,10 @@ pub fn marker_texts(
 
 fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
     let kind = claimed(claim, scenario)?;
-    if let (Claim::Reached { stage, label, .. }, Kind::Reached(name) | Kind::Final(name)) =
-        (claim, kind)
+    if let (
+        Claim::Reached { stage, label, .. },
+        MarkerKind::Reached(name) | MarkerKind::Final(name),
+    ) = (claim, kind)
         && let Some(mark) = (scenario.spec.mark)(*stage, *label)
     {
         let description = if mark.contains(t(name)) {
@@ -321,18 +323,18 @@ fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
         return Some((mark, description));
     }
     Some(match (claim, kind) {
-        (Claim::Reached { label, .. }, Kind::Reached(stage) | Kind::Final(stage)) => (
+        (Claim::Reached { label, .. }, MarkerKind::Reached(stage) | MarkerKind::Final(stage)) => (
             label.sequence.to_string(),
             format!("{} {}", t(stage), label.sequence),
         ),
-        (Claim::Applied { label, ops, .. }, Kind::Executed(done)) => (
+        (Claim::Applied { label, ops, .. }, MarkerKind::Executed(done)) => (
             label.sequence.to_string(),
             format!("{} {}: {}", t(done), label.sequence, value_name(ops)),
         ),
         (Claim::Answered { op, .. }, _) => {
             (op.to_string(), t!("accepted the response to {op}", op))
         }
-        (Claim::Entered { round, .. }, Kind::Entered(word)) => (
+        (Claim::Entered { round, .. }, MarkerKind::Entered(word)) => (
             format!("{} {round}", t(word)),
             t!("entered {word} {round}", word, round),
         ),
@@ -343,7 +345,7 @@ fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::membership::Role;
+    use crate::primitives::membership::Role;
 
     #[test]
     fn steps_are_round() {

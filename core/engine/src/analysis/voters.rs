@@ -2,9 +2,9 @@
 
 use super::requests::waiting_clients;
 use crate::base::time::Time;
-use crate::check::condition::Condition;
+use crate::check::condition::NodeCondition;
+use crate::drawing::stage::Text;
 use crate::model::protocol::NodeId;
-use crate::model::stage::Text;
 use crate::shared::stage::Connectivity;
 use crate::t;
 use crate::world::World;
@@ -66,7 +66,7 @@ impl Roll {
             .filter(|(_, presence)| *presence == Presence::Traitor);
         self.answering()
             + traitors
-                .filter(|(node, _)| Condition::of(world, *node).takes_part())
+                .filter(|(node, _)| NodeCondition::of(world, *node).takes_part())
                 .count()
     }
 }
@@ -183,7 +183,7 @@ pub fn is_lone_client(world: &dyn World, node: NodeId) -> bool {
 #[must_use]
 pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> bool {
     let mut voting = members.to_vec();
-    voting.retain(|it| Condition::of(world, *it).takes_part());
+    voting.retain(|it| NodeCondition::of(world, *it).takes_part());
     rolls(world, voting.clone(), &(voting, needed)).all(|roll| roll.votes(world) < needed)
 }
 
@@ -207,7 +207,7 @@ pub(crate) fn is_advancing(world: &dyn World) -> bool {
                 && (has_quorum || scenario.membership.is_client(it.transit.to))
                 && [it.transit.from, it.transit.to]
                     .iter()
-                    .all(|it| Condition::of(world, *it).is_correct());
+                    .all(|it| NodeCondition::of(world, *it).is_correct());
     });
     found && scenario.clients() > 0
 }
@@ -242,7 +242,7 @@ pub fn shortage(
         .role(roll.members.first()?.0)
         .nouns();
     let lies = |it: &(NodeId, Presence)| {
-        it.1 == Presence::Traitor && Condition::of(world, it.0).takes_part()
+        it.1 == Presence::Traitor && NodeCondition::of(world, it.0).takes_part()
     };
     let full = if roll.members.iter().any(lies) {
         t!(

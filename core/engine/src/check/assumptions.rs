@@ -11,14 +11,14 @@ pub(crate) use history::effect;
 
 use crate::base::quorum::Quorums;
 use crate::base::time::{Span, Time};
-use crate::check::condition::Condition;
+use crate::check::condition::NodeCondition;
 use crate::check::property::{Guarantee, Property};
 use crate::fault::{Family, FaultInjection, names};
-use crate::model::membership::Membership;
 use crate::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use crate::model::protocol::NodeId;
 use crate::model::removable;
 use crate::network::LinkFaultKind;
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use crate::text::template::{Fields, say};
 use crate::world::{BegunAction, World};
@@ -138,7 +138,7 @@ impl FaultAssumptions {
             match behaviour {
                 Some(lie) if lie != "silent" => active_byzantine += 1,
                 _ if status.stale => state_loss_nodes.push(node),
-                None if Condition::of(world, node).is_correct() => correct.push(node),
+                None if NodeCondition::of(world, node).is_correct() => correct.push(node),
                 _ => {}
             }
         }

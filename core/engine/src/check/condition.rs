@@ -14,14 +14,14 @@
 use crate::base::time::Time;
 use crate::fault::behaviours::SILENT;
 use crate::fault::names;
-use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use crate::world::{BegunAction, NodeStatus, World};
 
 /// What a node does at present. Of several faults, that which others notice counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Condition {
+pub enum NodeCondition {
     /// It follows its program, whatever the network does.
     Correct,
     /// It has crashed.
@@ -34,7 +34,7 @@ pub enum Condition {
     Lying,
 }
 
-impl Condition {
+impl NodeCondition {
     /// Whether theory may count on the node.
     #[must_use]
     pub const fn is_correct(self) -> bool {

@@ -9,8 +9,8 @@ use crate::check::property::{
     ByzantineEvent, CheckContext, Checker, ClaimFilter, EnvironmentChange, EvaluationContext,
     Property, PropertyStatus, Reachability, RunStatus, Witness,
 };
-use crate::model::membership::Membership;
 use crate::model::protocol::{AuthenticatedSender, Claim, NodeId, Op};
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use crate::trace::event_log::{EventLog, Executed};
 use std::ops::Range;

@@ -9,8 +9,8 @@
 use crate::base::setters::setters;
 use crate::base::time::{Span, Time};
 use crate::check::assumptions::FaultAssumptions;
-use crate::model::membership::Membership;
 use crate::model::protocol::{AuthenticatedSender, Claim, NodeId, Op};
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use crate::trace::event_log::{EventLog, Executed};
 use std::any::Any;

@@ -8,8 +8,9 @@ use crate::base::table::lookup;
 use crate::base::time::Time;
 use crate::fault::behaviours::TWO_FACED;
 use crate::fault::{FaultInjection, actions};
-use crate::model::parameter::{Args, NodeFilter, Value};
+use crate::model::parameter::{Args, Value};
 use crate::model::protocol::NodeId;
+use crate::primitives::membership::NodeFilter;
 use crate::scenario::resize::{is_initial_corruption, resized};
 use crate::scenario::{Scenario, action_from_value, tolerance};
 

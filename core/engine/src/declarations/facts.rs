@@ -7,8 +7,8 @@ pub mod common;
 
 use crate::analysis::operations::Operations;
 use crate::check::property::Witness;
+use crate::drawing::stage::Text;
 use crate::model::protocol::{Claim, Label, NodeId, Op};
-use crate::model::stage::Text;
 use crate::trace::{Event, EventKind, event_index};
 use crate::world::World;
 

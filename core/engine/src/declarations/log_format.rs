@@ -2,7 +2,7 @@
 //! column for each signer.
 
 use crate::audit::{Audit, Statement};
-use crate::model::stage::Text;
+use crate::drawing::stage::Text;
 use crate::world::World;
 
 /// The tables of a system that has the audit.

@@ -11,16 +11,16 @@ mod plot;
 mod tree;
 mod vote_table;
 
-pub use chain::{BlockRemark, BlockState, Certificate, ChainDiagram, ChainBlock};
+pub use chain::{BlockRemark, BlockState, Certificate, ChainBlock, ChainDiagram};
 pub use log_grid::{Log, LogGrid, LogRow, Record};
 pub use node_panel::{BuildPanel, NamedValue, NodePanel};
 pub use plot::PredictionPlot;
-pub use tree::{BranchKind, BlockTree, TreeBlock};
-pub use vote_table::{VoteTally, VoteRound, VoteTable};
+pub use tree::{BlockTree, BranchKind, TreeBlock};
+pub use vote_table::{VoteRound, VoteTable, VoteTally};
 
 use crate::base::setters::setters;
+use crate::drawing::stage::{Hue, Text, Tone};
 use crate::model::protocol::NodeId;
-use crate::model::stage::{Hue, Text, Tone};
 use crate::world::World;
 
 /// Builds the picture of a run at the current time, given the selected node. It is called in every

@@ -5,11 +5,11 @@
 
 mod job;
 
-pub use job::{InputBlock, Cargo, Counts, Job, Replica, TaskAttempt, TaskState, Worker};
+pub use job::{Cargo, Counts, InputBlock, Job, Replica, TaskAttempt, TaskState, Worker};
 
 use crate::base::time::{Span, Time};
+use crate::drawing::stage::{Cell, Hue, Text};
 use crate::model::protocol::NodeId;
-use crate::model::stage::{Cell, Hue, Text};
 use crate::world::{InFlight, World};
 
 /// Reads a schematic from a run and its messages in flight; `None` if it does not suit the

@@ -7,21 +7,21 @@
 mod arrangement;
 mod card;
 mod defaults;
-mod principal;
+mod main_value;
 mod rings;
 mod spoken;
 mod values;
 
 pub use arrangement::{Arrangement, Flow, Group, Link, Slot};
 pub use card::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone};
-pub use principal::Principal;
-pub use rings::{RingInput, InputSource, Ring, RingSource, Rings};
+pub use main_value::MainValue;
+pub use rings::{InputSource, Ring, RingInput, RingSource, Rings};
 pub use spoken::duration;
 pub use values::{NodeDecision, Values};
 
 use crate::base::time::Time;
-use crate::model::membership::Membership;
 use crate::model::protocol::{NodeId, Protocol};
+use crate::primitives::membership::Membership;
 use crate::trace::Transit;
 use crate::world::World;
 use serde_json::Value;
@@ -42,8 +42,8 @@ pub trait Visuals {
     /// The state of one node for reports.
     fn state(&self, node: NodeId) -> Value;
     /// What a node shows where its card does not fit.
-    fn principal(&self, node: NodeId) -> Principal {
-        Principal::of_card(self.card(node))
+    fn main_value(&self, node: NodeId) -> MainValue {
+        MainValue::of_card(self.card(node))
     }
     /// Returns the names of the kinds of message that fill the rings around the nodes. The list is
     /// empty if the system shows cards.

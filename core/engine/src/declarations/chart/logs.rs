@@ -1,7 +1,7 @@
 //! Log charts: replicated logs side by side, aligned by index.
 
 use super::Head;
-use crate::model::illustration::{Log, Record};
+use crate::drawing::illustration::{Log, Record};
 use crate::t;
 
 /// Logs over a common range of indices.

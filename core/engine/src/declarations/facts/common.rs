@@ -2,10 +2,10 @@
 
 use super::{Facts, Violation, fact};
 use crate::check::common_properties::{times, write_of};
+use crate::drawing::stage::Text;
 use crate::model::key_value::key_name;
 use crate::model::protocol::{Claim, NodeId, Op};
 use crate::model::spec::Sentences;
-use crate::model::stage::Text;
 use crate::t;
 
 /// The facts of a shared property, by its usual name.

@@ -2,13 +2,13 @@
 //! of a run all count with this.
 
 use super::Handover;
+use crate::drawing::stage::Hue;
 use crate::model::protocol::{Label, NodeId};
-use crate::model::stage::Hue;
 use crate::trace::{Event, EventKind};
 use crate::world::World;
 
 /// The nodes whose votes count, and how many are a quorum; `None` while no single number says so.
-type Electorate = fn(&dyn World) -> Option<(Vec<NodeId>, usize)>;
+type ElectorateFn = fn(&dyn World) -> Option<(Vec<NodeId>, usize)>;
 /// Corrects what an event's kind and label say about a vote.
 type Correction = fn(&dyn World, &Event, Option<Vote>) -> Option<Vote>;
 
@@ -20,9 +20,9 @@ pub struct Voting {
     /// The kinds that ask for the votes.
     pub calls: &'static [&'static str],
     /// What the votes are for.
-    pub subject: Subject,
+    pub subject: VoteSubject,
     /// Its voters and quorum, unless they are the servers and `Scenario::votes`.
-    pub electorate: Option<Electorate>,
+    pub electorate: Option<ElectorateFn>,
     /// For votes that are no message, and messages that are no vote.
     pub correction: Option<Correction>,
     /// Whether a vote also counts for the earlier slots of its round.
@@ -35,7 +35,7 @@ pub struct Voting {
 
 /// What votes are for.
 #[derive(Clone, Copy, Debug)]
-pub enum Subject {
+pub enum VoteSubject {
     /// The digest in their label, which `Spec::values` names.
     Value,
     /// Entering the view in their label.
@@ -62,7 +62,7 @@ impl Voting {
         Self {
             votes,
             calls,
-            subject: Subject::Value,
+            subject: VoteSubject::Value,
             electorate: None,
             correction: None,
             is_cumulative: false,
@@ -75,7 +75,7 @@ impl Voting {
     #[must_use]
     pub const fn slot(&self, label: Label) -> (u32, u64) {
         match self.subject {
-            Subject::View => (label.view, 0),
+            VoteSubject::View => (label.view, 0),
             _ => (label.view, label.sequence),
         }
     }
@@ -100,7 +100,7 @@ impl Voting {
         let vote = message.and_then(|(voter, kind, mut label)| {
             let name = world.kinds().get(usize::from(kind))?.name;
             let index = self.votes.iter().position(|vote| *vote == name)?;
-            if let Subject::Kind(..) = self.subject {
+            if let VoteSubject::Kind(..) = self.subject {
                 label.digest = index as u64;
             }
             Some(Vote { voter, label })

@@ -1,8 +1,8 @@
 //! The blocks that one node knows, by view, with their certificates.
 
 use super::NamedValue;
+use crate::drawing::stage::{Hue, Text};
 use crate::model::protocol::NodeId;
-use crate::model::stage::{Hue, Text};
 
 /// A tree of blocks with a column for each view, so that a view without a block is a gap.
 #[derive(Clone, Debug, Default, PartialEq)]

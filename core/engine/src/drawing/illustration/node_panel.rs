@@ -1,8 +1,8 @@
 //! A panel beside the ordinary stage that shows what one node knows, or the logs of all servers.
 
 use super::{ChainDiagram, LogGrid, VoteTable};
+use crate::drawing::stage::Hue;
 use crate::model::protocol::NodeId;
-use crate::model::stage::Hue;
 use crate::world::World;
 
 /// Builds the panel of one of these servers: the first, unless another has more to show. It is

@@ -1,6 +1,6 @@
 //! A plot of measured values beside their prediction.
 
-use crate::model::stage::{Hue, Text};
+use crate::drawing::stage::{Hue, Text};
 
 /// A measured curve over a predicted one. Both axes are linear, and y starts at 0.
 #[derive(Clone, Debug, Default, PartialEq)]

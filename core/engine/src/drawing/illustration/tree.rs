@@ -1,7 +1,7 @@
 //! A tree of blocks that grows from left to right.
 
+use crate::drawing::stage::{Hue, Text};
 use crate::model::protocol::NodeId;
-use crate::model::stage::{Hue, Text};
 
 /// The newest part of a tree of blocks. The page assigns the rows and shows the heights that fit.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,8 +1,8 @@
 //! The votes that one node holds, by round and by voter.
 
 use super::NamedValue;
+use crate::drawing::stage::Text;
 use crate::model::protocol::NodeId;
-use crate::model::stage::Text;
 
 /// A table with a row for each server, and a group of columns for each round.
 #[derive(Clone, Debug, Default, PartialEq)]

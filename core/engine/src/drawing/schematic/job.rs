@@ -1,7 +1,7 @@
 //! The data flow of a word count: blocks, map tasks, the shuffle, reduce tasks and the result.
 
+use crate::drawing::stage::Text;
 use crate::model::protocol::NodeId;
-use crate::model::stage::Text;
 
 /// Words by their index in [`Job::words`], each with a count.
 pub type Counts = Vec<(usize, u32)>;

@@ -1,7 +1,7 @@
 //! The logical layout of a system's cards: tiers, groups and links, which the page fits to size.
 
-use crate::model::membership::{Membership, Place};
 use crate::model::protocol::NodeId;
+use crate::primitives::membership::{Membership, Place};
 use std::ops::Range;
 
 /// More clients than this share one card.

@@ -1,7 +1,7 @@
 //! A node's card, and the generic widgets that it is composed of.
 
-use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
+use crate::primitives::membership::Membership;
 use crate::text::template::capital;
 
 /// The box that shows one node's key state in the main visualization.
