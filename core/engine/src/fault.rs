@@ -16,10 +16,10 @@ mod sentence;
 
 use crate::base::setters::setters;
 use crate::base::time::Time;
-use crate::model::membership::Membership;
-use crate::model::parameter::{Args, NodeFilter, Parameter, ValidationError};
+use crate::model::parameter::{Args, Parameter, ValidationError};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
+use crate::primitives::membership::{Membership, NodeFilter};
 use crate::{t, text};
 
 pub use crate::network::{Network, NodeAction};
@@ -207,12 +207,12 @@ pub struct FaultInjection {
     /// moves to another node if its own is removed.
     pub must_act: bool,
     /// What a run has replaced in its own copy of the action.
-    pub written: Written,
+    pub written: WrittenParts,
 }
 
 /// The parts of an action as the document has them, where a run has replaced them.
 #[derive(Clone, Debug, Default)]
-pub struct Written {
+pub struct WrittenParts {
     /// The arguments that named nodes by a word, such as `"leader"`.
     references: Args,
     /// If it has waited for a leader: its written start, and its real one.
@@ -229,7 +229,7 @@ impl FaultInjection {
             fault,
             args,
             must_act: false,
-            written: Written::default(),
+            written: WrittenParts::default(),
         }
     }
 
@@ -256,7 +256,11 @@ impl FaultInjection {
     #[must_use]
     pub fn liar(&self) -> Option<NodeId> {
         let is_lie = self.fault.name == names::DICTATE && self.args.number("message").is_none();
-        self.args.fixed_node("from").filter(|_| is_lie)
+        if is_lie {
+            self.args.fixed_node("from")
+        } else {
+            None
+        }
     }
 
     /// The nodes that it is done to. Of a partition, they are those of its smallest group.

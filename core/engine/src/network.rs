@@ -6,8 +6,8 @@
 //! parameters named `action` or `order` hold the index of an action in the script.
 
 use crate::base::time::{Span, Time};
-use crate::model::protocol::NodeId;
 use crate::network::drop_reason::DropReason;
+use crate::primitives::node::NodeId;
 use std::ops::Range;
 
 mod byzantine;
@@ -30,7 +30,7 @@ pub use links::{Impairment, LinkFaultKind};
 pub(crate) use links::{LinkEffect, LinkRule, Tail};
 pub use node_action::{MessagePattern, NodeAction, Tampering};
 pub use partitions::Partition;
-pub(crate) use queues::Backlog;
+pub(crate) use queues::ServerBacklog;
 pub use queues::{Queue, QueueAt};
 use rules::Rules;
 use unused::Unused;
@@ -476,11 +476,10 @@ impl Network {
 impl PacketFate {
     /// Blocks the packet at a partition or failed link; with `hold` it waits until that fault ends.
     const fn cut_off(&mut self, action: u32, hold: bool) {
-        match hold {
-            true if self.held_by.is_none() => self.held_by = Some(action),
-            true => {}
-            false if self.lost.is_none() => self.lost = Some(DropReason::Partition),
-            false => {}
+        if hold {
+            self.held_by.get_or_insert(action);
+        } else {
+            self.lost.get_or_insert(DropReason::Partition);
         }
     }
 }

@@ -34,11 +34,11 @@ use crate::base::quorum::Quorums;
 use crate::base::time::{Span, Time};
 use crate::check::property::Property;
 use crate::fault::FaultInjection;
-use crate::model::membership::Membership;
-use crate::model::parameter::{Args, NodeFilter, defaults};
+use crate::model::parameter::{Args, defaults};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::latency::{self, Latency};
+use crate::primitives::membership::{Membership, NodeFilter};
 use crate::registry;
 use serde_json::Value;
 
@@ -59,6 +59,7 @@ mod seed;
 mod timeouts;
 pub mod tolerance;
 pub mod top_level;
+mod traitors;
 mod workload_defaults;
 mod write;
 
@@ -68,6 +69,7 @@ pub use names::MAX_NAME_CHARACTERS;
 pub use parameter::write_value;
 pub use seed::{parse_seed, seed_of_text};
 pub use top_level::TOP_LEVEL_FIELDS;
+pub use traitors::Traitors;
 
 /// The version of the document that is written.
 pub const VERSION: i64 = 1;
@@ -199,7 +201,8 @@ impl Scenario {
     /// The nodes that the script has made Byzantine by an instant, in ascending order.
     pub fn byzantine_by(&self, by: Time) -> impl Iterator<Item = NodeId> + '_ {
         let nodes = (0..self.total_nodes()).map(NodeId);
-        nodes.filter(move |node| self.behaviour_of(*node, by).is_some())
+        let traitors = Traitors::of(self);
+        nodes.filter(move |node| traitors.includes(*node, by))
     }
 
     /// The number of servers, that is, of nodes other than clients; they are numbered first.

@@ -6,10 +6,11 @@ mod node;
 
 use crate::base::json::MAX_WHOLE;
 use crate::fault::{Fault, Scope};
-use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::{LinkEffect, LinkRule, MessagePattern, Network};
+use crate::primitives::membership::NodeFilter;
 use crate::registry;
 use crate::t;
 
@@ -60,13 +61,13 @@ pub fn known() -> impl Iterator<Item = &'static Fault> {
 /// The names of [`ALL`] and of all system-specific actions, including those of systems not yet
 /// loaded.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    let systems = registry::linked::registry().own_actions.iter();
-    let own = systems.flat_map(|(_, names)| *names);
+    let systems = registry::listed_names().iter();
+    let own = systems.flat_map(|name| registry::system(name).action_names());
     ALL.iter().map(|fault| fault.name).chain(own.copied())
 }
 
 /// The actions that a system accepts, in menu order: its own come first.
-pub fn of(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
+pub fn accepted_by(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
     let shared = ALL.iter().filter(|fault| (fault.applies_to)(spec));
     spec.actions.iter().chain(shared).copied()
 }
@@ -184,9 +185,9 @@ fn per_mille(scope: &Scope<'_>) -> u32 {
 fn add_link_rules(scope: &Scope<'_>, network: &mut Network, effect: LinkEffect) {
     let from = scope.args.node("from");
     let to = scope.args.node("to");
-    add_link_rule(scope, network, (from, to), effect);
+    add_link_rule(scope, network, from, to, effect);
     if scope.args.flag("both") && from != to {
-        add_link_rule(scope, network, (to, from), effect);
+        add_link_rule(scope, network, to, from, effect);
     }
 }
 
@@ -194,7 +195,8 @@ fn add_link_rules(scope: &Scope<'_>, network: &mut Network, effect: LinkEffect) 
 fn add_link_rule(
     scope: &Scope<'_>,
     network: &mut Network,
-    (from, to): (Option<NodeId>, Option<NodeId>),
+    from: Option<NodeId>,
+    to: Option<NodeId>,
     effect: LinkEffect,
 ) {
     network.add_link_rule(LinkRule {

@@ -8,11 +8,12 @@
 //! which nothing shows. The first message to a service gives it the next of them, and adds it to the
 //! membership of the run's own scenario.
 
+use crate::base::interning::interned;
 use crate::base::json::{self, Field};
 use crate::base::problem::Problem;
 use crate::base::time::{Span, Time};
 use crate::check::property::Property;
-use crate::model::parameter::{self, Args, interned};
+use crate::model::parameter::{self, Args};
 use crate::model::protocol::{About, Kind, NodeId};
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;

@@ -1,7 +1,7 @@
 //! Byzantine plans: protocol-independent rules for how a node deviates.
 
 use crate::base::time::Span;
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 
 /// How a Byzantine node deviates, independent of the protocol.
 #[derive(Clone, Debug, Default, PartialEq)]

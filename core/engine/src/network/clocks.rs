@@ -2,7 +2,7 @@
 
 use super::Network;
 use crate::base::time::{Span, Time};
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 
 /// The [speed](Network::speed) of a clock that does not drift.
 pub(crate) const TRUE_SPEED: i64 = 1_000_000;

@@ -1,7 +1,7 @@
 //! Which nodes the active faults leave connected, for the checks of liveness.
 
 use super::{LinkRule, Network, QueueAt};
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 
 impl Network {
     /// Whether no fault affects a packet that either of two nodes sends to the other.

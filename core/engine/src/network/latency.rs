@@ -9,7 +9,7 @@ pub mod scale;
 use crate::base::distributions::{exponential, normal, pareto};
 use crate::base::rng::below;
 use crate::base::time::Span;
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 use std::rc::Rc;
 
 mod document;

@@ -4,8 +4,8 @@ use super::{Packet, PacketFate};
 use crate::base::distributions::{exponential, pareto};
 use crate::base::rng::{Rng, below, happens, mix};
 use crate::base::time::Span;
-use crate::model::protocol::NodeId;
 use crate::network::drop_reason::DropReason;
+use crate::primitives::node::NodeId;
 
 /// The effect of one script action on a set of links.
 #[derive(Clone, Debug, PartialEq)]

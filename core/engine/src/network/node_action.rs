@@ -2,7 +2,9 @@
 
 use super::ByzantinePlan;
 use crate::base::time::Span;
-use crate::model::protocol::{Command, DiskState, Label, NodeId};
+use crate::primitives::claim::Command;
+use crate::primitives::label::Label;
+use crate::primitives::node::{DiskState, NodeId};
 
 /// The effect of a script action on nodes; the simulation applies it.
 #[derive(Clone, Debug, PartialEq)]

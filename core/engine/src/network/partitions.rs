@@ -1,6 +1,6 @@
 //! Network partitions: groups of nodes that cannot communicate.
 
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 use std::rc::Rc;
 
 const NO_GROUP: u8 = u8::MAX;

@@ -1,7 +1,7 @@
 //! Which processes are paused.
 
 use super::Network;
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 
 impl Network {
     /// Pauses a node until the script action ends.

@@ -1,7 +1,7 @@
 //! Queues of messages. Finite router queues and receive buffers drop under load, not at random.
 
 use crate::base::time::{Span, Time};
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 
 /// The location of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,11 +14,11 @@ pub enum QueueAt {
 
 /// The work that one server has accepted, and does first come, first served.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Backlog {
+pub(crate) struct ServerBacklog {
     idle_at: Time,
 }
 
-impl Backlog {
+impl ServerBacklog {
     /// How long it stays busy from `now`.
     pub(crate) fn left(self, now: Time) -> Span {
         self.idle_at.since(now)
@@ -42,7 +42,7 @@ pub struct Queue {
     node: NodeId,
     service: Span,
     capacity: u64,
-    backlog: Backlog,
+    backlog: ServerBacklog,
 }
 
 impl Queue {
@@ -55,7 +55,7 @@ impl Queue {
             node,
             service,
             capacity,
-            backlog: Backlog {
+            backlog: ServerBacklog {
                 idle_at: Time::ZERO,
             },
         }

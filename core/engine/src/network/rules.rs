@@ -13,12 +13,12 @@ pub(super) struct Rules {
     /// The script action and serial number of each rule, ascending.
     by_action: Vec<(u32, u32)>,
     /// In the order of their oldest rules, because the first loss decides.
-    groups: Vec<Group>,
+    groups: Vec<RuleGroup>,
 }
 
 /// Rules that act as one; see [`combine`].
 #[derive(Clone, Debug)]
-struct Group {
+struct RuleGroup {
     /// The serial number of the oldest rule.
     serial: u32,
     /// The oldest rule, with the delays of the others added.
@@ -54,7 +54,7 @@ impl Rules {
                     *extra = *extra + fixed_delay(&rule).unwrap_or_default();
                 }
             }
-            None => self.groups.push(Group {
+            None => self.groups.push(RuleGroup {
                 serial,
                 rule: rule.clone(),
                 rng: rng(seed, rule.action),
@@ -83,7 +83,7 @@ impl Rules {
     fn remove_rule(&mut self, seed: u64, serial: u32) {
         let index = self.all.partition_point(|it| it.0 < serial);
         let (_, rule) = self.all.remove(index);
-        let has_rule = |group: &Group| group.serial == serial || combine(&rule, &group.rule);
+        let has_rule = |group: &RuleGroup| group.serial == serial || combine(&rule, &group.rule);
         let Some(place) = self.groups.iter().position(has_rule) else {
             return;
         };
@@ -158,9 +158,9 @@ fn combine(one: &LinkRule, other: &LinkRule) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::protocol::NodeId;
     use crate::network::Tail;
     use crate::network::drop_reason::DropReason;
+    use crate::primitives::node::NodeId;
 
     fn random_rule(action: u32) -> LinkRule {
         let draw = |what, bound| rng(1, action).draw(what, 0, 0) % bound;

@@ -1,5 +1,6 @@
 //! Reads and writes script actions, driven by each fault's description.
 
+use super::key_value::Writes;
 use super::parameter::{read_argument, write_value};
 use super::{Scenario, key_value};
 use crate::base::json::{self, Field, Object, quoted};
@@ -8,10 +9,10 @@ use crate::base::time::Time;
 use crate::fault::reference::{follower_index, follower_name, refers};
 use crate::fault::{Fault, FaultInjection, MUST_ACT, NodeArgument, NodeReference};
 use crate::fault::{actions, names};
-use crate::model::membership::Membership;
 use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::{NodeId, ScriptedEvent};
 use crate::model::spec::Spec;
+use crate::primitives::membership::Membership;
 use crate::{t, text};
 use serde_json::{Map, Value};
 
@@ -35,15 +36,19 @@ pub fn action_from_value(
         membership: of.membership,
         spec: of.spec,
     };
-    read_action(Field::new(value, path), &context, &of.settings, &of.script)
+    let mut earlier = Writes::default();
+    for action in &of.script {
+        earlier.add(action);
+    }
+    read_action(Field::new(value, path), &context, &of.settings, &earlier)
 }
 
-/// Reads an action that follows the `earlier` ones in the script.
+/// Reads an action that follows the `earlier` writes in the script.
 pub(super) fn read_action(
     field: Field<'_>,
     context: &ParseContext,
     settings: &Args,
-    earlier: &[FaultInjection],
+    earlier: &Writes,
 ) -> Result<FaultInjection, Problem> {
     let from = field.object()?;
     let what = from.need("do", "the action, such as \"crash\"")?;
@@ -52,7 +57,7 @@ pub(super) fn read_action(
         names.extend((!names.contains(&own.name)).then_some(own.name));
     }
     let name = what.name(text!("action"), names.iter().copied())?;
-    let fault = actions::of(context.spec).find(|fault| fault.name == name);
+    let fault = actions::accepted_by(context.spec).find(|fault| fault.name == name);
     let fault = fault.ok_or_else(|| {
         let action = quoted(name);
         let system = context.spec.name;
@@ -101,7 +106,7 @@ pub(super) fn read_action(
         ..FaultInjection::new(fault, args)
     };
     if context.spec.takes_values() {
-        key_value::refuse_repeated(&from, &action, earlier)?;
+        earlier.refuse_repeated(&from, &action)?;
     }
     Ok(action)
 }

@@ -1,6 +1,6 @@
 //! What a message costs a server: the fields `processing_ms` and `bandwidth_mbit`.
 //!
-//! They describe the servers, so they are stored in the [`Membership`](crate::model::membership::Membership).
+//! They describe the servers, so they are stored in the [`Membership`](crate::primitives::membership::Membership).
 
 use super::Scenario;
 use crate::base::json::{Field, Object, ms};
@@ -9,7 +9,7 @@ use crate::base::time::Span;
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::model::workload::{self, CONCURRENCY, REQUEST_BYTES};
-use crate::registry::linked::registry;
+use crate::registry;
 use crate::t;
 use serde_json::{Map, Value};
 
@@ -90,8 +90,9 @@ pub(super) fn check_support(document: &Value, spec: &Spec) -> Result<(), Problem
     for (section, object, name) in given {
         let is_own = spec.workload.iter().any(|parameter| parameter.name == name);
         if !object[name].is_null() && !is_own && !workload::has_sizes(spec.workload) {
-            let sized = registry().has_sizes.iter().filter(|it| it.1);
-            let names = Vec::from_iter(sized.map(|it| it.0)).join(", ");
+            let listed = registry::listed_names().iter().copied();
+            let sized = listed.filter(|system| registry::system(system).has_sizes());
+            let names = Vec::from_iter(sized).join(", ");
             let says = t!("applies only to these systems: {names}", names);
             return Err(Problem::new([section, name].concat(), says));
         }

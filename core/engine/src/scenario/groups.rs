@@ -6,8 +6,8 @@ use super::{names, read};
 use crate::base::json::Field;
 use crate::fault::reference::{follower_name, indexed_follower};
 use crate::fault::{NodeArgument, NodeReference};
-use crate::model::parameter::NodeFilter;
 use crate::model::spec::Spec;
+use crate::primitives::membership::NodeFilter;
 use serde_json::Value;
 
 /// The groups of one document.

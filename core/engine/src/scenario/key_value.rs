@@ -3,9 +3,10 @@
 use crate::base::json::{Field, MAX_WHOLE, Object, quoted};
 use crate::base::problem::Problem;
 use crate::fault::{Fault, FaultInjection, names};
-use crate::model::key_value::{WrittenValue, key_name, key_named};
+use crate::model::key_value::{key_name, key_named};
 use crate::model::parameter::Value;
 use crate::model::spec::Spec;
+use crate::primitives::operation::WrittenValue;
 use crate::t;
 
 /// Reads a key by its display name.
@@ -55,30 +56,42 @@ pub(super) fn refuse_unused(from: &Object<'_>, fault: &Fault, spec: &Spec) -> Re
     Ok(())
 }
 
-/// Rejects a write of a value that an `earlier` action writes to the same key: the consistency
-/// checks need to know which write a read returned.
-pub(super) fn refuse_repeated(
-    from: &Object<'_>,
-    action: &FaultInjection,
-    earlier: &[FaultInjection],
-) -> Result<(), Problem> {
-    let entry = |action: &FaultInjection| {
-        let value = WrittenValue::of(&action.args)?;
-        Some((action.args.number("key").unwrap_or(0), value))
-    };
-    let Some((key, value)) = entry(action).filter(|_| action.fault.name == names::WRITE) else {
-        return Ok(());
-    };
-    if !earlier
-        .iter()
-        .any(|other| entry(other) == Some((key, value)))
-    {
-        return Ok(());
+/// The pairs of a key and a value in the actions that have been read so far, in ascending order.
+#[derive(Default)]
+pub(super) struct Writes(Vec<(i64, WrittenValue)>);
+
+impl Writes {
+    /// Records the key and the value of an action, if it has a value.
+    pub(super) fn add(&mut self, action: &FaultInjection) {
+        if let Some(entry) = entry(action)
+            && let Err(place) = self.0.binary_search(&entry)
+        {
+            self.0.insert(place, entry);
+        }
     }
-    let message = t!(
-        "writes {entry} a second time: each write to a key needs its own value, so that the checks can \
-         tell which one a read returned",
-        entry = format!("{} = {value}", key_name(key as u32))
-    );
-    Err(Problem::new(from.path_to("value"), message))
+
+    /// Rejects a write of a value that an earlier action writes to the same key: the consistency
+    /// checks need to know which write a read returned.
+    pub(super) fn refuse_repeated(
+        &self,
+        from: &Object<'_>,
+        action: &FaultInjection,
+    ) -> Result<(), Problem> {
+        let written = entry(action).filter(|_| action.fault.name == names::WRITE);
+        let Some((key, value)) = written.filter(|entry| self.0.binary_search(entry).is_ok()) else {
+            return Ok(());
+        };
+        let message = t!(
+            "writes {entry} a second time: each write to a key needs its own value, so that the checks can \
+             tell which one a read returned",
+            entry = format!("{} = {value}", key_name(key as u32))
+        );
+        Err(Problem::new(from.path_to("value"), message))
+    }
+}
+
+/// The key and the value of an action, if it has a value.
+fn entry(action: &FaultInjection) -> Option<(i64, WrittenValue)> {
+    let value = WrittenValue::of(&action.args)?;
+    Some((action.args.number("key").unwrap_or(0), value))
 }

@@ -4,8 +4,8 @@ use super::parameter::free_text;
 use crate::base::json::{Field, Object, clipped, quoted};
 use crate::base::problem::Problem;
 use crate::fault::NodeReference;
-use crate::model::membership::Membership;
 use crate::model::spec::Spec;
+use crate::primitives::membership::Membership;
 use crate::t;
 use serde_json::{Map, Value};
 

@@ -1,6 +1,7 @@
 //! Reads a scenario document, version 1.
 
 use super::action::{ParseContext, read_action};
+use super::key_value::Writes;
 use super::parameter::read_value;
 use super::{
     Commentary, Scenario, TOP_LEVEL_FIELDS, VERSION, code, costs, latency, names, removed_rule,
@@ -11,10 +12,10 @@ use crate::base::json::{Field, MAX_WHOLE, Object, quoted};
 use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::fault::FaultInjection;
-use crate::model::membership::Membership;
 use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::spec::Spec;
 use crate::model::{removable, workload};
+use crate::primitives::membership::Membership;
 use crate::registry;
 use crate::{t, text};
 use serde_json::Value;
@@ -71,7 +72,7 @@ fn system(field: &Field<'_>) -> Result<&'static Spec, Problem> {
     registry::find(name).ok_or_else(|| {
         field
             .refuse(t!("is a system that is not loaded yet"))
-            .lacking(registry::absent(name))
+            .lacking(registry::system(name).missing_to_run())
     })
 }
 
@@ -262,8 +263,11 @@ fn script(
     settings: &Args,
 ) -> Result<Vec<FaultInjection>, Problem> {
     let mut script = Vec::new();
+    let mut writes = Writes::default();
     for entry in field.list(MAX_ACTIONS)? {
-        script.push(read_action(entry, context, settings, &script)?);
+        let action = read_action(entry, context, settings, &writes)?;
+        writes.add(&action);
+        script.push(action);
     }
     Ok(script)
 }

@@ -3,10 +3,10 @@
 use super::Scenario;
 use crate::base::time::Time;
 use crate::fault::{FaultInjection, NodeArgument};
-use crate::model::membership::Membership;
 use crate::model::parameter::{self, ParameterType, Value};
 use crate::model::protocol::NodeId;
 use crate::network::latency::Latency;
+use crate::primitives::membership::Membership;
 use std::rc::Rc;
 
 /// The effect of removing nodes on an action, with its original script index.

@@ -2,8 +2,8 @@
 
 use super::{KINDS, TO, rule};
 use crate::fault::Behaviour;
-use crate::model::parameter::NodeFilter;
 use crate::network::ByzantineAct;
+use crate::primitives::membership::NodeFilter;
 
 /// Holds each selected message until the user decides what its recipient gets.
 pub const PUPPET: Behaviour = Behaviour {

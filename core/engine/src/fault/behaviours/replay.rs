@@ -3,8 +3,9 @@
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::base::time::Span;
 use crate::fault::Behaviour;
-use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::network::ByzantineAct;
+use crate::primitives::membership::NodeFilter;
 
 /// Sends the selected messages again after a delay.
 pub const REPLAY: Behaviour = Behaviour {

@@ -2,8 +2,8 @@
 
 use super::rule;
 use crate::fault::Behaviour;
-use crate::model::parameter::NodeFilter;
 use crate::network::ByzantineAct;
+use crate::primitives::membership::NodeFilter;
 
 /// Sends nothing.
 pub const SILENT: Behaviour = Behaviour {

@@ -1,8 +1,9 @@
 //! Byzantine behaviour: equivocation.
 
 use crate::fault::Behaviour;
-use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::network::ByzantinePlan;
+use crate::primitives::membership::NodeFilter;
 
 /// The name of the argument that gives each group the requests of other clients.
 pub const SPLIT_CLIENTS: &str = "split_clients";

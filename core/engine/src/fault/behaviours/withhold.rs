@@ -2,8 +2,8 @@
 
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::fault::Behaviour;
-use crate::model::parameter::NodeFilter;
 use crate::network::ByzantineAct;
+use crate::primitives::membership::NodeFilter;
 
 /// Omits the selected messages.
 pub const WITHHOLD: Behaviour = Behaviour {

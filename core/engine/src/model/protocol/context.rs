@@ -3,11 +3,11 @@
 use super::NodeId;
 use crate::base::quorum::Quorums;
 use crate::base::time::Span;
-use crate::model::membership::Membership;
-use crate::model::omission::{Fact, Probe};
+use crate::model::omission::{OmissionDetail, Probe};
 use crate::model::removable;
 use crate::model::workload::ServiceTime;
 use crate::network::latency::{Latency, Regions};
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use std::rc::Rc;
 
@@ -182,7 +182,7 @@ impl<S> NodeContext<S> {
     /// [`skips!`](crate::skips).
     #[cold]
     #[inline(never)]
-    pub fn ask_probe(&self, names: &'static str, facts: &[Fact<'_>]) -> bool {
+    pub fn ask_probe(&self, names: &'static str, facts: &[OmissionDetail<'_>]) -> bool {
         let probe = self.probe.as_ref();
         probe.is_none_or(|probe| probe.skips(self.id, names, facts))
     }

@@ -2,7 +2,7 @@
 
 use super::{Claim, Label, NodeId, Protocol, Resource, Rule, To};
 use crate::base::time::Span;
-use crate::model::annotation::Annotation;
+use crate::trace::annotation::Annotation;
 
 /// An output of a step; effects are applied in the order emitted.
 #[derive(Clone, Debug)]
@@ -18,7 +18,7 @@ pub enum Effect<P: Protocol> {
     /// Report a state change to the property checkers.
     Claim(Claim),
     /// The rule that caused the step, and what it was applied to.
-    Because(&'static Rule, Label),
+    RecordRule(&'static Rule, Label),
     /// An annotation for whole-run charts; it does not affect the run.
     Note(Annotation),
 }
@@ -54,7 +54,7 @@ pub trait Effects<P: Protocol> {
     fn claim(&mut self, claim: Claim);
 
     /// Records the rule that caused this step.
-    fn because(&mut self, rule: &'static Rule, label: Label);
+    fn record_rule(&mut self, rule: &'static Rule, label: Label);
 
     /// Records an annotation for whole-run charts. It is not an event and does not affect the run.
     fn note(&mut self, annotation: Annotation);
@@ -86,8 +86,8 @@ impl<P: Protocol> Effects<P> for Vec<Effect<P>> {
         self.push(Effect::Claim(claim));
     }
 
-    fn because(&mut self, rule: &'static Rule, label: Label) {
-        self.push(Effect::Because(rule, label));
+    fn record_rule(&mut self, rule: &'static Rule, label: Label) {
+        self.push(Effect::RecordRule(rule, label));
     }
 
     fn note(&mut self, annotation: Annotation) {
@@ -104,7 +104,7 @@ impl<P: Protocol> Effect<P> {
             Self::CancelTimer(timer) => out.cancel_timer(timer),
             Self::Work(piece, span, on) => out.work(piece, span, on),
             Self::Claim(claim) => out.claim(claim),
-            Self::Because(rule, label) => out.because(rule, label),
+            Self::RecordRule(rule, label) => out.record_rule(rule, label),
             Self::Note(annotation) => out.note(annotation),
         }
     }

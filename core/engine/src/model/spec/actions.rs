@@ -1,11 +1,12 @@
 //! A system's own script actions, and the names that it gives to nodes.
 
+use crate::base::interning::interned;
 use crate::fault::{Family, Fault};
-use crate::model::membership::Membership;
-use crate::model::parameter::{Args, Parameter, ValidationError, Value, interned};
+use crate::model::parameter::{Args, Parameter, ValidationError, Value};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::NodeAction;
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 
 /// The base of a system's own action: `ACTION.name(…).title(…)`. The node in its parameter

@@ -4,7 +4,7 @@ use super::Latency;
 use crate::base::rng::{Rng, Stream};
 use crate::base::sorted::ascending;
 use crate::base::time::Span;
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 use std::cell::Cell;
 use std::collections::BinaryHeap;
 

@@ -2,7 +2,7 @@
 
 use crate::base::rng::below;
 use crate::base::time::Span;
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 
 /// The region of each node, and the round-trip times between regions.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,9 +2,10 @@
 
 use crate::base::time::MAX_MS;
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::ScriptedEvent;
 use crate::network::NodeAction;
+use crate::primitives::membership::NodeFilter;
 use crate::t;
 
 /// The most characters in the name of an event or a message.

@@ -2,9 +2,10 @@
 
 use crate::fault::actions::{LEADER, always_valid};
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::model::protocol::Command;
 use crate::network::NodeAction;
+use crate::primitives::membership::NodeFilter;
 
 pub(crate) const HAND_OVER: Fault = Fault {
     name: names::HAND_OVER,

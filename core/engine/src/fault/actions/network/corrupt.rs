@@ -1,9 +1,10 @@
 //! Byzantine failure: a node starts to deviate from the protocol.
 
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::Op;
 use crate::network::NodeAction;
+use crate::primitives::membership::NodeFilter;
 use crate::t;
 
 pub(crate) const CORRUPT: Fault = Fault {

@@ -3,7 +3,8 @@
 use super::partition::isolating;
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
+use crate::primitives::membership::NodeFilter;
 
 pub(crate) const ISOLATE: Fault = Fault {
     name: names::ISOLATE,

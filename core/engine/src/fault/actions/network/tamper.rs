@@ -5,8 +5,9 @@ use crate::fault::actions::{
     KIND, SENDER, SEQUENCE, VIEW, check_message, message_number, message_pattern,
 };
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::network::{NodeAction, Tampering};
+use crate::primitives::membership::NodeFilter;
 use crate::t;
 
 pub(crate) const TAMPER: Fault = Fault {

@@ -2,7 +2,8 @@
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
+use crate::primitives::membership::NodeFilter;
 
 pub(crate) const DRIFT: Fault = Fault {
     name: names::DRIFT,

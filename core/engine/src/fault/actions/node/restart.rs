@@ -2,9 +2,10 @@
 
 use crate::fault::actions::OLD_MESSAGES;
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::DiskState;
 use crate::network::NodeAction;
+use crate::primitives::membership::NodeFilter;
 use crate::t;
 
 /// The default number of lost writes.

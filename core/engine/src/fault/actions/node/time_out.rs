@@ -2,8 +2,9 @@
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};
-use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::network::NodeAction;
+use crate::primitives::membership::NodeFilter;
 
 pub(crate) const TIME_OUT: Fault = Fault {
     name: names::TIME_OUT,
