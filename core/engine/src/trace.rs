@@ -14,8 +14,11 @@ pub use crate::network::drop_reason::DropReason;
 pub use waits::Waits;
 
 use crate::base::time::Time;
-use crate::model::membership::{Membership, Role};
-use crate::model::protocol::{Claim, Label, NodeId, Rule};
+use crate::primitives::claim::Claim;
+use crate::primitives::label::Label;
+use crate::primitives::membership::{Membership, Role};
+use crate::primitives::node::NodeId;
+use crate::primitives::rule::Rule;
 use serde::Serialize;
 use std::rc::Rc;
 

@@ -25,7 +25,7 @@ pub use written::written;
 
 use crate::outcome::story;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Account, Source, Twins};
+use quorumscope_engine::declarations::account::{Account, PointSource, Twins};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::scenario::Scenario;
 use recording::Recording;
@@ -39,20 +39,20 @@ pub struct Focus {
     pub added: Option<usize>,
 }
 
-/// The account of a scenario's run, in [`slices`](crate::outcome::slices).
+/// The account of a scenario's run, in [`slices`](quorumscope_engine::replay::slices).
 pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account {
     let added_at = added.map(|index| scenario.script[index].at);
     let moment = moment.map(|at| at.min(scenario.until));
     let whole = written(scenario).await;
     let whole = whole.filter(|account| Some(account.point.at) >= added_at);
     // A count has one step, while the reader must see all faults.
-    let is_count = matches!(&whole, Some(account) if account.source == Source::Count);
+    let is_count = matches!(&whole, Some(account) if account.source == PointSource::Count);
     let (steps, point) = match whole {
         Some(account) => written::until(account, moment),
         None => (Vec::new(), None),
     };
     // A demo's passages are joined with the story of its faults.
-    let is_demo = demo::of(scenario).is_some() && scenario.notes().is_empty();
+    let is_demo = demo::find_demo(scenario).is_some() && scenario.notes().is_empty();
     let tells_added = added_at.is_none_or(|at| steps.iter().any(|step| step.at == at));
     let has_lead = !steps.is_empty() && tells_added && !is_demo && !is_count;
     let stories = if has_lead && point.is_some() {
@@ -75,7 +75,7 @@ pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account 
     if !(has_lead && has_notes) {
         showing::complete_lead(&mut account, &*run.world);
     }
-    if account.source != Source::Notes {
+    if account.source != PointSource::Notes {
         showing::complete(&mut account.point, &*run.world);
     }
     account

@@ -22,20 +22,20 @@ pub use deciding::{concluding_event, deciding_event};
 use explainer::{Backlog, Explainer};
 use figure::Figure;
 pub use grade::{Baseline, Grade, Judgement, Progress, Standing, judge};
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::overview::{Bound, Topic};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
-pub use quorumscope_engine::outcome::{explainer, figure, replay, slices, timeouts, trials};
-use quorumscope_engine::registry::deferred;
-use quorumscope_engine::registry::linked::registry;
+pub use quorumscope_engine::outcome::{explainer, figure, timeouts};
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
-use trials::Trials;
 use word::Dated;
 
 /// The most characters of a short ending that includes its first cause.
@@ -217,8 +217,8 @@ impl Outcome {
     /// Its title above a picture. That names a violation as its system does, such as "Stale read".
     #[must_use]
     pub fn heading(&self, spec: &Spec) -> String {
-        let is_named =
-            self.kind == OutcomeKind::Violated && Topic::of(spec.name) != Topic::Consensus;
+        let is_named = self.kind == OutcomeKind::Violated
+            && registry::system(spec.name).topic() != Topic::Consensus;
         let violated = self.property.filter(|_| is_named);
         match violated.and_then(|index| spec.properties.get(index)) {
             Some(property) => spec.violation(property.name),
@@ -317,21 +317,17 @@ impl Outcome {
 
 /// The explainer for all code that a story reaches. [`explainer()`] would link the reasons too.
 fn story_explainer(scenario: &Scenario) -> Explainer {
-    let own = deferred::lookup(registry().story_explainers, scenario.spec.name, |system| {
-        Explainer::without_reasons(system.explainer)
-    });
-    own.unwrap_or(Explainer::GENERAL)
+    registry::system(scenario.spec.name).story_explainer()
 }
 
 fn explainer(scenario: &Scenario) -> &'static Explainer {
-    let own = deferred::lookup(registry().explainers, scenario.spec.name, |it| it.explainer);
-    own.flatten().unwrap_or(&Explainer::GENERAL)
+    let own = registry::system(scenario.spec.name).explainer();
+    own.unwrap_or(&Explainer::GENERAL)
 }
 
 /// Whether the system of a scenario gives this name this meaning.
 fn means(scenario: &Scenario, name: &str, meaning: Meaning) -> bool {
-    let mut systems = registry().meanings.iter();
-    systems.any(|(system, own)| *system == scenario.spec.name && own.contains(&(name, meaning)))
+    registry::system(scenario.spec.name).means(name, meaning)
 }
 
 /// The outcome of a run. `None` if the run has neither ended nor violated a property.
@@ -388,15 +384,12 @@ pub fn is_unfinished(world: &dyn World) -> bool {
 #[must_use]
 pub fn bound(world: &dyn World) -> Option<Bound> {
     let scenario = world.scenario();
-    let of_settings = deferred::lookup(registry().bounds, scenario.spec.name, |it| it.bound)?;
+    let of_settings = registry::system(scenario.spec.name).bound();
     Some(of_settings(scenario)?.amid(world, backlog(world).electorates))
 }
 
 fn backlog(world: &dyn World) -> Backlog {
-    let all = registry().backlogs;
-    let system = world.scenario().spec.name;
-    let own = deferred::lookup(all, system, |it| Backlog::of(it.explainer));
-    own.unwrap_or(Backlog::of(None))
+    registry::system(world.scenario().spec.name).backlog()
 }
 
 /// The whole run of a scenario, unless it takes more than `max_steps`.
@@ -409,5 +402,5 @@ pub fn finished(scenario: &Scenario, max_steps: u64) -> Option<Box<dyn World>> {
 /// The severity and the time of the violation that a run's outcome may explain, if there is one.
 #[must_use]
 pub fn violation(world: &dyn World) -> Option<(u8, Time)> {
-    Violation::leading(world).map(|it| (it.property.severity, it.witness.at))
+    FirstViolation::leading(world).map(|it| (it.property.severity, it.witness.at))
 }

@@ -1,9 +1,9 @@
 //! Visualization helpers for the consensus systems: the ring layout and quorum connectivity.
 
-use crate::model::membership::Membership;
+use crate::drawing::stage::{Arrangement, Flow, Group};
 use crate::model::protocol::NodeId;
-use crate::model::stage::{Arrangement, Flow, Group};
 use crate::model::workload;
+use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use crate::world::World;
 

@@ -6,9 +6,10 @@
 use super::item::Item;
 use super::run::Run;
 use crate::base::time::Span;
-use crate::model::parameter::{Args, NodeFilter};
+use crate::model::parameter::Args;
 use crate::model::protocol::NodeId;
 use crate::model::workload::PER_CLIENT;
+use crate::primitives::membership::NodeFilter;
 
 impl Run {
     /// Schedules a client's next request, which would come after `wait` at the normal rate.

@@ -14,12 +14,12 @@ pub(super) mod typed;
 use super::item::Multicast;
 use super::{Run, Simulation};
 use crate::base::time::{Span, Time};
+use crate::drawing::stage::Visuals;
 use crate::model::parameter::Args;
 use crate::model::protocol::{
-    Command, DiskState, Facts, Label, NodeDetails, NodeId, NodeSummary, Op, ScriptedEvent,
+    Command, DiskState, Label, NodeDetails, NodeId, NodeSummary, Op, ScriptedEvent, StateFields,
 };
 use crate::model::sizes::Sizes;
-use crate::model::stage::Visuals;
 use crate::trace::EventId;
 use serde_json::Value;
 use std::rc::Rc;
@@ -86,9 +86,9 @@ pub(super) trait Nodes: std::any::Any {
     /// A boxed clone.
     fn boxed(&self) -> Box<dyn Nodes>;
 
-    /// Delivers `first`, then the messages that [`Run::next_arrival`] yields by `limit`, up to
+    /// Delivers `body` to `to`, then the messages that [`Run::next_arrival`] yields by `limit`, up to
     /// `max` in all; returns how many. No node may have a receive buffer.
-    fn deliver(&mut self, run: &mut Run, first: (u32, NodeId), limit: Time, max: u64) -> u64;
+    fn deliver(&mut self, run: &mut Run, body: u32, to: NodeId, limit: Time, max: u64) -> u64;
 
     /// Delivers a queued multicast to its recipients in order. No node may have a receive buffer.
     fn deliver_multicast(&mut self, run: &mut Run, multicast: Multicast);
@@ -124,11 +124,12 @@ pub(super) trait Nodes: std::any::Any {
     fn bodies(&mut self) -> &mut dyn Bodies;
 
     /// The forged messages that a Byzantine node sends in place of `body`. `lie` is the forgery's
-    /// name and random bits; `colluders` are the Byzantine nodes whose state it may use.
+    /// name, `bits` are random, and `colluders` are the Byzantine nodes whose state it may use.
     fn forgeries(
         &mut self,
         who: TwinId,
-        lie: (&str, u64),
+        lie: &str,
+        bits: u64,
         body: u32,
         to: NodeId,
         colluders: &[NodeId],
@@ -174,8 +175,8 @@ pub(super) trait Nodes: std::any::Any {
     /// A node's full observable state.
     fn details(&self, node: NodeId) -> NodeDetails;
 
-    /// Only the `Facts` part of a node's observable state.
-    fn facts(&self, node: NodeId) -> Facts;
+    /// Only the `StateFields` part of a node's observable state.
+    fn facts(&self, node: NodeId) -> StateFields;
 
     /// The visualization of these nodes, which must belong to `world`.
     fn visuals<'a>(&'a self, world: &'a Simulation) -> Box<dyn Visuals + 'a>;

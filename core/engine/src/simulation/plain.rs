@@ -4,12 +4,12 @@
 
 use crate::base::rng::{Rng, Stream};
 use crate::base::time::{Span, Time};
-use crate::model::parameter::NodeFilter;
 use crate::model::protocol::{
     AuthenticatedSender, Claim, Effect, Input, Moment, NodeContext, NodeId, Op, Protocol, Resource,
     To,
 };
 use crate::model::workload::{Arrivals, Workload};
+use crate::primitives::membership::NodeFilter;
 use crate::scenario::Scenario;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -26,7 +26,7 @@ pub struct Plain<P: Protocol> {
     /// Pending events by time, then by sequence number.
     heap: BinaryHeap<Reverse<(Time, u64)>>,
     /// The events by sequence number, from `first` on; `None` once they have run.
-    items: VecDeque<Option<Item<P>>>,
+    items: VecDeque<Option<PlainItem<P>>>,
     first: u64,
     hosts: Vec<Host<P>>,
     out: Vec<Effect<P>>,
@@ -35,7 +35,7 @@ pub struct Plain<P: Protocol> {
 
 /// A pending event.
 #[derive(Debug)]
-enum Item<P: Protocol> {
+enum PlainItem<P: Protocol> {
     Start(NodeId),
     Request(NodeId),
     Arrive(NodeId, NodeId, Rc<P::Msg>),
@@ -45,7 +45,7 @@ enum Item<P: Protocol> {
 
 /// The pieces of work that wait for a resource, and its free capacity.
 #[derive(Debug)]
-struct WorkQueue<P: Protocol> {
+struct PlainWorkQueue<P: Protocol> {
     waiting: VecDeque<(P::Timer, Span)>,
     free: u16,
 }
@@ -64,7 +64,7 @@ struct Host<P: Protocol> {
     /// The speed of its machine, in thousandths of the standard speed.
     speed: u64,
     /// The work queues of the CPU and the disk.
-    queues: [WorkQueue<P>; 2],
+    queues: [PlainWorkQueue<P>; 2],
     requests_left: u32,
     issued: u32,
     awaited: u32,
@@ -93,7 +93,7 @@ impl<P: Protocol> Plain<P> {
                 arrivals: vec![Time::ZERO; if scenario.is_fifo() { total.into() } else { 0 }],
                 timers: Vec::new(),
                 speed: machine.speed_per_mille.max(1).into(),
-                queues: [machine.cores.max(1), 1].map(|free| WorkQueue {
+                queues: [machine.cores.max(1), 1].map(|free| PlainWorkQueue {
                     waiting: VecDeque::new(),
                     free,
                 }),
@@ -116,12 +116,12 @@ impl<P: Protocol> Plain<P> {
             workload: workload.clone(),
         };
         for id in 0..total {
-            plain.push(Span::ZERO, Item::Start(NodeId(id)));
+            plain.push(Span::ZERO, PlainItem::Start(NodeId(id)));
         }
         let asking = asking.into_iter().filter(|_| workload.requests > 0);
         for (host, client) in (0..).zip(asking) {
             let first = workload.first(client, host);
-            plain.push(first, Item::Request(client));
+            plain.push(first, PlainItem::Request(client));
         }
         plain
     }
@@ -138,7 +138,7 @@ impl<P: Protocol> Plain<P> {
         &self.hosts[node.index()].node
     }
 
-    fn push(&mut self, after: Span, item: Item<P>) -> u64 {
+    fn push(&mut self, after: Span, item: PlainItem<P>) -> u64 {
         let number = self.first + self.items.len() as u64;
         self.heap.push(Reverse((self.now + after, number)));
         self.items.push_back(Some(item));
@@ -159,7 +159,7 @@ impl<P: Protocol> Plain<P> {
             self.first += 1;
         }
         // A stopped timer is no event, and does not advance time.
-        if let Some(Item::Expire(node, timer)) = item {
+        if let Some(PlainItem::Expire(node, timer)) = item {
             let running = &mut self.hosts[node.index()].timers;
             let Some(place) = running
                 .iter()
@@ -171,17 +171,17 @@ impl<P: Protocol> Plain<P> {
         }
         self.now = at;
         match item {
-            Some(Item::Start(node)) => self.step_node(node, Input::Start),
-            Some(Item::Request(client)) => self.issue_request(client),
-            Some(Item::Arrive(from, to, msg)) => {
+            Some(PlainItem::Start(node)) => self.step_node(node, Input::Start),
+            Some(PlainItem::Request(client)) => self.issue_request(client),
+            Some(PlainItem::Arrive(from, to, msg)) => {
                 let from = AuthenticatedSender::new(from);
                 self.step_node(to, Input::Message { from, msg: &msg });
             }
-            Some(Item::Expire(node, timer)) if self.is_tied(node, timer) => {
+            Some(PlainItem::Expire(node, timer)) if self.is_tied(node, timer) => {
                 self.apply_effect(node, Effect::SetTimer(timer, Span::ZERO));
             }
-            Some(Item::Expire(node, timer)) => self.step_node(node, Input::Timer(timer)),
-            Some(Item::Done(node, piece, on)) => {
+            Some(PlainItem::Expire(node, timer)) => self.step_node(node, Input::Timer(timer)),
+            Some(PlainItem::Done(node, piece, on)) => {
                 self.hosts[node.index()].queues[on as usize].free += 1;
                 self.step_node(node, Input::Done(piece));
                 self.work(node, on);
@@ -195,7 +195,7 @@ impl<P: Protocol> Plain<P> {
     fn is_tied(&self, node: NodeId, timer: P::Timer) -> bool {
         let is_due = |&Reverse((at, number)): &Reverse<(Time, u64)>| {
             let item = &self.items[(number - self.first) as usize];
-            at == self.now && matches!(item, Some(Item::Arrive(_, to, _)) if *to == node)
+            at == self.now && matches!(item, Some(PlainItem::Arrive(_, to, _)) if *to == node)
         };
         self.node(node).is_deadline(timer)
             && self.heap.peek().is_some_and(|next| next.0.0 == self.now)
@@ -205,8 +205,8 @@ impl<P: Protocol> Plain<P> {
     fn step_node(&mut self, node: NodeId, input: Input<'_, P>) {
         let mut out = std::mem::take(&mut self.out);
         let host = &mut self.hosts[node.index()];
-        let read = (self.now.0 as i64, self.now.0 as i64);
-        let moment = Moment::new(read, self.node_rng, node, host.steps);
+        let clock = self.now.0 as i64;
+        let moment = Moment::new(clock, clock, self.node_rng, node, host.steps);
         host.steps += 1;
         host.node.step(input, &moment, &mut out);
         out.drain(..)
@@ -228,7 +228,7 @@ impl<P: Protocol> Plain<P> {
                 }
             }
             Effect::SetTimer(timer, span) => {
-                let number = self.push(span, Item::Expire(node, timer));
+                let number = self.push(span, PlainItem::Expire(node, timer));
                 let running = &mut self.hosts[node.index()].timers;
                 running.retain(|(name, _)| *name != timer);
                 running.push((timer, number));
@@ -245,7 +245,7 @@ impl<P: Protocol> Plain<P> {
             Effect::Claim(Claim::Answered { op, .. } | Claim::Failed { op, .. }) => {
                 self.complete_request(node, op);
             }
-            Effect::Claim(_) | Effect::Because(..) | Effect::Note(_) => {}
+            Effect::Claim(_) | Effect::RecordRule(..) | Effect::Note(_) => {}
         }
     }
 
@@ -264,7 +264,7 @@ impl<P: Protocol> Plain<P> {
             span = span.max(last.since(self.now));
             *last = self.now + span;
         }
-        self.push(span, Item::Arrive(from, to, Rc::clone(msg)));
+        self.push(span, PlainItem::Arrive(from, to, Rc::clone(msg)));
     }
 
     /// Starts waiting pieces of work while the resource has free capacity.
@@ -277,7 +277,7 @@ impl<P: Protocol> Plain<P> {
         {
             queue.free -= 1;
             let span = Span(span.0.saturating_mul(1000).div_ceil(speed));
-            self.push(span, Item::Done(node, piece, on));
+            self.push(span, PlainItem::Done(node, piece, on));
             self.work(node, on);
         }
     }
@@ -295,7 +295,7 @@ impl<P: Protocol> Plain<P> {
         self.hosts[client.index()].awaited = number;
         let next = self.workload.inter_arrival_time(client, number + 1);
         if let Some(distance) = next.filter(|_| left > 0) {
-            self.push(distance, Item::Request(client));
+            self.push(distance, PlainItem::Request(client));
         }
     }
 
@@ -306,7 +306,7 @@ impl<P: Protocol> Plain<P> {
             && host.awaited == op.number
             && host.requests_left > 0
         {
-            self.push(gap, Item::Request(client));
+            self.push(gap, PlainItem::Request(client));
         }
     }
 }

@@ -25,16 +25,16 @@ use crate::base::rng::{Rng, Stream};
 use crate::base::time::{Span, Time};
 use crate::check::monitor::Monitor;
 use crate::fault::FaultInjection;
-use crate::model::key_value::WrittenValue;
-use crate::model::parameter::NodeFilter;
 use crate::model::programmable::MAX_KINDS;
 use crate::model::protocol::{Moment, NodeId};
 use crate::model::spec::Spec;
 use crate::model::workload::{Arrivals, Workload};
 use crate::network::Network;
+use crate::primitives::membership::NodeFilter;
+use crate::primitives::operation::WrittenValue;
 use crate::registry;
 use crate::scenario::Scenario;
-use crate::simulation::queue::{Queue, Word};
+use crate::simulation::queue::{EventQueue, Word};
 use crate::trace::event_log::{EventLog, SurvivingEntries};
 use std::rc::Rc;
 
@@ -45,6 +45,9 @@ pub(super) struct Run {
     pub(super) scenario: Scenario,
     /// Indices of the script actions, sorted by time and then by position in the script.
     pub(super) agenda: Vec<u32>,
+    /// Indices of the script actions that give a node a Byzantine behaviour. Every action asks which
+    /// traitors are silent, and this list spares it a search through the whole script.
+    pub(super) corruptions: Vec<u32>,
     /// When the next script action begins or ends; [`Run::update_next_change`] keeps it up to date.
     pub(super) next_change: Time,
     pub(super) state: State,
@@ -76,7 +79,7 @@ pub(super) struct State {
     pub(super) spec: &'static Spec,
     /// The names of the services met so far, one per line. The scenario keeps later ones too.
     services: &'static str,
-    pub(super) queue: Queue,
+    pub(super) queue: EventQueue,
     /// The undelivered remainder of a multicast entry; it is due now.
     pub(super) rest: Option<Multicast>,
     /// The number of pending events, without stopped timers and stale completions.
@@ -165,6 +168,7 @@ impl Run {
         let workload = Workload::new(&scenario.workload, operation_types, clients, scenario.seed);
         let mut run = Self {
             agenda: agenda(&scenario),
+            corruptions: corruptions(&scenario),
             next_change: Time::NEVER,
             state: State::new(&scenario, &workload),
             event_log,
@@ -303,7 +307,7 @@ impl Run {
         {
             // One arrival can run many events, and takes them off `live` itself.
             left -= match Item::of(word) {
-                Item::Arrive { envelope, to } => self.arrive(nodes, (envelope, to), limit, left),
+                Item::Arrive { envelope, to } => self.arrive(nodes, envelope, to, limit, left),
                 Item::ArriveAll(multicast) => self.arrive_multicast(nodes, multicast, left),
                 _ => {
                     self.state.live -= 1;
@@ -336,8 +340,8 @@ impl Run {
     pub(super) fn moment(&mut self, node: NodeId) -> Moment {
         let steps = &mut self.state.hot[node.index()].steps;
         *steps += 1;
-        let readings = self.state.network.readings(node, self.state.now);
-        Moment::new(readings, self.node_rng, node, *steps - 1)
+        let (local, monotonic) = self.state.network.readings(node, self.state.now);
+        Moment::new(local, monotonic, self.node_rng, node, *steps - 1)
     }
 
     #[inline(always)]
@@ -400,7 +404,7 @@ impl State {
             now: Time::ZERO,
             spec,
             services: "",
-            queue: Queue::new(),
+            queue: EventQueue::new(),
             rest: None,
             live: 0,
             nodes: vec![NodeState::new(workload.requests); total.into()],
@@ -521,4 +525,15 @@ fn agenda(scenario: &Scenario) -> Vec<u32> {
         agenda.insert(index, action);
     }
     agenda
+}
+
+/// The indices of the script actions that name a Byzantine behaviour.
+fn corruptions(scenario: &Scenario) -> Vec<u32> {
+    let mut indices = Vec::new();
+    for (index, action) in (0..).zip(&scenario.script) {
+        if action.args.name("behaviour").is_some() {
+            indices.push(index);
+        }
+    }
+    indices
 }

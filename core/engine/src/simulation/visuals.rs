@@ -1,12 +1,12 @@
 //! Visualization of a run: applies a system's staging functions to its nodes.
 //!
-//! See [`Staging`](crate::model::stage::Staging).
+//! See [`Staging`](crate::drawing::stage::Staging).
 
 use super::Simulation;
-use crate::model::protocol::{NodeId, Protocol};
-use crate::model::stage::{
-    Arrangement, Card, Headline, MessageLabel, Observer, Principal, Rings, Visuals,
+use crate::drawing::stage::{
+    Arrangement, Card, Headline, MainValue, MessageLabel, Observer, Rings, Visuals,
 };
+use crate::model::protocol::{NodeId, Protocol};
 use crate::trace::Transit;
 use crate::world::World;
 use serde_json::Value;
@@ -42,8 +42,8 @@ impl<P: Protocol> Visuals for VisualsOf<'_, P> {
         (P::STAGING.state)(&self.run, node)
     }
 
-    fn principal(&self, node: NodeId) -> Principal {
-        (P::PRINCIPAL)(&self.run, node).unwrap_or_else(|| Principal::of_card(self.card(node)))
+    fn main_value(&self, node: NodeId) -> MainValue {
+        (P::MAIN_VALUE)(&self.run, node).unwrap_or_else(|| MainValue::of_card(self.card(node)))
     }
 
     fn ring_kinds(&self) -> &'static [&'static str] {

@@ -14,8 +14,9 @@
 //! and the name that a scenario gives to a node is neither translated nor capitalized. The interpolated values are returned
 //! with the text, so that tests can check the narration against the trace.
 
-use crate::model::membership::Membership;
-use crate::model::protocol::{About, Label, NodeId};
+use crate::primitives::label::{About, Label};
+use crate::primitives::membership::Membership;
+use crate::primitives::node::NodeId;
 use crate::text::language::{form, t};
 use std::fmt::Display;
 

@@ -9,11 +9,11 @@
 
 use crate::base::persistent_map::PersistentMap;
 use crate::base::time::Time;
-use crate::model::key_value::WrittenValue;
-use crate::model::protocol::{NodeId, Op};
+use crate::primitives::node::NodeId;
+use crate::primitives::operation::{Op, WrittenValue};
 use crate::t;
 use crate::trace::annotation::TimedAnnotation;
-use crate::trace::waits::Stays;
+use crate::trace::waits::LinkStays;
 use crate::trace::{Event, EventId, NO_CAUSE, event_index};
 use litemap::LiteMap;
 use std::rc::Rc;
@@ -204,7 +204,7 @@ pub struct EventLog {
     /// The positive numbers that scripted writes use, ascending; auto-numbered writes skip them.
     pub(crate) reserved: Vec<u64>,
     /// The waits of the recorded messages.
-    pub(super) stays: Stays,
+    pub(super) stays: LinkStays,
 }
 
 /// The prefix of one replica's execution log that exists at a given time.
@@ -279,7 +279,7 @@ impl EventLog {
             no_effect: LiteMap::new(),
             warnings: LiteMap::new(),
             written: LiteMap::new(),
-            stays: Stays::default(),
+            stays: LinkStays::default(),
             reserved: Vec::new(),
         }
     }
@@ -434,7 +434,7 @@ impl EventLog {
         let held = self.events.len();
         if apart {
             self.events.clear();
-            self.stays = Stays::default();
+            self.stays = LinkStays::default();
         } else if held >= self.max_events {
             self.evict();
         } else {

@@ -4,7 +4,7 @@ use super::event_log::EventLog;
 use super::{EventId, EventKind};
 use crate::base::persistent_map::PersistentMap;
 use crate::base::time::{Span, Time};
-use crate::model::protocol::NodeId;
+use crate::primitives::node::NodeId;
 
 /// The parts of a message's delay other than its flight, which comes after the first two.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,12 +22,12 @@ pub struct Waits {
 
 /// A message's time at one end of a link.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Stay {
+pub(crate) struct LinkStay {
     pub(crate) queue: Span,
     pub(crate) service: Span,
 }
 
-impl Stay {
+impl LinkStay {
     pub(crate) fn total(self) -> Span {
         self.queue + self.service
     }
@@ -35,21 +35,22 @@ impl Stay {
 
 /// Stays by the send event, the recipient, and the time of delivery, which tells duplicates apart.
 /// A stay at the sender has [`Time::NEVER`].
-pub(crate) type Stays = PersistentMap<(EventId, NodeId, Time), Stay>;
+pub(crate) type LinkStays = PersistentMap<(EventId, NodeId, Time), LinkStay>;
 
 impl EventLog {
     /// Records the stay of a copy at its sender.
-    pub(crate) fn note_departure(&mut self, copy: (EventId, NodeId), stay: Stay) {
-        self.note_arrival(copy, Time::NEVER, stay);
+    pub(crate) fn note_departure(&mut self, send: EventId, to: NodeId, stay: LinkStay) {
+        self.note_arrival(send, to, Time::NEVER, stay);
     }
 
     /// Records the stay of a copy at its recipient, which ends at `delivery`.
     #[inline(never)]
     pub(crate) fn note_arrival(
         &mut self,
-        (send, to): (EventId, NodeId),
+        send: EventId,
+        to: NodeId,
         delivery: Time,
-        stay: Stay,
+        stay: LinkStay,
     ) {
         if stay.total() > Span::ZERO {
             self.stays.insert((send, to, delivery), stay);

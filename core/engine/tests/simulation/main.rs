@@ -1,23 +1,30 @@
-//! Tests of timers, with a node that never reuses a timer name.
+//! Tests of timers, with a node that never reuses a timer name, and of the registry.
 //!
 //! A unit test that runs a scenario would compile most of the engine a second time.
 
+mod loading;
 mod work;
 
+use loading::{late, linked};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::membership::{Membership, Role};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Label, Message, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out,
     Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::registry::System;
+use quorumscope_engine::primitives::membership::{Membership, Role};
+use quorumscope_engine::registry::{LoadState, System};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::simulation::peak_timer_slots;
 use quorumscope_engine::world::{World, open};
 
-quorumscope_engine::define_registry!(built_in: &[System::bare(TICKER)], listed: []);
+quorumscope_engine::define_registry!(
+    built_in: &[System::bare(TICKER)],
+    state: LoadState::Complete,
+    listed: [linked, late],
+    linked: 1
+);
 
 /// Sets a new timer whenever one expires, plus a second timer that it cancels.
 #[derive(Clone, Debug)]

@@ -1,7 +1,6 @@
 //! Tests of machines, clocks, randomness, arrivals and random crashes, on minimal nodes.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     About, Claim, DiskState, Input, Kind, Label, Message, Moment, NodeContext, NodeDetails, NodeId,
@@ -9,6 +8,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::{Machine, Spec, Uses};
 use quorumscope_engine::model::workload::WORKING;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;

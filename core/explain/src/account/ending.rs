@@ -6,14 +6,14 @@ use crate::narrator::story::NarratedLog;
 use crate::narrator::{Level, Line};
 use crate::outcome::measure::work;
 use crate::outcome::story::{self, About, Part, Story};
-use crate::outcome::trials::Trials;
 use crate::outcome::{self, Outcome, OutcomeKind};
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::analysis::situation::{Violation, trade_off};
+use quorumscope_engine::analysis::situation::{FirstViolation, trade_off};
 use quorumscope_engine::base::sorted::sorted_by_key;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::{Account, Callouts, Source, Step};
-use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::declarations::account::{Account, AccountStep, Callouts, PointSource};
+use quorumscope_engine::drawing::schematic::Schematic;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::times::rounded;
@@ -130,7 +130,7 @@ fn of_outcome(outcome: &Outcome, world: &dyn World, at: Time) -> Account {
         .map(|witness| &witness.nodes)
         .filter(|nodes| nodes.len() > 1);
     let ending = Ending::choose(None, Some(outcome), || result(world), at);
-    let mut point = Step::new(at, ending.text);
+    let mut point = AccountStep::new(at, ending.text);
     point.title = Some(outcome.heading(world.scenario().spec));
     point.nodes = nodes.cloned().unwrap_or_default();
     let mut account = inferred(point, violated.map_or(Callouts::Off, Callouts::First));
@@ -170,20 +170,20 @@ pub(super) async fn at(scenario: &Scenario, stories: &[Story], moment: Time) -> 
         .map(|violation| violation.line.text.clone())
         .or(beat);
     let sentence = sentence.or_else(|| latest().filter(|_| run.is_whole));
-    let point = Step::new(moment, sentence.unwrap_or_else(|| so_far(world).sentence));
+    let point = AccountStep::new(moment, sentence.unwrap_or_else(|| so_far(world).sentence));
     inferred(point, Callouts::Any)
 }
 
-const fn inferred(point: Step, callouts: Callouts) -> Account {
-    let mut account = Account::new(Vec::new(), point, Source::Inferred);
+const fn inferred(point: AccountStep, callouts: Callouts) -> Account {
+    let mut account = Account::new(Vec::new(), point, PointSource::Inferred);
     account.callouts = callouts;
     account
 }
 
-fn so_far(world: &dyn World) -> Step {
+fn so_far(world: &dyn World) -> AccountStep {
     let ending = Ending::choose(None, None, || result(world), world.now());
     let note = t!("The run is not over yet.");
-    Step::new(world.now(), format!("{} {note}", ending.text))
+    AccountStep::new(world.now(), format!("{} {note}", ending.text))
 }
 
 /// What a reason says of a run before any replay: its gravest violation, or else its result. It
@@ -191,11 +191,11 @@ fn so_far(world: &dyn World) -> Step {
 #[must_use]
 pub fn result(world: &dyn World) -> String {
     // What a service gives up by design must not hide its failed requests.
-    let is_incidental = |violation: &Violation<'_>| {
+    let is_incidental = |violation: &FirstViolation<'_>| {
         trade_off(world.scenario()) == Some(violation.property.name)
             && Requests::of(world).failed > 0
     };
-    match Violation::leading(world).filter(|violation| !is_incidental(violation)) {
+    match FirstViolation::leading(world).filter(|violation| !is_incidental(violation)) {
         Some(violation) => outcome::witness(world, violation.witness),
         None => work::conclusion(world),
     }

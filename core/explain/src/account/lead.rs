@@ -6,15 +6,16 @@
 
 use super::recording::Recording;
 use super::{causes, passages, protocol};
+use crate::outcome;
 use crate::outcome::measure::faults;
 use crate::outcome::story::{About, Beat, Part, Story};
-use crate::outcome::{self, slices::pause};
 use quorumscope_engine::base::sorted::sorted_by_key;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::{Account, Source, Step};
+use quorumscope_engine::declarations::account::{Account, AccountStep, PointSource};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::fault::ActionKind;
-use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -52,7 +53,7 @@ pub(super) enum Rank {
     Event,
 }
 
-pub(super) type Candidate = (Rank, Step);
+pub(super) type Candidate = (Rank, AccountStep);
 
 /// The steps of a recorded run before the point of its account.
 pub(super) async fn of(
@@ -60,9 +61,9 @@ pub(super) async fn of(
     stories: &[Story],
     Account { point, source, .. }: &Account,
     added: Option<usize>,
-) -> Vec<Step> {
+) -> Vec<AccountStep> {
     let world = &*run.world;
-    let demo = demo::of(world.scenario());
+    let demo = demo::find_demo(world.scenario());
     // A fault without any effect says nothing, unless an author or the reader has chosen it.
     let begun = faults(world);
     let has_effect = |story: &&Story| {
@@ -70,7 +71,7 @@ pub(super) async fn of(
             let fault = begun.iter().find(|fault| fault.indices.contains(index));
             fault.is_some_and(|fault| !fault.has_acted) && added != Some(*index)
         };
-        let is_chosen = *source != Source::Inferred || story.actions.is_empty();
+        let is_chosen = *source != PointSource::Inferred || story.actions.is_empty();
         is_chosen || story.is_attack || !story.actions.iter().all(is_idle)
     };
     let stories = &Vec::from_iter(stories.iter().filter(has_effect).cloned());
@@ -89,14 +90,16 @@ pub(super) async fn of(
     pause().await;
     let mut all = protocol::candidates(run, stories, first_cause.unwrap_or_default());
     // Without requests, an inferred point is the result of the last story.
-    let tells_results = world.scenario().clients() == 0 && *source != Source::Inferred;
+    let tells_results = world.scenario().clients() == 0 && *source != PointSource::Inferred;
     all.extend(beats(world, stories, !changes.is_empty(), tells_results));
     all.extend(stresses(world, first_cause.unwrap_or_default()));
     all.retain(|(_, step)| episodes.iter().all(|told| told.at != step.at));
     let events = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank == Rank::Event));
     let usual = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank >= Rank::Phase));
     choose(&mut chosen, all, point, most);
-    let has_phases = !deferred::phases(world.scenario().spec.name).is_empty();
+    let has_phases = !registry::system(world.scenario().spec.name)
+        .phases()
+        .is_empty();
     match first_cause {
         Some(since) => fill(&mut chosen, usual, protocol::latest(run, since), point),
         None => {
@@ -122,8 +125,10 @@ pub(super) async fn of(
 }
 
 /// The steps of the system's episodes that come before the point.
-fn episodes(run: &Recording, point: &Step) -> Vec<Step> {
-    let declared = deferred::accounts(run.world.scenario().spec.name).iter();
+fn episodes(run: &Recording, point: &AccountStep) -> Vec<AccountStep> {
+    let declared = registry::system(run.world.scenario().spec.name)
+        .accounts()
+        .iter();
     let episodes = declared.filter_map(|written| written.episode.filter(|_| run.is_whole));
     let steps = episodes.flat_map(|episode| episode(&*run.world));
     steps.filter(|step| step.at < point.at).collect()
@@ -131,7 +136,12 @@ fn episodes(run: &Recording, point: &Step) -> Vec<Step> {
 
 /// Fills a short account of a fault: with the first of the `usual` steps, with those of the `latest`
 /// that follow all others, and then with rules.
-fn fill(chosen: &mut Vec<Step>, usual: Vec<Candidate>, latest: Vec<Step>, point: &Step) {
+fn fill(
+    chosen: &mut Vec<AccountStep>,
+    usual: Vec<Candidate>,
+    latest: Vec<AccountStep>,
+    point: &AccountStep,
+) {
     let (rules, declared): (Vec<_>, Vec<_>) =
         usual.into_iter().partition(|(rank, _)| *rank == Rank::Rule);
     let has_phases = declared.iter().any(|(rank, _)| *rank == Rank::Phase);
@@ -160,16 +170,16 @@ fn fill(chosen: &mut Vec<Step>, usual: Vec<Candidate>, latest: Vec<Step>, point:
 }
 
 /// Of the steps of one instant, the causes come first.
-fn in_order(steps: Vec<Step>) -> Vec<Step> {
+fn in_order(steps: Vec<AccountStep>) -> Vec<AccountStep> {
     sorted_by_key(steps, |step| 2 * step.at.0 + u64::from(!step.is_cause))
 }
 
 /// A beat as a step. Its messages are under way a little after its start.
-pub(super) fn of_beat(beat: &Beat, world: &dyn World) -> Step {
+pub(super) fn of_beat(beat: &Beat, world: &dyn World) -> AccountStep {
     let start = beat.during.start;
     let end = beat.during.end;
     let delay = world.scenario().latency.sampled_mean();
-    let mut step = Step::new(start, beat.says.clone());
+    let mut step = AccountStep::new(start, beat.says.clone());
     step.nodes.clone_from(&beat.nodes);
     step.title = Some(t(beat.part.title()).into());
     step.clearest = Some(start + Span(end.since(start).min(delay).0 / 2));
@@ -249,7 +259,12 @@ fn stresses(world: &dyn World, since: Time) -> Vec<Candidate> {
 }
 
 /// Adds the most telling candidates before the point, until there are `most`.
-fn choose(chosen: &mut Vec<Step>, mut all: Vec<Candidate>, point: &Step, most: usize) {
+fn choose(
+    chosen: &mut Vec<AccountStep>,
+    mut all: Vec<Candidate>,
+    point: &AccountStep,
+    most: usize,
+) {
     let is_in_time = |at: Time, rank: Rank| at < point.at || at == point.at && rank == Rank::Stress;
     all.retain(|(rank, step)| {
         is_in_time(step.at, *rank) && !point.sentence.starts_with(&step.sentence)
@@ -267,7 +282,7 @@ fn choose(chosen: &mut Vec<Step>, mut all: Vec<Candidate>, point: &Step, most: u
             rank,
             Rank::Reaction | Rank::Wait | Rank::Beat | Rank::Stress
         );
-        let is_new = |step: &Step, chosen: &[Step]| {
+        let is_new = |step: &AccountStep, chosen: &[AccountStep]| {
             let mut rivals = chosen.iter().take(earlier).filter(|other| !other.is_cause);
             chosen.iter().all(|other| other.sentence != step.sentence)
                 && (is_beat || rivals.all(|other| other.at != step.at))

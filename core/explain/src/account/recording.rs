@@ -1,11 +1,11 @@
 //! Records the events that an account reads, in slices and in bounded memory.
 
 use crate::narrator::Narrator;
-use crate::outcome::slices::pause;
-use crate::outcome::trials::{SLICE, event_cost};
 use crate::phases::Phases;
 use crate::repeats::Repeats;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::pause;
+use quorumscope_engine::replay::trials::{SLICE, event_cost};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 

@@ -3,14 +3,16 @@
 
 use super::count;
 use super::recording::{Recording, whole_run};
-use crate::outcome::trials::{LONGEST_RUN, Trials};
 use crate::repeats::Repeats;
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Account, Callouts, Source, Step, Twins, Written};
+use quorumscope_engine::declarations::account::{
+    Account, AccountStep, Callouts, PointSource, Twins, WrittenAccount,
+};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::registry::{deferred, presets};
+use quorumscope_engine::registry::{self, presets};
+use quorumscope_engine::replay::trials::{LONGEST_RUN, Trials};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 
@@ -19,12 +21,12 @@ pub(super) const MAX_EVENTS: u64 = 50_000;
 
 /// The scenario's notes, else the point of an unchanged preset, else the count of a vote that the
 /// last fault has struck, else the first account of its demo or system whose claims hold. It works
-/// in [`slices`](crate::outcome::slices).
+/// in [`slices`](quorumscope_engine::replay::slices).
 pub async fn written(scenario: &Scenario) -> Option<Account> {
     let notes = scenario.reached_notes().into_iter();
-    let mut notes = Vec::from_iter(notes.map(|note| Step::new(note.at, &*note.text)));
+    let mut notes = Vec::from_iter(notes.map(|note| AccountStep::new(note.at, &*note.text)));
     if let Some(last) = notes.pop() {
-        return Some(Account::new(notes, last, Source::Notes));
+        return Some(Account::new(notes, last, PointSource::Notes));
     }
     let proved = match count::of(scenario).await {
         None => of_system(scenario).await,
@@ -33,16 +35,17 @@ pub async fn written(scenario: &Scenario) -> Option<Account> {
     let Some((point, callouts)) = of_preset(scenario).await else {
         return proved;
     };
-    let mut account = proved.unwrap_or(Account::new(Vec::new(), point.clone(), Source::Preset));
+    let mut account =
+        proved.unwrap_or(Account::new(Vec::new(), point.clone(), PointSource::Preset));
     account.lead.retain(|step| step.at <= point.at);
     (account.point, account.callouts) = (point, callouts);
-    (account.source, account.concludes) = (Source::Preset, false);
+    (account.source, account.concludes) = (PointSource::Preset, false);
     Some(account)
 }
 
-async fn of_preset(scenario: &Scenario) -> Option<(Step, Callouts)> {
-    let preset = presets::of(scenario)?;
-    let point = deferred::point_of(scenario.spec.name, preset.name)?;
+async fn of_preset(scenario: &Scenario) -> Option<(AccountStep, Callouts)> {
+    let preset = presets::matching(scenario)?;
+    let point = registry::system(scenario.spec.name).point(preset.name)?;
     // Its sentence has the preset's own names for nodes and requests.
     let statement =
         (point.statement).filter(|_| preset.scenario().membership == scenario.membership)?;
@@ -57,16 +60,16 @@ async fn of_preset(scenario: &Scenario) -> Option<(Step, Callouts)> {
 }
 
 async fn of_system(scenario: &Scenario) -> Option<Account> {
-    let demo = demo::of(scenario);
+    let demo = demo::find_demo(scenario);
     let (all, max_events) = match demo {
         Some(demo) => (std::slice::from_ref(&demo.account), LONGEST_RUN),
-        None => (deferred::accounts(scenario.spec.name), MAX_EVENTS),
+        None => (registry::system(scenario.spec.name).accounts(), MAX_EVENTS),
     };
     let alone = all.iter().filter(|written| !written.endings.is_empty());
     alone.clone().next()?;
     // A premise reads only the scenario, so it can save the run.
     let start = open(scenario);
-    let may_fit = |written: &&Written| (written.premise)(&*start);
+    let may_fit = |written: &&WrittenAccount| (written.premise)(&*start);
     alone.clone().find(may_fit)?;
     let mut world = whole_run(scenario, max_events).await?;
     let prove = |world: &dyn World| alone.clone().find_map(|written| written.prove(world));
@@ -93,7 +96,7 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
 fn first_violation(world: &dyn World) -> Option<Time> {
     let script = &world.scenario().script;
     let last = script.iter().max_by_key(|action| action.at);
-    let first = Violation::leading(world)?.witness.at;
+    let first = FirstViolation::leading(world)?.witness.at;
     let is_pending = |action: &FaultInjection| action.at > first || action.is_failure();
     (!last.is_some_and(is_pending)).then_some(first)
 }
@@ -107,7 +110,7 @@ fn last_news(world: &dyn World) -> Time {
 
 /// The first account that fits two runs, in either order, and those runs.
 pub(super) async fn of_twins(runs: [&Scenario; 2]) -> Option<(Twins, [Box<dyn World>; 2])> {
-    let all = deferred::accounts(runs[0].spec.name).iter();
+    let all = registry::system(runs[0].spec.name).accounts().iter();
     let mut proofs = all.filter_map(|written| Some(written.twins?.1));
     (proofs.clone().next()).filter(|_| runs[0].spec == runs[1].spec)?;
     let first = whole_run(runs[0], MAX_EVENTS).await?;
@@ -123,12 +126,15 @@ pub(super) async fn of_twins(runs: [&Scenario; 2]) -> Option<(Twins, [Box<dyn Wo
 }
 
 /// The steps of an account before a moment, and the rest of it, if it has words for that moment.
-pub(super) fn until(mut account: Account, moment: Option<Time>) -> (Vec<Step>, Option<Account>) {
+pub(super) fn until(
+    mut account: Account,
+    moment: Option<Time>,
+) -> (Vec<AccountStep>, Option<Account>) {
     let mut steps = std::mem::take(&mut account.lead);
     let Some(moment) = moment else {
         return (steps, Some(account));
     };
-    let is_of_notes = account.source == Source::Notes;
+    let is_of_notes = account.source == PointSource::Notes;
     if moment > account.point.at && !account.concludes && !is_of_notes {
         return (Vec::new(), None);
     }

@@ -5,11 +5,11 @@
 
 use super::compare::diagnosis::{Finding, diagnose};
 use super::measure::{Record, work};
-use super::trials::Trials;
 use super::{Outcome, OutcomeKind, explainer, subject};
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::world::World;
 
 /// How well a run went, the worst first.
@@ -145,14 +145,14 @@ pub struct Judgement {
     pub added_failures: Option<usize>,
 }
 
-/// Judges an ended run, in [`slices`](super::slices).
+/// Judges an ended run, in [`slices`](quorumscope_engine::replay::slices).
 pub async fn judge(world: &dyn World, trials: &Trials) -> Judgement {
     judge_given(world, subject::of(world).await, trials).await
 }
 
 async fn judge_given(
     world: &dyn World,
-    subject: Option<Violation<'_>>,
+    subject: Option<FirstViolation<'_>>,
     trials: &Trials,
 ) -> Judgement {
     if let Some(violation) = subject {

@@ -5,7 +5,6 @@ pub(super) mod voters;
 
 use super::explainer::Explainer;
 use super::figure::Roll;
-use super::trials::Trials;
 use leaders::Leaders;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
@@ -17,6 +16,7 @@ use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::fault::{ActionKind, FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
 pub(crate) use quorumscope_engine::outcome::work;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use voters::{BrokenClient, Voters};

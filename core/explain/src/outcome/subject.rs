@@ -5,11 +5,11 @@
 
 use super::measure::{violated_at, work};
 use super::story_explainer;
-use super::trials::Trials;
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::fault::{ActionKind, Family};
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 
@@ -29,8 +29,8 @@ fn may_yield(scenario: &Scenario, property: &Property) -> bool {
 }
 
 /// The violation that a run is about.
-pub(super) async fn of(world: &dyn World) -> Option<Violation<'_>> {
-    let leading = Violation::leading(world)?;
+pub(super) async fn of(world: &dyn World) -> Option<FirstViolation<'_>> {
+    let leading = FirstViolation::leading(world)?;
     let scenario = world.scenario();
     if !may_yield(scenario, leading.property) {
         return Some(leading);
@@ -46,7 +46,7 @@ pub(super) async fn of(world: &dyn World) -> Option<Violation<'_>> {
 }
 
 /// [`of`], given the run without faults.
-pub(super) fn beside<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<Violation<'a>> {
+pub(super) fn beside<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<FirstViolation<'a>> {
     let scenario = world.scenario();
     let is_incidental = |property: &Property| {
         let is_calm = || {
@@ -60,15 +60,15 @@ pub(super) fn beside<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<V
             // A load spike that causes both, as in a retry storm, has the violation as its subject.
             && (has_failure(world) || work::requests(world).failed > 0 && is_calm())
     };
-    Violation::gravest(world.properties(), &|it| {
+    FirstViolation::gravest(world.properties(), &|it| {
         it.may_lead(scenario) && !is_incidental(it.property)
     })
 }
 
 /// The violation that a run is about, if what its baseline gives up by design never counts.
-pub(super) fn added<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<Violation<'a>> {
+pub(super) fn added<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<FirstViolation<'a>> {
     let scenario = world.scenario();
-    Violation::gravest(world.properties(), &|violation| {
+    FirstViolation::gravest(world.properties(), &|violation| {
         let is_usual = violated_at(baseline.properties(), violation.property).is_some();
         violation.may_lead(scenario) && !(is_usual && may_yield(scenario, violation.property))
     })

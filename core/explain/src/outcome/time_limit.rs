@@ -7,9 +7,9 @@
 use super::compare::sequel::{Sequel, sequel};
 use super::is_unfinished;
 use super::measure::work::requests;
-use super::slices::finish;
-use super::trials::{Trials, longer};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::finish;
+use quorumscope_engine::replay::trials::{Trials, longer};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 
@@ -95,7 +95,7 @@ pub fn sufficient(run: &Scenario, opening: &Scenario) -> Time {
     finish(doubled(run, opening)).unwrap_or(run.until)
 }
 
-/// [`sufficient`], in [`slices`](super::slices); `None` if the run keeps its limit.
+/// [`sufficient`], in [`slices`](quorumscope_engine::replay::slices); `None` if the run keeps its limit.
 pub async fn doubled(run: &Scenario, opening: &Scenario) -> Option<Time> {
     // The clients of a program give up, so more time changes nothing for them.
     if run.spec.is_programmable() {

@@ -28,7 +28,7 @@ use super::{CauseSentence, Grade, Outcome, OutcomeKind, PastViolation};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultEffect;
 use quorumscope_engine::check::property::Property;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, say};
@@ -262,10 +262,12 @@ pub(super) fn broken_client(
     scenario: &Scenario,
     client: super::measure::voters::BrokenClient,
 ) -> String {
-    let template = match client.is_down {
-        true => "{Client} is down, so it sends and receives nothing.",
-        false if client.is_paused => "{Client} is paused, so it takes no response.",
-        false => "{Client} is cut off, so it gets no response.",
+    let template = if client.is_down {
+        "{Client} is down, so it sends and receives nothing."
+    } else if client.is_paused {
+        "{Client} is paused, so it takes no response."
+    } else {
+        "{Client} is cut off, so it gets no response."
     };
     say(template, &fields(scenario).node("client", client.node)).text
 }

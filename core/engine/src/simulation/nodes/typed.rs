@@ -5,14 +5,14 @@ use super::rivals::Rivals;
 use super::{Bodies, Body, Nodes, StepInput, TwinId};
 use crate::base::copy_on_write::make_mut;
 use crate::base::time::{Span, Time};
+use crate::drawing::stage::{Observer, Visuals};
 use crate::model::omission::Probe;
 use crate::model::parameter::Args;
 use crate::model::protocol::{
-    AuthenticatedSender, DiskState, Effect, Facts, Input, Message, NodeContext, NodeDetails,
-    NodeId, NodeSummary, Out, Protocol, To,
+    AuthenticatedSender, DiskState, Effect, Input, Message, NodeContext, NodeDetails, NodeId,
+    NodeSummary, Out, Protocol, StateFields, To,
 };
 use crate::model::spec::Choice;
-use crate::model::stage::{Observer, Visuals};
 use crate::scenario::Scenario;
 use crate::simulation::item::Multicast;
 use crate::simulation::messages::absorb::MIN_NODES_FOR_BATCHING;
@@ -215,8 +215,14 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
         Box::new(self.clone())
     }
 
-    fn deliver(&mut self, run: &mut Run, first: (u32, NodeId), limit: Time, max: u64) -> u64 {
-        let (mut body, mut to) = first;
+    fn deliver(
+        &mut self,
+        run: &mut Run,
+        mut body: u32,
+        mut to: NodeId,
+        limit: Time,
+        max: u64,
+    ) -> u64 {
         let mut left = max;
         loop {
             let envelope = *run.state.envelopes.at(body);
@@ -392,7 +398,8 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     fn forgeries(
         &mut self,
         who: TwinId,
-        (lie, bits): (&str, u64),
+        lie: &str,
+        bits: u64,
         body: u32,
         to: NodeId,
         colluders: &[NodeId],
@@ -474,7 +481,7 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
         self.states[node.index()].details()
     }
 
-    fn facts(&self, node: NodeId) -> Facts {
+    fn facts(&self, node: NodeId) -> StateFields {
         self.states[node.index()].facts()
     }
 

@@ -3,8 +3,9 @@
 use crate::fault::NodeArgument::{self, Fixed, Reference};
 use crate::fault::reference::{follower_index, lists, refers};
 use crate::fault::{FaultInjection, NodeReference, names};
-use crate::model::parameter::{NodeFilter, ParameterType, Value};
+use crate::model::parameter::{ParameterType, Value};
 use crate::model::protocol::NodeId;
+use crate::primitives::membership::NodeFilter;
 use crate::simulation::nodes::Nodes;
 use crate::simulation::run::Run;
 use crate::trace::event_log::ActionWarning;

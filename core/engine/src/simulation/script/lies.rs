@@ -2,10 +2,11 @@
 
 use crate::base::time::Span;
 use crate::check::property::ByzantineEvent;
-use crate::model::parameter::{Args, NodeFilter};
+use crate::model::parameter::Args;
 use crate::model::protocol::NodeId;
 use crate::model::spec::Choice;
 use crate::network::{ByzantineAct, ByzantinePlan, MessagePattern};
+use crate::primitives::membership::NodeFilter;
 use crate::simulation::nodes::{Body, Nodes, TwinId};
 use crate::simulation::run::Run;
 use crate::trace::event_log::{ActionWarning, NoEffectReason};
@@ -84,7 +85,8 @@ impl Run {
     pub(super) fn send_or_lie(
         &mut self,
         nodes: &mut dyn Nodes,
-        (who, to): (TwinId, NodeId),
+        who: TwinId,
+        to: NodeId,
         body: Body,
         extra: Span,
         cause: EventId,
@@ -102,7 +104,7 @@ impl Run {
         }
         let Some(other) = self.falsified(nodes, who, lie.choice, &body) else {
             self.warn_of_no_alternative(lie);
-            return self.send_or_lie(nodes, (who, to), body, extra, cause);
+            return self.send_or_lie(nodes, who, to, body, extra, cause);
         };
         self.note_lie(who.0);
         self.send_in_place(nodes, (who, to), lie.choice, [body, other], extra, cause);
@@ -118,12 +120,13 @@ impl Run {
         extra: Span,
         cause: EventId,
     ) {
+        let (who, to) = link;
         if choice == Choice::EXTRA_VOTE.name {
-            self.send_or_lie(nodes, link, genuine, extra, cause);
+            self.send_or_lie(nodes, who, to, genuine, extra, cause);
         } else {
             nodes.bodies().discard(genuine.number);
         }
-        self.send_or_lie(nodes, link, chosen, extra, cause);
+        self.send_or_lie(nodes, who, to, chosen, extra, cause);
     }
 
     /// The alternative of this name, unless it says what the message says anyway.

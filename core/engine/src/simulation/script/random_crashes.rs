@@ -6,8 +6,8 @@
 use crate::base::distributions::exponential;
 use crate::base::rng::{Rng, Stream};
 use crate::base::time::Span;
-use crate::model::parameter::NodeFilter;
 use crate::model::protocol::{DiskState, NodeId};
+use crate::primitives::membership::NodeFilter;
 use crate::simulation::counters::Tag;
 use crate::simulation::item::Item;
 use crate::simulation::nodes::Nodes;

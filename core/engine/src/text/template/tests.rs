@@ -1,7 +1,7 @@
 //! Tests of template rendering and of the values that it reports.
 
 use super::*;
-use crate::model::membership::Role;
+use crate::primitives::membership::Role;
 
 const ROLES: &[Role] = &[
     Role {

@@ -4,7 +4,6 @@
 //! they have more requests in flight.
 
 use crate::outcome::measure::Record;
-use crate::outcome::trials::Trials;
 use quorumscope_engine::analysis::load::{
     busiest, has_steady_period, overload, overloaded, throughput,
 };
@@ -13,6 +12,7 @@ use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::parameter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload::{ARRIVALS, CONCURRENCY, REQUESTS, has_sizes};
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::world::{Device, World, issued_requests};
 
 /// From this utilization on, a device is saturated.

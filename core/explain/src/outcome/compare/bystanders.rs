@@ -8,10 +8,10 @@ use super::causes::Inquiry;
 use super::diagnosis::Finding;
 use super::factors::{self, Cause, Factor};
 use crate::outcome::measure::{Fault, Record, violated_at, witnesses};
-use crate::outcome::trials::{LONGEST_RUN, Trials};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::Property;
-use quorumscope_engine::fault::Written;
+use quorumscope_engine::fault::WrittenParts;
+use quorumscope_engine::replay::trials::{LONGEST_RUN, Trials};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 
@@ -48,7 +48,7 @@ impl<'a> Search<'a> {
     fn new(inquiry: &'a Inquiry<'a>, suspects: &[Cause]) -> Self {
         let mut scenario = inquiry.scenario.clone();
         for action in &mut scenario.script {
-            action.written = Written::default();
+            action.written = WrittenParts::default();
         }
         let is_suspect = |fault: &&Fault| factors::is_among(fault, suspects);
         let all = inquiry.run.faults.iter().filter(is_suspect);

@@ -6,12 +6,12 @@ use crate::outcome::explainer::Explainer;
 use crate::outcome::means;
 use crate::outcome::measure::{Fault, Record, leaders, work};
 use crate::outcome::timeouts::{fitting_factor, headroom, scaled};
-use crate::outcome::trials::{Trials, longer};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::parameter::{Parameter, Value};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::trials::{Trials, longer};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 

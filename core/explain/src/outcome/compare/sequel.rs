@@ -2,8 +2,8 @@
 
 use crate::outcome::is_unfinished;
 use crate::outcome::time_limit::{COARSE, Search};
-use crate::outcome::trials::Trials;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::world::World;
 
 /// A longer replay with more events than this is not extended again.

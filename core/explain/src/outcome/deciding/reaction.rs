@@ -1,9 +1,9 @@
 //! How a protocol reacted to faults: the rules that it applied only because of them.
 
 use crate::outcome::compare::factors::{Cause, without};
-use crate::outcome::replay::{replay, until};
-use crate::outcome::trials::Trials;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::replay::trials::Trials;
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 

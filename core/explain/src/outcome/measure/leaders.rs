@@ -2,13 +2,13 @@
 
 use super::voters::shortage;
 use crate::outcome::explainer::{Explainer, Leadership};
-use crate::outcome::replay::{replay, until};
-use crate::outcome::trials::Trials;
 use quorumscope_engine::analysis::voters::roll;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::replay::trials::Trials;
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::text::template::Fields;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -173,7 +173,7 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
     .await;
     for (node, deadline) in (0..).map(NodeId).zip(&mut reader.leaders.deadlines) {
         deadline.take_if(|_| {
-            node.0 >= world.scenario().servers() || !Condition::of(world, node).is_correct()
+            node.0 >= world.scenario().servers() || !NodeCondition::of(world, node).is_correct()
         });
     }
     reader.leaders
@@ -295,7 +295,7 @@ impl Reader<'_> {
         }
         let others_can = || shortage(past, self.explainer, &[]).is_none();
         let is_away = |(_, leader)| {
-            !Condition::of(past, leader).is_correct()
+            !NodeCondition::of(past, leader).is_correct()
                 || !self.can_lead(past, leader) && others_can()
         };
         self.returned = if self.current.is_some_and(is_away) {
@@ -393,8 +393,8 @@ impl Reader<'_> {
             slot: self.slot,
             at,
             is_idle: !matches!(
-                Condition::of(past, new),
-                Condition::Correct | Condition::Lying
+                NodeCondition::of(past, new),
+                NodeCondition::Correct | NodeCondition::Lying
             ),
         };
         if old != new && !self.explainer.collects_votes {
@@ -412,10 +412,10 @@ impl Reader<'_> {
                     .map(|_| (old, at)),
             );
             self.leaders.first_needless = self.leaders.first_needless.take().or(suspicion);
-        } else if !Condition::of(past, old).is_correct() || self.can_lead(past, new) {
+        } else if !NodeCondition::of(past, old).is_correct() || self.can_lead(past, new) {
             self.is_vacant = true;
         }
-        if Condition::of(past, new).is_correct()
+        if NodeCondition::of(past, new).is_correct()
             && std::mem::take(&mut self.is_vacant)
             && old != new
         {
@@ -435,7 +435,7 @@ impl Reader<'_> {
     fn can_lead(&self, past: &dyn World, leader: NodeId) -> bool {
         let groups = (self.explainer.electorates)(past);
         let mut rolls = groups.iter().map(|group| roll(past, leader, group));
-        Condition::of(past, leader).is_correct()
+        NodeCondition::of(past, leader).is_correct()
             && !loses_proposals(past, leader)
             && rolls.all(|roll| roll.votes(past) >= roll.needed)
     }

@@ -2,14 +2,15 @@
 
 use super::{Fault, Record};
 use crate::outcome::explainer::Explainer;
-use crate::outcome::replay::{replay, until};
-use crate::outcome::trials::{LONGEST_RUN, Trials};
 use quorumscope_engine::analysis::voters::{Roll, best_roll_by, is_lone_client};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::trials::{LONGEST_RUN, Trials};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::trace::EventKind::{ActionEnded, ActionStarted, RandomCrash, Repaired};
 use quorumscope_engine::world::{World, issued_requests};
+use std::cell::LazyCell;
 
 /// How many voters answered in the course of a run.
 #[derive(Clone, Default)]
@@ -224,10 +225,11 @@ pub(super) async fn history(
         });
         // Who waits is known only once the nodes have started.
         if has_changed || to == Time::ZERO {
-            let waiting = (explainer.waiting)(past);
+            // Finding the nodes that wait reads all requests, and few changes need them.
+            let waiting = LazyCell::new(|| (explainer.waiting)(past));
             let mut clients = (setup.servers()..setup.total_nodes()).map(NodeId);
             let asker = clients.find(|client| past.node_status(*client).up);
-            let asker = asker.or(waiting.first().copied());
+            let asker = asker.or_else(|| waiting.first().copied());
             // Another client may have reached a quorum meanwhile.
             let has_waited = |outage: &Outage| {
                 !waiting.is_empty()

@@ -6,16 +6,16 @@ use super::{About, Beat, Ending, Part, words};
 use crate::outcome::explainer::Explainer;
 use crate::outcome::measure::voters::BrokenClient;
 use crate::outcome::measure::{voters, work};
-use crate::outcome::slices::pause;
-use crate::outcome::trials::SLICE;
 use crate::outcome::word::broken_client;
 use quorumscope_engine::analysis::voters::Roll;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::check::condition::Condition;
-use quorumscope_engine::declarations::cue::{Role, Sign};
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::declarations::cue::{CueRole, Sign};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{self, NodeId, Op};
+use quorumscope_engine::replay::slices::pause;
+use quorumscope_engine::replay::trials::SLICE;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
@@ -143,10 +143,11 @@ impl Plot<'_> {
         let waiting = (explainer.waiting)(world);
         let mut clients = (membership.servers()..membership.total()).map(NodeId);
         let asker = (waiting.first().copied())
-            .or(clients.find(|client| Condition::of(world, *client).is_correct()));
+            .or(clients.find(|client| NodeCondition::of(world, *client).is_correct()));
         let nodes = (0..membership.total()).map(NodeId);
-        let running =
-            Vec::from_iter(nodes.filter(|node| Condition::runs_program(&world.node_status(*node))));
+        let running = Vec::from_iter(
+            nodes.filter(|node| NodeCondition::runs_program(&world.node_status(*node))),
+        );
         let network = Connectivity::of(world);
         let is_cut_off = |node: &NodeId| !network.connected(running[0], *node);
         State {
@@ -168,7 +169,7 @@ impl Plot<'_> {
 
     fn detections(&self) -> impl Iterator<Item = &Wave<'_>> {
         let waves = self.waves.iter();
-        waves.filter(|wave| wave.cue.role == Role::Detection)
+        waves.filter(|wave| wave.cue.role == CueRole::Detection)
     }
 
     fn lateness(&self, request: &RequestRecord, now: Time) -> Option<Span> {
@@ -248,8 +249,8 @@ impl Plot<'_> {
                 && self
                     .waves
                     .iter()
-                    .all(|wave| wave.cue.role != Role::Recovery)
-                && self.own_words(Role::Blocked).is_some()
+                    .all(|wave| wave.cue.role != CueRole::Recovery)
+                && self.own_words(CueRole::Blocked).is_some()
         };
         if self.is_final() {
             self.unfinished(state).or(Some(Ending::Idle))
@@ -325,7 +326,7 @@ impl Plot<'_> {
     }
 
     /// The system's sentence for a story in which its subjects are masked, or block the work.
-    fn own_words(&self, role: Role) -> Option<String> {
+    fn own_words(&self, role: CueRole) -> Option<String> {
         let scenario = self.scenario();
         let is_slow = |index: &usize| {
             matches!(
@@ -337,14 +338,14 @@ impl Plot<'_> {
         let is_repair = self.is_repair();
         if is_repair
             || self.loses_some()
-            || role == Role::Blocked && actions.any(|action| is_slow(&action))
+            || role == CueRole::Blocked && actions.any(|action| is_slow(&action))
         {
             return None;
         }
         let sign = Sign::Absent(scenario.membership.role_index(*self.subjects.first()?));
         let mut cues = self.cues.iter();
         let cue = cues.find(|cue| (cue.sign, cue.role) == (sign, role))?;
-        Some(words::about(scenario, cue.says, &self.subjects))
+        Some(words::about(scenario, cue.caption, &self.subjects))
     }
 
     /// The sentence for a story whose subject is a client that stays down or cut off.
@@ -412,7 +413,7 @@ impl Plot<'_> {
                 let roll = state.roll.as_ref().filter(|_| ending == Ending::NoQuorum);
                 let own = || {
                     self.client_words(state)
-                        .or_else(|| self.own_words(Role::Blocked))
+                        .or_else(|| self.own_words(CueRole::Blocked))
                 };
                 let says = (roll.map(|it| words::no_quorum(self.scenario(), it)))
                     .or_else(own)
@@ -434,7 +435,7 @@ impl Plot<'_> {
         let cause = || {
             (state.alert.clone().filter(|_| !has_request))
                 .or_else(|| self.client_words(state))
-                .or_else(|| self.own_words(Role::Blocked))
+                .or_else(|| self.own_words(CueRole::Blocked))
         };
         match finale.ending {
             Some(Ending::Idle | Ending::OutOfTime) => About::WholeRun,
@@ -450,7 +451,7 @@ impl Plot<'_> {
         let world = &*self.run.world;
         let roll = state.roll.as_ref().filter(|_| !self.loses_some());
         let why = self
-            .own_words(Role::Masked)
+            .own_words(CueRole::Masked)
             .or_else(|| words::masked(world, &self.subjects, roll?));
         let part = if why.is_some() || request.is_some() {
             Part::Masked
@@ -468,7 +469,7 @@ impl Plot<'_> {
             .waves
             .iter()
             .filter(|wave| wave.is_reaction())
-            .filter(|wave| wave.first.at <= finale.done || wave.cue.role == Role::Detection);
+            .filter(|wave| wave.first.at <= finale.done || wave.cue.role == CueRole::Detection);
         let mut others = state.running.iter().copied().filter(is_other);
         // A request that was under way may no longer have needed the node, while the next one does.
         let is_new = |request: &RequestRecord| request.at >= self.onset.at;

@@ -3,15 +3,15 @@
 use super::dissent::{Correction, Corrections};
 use super::succession::Succession;
 use crate::outcome::explainer::{Explainer, Leadership, claimed_leadership};
-use crate::outcome::replay::{replay_from_start, until};
-use crate::outcome::trials;
 use quorumscope_engine::analysis::staleness;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::check::condition::Condition;
-use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::declarations::cue::{Cue, CueRole, Sign};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId};
+use quorumscope_engine::replay::trials;
+use quorumscope_engine::replay::{replay_from_start, until};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::ActionWarning;
 use quorumscope_engine::trace::{Event, EventKind, Transit};
@@ -184,7 +184,7 @@ fn foremost_other(world: &dyn World, node: NodeId) -> u64 {
 
 /// Whether a correct node has executed less than another.
 fn is_laggard(world: &dyn World, node: NodeId) -> bool {
-    Condition::of(world, node).is_correct()
+    NodeCondition::of(world, node).is_correct()
         && lags(world, node)
         && world.summary(node).done < foremost_other(world, node)
 }
@@ -470,10 +470,10 @@ impl Watcher<'_> {
             return;
         }
         // A step of which nobody can hear repairs nothing.
-        if cues[cue].role == Role::Recovery && is_unheard(past, event.node) {
+        if cues[cue].role == CueRole::Recovery && is_unheard(past, event.node) {
             return;
         }
-        if cues[cue].role == Role::Detection {
+        if cues[cue].role == CueRole::Detection {
             // What a node does as it restarts follows from no timeout.
             let onset = self.onsets.last().filter(|onset| onset.at == event.at);
             let mut changes = onset.iter().flat_map(|onset| &onset.changes);
@@ -512,7 +512,7 @@ impl Watcher<'_> {
             let own = past.summary(leader);
             own.round < round || !own.leads
         };
-        (is_new && Condition::of(past, leader).is_correct()).then_some(())?;
+        (is_new && NodeCondition::of(past, leader).is_correct()).then_some(())?;
         self.seeks_leader = false;
         // Where each slot begins with round 0, that round's leader replaces nobody.
         (round > 0).then_some((round, leader))
@@ -536,7 +536,7 @@ impl Watcher<'_> {
         let runs = |peer: &NodeId| {
             let mut timers = self.timers[peer.index()].iter();
             timers.any(|(name, since)| *name == timer && *since <= latest)
-                && Condition::of(past, *peer).is_correct()
+                && NodeCondition::of(past, *peer).is_correct()
         };
         Vec::from_iter(peers.map(NodeId).filter(|it| *it == node || runs(it)))
     }

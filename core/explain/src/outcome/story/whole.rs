@@ -5,16 +5,16 @@ use super::ending::State;
 use super::plot::Plot;
 use super::{About, Beat, Ending, Part, words};
 use crate::outcome::compare::sequel::{Sequel, sequel};
-use crate::outcome::trials::Trials;
 use crate::outcome::{is_unfinished, subject};
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::world::{World, issued_requests};
 
 /// The facts on which the outcome of the whole run rests.
 pub(super) struct Whole<'a> {
-    pub(super) violation: Option<Violation<'a>>,
+    pub(super) violation: Option<FirstViolation<'a>>,
     /// Whether more requests fail than without faults. Under overload, others may fail instead.
     pub(super) adds_failures: bool,
     /// What more time does, if work is left.
@@ -88,7 +88,7 @@ impl Plot<'_> {
         );
         // Playback rests on a violation that comes during the run. One that only the end reveals
         // adds nothing to failed work.
-        if let Some(Violation { witness, .. }) = self.whole.violation
+        if let Some(FirstViolation { witness, .. }) = self.whole.violation
             && (self.onset.at..self.next).contains(&witness.at)
             && (!has_failed || followed == Some(Ending::Failed) && witness.at < world.now())
         {

@@ -14,7 +14,7 @@ use crate::outcome::measure::Record;
 use crate::outcome::measure::leaders::Suspicion;
 use quorumscope_engine::check::assumptions::FaultEffect;
 use quorumscope_engine::check::property::Property;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 

@@ -1,11 +1,11 @@
 //! The timelines that go with a reason.
 
 use super::{fields, since_start};
-use crate::outcome::figure::{Bar, Figure, Timeline};
+use crate::outcome::figure::{Bar, DeadlineBars, Figure};
 use crate::outcome::measure::Record;
 use crate::outcome::measure::leaders::Suspicion;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 
@@ -13,7 +13,7 @@ use quorumscope_engine::text::template::say;
 const MAX_BARS: usize = 5;
 
 /// The timer that expired, and the messages that were still on their way.
-pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> Timeline {
+pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> DeadlineBars {
     let membership = &run.setup.membership;
     let (set, expired) = suspicion.timer;
     let timeout = duration(expired.since(set));
@@ -42,7 +42,7 @@ pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> Timeline {
         }));
     }
     bars.truncate(MAX_BARS);
-    Timeline {
+    DeadlineBars {
         bars,
         deadline: expired,
         deadline_title: t!("timeout, {timeout}", timeout),
@@ -55,7 +55,7 @@ pub(super) fn stall_figure(run: &Record) -> Option<Figure> {
     if !run.leaders.rounds.last().is_some_and(is_changing) || run.end < run.setup.until {
         return run.roll.clone().map(Figure::Roll);
     }
-    Some(Figure::Timeline(Timeline {
+    Some(Figure::Timeline(DeadlineBars {
         bars: round_bars(run),
         deadline: run.end,
         deadline_title: t!("time limit, {limit}", limit = since_start(run.end)),

@@ -3,8 +3,8 @@
 use crate::outcome::compare::Evidence;
 use crate::outcome::measure::Record;
 use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 
 /// What the run has achieved. Where the stage has not yet counted all responses, the sentence says

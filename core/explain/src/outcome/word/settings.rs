@@ -2,11 +2,11 @@
 
 use crate::outcome::compare::factors::{Cause, role_at};
 use crate::outcome::measure::Record;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::parameter::{ParameterType, Value};
 use quorumscope_engine::model::removable;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::network::latency::Latency;
-use quorumscope_engine::registry::linked::registry;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::costs;
 use quorumscope_engine::scenario::{Scenario, top_level};
 use quorumscope_engine::t;
@@ -81,8 +81,7 @@ fn removed_rule(setup: &Scenario) -> Option<&'static str> {
         return None;
     };
     let place = rules.iter().position(|rule| *rule == removed)?;
-    let mut systems = registry().removable_terms.iter();
-    let (_, terms) = systems.find(|(system, _)| *system == setup.spec.name)?;
+    let terms = registry::system(setup.spec.name).removable_terms()?;
     terms.get(place).copied()
 }
 
