@@ -181,7 +181,7 @@ pub mod engine {
         }
         /// Roles, and how many nodes play each.
         pub mod membership {
-            pub use quorumscope_engine::model::membership::{Membership, Place, Role};
+            pub use quorumscope_engine::primitives::membership::{Membership, Place, Role};
         }
         /// The state machine of a node.
         pub mod protocol {
@@ -196,7 +196,7 @@ pub mod engine {
         }
         /// How the page draws a node.
         pub mod stage {
-            pub use quorumscope_engine::model::stage::{Card, Observer, Row, Staging, Text};
+            pub use quorumscope_engine::drawing::stage::{Card, Observer, Row, Staging, Text};
         }
     }
 

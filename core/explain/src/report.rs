@@ -4,10 +4,10 @@ use crate::outcome;
 use quorumscope_engine::analysis::verdict::{Stall, Verdict, stall, verdicts};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{Property, PropertyStatus, Witness};
-use quorumscope_engine::declarations::ignored;
-use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::protocol::{NodeId, value_name};
+use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::registry;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::trace::event_log::{Executed, RequestRecord};
 use quorumscope_engine::world::World;
@@ -113,7 +113,9 @@ pub fn trace_hash(world: &dyn World) -> String {
 
 /// The system's metrics by name; `null` if there is nothing to measure.
 fn metrics(world: &dyn World) -> Value {
-    let all = registry::metrics_of(world.scenario().spec.name).iter();
+    let all = registry::system(world.scenario().spec.name)
+        .metrics()
+        .iter();
     let named = all.map(|metric| (metric.name.to_owned(), number((metric.measure)(world))));
     Value::Object(named.collect())
 }

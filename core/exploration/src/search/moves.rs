@@ -4,8 +4,9 @@ use super::FaultClass;
 use super::rng::TrialRng;
 use super::triggers::Trigger;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::parameter::{NodeFilter, ParameterType};
+use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::{Value, json};
 

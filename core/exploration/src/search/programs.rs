@@ -2,11 +2,11 @@
 
 use super::{FaultClass, FaultModel};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::model::parameter::{self, Value};
 use quorumscope_engine::model::workload::{GAP, REQUESTS};
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use serde_json::json;
 

@@ -7,9 +7,10 @@
 
 use super::rng::TrialRng;
 use super::{FaultClass, FaultModel};
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter};
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;

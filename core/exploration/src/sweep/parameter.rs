@@ -3,7 +3,7 @@
 use super::SweepField;
 use quorumscope_engine::base::json::Field;
 use quorumscope_engine::base::problem::Problem;
-use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::{Scenario, top_level};
 use quorumscope_engine::t;
 use serde_json::{Value, json};

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::outcome::slices::pause;
+use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, open};

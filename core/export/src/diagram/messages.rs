@@ -5,11 +5,11 @@
 
 use crate::Stretch;
 use crate::formats::logical;
-use crate::writing::arrows::{self, Arrow};
+use crate::writing::arrows::{self, MessageArrow};
 use crate::writing::text::one_line;
-use quorumscope_engine::analysis::logical_time::timeline::Timeline;
+use quorumscope_engine::analysis::logical_time::timeline::LogicalTimeline;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::stage::MessageLabel;
+use quorumscope_engine::drawing::stage::MessageLabel;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventId, EventKind, MessageId, event_index};
 use quorumscope_engine::world::{Snapshot, World, open};
@@ -21,7 +21,7 @@ const MAX_KEPT: usize = 1 << 18;
 /// A message to one recipient.
 pub(crate) struct Message {
     /// If it is in flight at the end of the time range, it ends when it is due.
-    pub(crate) arrow: Arrow,
+    pub(crate) arrow: MessageArrow,
     /// The events that send it and that end it, if they are in the time range.
     pub(crate) start: Option<EventId>,
     pub(crate) end: Option<EventId>,
@@ -121,7 +121,7 @@ impl Replay {
 
 /// Marks each message of which another copy has ended first, even before the time range.
 fn mark_duplicates(messages: &mut [Message], world: &dyn World) {
-    let key = |arrow: &Arrow| (arrow.transit.message, arrow.transit.to);
+    let key = |arrow: &MessageArrow| (arrow.transit.message, arrow.transit.to);
     let earliest = messages
         .iter()
         .map(|message| message.arrow.transit.sent)
@@ -130,7 +130,8 @@ fn mark_duplicates(messages: &mut [Message], world: &dyn World) {
     let events = &world.event_log().events;
     let since = &events[events.partition_point(|event| Some(event.at) < earliest)..];
     let before = since.iter().take_while(|event| Some(event.id) < first_end);
-    let mut seen = BTreeSet::from_iter(before.filter_map(Arrow::of).map(|arrow| key(&arrow)));
+    let mut seen =
+        BTreeSet::from_iter(before.filter_map(MessageArrow::of).map(|arrow| key(&arrow)));
     for message in messages {
         message.is_duplicate = !seen.insert(key(&message.arrow));
     }
@@ -139,7 +140,7 @@ fn mark_duplicates(messages: &mut [Message], world: &dyn World) {
 /// The messages that are in flight at some instant of a time range.
 pub(super) fn of(
     world: &dyn World,
-    timeline: Option<&Timeline>,
+    timeline: Option<&LogicalTimeline>,
     stretch: Stretch,
     replay: &mut Replay,
 ) -> Vec<Message> {
@@ -149,7 +150,7 @@ pub(super) fn of(
         _ => None,
     });
     let sends: BTreeMap<MessageId, EventId> = sends.collect();
-    let message = |arrow: Arrow, end: Option<EventId>| {
+    let message = |arrow: MessageArrow, end: Option<EventId>| {
         let transit = &arrow.transit;
         let scripted = timeline.and_then(|timeline| timeline.send_of(transit.message));
         let start = scripted.map(|send| send.trigger);
@@ -165,13 +166,13 @@ pub(super) fn of(
             is_duplicate: false,
         }
     };
-    let ended = |event| Some(message(Arrow::of(event)?, Some(event.id)));
+    let ended = |event| Some(message(MessageArrow::of(event)?, Some(event.id)));
     let mut all = Vec::from_iter(events.iter().filter_map(ended));
     replay.label(&mut all, stretch.to);
     let ended = all.len();
     let visuals = replay.world.visuals();
     replay.world.in_flight(&mut |flight| {
-        let arrow = Arrow {
+        let arrow = MessageArrow {
             transit: flight.transit,
             ended: flight.arrives_at.max(stretch.to),
             lost: None,

@@ -11,15 +11,15 @@ use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::byzantine_count;
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter};
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::registry::AUDITOR;
+use quorumscope_engine::primitives::membership::NodeFilter;
+use quorumscope_engine::registry::{self, AUDITOR};
 use quorumscope_engine::scenario::resize::is_initial_corruption;
 use quorumscope_engine::scenario::top_level::{self, FieldType};
 use quorumscope_engine::scenario::{Scenario, action_from_value, tolerance};
 use quorumscope_engine::{t, text};
-use quorumscope_systems::deferred::loaded_attacks;
 use quorumscope_systems::presets;
 use quorumscope_systems::{self as systems, Absent, LISTED};
 use serde_json::{Value, json};
@@ -192,10 +192,12 @@ pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scen
     let name = known_behaviour(name, spec).map_err(refuse)?;
     let count = traitor_count(given("f").unwrap_or("1"), scenario.servers().into())
         .map_err(|it| Problem::new("f", it))?;
-    let attacks = loaded_attacks(spec.name).ok_or_else(|| {
-        Problem::new("protocol", t!("is a system that is not loaded yet"))
-            .lacking(Some(Absent::Whole(spec.name)))
-    })?;
+    let attacks = registry::system(spec.name)
+        .attacks_if_loaded()
+        .ok_or_else(|| {
+            Problem::new("protocol", t!("is a system that is not loaded yet"))
+                .lacking(Some(Absent::Whole(spec.name)))
+        })?;
     let mut changed = attacks.with_traitors(scenario, count, name);
     if spec
         .behaviour(name)
@@ -344,7 +346,7 @@ fn absent(name: &str, text: &str) -> Option<Absent> {
             let found = listed.find(|listed| listed.presets.contains(&text))?;
             Some(Absent::Whole(found.name))
         }
-        "protocol" => systems::absent(protocols::read(text).0),
+        "protocol" => registry::system(protocols::read(text).0).missing_to_run(),
         _ => None,
     }
 }

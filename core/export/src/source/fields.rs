@@ -3,10 +3,10 @@
 use super::spelling::same;
 use crate::values::{is_list, is_weights};
 use quorumscope_engine::fault::actions;
-use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::MODELS;
+use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::registry;
 use quorumscope_engine::scenario::top_level::{self, FieldType, TOP_LEVEL_FIELDS};
 

@@ -1,9 +1,9 @@
 //! Finds node numbers that look like another node's name: 4 selects N5 if the identifiers start at 1.
 
 use quorumscope_engine::base::json::quoted;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 
 /// Whether a type's values are nodes, or lists of them.

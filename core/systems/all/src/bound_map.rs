@@ -5,17 +5,17 @@
 //! any way. Runs are numbered by f, then n, then attack, so that the costly ones come last.
 
 use crate::attack::{leading, with_servers, with_traitors};
-use crate::declared::{Meaning, named, timeouts};
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::parameter;
-use quorumscope_engine::outcome::slices::finish;
 use quorumscope_engine::outcome::timeouts::headroom;
-use quorumscope_engine::outcome::trials::Trials;
-use quorumscope_engine::registry::metrics_of;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::{OutcomeKind, kind_of, kind_within};
 use quorumscope_exploration::sweep::Execution;
@@ -79,7 +79,7 @@ impl Cost {
             Self::Messages => &["messages_per_answer", "messages_per_op", "messages"],
             Self::Latency => &["latency_mean_ms"],
         };
-        let mut metrics = metrics_of(system).iter().copied();
+        let mut metrics = registry::system(system).metrics().iter().copied();
         metrics.find(|metric| names.contains(&metric.name))
     }
 
@@ -165,7 +165,10 @@ impl BoundMap {
     pub fn up_to(scenario: &Scenario, corner: Cell) -> Self {
         let spec = scenario.spec;
         let mut base = with_traitors(&scenario.unannotated(), 0, "");
-        if let Some(name) = named(spec.name, Meaning::Tolerance).next() {
+        if let Some(name) = registry::system(spec.name)
+            .names_meaning(Meaning::Tolerance)
+            .next()
+        {
             base.settings = spec.with(&base.settings, name, None);
         }
         let mut map = Self {
@@ -259,7 +262,10 @@ impl BoundMap {
     pub fn tolerated_in_theory(&self, n: u16) -> u16 {
         let mut scenario = with_servers(&self.base, n);
         // Theory knows no limit on the size of a run.
-        if let Some(name) = named(scenario.spec.name, Meaning::Tolerance).next() {
+        if let Some(name) = registry::system(scenario.spec.name)
+            .names_meaning(Meaning::Tolerance)
+            .next()
+        {
             let any = Some(parameter::Value::Number(n.into()));
             scenario.settings = scenario.spec.with(&scenario.settings, name, any);
         }
@@ -276,7 +282,9 @@ impl BoundMap {
         let spec = self.base.spec;
         let Cell { n, f } = attempt.cell;
         let mut scenario = with_servers(&self.base, n);
-        if let Some(name) = named(spec.name, Meaning::Tolerance).next()
+        if let Some(name) = registry::system(spec.name)
+            .names_meaning(Meaning::Tolerance)
+            .next()
             && let Some(parameter::Value::Number(default)) =
                 (spec.derived_default)(name, &scenario.settings, &scenario.membership)
             && default < f.into()
@@ -336,7 +344,7 @@ fn outcome_of(execution: &Execution) -> Value {
     let world = execution.world();
     // A map has many runs, so they are replayed only if the latency alone can cause a timeout.
     let scenario = world.scenario();
-    let kind = if headroom(scenario, timeouts(scenario.spec.name))
+    let kind = if headroom(scenario, registry::system(scenario.spec.name).timeouts())
         .is_some_and(|headroom| headroom < 1000)
     {
         kind_of(world)
@@ -345,7 +353,7 @@ fn outcome_of(execution: &Execution) -> Value {
     };
     match kind {
         OutcomeKind::Violated => {
-            json!({ "violated": Violation::leading(world).map(|it| it.property.name) })
+            json!({ "violated": FirstViolation::leading(world).map(|it| it.property.name) })
         }
         _ if execution.is_cut_short() => json!({}),
         // The outcome knows only the bound of a system with an explainer of its own.

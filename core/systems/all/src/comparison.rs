@@ -1,14 +1,15 @@
 //! Side-by-side comparison: maps the fault script of one system's run onto another system.
 
-use super::comparables::{COMPARABLE, COUNTERPARTS};
+use crate::FrontEndFields;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
+use quorumscope_engine::declarations::comparable::Counterpart;
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::fault::{FaultInjection, NodeArgument, NodeReference, names};
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::Membership;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Scenario, action_from_value, action_to_value};
 use quorumscope_engine::t;
 use quorumscope_engine::world::{World, open};
@@ -20,8 +21,8 @@ const MAX_EVENTS: u64 = 100_000;
 /// The system that a preset opens side by side with, if any.
 #[must_use]
 pub fn paired_with(preset: &str) -> Option<&'static str> {
-    let all = COMPARABLE.iter();
-    let mut pairings = all.flat_map(|(_, comparable)| comparable.pairings);
+    let names = registry::listed_names().iter();
+    let mut pairings = names.flat_map(|name| registry::system(name).comparable().pairings);
     let found = pairings.find(|(name, _)| *name == preset);
     found.map(|(_, system)| *system)
 }
@@ -33,7 +34,7 @@ pub fn title_alone(preset: &Preset) -> Option<&'static str> {
 }
 
 fn counterpart(first: &Spec, other: &Spec) -> Option<&'static Counterpart> {
-    let (_, all) = COUNTERPARTS.iter().find(|(name, _)| *name == first.name)?;
+    let all = registry::system(first.name).counterparts();
     all.iter().find(|it| it.system == other.name)
 }
 
@@ -202,12 +203,15 @@ impl ScriptMapper<'_> {
         if to.behaviour(name).is_some() {
             return Ok(false);
         }
-        let comparable = Comparable::of(from).classify(name).and_then(|ours| {
-            let mut lies = Comparable::of(to).behaviours.iter();
-            let theirs = lies.find(|lie| lie.attack == ours.attack)?;
-            let needs_leader = theirs.leader_only && !ours.leader_only;
-            Some((to.behaviour(theirs.behaviour)?, needs_leader))
-        });
+        let comparable = registry::system(from.name)
+            .comparable()
+            .classify(name)
+            .and_then(|ours| {
+                let mut lies = registry::system(to.name).comparable().behaviours.iter();
+                let theirs = lies.find(|lie| lie.attack == ours.attack)?;
+                let needs_leader = theirs.leader_only && !ours.leader_only;
+                Some((to.behaviour(theirs.behaviour)?, needs_leader))
+            });
         let Some((behaviour, needs_leader)) = comparable else {
             return Err(t!(
                 "no comparable Byzantine behaviour is modelled for {system}",

@@ -6,13 +6,13 @@ use crate::spec::settings::Settings;
 use crate::spec::stages::index::{ATTACKS, STAYS};
 use crate::{flaw, rules, stage};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Label, Moment, NodeContext, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::{skips, text};
 
@@ -42,7 +42,7 @@ impl Protocol for General {
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> = stage::principal;
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> = stage::main_value;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion;
 
     fn settings(args: &Args, _: &Membership) -> Settings {
@@ -91,11 +91,11 @@ impl Protocol for General {
         }
     }
 
-    fn timer_name((): ()) -> &'static str {
+    fn timer_name(_timer: ()) -> &'static str {
         text!("dawn")
     }
 
-    fn is_deadline(&self, (): ()) -> bool {
+    fn is_deadline(&self, _timer: ()) -> bool {
         true
     }
 }
@@ -135,7 +135,7 @@ impl General {
     fn receive(&mut self, msg: Msg, out: &mut Out<Self>) {
         self.awaited += 2;
         if !msg.is_last {
-            out.because(rules::ACKNOWLEDGE, label(msg.number));
+            out.record_rule(rules::ACKNOWLEDGE, label(msg.number));
             self.send(msg.number + 1, out);
         }
     }
@@ -152,7 +152,7 @@ impl General {
             && self.has_all()
             && !(is_last_sender && skips!(self.context, flaw::AWAITS_PROOF, []));
         if !self.has_all() {
-            out.because(rules::DOUBT, label(self.awaited));
+            out.record_rule(rules::DOUBT, label(self.awaited));
         }
         self.attacks = Some(attacks);
         let stage = if attacks { ATTACKS } else { STAYS };

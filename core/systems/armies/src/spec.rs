@@ -7,8 +7,8 @@ pub(crate) mod stages;
 
 use crate::node::General;
 use crate::{kinds, rules};
-use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
+use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::t;
 
 /// Two generals who must attack together.

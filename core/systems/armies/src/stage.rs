@@ -3,11 +3,11 @@
 use crate::message::Msg;
 use crate::node::{FIRST, General};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::protocol::{NodeId, Protocol};
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
-    Observer, Principal, Row, Staging, Text,
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Headline, HeadlineMetric, Hue, MainValue,
+    MessageLabel, Observer, Row, Staging, Text,
 };
+use quorumscope_engine::model::protocol::{NodeId, Protocol};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 use serde_json::json;
@@ -47,8 +47,8 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: t!("Two generals").into(),
         figures: vec![
-            Figure::new(t!("arrived"), arrived.observed()),
-            Figure::new(t!("attackers"), attackers(run).len().to_string()),
+            HeadlineMetric::new(t!("arrived"), arrived.observed()),
+            HeadlineMetric::new(t!("attackers"), attackers(run).len().to_string()),
         ],
         alert: None,
     }
@@ -83,14 +83,14 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
 }
 
 /// His plan, which fills as his messages arrive.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Option<Principal> {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> Option<MainValue> {
     let general = run.node(node);
     let level = match general.expected().count() {
         0 => 1.0,
         expected => received(general) as f32 / expected as f32,
     };
     let text = Text::from(t(general.sketch().phase));
-    Some(Principal::new(text, Hue::SKY, level))
+    Some(MainValue::new(text, Hue::SKY, level))
 }
 
 fn attackers(run: &Run<'_>) -> Vec<NodeId> {

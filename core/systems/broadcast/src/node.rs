@@ -7,13 +7,13 @@ use super::{Broadcast, Msg, SPEC, Settings, flaw, rules, stage};
 use crate::spec::stages::index::{BROADCAST, DELIVERED, HELD};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::numbers::SequenceSet;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::{skipped, skips, text};
@@ -64,8 +64,8 @@ impl Protocol for Node {
     type Timer = ();
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 
@@ -163,7 +163,7 @@ impl Protocol for Node {
         }
     }
 
-    fn timer_name((): ()) -> &'static str {
+    fn timer_name(_timer: ()) -> &'static str {
         text!("next broadcast")
     }
 }
@@ -258,7 +258,7 @@ impl Node {
             return if skips!(self.context, flaw::NO_DEDUP, [some = &*id.name()]) {
                 self.deliver(id, out)
             } else {
-                out.because(rules::DUPLICATE, id.label(0))
+                out.record_rule(rules::DUPLICATE, id.label(0))
             };
         }
         if algorithm == Algorithm::Uniform {
@@ -267,7 +267,7 @@ impl Node {
         }
         let is_own = id.origin() == self.context.id();
         if relays && !is_own {
-            out.because(rules::RELAY, id.label(0));
+            out.record_rule(rules::RELAY, id.label(0));
             out.multicast(Msg::Relay(Rc::clone(&message)));
         }
         if algorithm == Algorithm::Lamport && !is_own {
@@ -382,7 +382,7 @@ impl Node {
         if self.is_sequencer() {
             let vector = Box::default();
             let order = self.last_number;
-            out.because(rules::SEQUENCE, id.label(order));
+            out.record_rule(rules::SEQUENCE, id.label(order));
             out.multicast(Msg::Ordered(Rc::new(Broadcast { id, vector, order })));
         }
         if id.origin() != self.context.id() || !self.delivers_own_at_once() {

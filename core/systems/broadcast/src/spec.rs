@@ -10,8 +10,8 @@ use super::message::Id;
 use super::{Node, rules};
 use crate::kinds::{self, KINDS};
 use crate::spec::stages::index::{BROADCAST, HELD};
-use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::t;
 use settings::Algorithm;
 

@@ -10,12 +10,12 @@ use super::{Broadcast, Msg, Node, SPEC};
 use crate::spec::settings;
 use quorumscope_engine::analysis::logical_time;
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
-    Observer, Principal, Row, Staging, Text, Tone,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Headline, HeadlineMetric, Hue, MainValue,
+    MessageLabel, Observer, Row, Staging, Text, Tone,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use serde_json::Value;
@@ -40,7 +40,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("broadcast-question"),
     speed: Some(8.0),
     thumbnail_ms: 45,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         "nodes",
         settings::ALGORITHM.name,
@@ -94,9 +94,9 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(SPEC.choice_label("algorithm", algorithm)).or(t!("Broadcast")),
         figures: vec![
-            Figure::new(t!("held back"), Text::from(held.to_string()).toned(tone)),
-            Figure::new(t!("deliveries"), t!("{some} of {all}", some, all)),
-            Figure::new(t!("broadcasts"), broadcasts.to_string()),
+            HeadlineMetric::new(t!("held back"), Text::from(held.to_string()).toned(tone)),
+            HeadlineMetric::new(t!("deliveries"), t!("{some} of {all}", some, all)),
+            HeadlineMetric::new(t!("broadcasts"), broadcasts.to_string()),
         ],
         alert: is_stalled.then(stalled),
     }
@@ -236,20 +236,20 @@ fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
 }
 
 /// A node's deliveries in the colour of the last, or the message that it holds back.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     const LISTED: usize = 3;
     let node = run.node(node);
     if let Some(held) = node.held.in_order(1).first() {
         let name = held.id.name();
         let text = Text::from(t!("holds {name}", name)).or(format!("({name})"));
-        return Principal::new(text.toned(Tone::Warn), hue(held.id), 0.0);
+        return MainValue::new(text.toned(Tone::Warn), hue(held.id), 0.0);
     }
     let Some(&last) = node.delivered.last() else {
-        return Principal::default();
+        return MainValue::default();
     };
     let text = match node.delivered.len() {
         ..=LISTED => Vec::from_iter(node.delivered.iter().map(|id| id.name())).join(" "),
         count => t!("{count} delivered, last {name}", count, name = last.name()),
     };
-    Principal::new(Text::from(text).or(last.name()), hue(last), 1.0)
+    MainValue::new(Text::from(text).or(last.name()), hue(last), 1.0)
 }

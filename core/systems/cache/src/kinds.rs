@@ -1,8 +1,8 @@
 //! The message kinds of the caching system, as the page, reports and narration name them.
 
+use quorumscope_engine::drawing::shape;
 use quorumscope_engine::model::protocol::About::{Number, Request};
 use quorumscope_engine::model::protocol::Kind;
-use quorumscope_engine::model::shape;
 use quorumscope_engine::{declare, t, text};
 
 /// The message kinds of a GET that misses, in order.

@@ -6,13 +6,13 @@ use crate::message::Msg;
 use crate::origin::Origin;
 use crate::spec::{self, SPEC, Settings};
 use crate::stage;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -22,14 +22,6 @@ pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<R
 pub(crate) const ORIGIN: NodeId = NodeId(0);
 /// The role index of the edge caches.
 pub(crate) const EDGES: usize = 1;
-
-/// The stages of a key at an edge cache, as indices into `Spec::stages`.
-pub(crate) mod stages {
-    pub(crate) const FETCHING: u8 = 0;
-    pub(crate) const CACHED: u8 = 1;
-    pub(crate) const SERVED: u8 = 2;
-    pub(crate) const CLOSED: u8 = 3;
-}
 
 /// The origin, an edge or a client.
 #[derive(Clone, Debug)]
@@ -54,8 +46,8 @@ impl Protocol for Cache {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| match run.node(node)
     {
         Self::Origin(_) => None,

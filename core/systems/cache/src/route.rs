@@ -4,8 +4,8 @@ use super::{EDGES, ORIGIN};
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::sorted::{ascending, by};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use std::rc::Rc;
 
 /// How a client chooses the edge cache for a key [8].

@@ -10,14 +10,14 @@ use super::route::Routing;
 use super::{Cache, EDGES, How, Msg, ORIGIN, Object, Settings};
 use crate::spec::settings::{CAPACITY, COHERENCE, TTL_MS};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::key_value::WrittenValue;
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Flow, Group, Hue, Link, MessageLabel, Observer, Principal, Slot, Staging,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Flow, Group, Hue, Link, MainValue, MessageLabel, Observer, Slot, Staging,
     Text, duration,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::{Latency, Regions};
+use quorumscope_engine::primitives::operation::WrittenValue;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
@@ -37,7 +37,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("caching"),
     speed: Some(40.0),
     thumbnail_ms: 400,
-    panel: Panel::Chart(2),
+    panel: OpeningPanel::Chart(2),
     settings: &[
         "edges",
         TTL_MS.name,
@@ -220,10 +220,10 @@ fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     label
 }
 
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     match run.node(node) {
-        Cache::Origin(origin) => entries::origin_principal(run, origin),
-        Cache::Edge(edge) => entries::edge_principal(run, node, edge),
-        Cache::Client(client) => clients::principal(run, node, client),
+        Cache::Origin(origin) => entries::origin_main_value(run, origin),
+        Cache::Edge(edge) => entries::edge_main_value(run, node, edge),
+        Cache::Client(client) => clients::main_value(run, node, client),
     }
 }

@@ -10,13 +10,13 @@ use crate::stage;
 use litemap::LiteMap;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text;
 use std::rc::Rc;
 

@@ -14,8 +14,8 @@ use crate::circle::Peer;
 use crate::spec::stages::index::{ANSWERED, DEPARTED, JOINED, NEW_PREDECESSOR, NEW_SUCCESSOR};
 use crate::stage::illustration::illustrate;
 use crate::{Node, kinds, message, rules};
-use quorumscope_engine::model::membership::{Membership, Role};
 use quorumscope_engine::model::spec::{Focus, Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::{Membership, Role};
 use quorumscope_engine::t;
 
 /// The Chord distributed hash table.

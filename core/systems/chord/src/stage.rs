@@ -12,11 +12,12 @@ use crate::spec::connected::Connected;
 use crate::spec::lookups::Lookups;
 use crate::spec::{names, settings};
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::{NodeId, Protocol};
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Figure, Flow, Group, Headline, MessageLabel, Observer, Row, Staging, Text,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Flow, Group, Headline, HeadlineMetric, MessageLabel, Observer, Row, Staging,
+    Text,
 };
+use quorumscope_engine::model::protocol::{NodeId, Protocol};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
@@ -37,7 +38,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("chord-lookup"),
     speed: Some(7.0),
     thumbnail_ms: 45,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         "nodes",
         settings::ROUTING.name,
@@ -96,12 +97,12 @@ fn headline(run: &Run<'_>) -> Headline {
             format!("{}.{}", tenths / 10, tenths % 10)
         });
         figures = vec![
-            Figure::new(t!("mean hops"), hops),
-            Figure::new(
+            HeadlineMetric::new(t!("mean hops"), hops),
+            HeadlineMetric::new(
                 t!("wrong successors"),
                 Text::from(wrong.to_string()).bad_if(wrong > 0).observed(),
             ),
-            Figure::new(t!("lookups answered"), lookups.answered.to_string()),
+            HeadlineMetric::new(t!("lookups answered"), lookups.answered.to_string()),
         ];
     }
     Headline {

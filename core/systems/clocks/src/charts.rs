@@ -6,23 +6,25 @@ pub(crate) use offsets::Offsets;
 
 use super::spec::{ERROR_BOUND, error, skew_and_offset};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::chart::{Chart, Dial, Head, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{
+    Chart, ChartShape, ChartSource, Head, OffsetDial, Plot,
+};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
 /// All charts, in the order of their tabs.
 pub(super) const ALL: &[&Chart] = &[&CLOCKS, &offsets::OFFSETS];
 
-const CLOCKS: Chart = Chart::new("clocks", Source::Run(plot))
+const CLOCKS: Chart = Chart::new("clocks", ChartSource::Run(plot))
     .title("Clocks")
     .question("How far is each clock from true time?");
 
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let nodes = (0..membership.total()).map(NodeId);
-    let dials: Vec<Dial> = nodes
+    let dials: Vec<OffsetDial> = nodes
         .map(|node| {
             let details = world.details(node);
             let within = details
@@ -30,7 +32,7 @@ fn plot(world: &dyn World) -> Plot {
                 .and_then(|text| text.parse::<f64>().ok());
             let off = error(world, node);
             let by = duration(Span(off.unsigned_abs()));
-            Dial {
+            OffsetDial {
                 head: Head {
                     name: membership.short(node),
                     node: Some(node),
@@ -48,7 +50,7 @@ fn plot(world: &dyn World) -> Plot {
         .collect();
     Plot {
         caption: caption(world),
-        shape: Shape::Dials(dials),
+        shape: ChartShape::Dials(dials),
     }
 }
 

@@ -8,13 +8,13 @@ use crate::polling::Reply;
 use crate::spec::{self, Config, Mode, SPEC};
 use crate::{flaw, rules, stage};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     Claim, DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{skips, text};
 use std::rc::Rc;
 
@@ -83,8 +83,8 @@ impl Protocol for ClockNode {
     type Timer = Timer;
     type Settings = Rc<Config>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 
@@ -278,7 +278,7 @@ impl ClockNode {
                 self.slew_remaining > 0 && self.target() == offset,
                 "slewing ends at the estimated offset"
             );
-            out.because(rules::SLEW, Label::default());
+            out.record_rule(rules::SLEW, Label::default());
             if !slewing {
                 out.set_timer(Timer::Slew, TICK);
             }

@@ -2,16 +2,18 @@
 
 mod overtaking;
 
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{DropReason, EventKind};
 use quorumscope_engine::world::World;
 
-pub(crate) const ACCOUNTS: &[Written] = &[
-    Written::new(&["full-queue"], &[full_queue])
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
+    WrittenAccount::new(&["full-queue"], &[full_queue])
         .after(BURST)
         .concluding(),
     overtaking::ACCOUNT,
@@ -21,35 +23,35 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 const SPEED: u32 = 15;
 
 const BURST: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Action("broadcast"), |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::Action("broadcast"), |StepContext { world, at, .. }| {
         let mut script = world.scenario().script.iter();
         let sentence = t!(
             "A burst of {count} messages begins. The router needs {time} for each, and the others wait in its queue.",
             count = world.stats().total_sent(),
             time = duration(script.find_map(|action| action.args.span("service_ms"))?)
         );
-        (world.stats().total_sent() > 1).then(|| Step::new(at, sentence))
+        (world.stats().total_sent() > 1).then(|| AccountStep::new(at, sentence))
     })
     .passage(SPEED),
     WrittenStep::showing(
         Trigger::Where(|event, _| matches!(event.kind, EventKind::Dropped(..))),
-        |Moment { at, .. }| {
+        |StepContext { at, .. }| {
             let sentence = t!("The queue is full, so the router drops a message, and tells nobody.");
-            Some(Step::new(at, sentence))
+            Some(AccountStep::new(at, sentence))
         },
     )
     .passage(SPEED),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let script = world.scenario().script.iter();
         let sentence = t!("The burst is over, and the router forwards what is left in its queue.");
         let last = script.map(|action| action.at).max()?;
-        Some(Step::new(last + Span(1), sentence))
+        Some(AccountStep::new(last + Span(1), sentence))
     })
     .passage(SPEED),
 ];
 
 /// A burst through a router's queue, which is the only fault.
-fn full_queue(world: &dyn World) -> Option<Step> {
+fn full_queue(world: &dyn World) -> Option<AccountStep> {
     let script = &world.scenario().script;
     let mut others = script
         .iter()
@@ -60,7 +62,7 @@ fn full_queue(world: &dyn World) -> Option<Step> {
     if others.next().is_some() || stats.dropped.iter().sum::<u64>() != lost {
         return None;
     }
-    let arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     let delivered = arrows.filter(|arrow| arrow.lost.is_none());
     let trips = Vec::from_iter(delivered.map(|arrow| arrow.ended.since(arrow.transit.sent)));
     let sent = stats.total_sent();
@@ -83,5 +85,5 @@ fn full_queue(world: &dyn World) -> Option<Step> {
             time
         ),
     };
-    Some(Step::new(world.now(), sentence))
+    Some(AccountStep::new(world.now(), sentence))
 }

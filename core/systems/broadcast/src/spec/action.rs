@@ -3,11 +3,11 @@
 use crate::message::{MAX_LABEL, WORDS};
 use quorumscope_engine::base::time::MAX_MS;
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
-    Args, DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
+    Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::spec::ACTION;
+use quorumscope_engine::primitives::membership::{Membership, NodeFilter};
 use quorumscope_engine::t;
 
 pub(crate) const BROADCAST: Fault = ACTION

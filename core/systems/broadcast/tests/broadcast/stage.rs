@@ -1,8 +1,8 @@
 //! What the cards, the labels and the headline of broadcast show.
 
 use super::{order, scripted, slow};
+use quorumscope_engine::drawing::stage::Row;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Row;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::channels::{at, figures, labels, with};
 use quorumscope_testkit::{read, run};

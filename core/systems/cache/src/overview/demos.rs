@@ -7,11 +7,13 @@ use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::condition::Struck;
 use quorumscope_engine::check::consistency;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::{Demo, Slider};
 use quorumscope_engine::declarations::metric::{LATENCY_MEAN, STALE};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::resize::resized;
 use quorumscope_engine::t;
@@ -41,16 +43,16 @@ pub(crate) const ALL: &[Demo] = &[Demo {
             .after_editing(three_caches)
             .promises("response(time_ms > at_ms + 200) and failed > 0"),
     ],
-    account: Written::new(
+    account: WrittenAccount::new(
         &["caching"],
-        &[|world| Some(Step::closing(world, &conclusion(world)?))],
+        &[|world| Some(AccountStep::closing(world, &conclusion(world)?))],
     )
     .after(PASSAGES)
     .concluding(),
 }];
 
 const PASSAGES: &[WrittenStep] = &[
-    WrittenStep::at(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::at(Trigger::Start, |StepContext { world, .. }| {
         let text = if has_cache(world) {
             t!("Cache miss: an empty cache must ask the origin.")
         } else {
@@ -59,7 +61,7 @@ const PASSAGES: &[WrittenStep] = &[
         Some(text.into())
     })
     .passage(45),
-    WrittenStep::at(Trigger::EndOfRequest, |Moment { world, .. }| {
+    WrittenStep::at(Trigger::EndOfRequest, |StepContext { world, .. }| {
         (!has_cache(world))
             .then(|| t!("Without a cache, every request makes that long trip.").into())
     })
@@ -70,7 +72,7 @@ const PASSAGES: &[WrittenStep] = &[
     .passage(500),
     WrittenStep::at(
         Trigger::Send(kinds::PUT.name),
-        |Moment { world, event, .. }| {
+        |StepContext { world, event, .. }| {
             (has_cache(world) && !is_origin_struck_by(world.scenario(), event.at)).then(|| {
                 t!("Writes go to the origin, while caches answer from their copies.").into()
             })
@@ -79,7 +81,7 @@ const PASSAGES: &[WrittenStep] = &[
     .passage(60),
     WrittenStep::at(
         Trigger::Send(kinds::STORED.name),
-        |Moment { world, .. }| {
+        |StepContext { world, .. }| {
             let is_untold = world.scenario().settings.name(settings::COHERENCE.name) == Some("ttl");
             (has_cache(world) && is_untold)
                 .then(|| t!("The origin has the new value, but no cache is told.").into())

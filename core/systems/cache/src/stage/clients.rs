@@ -6,8 +6,8 @@ use super::{Run, outcome, settings, versioned};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::common_properties::{times, write_of};
+use quorumscope_engine::drawing::stage::{Card, Hue, MainValue, Row, Text, Tone, duration};
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::stage::{Card, Hue, Principal, Row, Text, Tone, duration};
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::{t, text};
 
@@ -131,13 +131,13 @@ fn verdict(op: Op, result: Option<u64>) -> (&'static str, Tone) {
 }
 
 /// How its last request ended; it is empty while it waits for the next.
-pub(super) fn principal(run: &Run<'_>, node: NodeId, client: &Client) -> Principal {
+pub(super) fn main_value(run: &Run<'_>, node: NodeId, client: &Client) -> MainValue {
     let asked =
         run.world.event_log().requests[node.index()].get((client.last.0 as usize).wrapping_sub(1));
     let Some((word, tone)) =
         asked.and_then(|it| Some(verdict(it.op, completion(it, run.now())?.1)))
     else {
-        return Principal::default();
+        return MainValue::default();
     };
     let hue = match asked {
         _ if tone == Tone::Bad => Hue::RED,
@@ -149,7 +149,7 @@ pub(super) fn principal(run: &Run<'_>, node: NodeId, client: &Client) -> Princip
     } else {
         word
     };
-    Principal::new(
+    MainValue::new(
         Text::from(word).or(short),
         hue,
         f32::from(client.pending() == 0),

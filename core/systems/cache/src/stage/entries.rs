@@ -8,10 +8,10 @@ use super::super::{Cache, ORIGIN, Object};
 use super::{Run, hue, settings, versioned};
 use quorumscope_engine::analysis::operations::key_name;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone, duration,
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone, duration,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::{t, text};
@@ -208,22 +208,22 @@ fn load(run: &Run<'_>) -> Text {
 }
 
 /// The origin's first entry or, with many keys, its load.
-pub(super) fn origin_principal(run: &Run<'_>, origin: &Origin) -> Principal {
+pub(super) fn origin_main_value(run: &Run<'_>, origin: &Origin) -> MainValue {
     match keys(run) {
         ..=FIXED_KEYS => shrunk(entry(run, 0, origin.newest(0))),
-        _ => Principal::plain(load(run)),
+        _ => MainValue::plain(load(run)),
     }
 }
 
 /// A cache's first entry or, with many keys, its occupancy.
-pub(super) fn edge_principal(run: &Run<'_>, node: NodeId, edge: &Edge) -> Principal {
+pub(super) fn edge_main_value(run: &Run<'_>, node: NodeId, edge: &Edge) -> MainValue {
     let keys = keys(run);
     let count = edge.entries.len();
     if count == 0 && edge.fetches.is_empty() {
-        return Principal::default();
+        return MainValue::default();
     } else if keys > FIXED_KEYS {
         let room = settings(run).capacity.map_or(keys as f32, |it| it as f32);
-        return Principal::new(
+        return MainValue::new(
             status(run, edge).or(count.to_string()),
             Hue::GREEN,
             count as f32 / room.max(1.0),
@@ -237,15 +237,15 @@ pub(super) fn edge_principal(run: &Run<'_>, node: NodeId, edge: &Edge) -> Princi
         match cell.fill {
             Fill::Empty => None,
             Fill::Solid => Some(shrunk(cell)),
-            _ if fetched => Some(Principal::new(cell.text, cell.hue, 0.0)),
-            _ => Some(Principal::new(t(text!("card" | "expired")), cell.hue, 0.0)),
+            _ if fetched => Some(MainValue::new(cell.text, cell.hue, 0.0)),
+            _ => Some(MainValue::new(t(text!("card" | "expired")), cell.hue, 0.0)),
         }
     });
     first.unwrap_or_default()
 }
 
 /// A valid entry, filled by its time to live. Versions differ in colour, so a stale copy stands out.
-fn shrunk(cell: Cell) -> Principal {
+fn shrunk(cell: Cell) -> MainValue {
     let short = cell.text.full.replace(' ', "");
-    Principal::new(cell.text.or(short), cell.hue, cell.level.unwrap_or(1.0))
+    MainValue::new(cell.text.or(short), cell.hue, cell.level.unwrap_or(1.0))
 }

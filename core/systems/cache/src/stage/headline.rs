@@ -11,9 +11,9 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::consistency;
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::{ANSWERED, FAILED, LATENCY_MEAN, Metric};
+use quorumscope_engine::drawing::stage::{Headline, HeadlineMetric, Text, Tone, duration};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone, duration};
 use quorumscope_engine::model::workload;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::stage::Connectivity;
@@ -98,10 +98,10 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
         gets.to_string()
     };
     let mut figures = vec![
-        Figure::new(labels[0], percentage(hits, gets)),
-        Figure::new(labels[1], median),
-        Figure::new(t!("stale reads"), stale),
-        Figure::new(t!("GETs"), counted),
+        HeadlineMetric::new(labels[0], percentage(hits, gets)),
+        HeadlineMetric::new(labels[1], median),
+        HeadlineMetric::new(t!("stale reads"), stale),
+        HeadlineMetric::new(t!("GETs"), counted),
     ];
     let scenario = run.world.scenario();
     if scenario.settings.name(demo::SETTING).is_some() {
@@ -130,17 +130,18 @@ pub(super) fn has_writes(scenario: &Scenario) -> bool {
 
 /// The figures of a demo: what caches gain, and the price if there is one. Failures replace the mean
 /// latency, which leaves them out and so would improve.
-fn plain_figures(run: &Run<'_>, stale: Option<Figure>) -> [Figure; 2] {
+fn plain_figures(run: &Run<'_>, stale: Option<HeadlineMetric>) -> [HeadlineMetric; 2] {
     let count = |metric: &Metric| (metric.measure)(run.world).unwrap_or_default() as u64;
-    let second = stale.unwrap_or_else(|| Figure::new(t!("answered"), count(&ANSWERED).to_string()));
+    let second =
+        stale.unwrap_or_else(|| HeadlineMetric::new(t!("answered"), count(&ANSWERED).to_string()));
     let failed = count(&FAILED);
     if failed > 0 {
         let failed = Text::from(failed.to_string()).toned(Tone::Bad);
-        return [Figure::new(t!("failed"), failed), second];
+        return [HeadlineMetric::new(t!("failed"), failed), second];
     }
     let mean = (LATENCY_MEAN.measure)(run.world);
     let mean = mean.map_or_else(|| "–".into(), |ms| duration(Span((ms * 1000.0) as u64)));
-    [Figure::new(t!("mean latency"), mean), second]
+    [HeadlineMetric::new(t!("mean latency"), mean), second]
 }
 
 fn title(run: &Run<'_>) -> Text {

@@ -6,8 +6,8 @@ use super::{Run, default_server, hue, is_crowded, regions};
 use crate::client::Ended;
 use crate::{Cache, EDGES, ORIGIN};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::drawing::schematic::{Caches, Read};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::{Caches, Read};
 use quorumscope_engine::world::{InFlight, World};
 
 const MAX_CACHES: u16 = 8;

@@ -3,10 +3,11 @@
 use quorumscope_cache::SYSTEM;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::consistency::{of_run, stale};
-use quorumscope_engine::declarations::chart::{Shape, Source};
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource};
+use quorumscope_engine::declarations::opening::OpeningPanel;
+use quorumscope_engine::drawing::stage::{Cell, Fill, Row, duration};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Cell, Fill, Row, duration};
+use quorumscope_engine::registry;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::world::{World, open};
 use quorumscope_testkit::assertions::metric;
@@ -161,7 +162,7 @@ fn a_client_that_is_stuck_shows_its_request_and_not_its_last_hit() {
 
 #[test]
 fn hit_miss_stale_shows_a_miss_a_hit_and_a_stale_read_within_ten_seconds() {
-    let opening = Opening::of("cache");
+    let opening = registry::system("cache").opening();
     let mut world = at("hit-miss-stale", 0);
     let mut seen = String::new();
     let mut own = String::new();
@@ -189,13 +190,13 @@ fn hit_miss_stale_shows_a_miss_a_hit_and_a_stale_read_within_ten_seconds() {
 
 #[test]
 fn the_hit_ratio_chart_is_no_square_wave() {
-    let Panel::Chart(place) = Opening::of("cache").panel else {
+    let OpeningPanel::Chart(place) = registry::system("cache").opening().panel else {
         panic!("the opening has a chart");
     };
-    let Source::Run(plot) = SYSTEM.charts[usize::from(place)].plot else {
+    let ChartSource::Run(plot) = SYSTEM.charts[usize::from(place)].plot else {
         panic!("it is a chart of the run");
     };
-    let Shape::Curves(curves) = plot(at("yesterdays-news", 12_000).as_ref()).shape else {
+    let ChartShape::Curves(curves) = plot(at("yesterdays-news", 12_000).as_ref()).shape else {
         panic!("it has curves");
     };
     let hit = &curves.curves[0];

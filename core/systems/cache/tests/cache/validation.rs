@@ -1,6 +1,6 @@
 //! Invalid settings are rejected with the field's path and a hint.
 
-use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::json;
 

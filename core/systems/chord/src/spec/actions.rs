@@ -3,9 +3,10 @@
 use crate::spec::settings::{self, MAX_ID};
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::parameter::{
-    DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
+    DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::spec::ACTION;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 

@@ -8,8 +8,8 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{
     Checker, EnvironmentChange, Evaluation, EvaluationContext, RunStatus, Witness,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::stages::witness;
 use quorumscope_engine::t;

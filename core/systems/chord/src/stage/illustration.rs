@@ -7,12 +7,12 @@ use crate::spec::connected::Connected;
 use crate::spec::lookups::{Lookups, Trail};
 use crate::spec::names;
 use crate::spec::ring::Ring;
-use quorumscope_engine::model::illustration::{
+use quorumscope_engine::drawing::illustration::{
     Arrow, Disc, Illustration, Panel, Placement, Route, Shape,
 };
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Hue, Text, Tone};
 use quorumscope_engine::model::protocol::{NodeId, Protocol};
-use quorumscope_engine::model::stage::{Hue, Text, Tone};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 

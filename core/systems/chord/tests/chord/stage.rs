@@ -3,7 +3,7 @@
 use super::lookup;
 use quorumscope_chord::SPEC;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::illustration::{Illustration, Panel, Shape};
+use quorumscope_engine::drawing::illustration::{Illustration, Panel, Shape};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::open;
 use quorumscope_testkit::channels::{at, labels, preset, with};
