@@ -4,18 +4,20 @@ mod resync;
 
 use crate::spec::{settings, skew_and_offset};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::experiment::{
     Experiment, has_time_left, is_scripted, on_spare,
 };
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use serde_json::json;
 
-pub(crate) const ACCOUNTS: &[Written] = &[
-    Written::new(&["drifting-apart"], &[uncorrected])
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
+    WrittenAccount::new(&["drifting-apart"], &[uncorrected])
         .after(DRIFT)
         .concluding(),
     resync::SLOW_CLOCKS,
@@ -25,18 +27,18 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 const DRIFT_SPEED: u32 = 8_000;
 
 const DRIFT: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Start, |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, at, .. }| {
         let sentence =
             t!("The clocks start at the true time, but run at slightly different rates.");
-        steady_gain(world).map(|_| Step::new(at, sentence))
+        steady_gain(world).map(|_| AccountStep::new(at, sentence))
     })
     .passage(DRIFT_SPEED),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let sentence = t!(
             "Each second adds {time} to the gap between them.",
             time = duration(steady_gain(world)?)
         );
-        Some(Step::new(Time(world.now().0 / 3), sentence))
+        Some(AccountStep::new(Time(world.now().0 / 3), sentence))
     })
     .passage(DRIFT_SPEED),
 ];
@@ -58,7 +60,7 @@ fn steady_gain(world: &dyn World) -> Option<Span> {
 }
 
 /// How far clocks that nothing corrects have come apart.
-fn uncorrected(world: &dyn World) -> Option<Step> {
+fn uncorrected(world: &dyn World) -> Option<AccountStep> {
     let is_uncorrected = world.scenario().settings.name(settings::MODE.name) == Some("none");
     let (skew, _) = skew_and_offset(world);
     let sentence = t!(
@@ -66,7 +68,7 @@ fn uncorrected(world: &dyn World) -> Option<Step> {
         time = duration(world.now().since(Time::ZERO)),
         skew = duration(skew)
     );
-    is_uncorrected.then_some(Step::new(world.now(), sentence))
+    is_uncorrected.then_some(AccountStep::new(world.now(), sentence))
 }
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[

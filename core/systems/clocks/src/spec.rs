@@ -6,10 +6,10 @@ pub(crate) mod settings;
 
 use super::{ClockNode, kinds, rules};
 pub(super) use metrics::{ALL as METRICS, error, skew_and_offset};
+use quorumscope_engine::drawing::stage::Row;
 use quorumscope_engine::fault::behaviours::{self, SILENT, WITHHOLD};
-use quorumscope_engine::model::membership::{Place, Role, RoleName};
 use quorumscope_engine::model::spec::{Spec, Uses, Words};
-use quorumscope_engine::model::stage::Row;
+use quorumscope_engine::primitives::membership::{Place, Role, RoleName};
 use quorumscope_engine::text;
 pub(super) use settings::read as settings;
 pub use settings::{Config, Mode, Settings};

@@ -8,15 +8,15 @@ use super::polling::SyncFailure;
 use super::spec::{Mode, SERVERS, SPEC, skew_and_offset};
 use super::{ClockNode, Config, Msg};
 use crate::spec::settings::{MODE, PERIOD_MS, SLEW, SPREAD_MS};
-pub(super) use card::principal;
+pub(super) use card::main_value;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::check::condition::Condition;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Staging, Text,
-    duration,
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, Link, MessageLabel, Observer, Staging,
+    Text, duration,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use std::ops::Range;
@@ -34,7 +34,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("drift-and-resync"),
     speed: Some(35.0),
     thumbnail_ms: 70,
-    panel: Panel::Chart(1),
+    panel: OpeningPanel::Chart(1),
     settings: &[
         MODE.name,
         PERIOD_MS.name,
@@ -155,7 +155,7 @@ fn headline(run: &Run<'_>) -> Headline {
         _ => wrong && skew > Span::ZERO,
     };
     let figure = |label: &str, value, bad| {
-        Figure::new(label, Text::from(duration(value)).bad_if(bad).observed())
+        HeadlineMetric::new(label, Text::from(duration(value)).bad_if(bad).observed())
     };
     let ended = run.world.ended();
     let labels = if ended {
@@ -233,7 +233,7 @@ fn unreachable(run: &Run<'_>) -> Option<Text> {
         return None;
     } else if live(sources(run)).any(reached) {
         let mut correct =
-            live(followers(run)).filter(|node| Condition::of(world, *node).is_correct());
+            live(followers(run)).filter(|node| NodeCondition::of(world, *node).is_correct());
         let cut_off =
             correct.find(|node| !live(sources(run)).any(|source| exchanges(source, *node)))?;
         let node = run.membership().name(cut_off);

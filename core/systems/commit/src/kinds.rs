@@ -1,8 +1,8 @@
 //! The kinds of message, in the order in which traces number them.
 
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::About::State;
 use quorumscope_engine::model::protocol::Kind;
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::{declare, t, text};
 
 declare!(
@@ -20,7 +20,7 @@ declare!(
     .narration("{Who} asks every participant for its vote.")
     .hue(Hue::SLATE)
     .caption(text!("the coordinator asks for votes."))
-    .because(text!("It may commit only if every participant can."));
+    .reason(text!("It may commit only if every participant can."));
 
     pub(crate) const VOTE_YES: Kind = Kind::new(
         text!("vote-yes"),
@@ -31,7 +31,7 @@ declare!(
     .with_article("a yes vote")
     .hue(Hue::SKY)
     .caption(text!("{who:a participant says|participants say} yes."))
-    .because(text!(
+    .reason(text!(
         "That is a promise to commit if asked, on which the coordinator can rely."
     ))
     .purpose(|_| {
@@ -52,7 +52,7 @@ declare!(
     .hue(Hue::RED)
     // Of simultaneous votes, the one that decides is told.
     .caption(text!("{who} {who:says|say} no."))
-    .because(text!(
+    .reason(text!(
         "A single no aborts the transaction, since all must do the same."
     ));
 
@@ -65,7 +65,7 @@ declare!(
     .with_article("a commit message")
     .hue(Hue::GREEN)
     .caption(text!("{who} {who:says|say} commit."))
-    .because(text!(
+    .reason(text!(
         "A participant that has voted yes may not decide on its own."
     ))
     .purpose(|_| {
@@ -81,7 +81,7 @@ declare!(
             .with_article("an abort message")
             .hue(Hue::RED)
             .caption(text!("{who} {who:says|say} abort."))
-            .because(text!(
+            .reason(text!(
                 "A participant that has voted yes may not decide on its own."
             ));
 
@@ -96,7 +96,7 @@ declare!(
     .caption(text!(
         "{who:a participant confirms|participants confirm} the decision."
     ))
-    .because(text!("The coordinator repeats it until all have done so."));
+    .reason(text!("The coordinator repeats it until all have done so."));
 
     pub(crate) const DECISION_REQUEST: Kind = Kind::new(
         text!("decision-request"),
@@ -107,7 +107,7 @@ declare!(
     .with_article("a decision request")
     .hue(Hue::SLATE)
     .caption(text!("{who} {who:asks|ask} for the decision."))
-    .because(text!("A node in doubt cannot finish without it."));
+    .reason(text!("A node in doubt cannot finish without it."));
 
     pub(crate) const PRECOMMIT: Kind = Kind::new(
         text!("precommit"),
@@ -118,7 +118,7 @@ declare!(
     .with_article("a precommit message")
     .hue(Hue::YELLOW)
     .caption(text!("all have voted yes."))
-    .because(text!(
+    .reason(text!(
         "Knowing that, the participants can finish if the coordinator crashes."
     ));
 
@@ -133,7 +133,7 @@ declare!(
     .caption(text!(
         "{who:a participant confirms|participants confirm} it."
     ))
-    .because(text!(
+    .reason(text!(
         "The coordinator waits for that, so that no participant is left in doubt."
     ));
 
@@ -146,7 +146,7 @@ declare!(
     .with_article("a state request")
     .hue(Hue::SLATE)
     .caption(text!("{who} {who:asks|ask} how far the others are."))
-    .because(text!(
+    .reason(text!(
         "A backup coordinator must not contradict the first one."
     ));
 
@@ -161,5 +161,5 @@ declare!(
     .caption(text!(
         "{who:a participant reports its|participants report their} state."
     ))
-    .because(text!("The backup coordinator decides from these reports."));
+    .reason(text!("The backup coordinator decides from these reports."));
 );

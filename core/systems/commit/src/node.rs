@@ -6,14 +6,14 @@ use super::message::{Msg, Phase};
 use super::spec::settings;
 use super::{SPEC, Settings, flaw, rules, stage};
 use crate::kinds::KINDS;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, DiskState, Input, Label, Message, Moment, NodeContext, NodeDetails,
     NodeId, NodeSummary, Out, Protocol, Rule, To, Voters, Votes,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, RingSource, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::{skips, t, text};
 use std::rc::Rc;
@@ -184,8 +184,8 @@ impl Protocol for Node {
     }
 }
 
-fn because(rule: &'static Rule, out: &mut Out<Node>) {
-    out.because(rule, Label::default());
+fn record_rule(rule: &'static Rule, out: &mut Out<Node>) {
+    out.record_rule(rule, Label::default());
 }
 
 impl Node {
@@ -224,7 +224,7 @@ impl Node {
     /// Resumes after a restart, according to the phase in the log [6].
     fn recover(&mut self, out: &mut Out<Self>) {
         if self.phase == Phase::Working {
-            because(rules::RECOVER, out);
+            record_rule(rules::RECOVER, out);
             if self.is_coordinator() {
                 self.decide(Phase::Aborted, out)
             } else {
@@ -234,7 +234,7 @@ impl Node {
             out.claim(reached(self.phase.stage(), Label::default()));
             self.ask(out);
         } else if self.is_coordinator() && !self.log.contains(&Record::End) {
-            because(rules::RESEND, out);
+            record_rule(rules::RESEND, out);
             out.send_to(PARTICIPANTS, self.decision());
             self.await_acks(out);
         }
@@ -245,7 +245,7 @@ impl Node {
         match (msg, self.timer) {
             (Msg::Prepare, _) => self.vote(out),
             (Msg::VoteYes, Some(Timer::Votes)) if self.completes(sender) => {
-                because(rules::ALL_YES, out);
+                record_rule(rules::ALL_YES, out);
                 if self.context.settings.three_phases {
                     self.precommit(PARTICIPANTS, self.participants(), out)
                 } else {
@@ -253,7 +253,7 @@ impl Node {
                 }
             }
             (Msg::VoteNo, Some(Timer::Votes)) => {
-                because(rules::VETO, out);
+                record_rule(rules::VETO, out);
                 if let Some(tally) = &mut self.tally {
                     tally.is_vetoed = true;
                 }
@@ -262,7 +262,7 @@ impl Node {
             (Msg::Commit, _) => self.adopt(Phase::Committed, from, out),
             (Msg::Abort, _) => self.adopt(Phase::Aborted, from, out),
             (Msg::Ack, Some(Timer::Acks)) if self.completes(sender) => {
-                because(rules::END, out);
+                record_rule(rules::END, out);
                 debug_assert!(
                     self.is_coordinator() && self.phase.is_final(),
                     "only a decided coordinator ends the transaction"
@@ -292,7 +292,7 @@ impl Node {
     fn expire(&mut self, timer: Timer, out: &mut Out<Self>) {
         match timer {
             Timer::Votes => {
-                because(rules::MISSING_VOTE, out);
+                record_rule(rules::MISSING_VOTE, out);
                 self.decide(Phase::Aborted, out);
             }
             Timer::Prepare => self.withdraw(out),
@@ -311,7 +311,7 @@ impl Node {
     fn vote(&mut self, out: &mut Out<Self>) {
         let refuses = self.context.settings.vote_no.contains(&self.context.id());
         if self.phase == Phase::Aborted || self.phase == Phase::Working && refuses {
-            because(rules::REFUSE, out);
+            record_rule(rules::REFUSE, out);
             self.enter(Phase::Aborted, out);
             out.send(COORDINATOR, Msg::VoteNo);
         } else if self.phase == Phase::Working {
@@ -324,7 +324,7 @@ impl Node {
     /// A participant that has not voted aborts [2, 5, 8].
     fn withdraw(&mut self, out: &mut Out<Self>) {
         if self.phase == Phase::Working && !self.is_coordinator() {
-            because(rules::NO_REQUEST, out);
+            record_rule(rules::NO_REQUEST, out);
             self.enter(Phase::Aborted, out);
         }
     }
@@ -363,7 +363,7 @@ impl Node {
         };
         let participants = self.context.membership.nodes_of(1).map(NodeId);
         let missing = participants.filter(|node| !has_acked(*node)).collect();
-        because(rules::RESEND, out);
+        record_rule(rules::RESEND, out);
         out.send_to(To::These(missing), self.decision());
         self.wait(Timer::Acks, out);
     }
@@ -374,7 +374,7 @@ impl Node {
             self.phase.is_in_doubt(),
             "only a node in doubt requests the decision"
         );
-        because(rules::ASK, out);
+        record_rule(rules::ASK, out);
         out.send(COORDINATOR, Msg::DecisionRequest);
         if self.is_coordinator() || self.context.settings.cooperative && self.participants() > 1 {
             out.send_to(PARTICIPANTS, Msg::DecisionRequest);
@@ -387,7 +387,7 @@ impl Node {
     fn tell(&mut self, to: NodeId, out: &mut Out<Self>) {
         self.withdraw(out);
         if self.phase.is_final() {
-            because(rules::TELL, out);
+            record_rule(rules::TELL, out);
             out.send(to, self.decision());
         }
     }

@@ -10,8 +10,8 @@ use super::{Node, rules};
 use crate::kinds;
 use crate::message::Phase;
 use quorumscope_engine::model::decision::Decision;
-use quorumscope_engine::model::membership::{Place, Role};
 use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::{Place, Role};
 use quorumscope_engine::t;
 
 /// Two-phase and three-phase commit.

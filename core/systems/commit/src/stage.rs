@@ -9,12 +9,12 @@ use super::{Msg, Node, Phase};
 use crate::kinds::KINDS;
 use crate::spec::settings;
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::{Message, NodeId};
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, Link, MessageLabel,
-    Observer, Row, Staging, Text, Tone, duration,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Headline, HeadlineMetric, Hue, Link,
+    MessageLabel, Observer, Row, Staging, Text, Tone, duration,
 };
+use quorumscope_engine::model::protocol::{Message, NodeId};
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
@@ -39,7 +39,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("commit-blocked"),
     speed: Some(12.0),
     thumbnail_ms: 265,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         "participants",
         settings::PHASES.name,
@@ -85,7 +85,7 @@ fn headline(run: &Run<'_>) -> Headline {
     let in_doubt: Vec<NodeId> = participants(run).filter(waits).map(|(id, _)| id).collect();
     let alert = blocked(run, &in_doubt);
     let figure = |label: &str, count: usize, is_bad| {
-        Figure::new(label, Text::from(count.to_string()).bad_if(is_bad))
+        HeadlineMetric::new(label, Text::from(count.to_string()).bad_if(is_bad))
     };
     let mut figures = vec![
         figure(t!("in doubt"), in_doubt.len(), alert.is_some()),

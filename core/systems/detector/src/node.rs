@@ -5,13 +5,14 @@ use crate::message::Msg;
 use crate::probes::Probes;
 use crate::spec::{self, Config, Mode, SPEC};
 use crate::stage;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
-    Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
+    Claim, DiskState, Input, LogSlot, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
+    counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
@@ -54,8 +55,8 @@ impl Protocol for Monitor {
     type Timer = Timer;
     type Settings = Rc<Config>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = stage::timeout_left;
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
@@ -124,7 +125,7 @@ impl Protocol for Monitor {
         let others = (0..self.context.membership.total()).map(NodeId);
         let others =
             others.filter(|other| self.context.settings.monitors(self.context.id(), *other));
-        let cell = |other: NodeId| Cell {
+        let cell = |other: NodeId| LogSlot {
             slot: u64::from(other.0) + 1,
             name: Some(self.context.membership.name(other)),
             stage: Some(u8::from(self.suspects[other.index()])),
@@ -144,7 +145,7 @@ impl Protocol for Monitor {
                 Algorithm::Heartbeats(beats) => beats.arrival_stats(other, &self.context.settings),
                 Algorithm::Probes(_) => None,
             },
-            ..Cell::default()
+            ..LogSlot::default()
         };
         NodeDetails {
             summary: self.sketch(),

@@ -7,16 +7,16 @@ mod state;
 use super::spec::{Mode, SPEC};
 use super::{Monitor, Msg};
 use crate::spec::settings;
-pub(super) use card::principal;
+pub(super) use card::main_value;
 pub(crate) use card::timeout_left;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::condition::silences;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Hue, MessageLabel, Observer, Staging, Text, Tone,
-    duration,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, Hue, MessageLabel, Observer, Staging, Text,
+    Tone, duration,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::trace::annotation::Annotation;
@@ -35,7 +35,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("crashed-or-slow"),
     speed: Some(70.0),
     thumbnail_ms: 1020,
-    panel: Panel::Chart(1),
+    panel: OpeningPanel::Chart(1),
     settings: &[
         settings::TIMEOUT_MS.name,
         settings::BEAT_MS.name,
@@ -132,8 +132,8 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(format!("{system}: {variant}")).or(system),
         figures: vec![
-            Figure::new(measured, detection.observed()),
-            Figure::new(counted, count.observed()),
+            HeadlineMetric::new(measured, detection.observed()),
+            HeadlineMetric::new(counted, count.observed()),
         ],
         alert: stalled.then(|| t!("All nodes are down").into()),
     }

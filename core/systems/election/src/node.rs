@@ -12,14 +12,14 @@ use crate::spec::stages::index::{ADOPTED, ELECTED, STARTED};
 use crate::{SPEC, rules, stage};
 use duplicates::SeenLaps;
 use litemap::LiteMap;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, Voters,
     counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::text;
 use std::rc::Rc;
@@ -275,7 +275,7 @@ impl Node {
             "only an idle follower probes"
         );
         self.awaits_pong = false;
-        out.because(
+        out.record_rule(
             rules::SUSPECT,
             self.leader_identifier().map(label).unwrap_or_default(),
         );

@@ -13,9 +13,9 @@ use crate::spec::stages::index::{ADOPTED, ELECTED, STARTED};
 use crate::stage::illustration::illustrate;
 use crate::{kinds, rules};
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::spec::{ACTION, Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::{NodeFilter, Role};
 use quorumscope_engine::{t, text};
 
 /// Ring and bully elections.

@@ -8,12 +8,12 @@ use crate::node::{Node, Status};
 use crate::spec::metrics::protocol_messages;
 use crate::spec::settings::{Algorithm, Identifier};
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::check::condition::Condition;
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Figure, Flow, Group, Headline, MessageLabel, Observer, Row, Staging, Text,
-    Tone,
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Flow, Group, Headline, HeadlineMetric, MessageLabel, Observer, Row, Staging,
+    Text, Tone,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use serde_json::Value;
@@ -45,7 +45,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 }
 
 fn live<'a>(run: &Run<'a>) -> Vec<&'a Node> {
-    let is_up = |node: &&Node| Condition::of(run.world, node.context.id()).takes_part();
+    let is_up = |node: &&Node| NodeCondition::of(run.world, node.context.id()).takes_part();
     run.nodes.iter().filter(is_up).collect()
 }
 
@@ -83,12 +83,12 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(title).or(t!("Election")),
         figures: vec![
-            Figure::new(t!("leader"), leader),
-            Figure {
+            HeadlineMetric::new(t!("leader"), leader),
+            HeadlineMetric {
                 counts_messages: true,
-                ..Figure::new(t!("messages"), messages.to_string())
+                ..HeadlineMetric::new(t!("messages"), messages.to_string())
             },
-            Figure::new(t!("known to"), t!("{some} of {all}", some, all)),
+            HeadlineMetric::new(t!("known to"), t!("{some} of {all}", some, all)),
         ],
         alert: is_stalled
             .then(|| Text::from(t!("The run has ended without a leader")).or(t!("No leader"))),

@@ -10,14 +10,14 @@ use crate::spec::{self, Algorithm, SPEC, Settings};
 use crate::{algorithms, flaw, lies, rules, stage};
 use quorumscope_engine::audit::Suspects;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out,
     Protocol, To,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, RingSource, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{skipped, text};
 use std::rc::Rc;
 
@@ -69,8 +69,8 @@ impl Protocol for General {
     type Timer = Timer;
     type Settings = Rc<Setup>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
@@ -265,7 +265,7 @@ impl General {
                     ..msg.clone()
                 });
             }
-            return out.because(rules::LATE, label(msg.round, msg.path));
+            return out.record_rule(rules::LATE, label(msg.round, msg.path));
         }
         match &mut self.state {
             AlgorithmState::Oral(tree) => {

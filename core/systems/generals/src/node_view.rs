@@ -6,10 +6,10 @@ use super::algorithms::signed::Orders;
 use super::order::Order;
 use super::path::Path;
 use super::{AlgorithmState, General};
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
-    Cell, NodeDetails, NodeId, NodeSummary, Signed, counted,
+    LogSlot, NodeDetails, NodeId, NodeSummary, Signed, counted,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{t, text};
 
 /// Levels of the message tree that exceed this limit are omitted.
@@ -45,7 +45,7 @@ impl General {
     }
 
     pub(super) fn details(&self) -> NodeDetails {
-        let decision_cell = |(commander, order, votes): &(NodeId, Order, u32)| Cell {
+        let decision_cell = |(commander, order, votes): &(NodeId, Order, u32)| LogSlot {
             slot: Path::of(*commander).number(),
             name: Some(t!(
                 "order of {commander}",
@@ -54,7 +54,7 @@ impl General {
             stage: Some(order.decided_stage()),
             value: Some(order.to_string()),
             digest: Some(u64::from(*votes)),
-            ..Cell::default()
+            ..LogSlot::default()
         };
         let cells = match &self.state {
             AlgorithmState::Oral(_) if self.is_commander() => Vec::new(),
@@ -86,7 +86,7 @@ impl General {
 }
 
 /// The received and the resolved order of each path, shortest paths first.
-fn tree_cells(tree: &Tree) -> Vec<Cell> {
+fn tree_cells(tree: &Tree) -> Vec<LogSlot> {
     let mut cells = Vec::new();
     for (level, received) in tree.received.iter().enumerate() {
         if cells.len() + received.len() > MAX_CELLS {
@@ -96,14 +96,14 @@ fn tree_cells(tree: &Tree) -> Vec<Cell> {
         let resolved = &tree.resolved[level];
         cells.extend(paths.enumerate().map(|(place, (path, received))| {
             let verdict = resolved.get(place);
-            Cell {
+            LogSlot {
                 slot: path.number(),
                 name: Some(path.to_string()),
                 stage: verdict.map(|verdict| verdict.order.initial_stage()),
                 value: received.map(|received| received.to_string()),
                 digest: verdict.map(|verdict| verdict.votes.0.into()),
                 round: verdict.map_or(0, |verdict| verdict.votes.1.into()),
-                ..Cell::default()
+                ..LogSlot::default()
             }
         }));
     }
@@ -111,7 +111,7 @@ fn tree_cells(tree: &Tree) -> Vec<Cell> {
 }
 
 /// The received orders with their signatures.
-fn seen(orders: &Orders) -> Vec<Cell> {
+fn seen(orders: &Orders) -> Vec<LogSlot> {
     let seen = Order::ALL.into_iter().zip(&orders.seen);
     let cell = |(order, signatures): (Order, &Option<super::order::SignatureChain>)| {
         let by: Vec<(NodeId, u64)> = signatures
@@ -120,21 +120,21 @@ fn seen(orders: &Orders) -> Vec<Cell> {
             .map(|signature| (Signed::by(signature), 0))
             .collect();
         let path = signatures.as_ref()?.last()?.body().path;
-        Some(Cell {
+        Some(LogSlot {
             slot: path.number(),
             name: Some(format!("{}:{path}", t(order.name()))),
             stage: Some(order.initial_stage()),
             value: Some(order.to_string()),
             votes: vec![(text!("signatures"), by)],
-            ..Cell::default()
+            ..LogSlot::default()
         })
     };
     seen.filter_map(cell).collect()
 }
 
 /// The result of a phase.
-fn phase((phase, number): (&phase_king::Phase, u64), membership: &Membership) -> Cell {
-    Cell {
+fn phase((phase, number): (&phase_king::Phase, u64), membership: &Membership) -> LogSlot {
+    LogSlot {
         slot: number + 1,
         name: Some(t!(
             "phase {phase}, king {king}",
@@ -145,6 +145,6 @@ fn phase((phase, number): (&phase_king::Phase, u64), membership: &Membership) ->
         value: Some(phase.value.to_string()),
         digest: Some(phase.count.into()),
         age: phase.strong_majority.then_some(0),
-        ..Cell::default()
+        ..LogSlot::default()
     }
 }

@@ -15,16 +15,16 @@ use crate::spec::settings::{ALGORITHM, M, ORDER};
 use crate::spec::{faulty, properties};
 pub(super) use logs::LOG_FORMAT;
 use quorumscope_engine::check::property::Witness;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, MessageLabel, NodeDecision, Observer, Staging,
-    Text, Values,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, MessageLabel, NodeDecision, Observer,
+    Staging, Text, Values,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
-pub(super) use rings::{RINGS, principal};
+pub(super) use rings::{RINGS, main_value};
 
 type Run<'a> = Observer<'a, General>;
 
@@ -49,7 +49,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("four-generals-liar"),
     speed: Some(18.0),
     thumbnail_ms: 145,
-    panel: Panel::Chart(1),
+    panel: OpeningPanel::Chart(1),
     settings: &[
         "generals",
         "byzantine",
@@ -111,13 +111,13 @@ fn headline(run: &Run<'_>) -> Headline {
     let rounds = run.nodes.iter().map(|general| general.round);
     let some = rounds.max().unwrap_or(0);
     let all = run.node(NodeId(0)).rounds();
-    let round = Figure::new(t!("round"), t!("{some} of {all}", some, all));
+    let round = HeadlineMetric::new(t!("round"), t!("{some} of {all}", some, all));
     let outcome = if settings.interactive_consistency {
         let commanders = run.nodes.iter().map(|general| general.commander);
         let commander = commanders.max().unwrap_or_default();
-        Figure::new(t!("commander"), run.membership().short(commander))
+        HeadlineMetric::new(t!("commander"), run.membership().short(commander))
     } else {
-        Figure::new(t!("loyal decision"), loyal_decision(run).observed())
+        HeadlineMetric::new(t!("loyal decision"), loyal_decision(run).observed())
     };
     Headline {
         title: Text::from(title).or(short),

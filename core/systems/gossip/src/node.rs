@@ -7,13 +7,13 @@ use crate::state::{Operation, State, UpdateId};
 use crate::{SPEC, rules, stage};
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Label, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::text;
 use std::rc::Rc;
@@ -199,7 +199,7 @@ impl Node {
     fn begin_round(&self, moment: &Moment, out: &mut Out<Self>) {
         let Settings { nodes, period, .. } = self.context.settings;
         let offset = 1 + below(moment.bits(0), u64::from(nodes - 1)) as u16;
-        out.because(rules::CALL, Label::default());
+        out.record_rule(rules::CALL, Label::default());
         if let Some(period) = period {
             out.set_timer(NextRound, period);
         }
@@ -230,14 +230,14 @@ impl Node {
         match msg {
             Msg::Pull | Msg::PushPull(_) => out.send(from, Msg::Reply(Rc::clone(&self.state))),
             Msg::Rumour(_) if self.state.seen.len() == seen_before => {
-                out.because(rules::FEEDBACK, Label::default());
+                out.record_rule(rules::FEEDBACK, Label::default());
                 out.send(from, Msg::Known);
             }
             Msg::Known
                 if self.status == Status::Infective
                     && below(moment.bits(0), self.context.settings.k.into()) == 0 =>
             {
-                out.because(rules::LOSE_INTEREST, Label::default());
+                out.record_rule(rules::LOSE_INTEREST, Label::default());
                 out.cancel_timer(NextRound);
                 self.write(Rc::clone(&self.state), Status::Removed);
             }

@@ -15,8 +15,8 @@ pub(crate) mod stages;
 use crate::stage::illustration::illustrate;
 use crate::value::Value;
 use crate::{Node, kinds, rules};
-use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::Role;
 
 /// Epidemic replication of a conflict-free replicated data type.
 pub const SPEC: &Spec = &Spec::bare::<Node>("gossip")

@@ -9,10 +9,10 @@ use crate::node::Node;
 use crate::spec::delivery::Delivery;
 use crate::spec::metrics::states_sent;
 use crate::spec::settings::{DataType, Spread};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text,
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, MessageLabel, Observer, Staging, Text,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use serde_json::Value;
@@ -75,16 +75,16 @@ fn headline(run: &Run<'_>) -> Headline {
         _ => t!("{some} of {all}", some = all - delivery.lacking(), all),
     };
     let progress = match (delivery.rounds(), delivery.round_at(run.now())) {
-        (Some(last), _) => Figure::new(t!("since round"), last.to_string()),
-        (_, Some(current)) => Figure::new(t!("round"), current.to_string()),
-        _ => Figure::new(t!("updates"), delivery.updates.to_string()),
+        (Some(last), _) => HeadlineMetric::new(t!("since round"), last.to_string()),
+        (_, Some(current)) => HeadlineMetric::new(t!("round"), current.to_string()),
+        _ => HeadlineMetric::new(t!("updates"), delivery.updates.to_string()),
     };
     Headline {
         title: Text::from(title).or(t!("Gossip")),
         figures: vec![
-            Figure::new(t!("up to date"), informed),
+            HeadlineMetric::new(t!("up to date"), informed),
             progress,
-            Figure::new(t!("states sent"), states_sent(run.world).to_string()),
+            HeadlineMetric::new(t!("states sent"), states_sent(run.world).to_string()),
         ],
         alert: is_stalled(run, delivery).then(|| {
             let full = t!("Only failed nodes have the update");

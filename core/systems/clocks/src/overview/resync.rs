@@ -2,51 +2,57 @@
 
 use crate::rules;
 use crate::spec::{Mode, settings};
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const SLOW_CLOCKS: Written = Written::new(&["drift-and-resync"], &[accuracy])
-    .given(has_only_drift)
-    .after(CRISTIAN)
-    .concluding();
+pub(super) const SLOW_CLOCKS: WrittenAccount =
+    WrittenAccount::new(&["drift-and-resync"], &[accuracy])
+        .given(has_only_drift)
+        .after(CRISTIAN)
+        .concluding();
 
 const SERVER: NodeId = NodeId(0);
 
 const CRISTIAN: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Start, |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, at, .. }| {
         let first = corrections(world).next()?;
         let template =
             text!("{Node} asks the time server for the time, and measures the round trip.");
         let fields = Fields::new(&world.scenario().membership).node("node", first.node);
-        let step = Step::naming(at, say(template, &fields));
+        let step = AccountStep::naming(at, say(template, &fields));
         Some(with_message(
             step,
             first_message(world, first.node, SERVER)?,
         ))
     }),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let reply = first_message(world, SERVER, corrections(world).next()?.node)?;
         let sentence = t!(
             "The time server replies with its clock reading, which is out of date when it arrives."
         );
-        Some(with_message(Step::new(reply.transit.sent, sentence), reply))
+        Some(with_message(
+            AccountStep::new(reply.transit.sent, sentence),
+            reply,
+        ))
     }),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let first = corrections(world).next()?;
         let template = text!(
             "{Node} adds half the round trip, {time}. That is also its error bound: it cannot tell which direction was slower."
         );
         Some(first.step(world, first.at, template, first.bound))
     }),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let first = corrections(world).next()?;
         let next = corrections(world)
             .filter(|other| other.node == first.node)
@@ -95,11 +101,11 @@ impl Correction {
     }
 
     /// A step about its node and a span of time.
-    fn step(&self, world: &dyn World, at: Time, template: &str, time: Span) -> Step {
+    fn step(&self, world: &dyn World, at: Time, template: &str, time: Span) -> AccountStep {
         let fields = Fields::new(&world.scenario().membership)
             .node("node", self.node)
             .text("time", duration(time));
-        Step::naming(at, say(template, &fields))
+        AccountStep::naming(at, say(template, &fields))
     }
 }
 
@@ -107,12 +113,12 @@ fn corrections(world: &dyn World) -> impl Iterator<Item = Correction> {
     world.event_log().events.iter().filter_map(Correction::of)
 }
 
-fn first_message(world: &dyn World, from: NodeId, to: NodeId) -> Option<Arrow> {
-    let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
+fn first_message(world: &dyn World, from: NodeId, to: NodeId) -> Option<MessageArrow> {
+    let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     arrows.find(|arrow| (arrow.transit.from, arrow.transit.to) == (from, to))
 }
 
-fn with_message(mut step: Step, Arrow { transit, .. }: Arrow) -> Step {
+fn with_message(mut step: AccountStep, MessageArrow { transit, .. }: MessageArrow) -> AccountStep {
     step.nodes = vec![transit.from, transit.to];
     step.messages.push(transit.message);
     step
@@ -136,7 +142,7 @@ fn has_only_drift(world: &dyn World) -> bool {
 }
 
 /// The largest error just after a correction, and the larger one that drift adds before the next.
-fn accuracy(world: &dyn World) -> Option<Step> {
+fn accuracy(world: &dyn World) -> Option<AccountStep> {
     let mut nodes = Vec::new();
     let mut error = 0;
     let mut drifted = 0;
@@ -160,5 +166,5 @@ fn accuracy(world: &dyn World) -> Option<Step> {
         time = duration(Span(drifted))
     );
     let at = corrections(world).last()?.at;
-    (drifted > error && !has_slewed).then(|| Step::new(at, sentence))
+    (drifted > error && !has_slewed).then(|| AccountStep::new(at, sentence))
 }

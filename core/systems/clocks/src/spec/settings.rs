@@ -1,10 +1,10 @@
 //! The settings of clock synchronization: their definitions and their parsed values.
 
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{declare, t, text};
 use std::ops::Deref;
 

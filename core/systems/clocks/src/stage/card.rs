@@ -11,10 +11,10 @@ use crate::spec::{Mode, SERVERS};
 use quorumscope_engine::fault::names;
 
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Card, Cell, Cells, Dial, Fill, Hue, Principal, Row, Text, Tone, duration,
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Dial, Fill, Hue, MainValue, Row, Text, Tone, duration,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 
@@ -230,10 +230,12 @@ fn poll(run: &Run<'_>, node: &ClockNode) -> [Row; 2] {
             ..cell
         }
     };
-    let result = match open {
-        true if run.world.node_status(node.context.id()).up => t!("polling offsets (ms)").into(),
-        true => String::new(),
-        false => t!("average {by}", by = signed(average(&ahead, gamma))),
+    let result = if !open {
+        t!("average {by}", by = signed(average(&ahead, gamma)))
+    } else if run.world.node_status(node.context.id()).up {
+        t!("polling offsets (ms)").into()
+    } else {
+        String::new()
     };
     let cells = Cells {
         cells: followers(run).map(NodeId).map(cell).collect(),
@@ -269,9 +271,9 @@ fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
 }
 
 /// A clock's offset from true time.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
-    let mut principal = Principal::of_row(dial(run, node));
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
+    let mut main_value = MainValue::of_row(dial(run, node));
     let offset = signed(offset(run, node));
-    (principal.text.short, principal.text.full) = (offset.replace(' ', ""), offset);
-    principal
+    (main_value.text.short, main_value.text.full) = (offset.replace(' ', ""), offset);
+    main_value
 }

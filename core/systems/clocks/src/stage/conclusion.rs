@@ -2,8 +2,8 @@
 
 use super::{Run, offset};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 
 /// The skew, and the largest offset.

@@ -2,12 +2,10 @@
 
 use quorumscope_clocks as clocks;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::chart::{Shape, Source};
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource};
+use quorumscope_engine::drawing::stage::{Dial, Fill, Row, Tone, duration};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Dial, Fill, Row, Tone, duration};
-use quorumscope_engine::registry::charts_of;
-use quorumscope_engine::registry::presets;
+use quorumscope_engine::registry::{self, presets};
 use quorumscope_engine::world::{World, open};
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::inspect::{card, labels};
@@ -29,10 +27,10 @@ fn dial(world: &dyn World, node: u16) -> Dial {
 
 /// The offset of each clock in microseconds, as the chart has it.
 fn offsets(world: &dyn World) -> Vec<i64> {
-    let Source::Run(plot) = charts_of("clocks")[0].plot else {
+    let ChartSource::Run(plot) = registry::system("clocks").charts()[0].plot else {
         panic!("a chart of one run");
     };
-    let Shape::Dials(dials) = plot(world).shape else {
+    let ChartShape::Dials(dials) = plot(world).shape else {
         panic!("a chart of dials");
     };
     let micros = dials.iter().map(|dial| (dial.value * 1e3).round() as i64);
@@ -178,7 +176,7 @@ fn the_alert_names_why_no_clock_is_synchronized() {
 
 #[test]
 fn the_opening_run_synchronizes_within_ten_seconds_and_drifts_again() {
-    let opening = Opening::of("clocks");
+    let opening = registry::system("clocks").opening();
     let preset = opening.preset.unwrap();
     let skew = |ms| {
         preset_at(preset, ms).visuals().headline().figures[0]
@@ -207,10 +205,10 @@ fn a_finished_run_also_shows_its_peak_offset() {
 
 /// The points of the last clock's curve in the chart of offsets.
 fn last_curve(world: &dyn World) -> Vec<(f64, f64)> {
-    let Source::Run(plot) = charts_of("clocks")[1].plot else {
+    let ChartSource::Run(plot) = registry::system("clocks").charts()[1].plot else {
         panic!("a chart of one run");
     };
-    let Shape::Curves(mut chart) = plot(world).shape else {
+    let ChartShape::Curves(mut chart) = plot(world).shape else {
         panic!("a chart of curves");
     };
     chart.curves.pop().expect("a curve").points

@@ -4,40 +4,44 @@ use crate::node::COORDINATOR;
 use crate::spec::properties::Termination;
 use crate::spec::settings;
 use crate::{kinds, rules};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-pub(crate) const ACCOUNTS: &[Written] =
-    &[Written::new(&["commit-blocked"], &[blocked_until_restart])
-        .given(restarts_only_the_coordinator)
-        .after(BLOCKING)
-        .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[
+        WrittenAccount::new(&["commit-blocked"], &[blocked_until_restart])
+            .given(restarts_only_the_coordinator)
+            .after(BLOCKING)
+            .concluding(),
+    ];
 
 const BLOCKING: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let sentence = t!("The coordinator asks every participant to vote on the transaction.");
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
     WrittenStep::showing(Trigger::Send(kinds::VOTE_YES.name), |moment| {
         let sentence = t!(
             "A yes vote is a promise: the participant keeps its locks, and may no longer abort on its own."
         );
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
     WrittenStep::showing(Trigger::Action(names::CRASH), crash_after_all_votes),
     WrittenStep::showing(Trigger::Rule(rules::ASK.name), |moment| {
         let sentence = t!(
             "The participants ask each other in vain. None can tell whether the coordinator has committed or aborted."
         );
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
     // This rule also proves that the coordinator had not decided, so that nobody could answer.
     WrittenStep::showing(Trigger::Rule(rules::RECOVER.name), |moment| {
         let sentence = t!("The coordinator restarts, finds no decision in its log, and aborts.");
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
 ];
 
@@ -58,18 +62,18 @@ fn restarts_only_the_coordinator(world: &dyn World) -> bool {
 }
 
 /// Claims that every participant has voted yes by now.
-fn crash_after_all_votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn crash_after_all_votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let mut votes = world.checker::<Termination>()?.in_doubt_since[1..].iter();
     let sentence = t!(
         "The coordinator crashes. The participants have all voted yes, so they are in doubt and must wait."
     );
     votes
         .all(|vote| vote.is_some_and(|since| since <= at))
-        .then(|| Step::new(at, sentence))
+        .then(|| AccountStep::new(at, sentence))
 }
 
 /// The participants decide only after the restart.
-fn blocked_until_restart(world: &dyn World) -> Option<Step> {
+fn blocked_until_restart(world: &dyn World) -> Option<AccountStep> {
     let mut script = world.scenario().script.iter();
     let restart = script.find(|action| action.fault.name == names::RESTART)?;
     let termination = world.checker::<Termination>()?;
@@ -79,5 +83,5 @@ fn blocked_until_restart(world: &dyn World) -> Option<Step> {
         "After a yes vote, only the coordinator may decide. So its crash blocked the participants for {time}, with their locks held.",
         time = duration(decided.since(*first_vote))
     );
-    Some(Step::new(decided, sentence))
+    Some(AccountStep::new(decided, sentence))
 }

@@ -5,10 +5,10 @@ use super::{Run, look, time_in_doubt};
 use crate::kinds::{self, KINDS};
 use crate::node::{Record, Tally, Timer};
 use crate::{Msg, Node, Phase};
-use quorumscope_engine::model::protocol::{Label, Message, NodeId};
-use quorumscope_engine::model::stage::{
-    Cell, Fill, Hue, Principal, Ring, RingSource, Rings, Text, Tone,
+use quorumscope_engine::drawing::stage::{
+    Cell, Fill, Hue, MainValue, Ring, RingSource, Rings, Text, Tone,
 };
+use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 
@@ -27,7 +27,7 @@ pub(crate) const RINGS: RingSource<Node> = RingSource {
 
 fn of_node(run: &Run<'_>, id: NodeId, _: Option<u64>) -> Rings {
     let node = run.node(id);
-    let mut value = Principal::plain(t(node.phase.name()));
+    let mut value = MainValue::plain(t(node.phase.name()));
     if node.phase != Phase::Working {
         value.hue = Some(look(node.phase).0);
         value.level = f32::from(node.phase.is_final());

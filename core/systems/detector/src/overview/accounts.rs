@@ -4,25 +4,27 @@ mod crash_and_delay;
 
 use crate::kinds;
 use crate::spec::{ACCURACY, Mode, settings, suspicions};
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
 pub(super) const PEER: NodeId = NodeId(1);
 
-pub(crate) const ACCOUNTS: &[Written] = &[
-    Written::new(&["heartbeats-stop", "heartbeats-late"], &[one_peer])
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
+    WrittenAccount::new(&["heartbeats-stop", "heartbeats-late"], &[one_peer])
         .given(has_heartbeats)
         .after(SILENCE)
         .concluding(),
-    Written::new(&["each-buries-the-other"], &[partition, healed])
+    WrittenAccount::new(&["each-buries-the-other"], &[partition, healed])
         .given(has_heartbeats)
         .after(TWO_SIDES),
     super::twins::CRASH_OR_DELAY,
@@ -33,7 +35,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 const BEATS: u32 = 80;
 
 const SILENCE: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send(kinds::BEAT.name), |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::Send(kinds::BEAT.name), |StepContext { world, at, .. }| {
         of_peer(
             world,
             at,
@@ -43,7 +45,7 @@ const SILENCE: &[WrittenStep] = &[
     .passage(BEATS),
     WrittenStep::showing(
         Trigger::Action(names::CRASH),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let stays_down = only_fault(world, &[names::CRASH])?.until.is_none();
             let accuracy = FaultAssumptions::of(world).guarantee(ACCURACY);
             let template = if stays_down && accuracy.is_guaranteed() {
@@ -59,7 +61,7 @@ const SILENCE: &[WrittenStep] = &[
     .optional(),
     WrittenStep::showing(
         Trigger::Action(names::SLOW),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             of_peer(
                 world,
                 at,
@@ -68,12 +70,12 @@ const SILENCE: &[WrittenStep] = &[
         },
     )
     .optional(),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let template = text!("{Who} waits for the next heartbeat, and its timeout runs.");
         of_peer(world, silence(world)?, template)
     })
     .passage(BEATS),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let first = *suspicions(world).first()?;
         let template = text!("The timeout expires, and {who} suspects {node}.");
         // After a crash, that is the point itself.
@@ -83,12 +85,15 @@ const SILENCE: &[WrittenStep] = &[
 ];
 
 const TWO_SIDES: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send(kinds::BEAT.name), |Moment { at, .. }| {
-        Some(Step::new(
-            at,
-            t!("Heartbeats tell each node that the others are alive."),
-        ))
-    })
+    WrittenStep::showing(
+        Trigger::Send(kinds::BEAT.name),
+        |StepContext { at, .. }| {
+            Some(AccountStep::new(
+                at,
+                t!("Heartbeats tell each node that the others are alive."),
+            ))
+        },
+    )
     .optional(),
     WrittenStep::at(Trigger::Action(names::PARTITION), |_| {
         let sentence = t!(
@@ -97,7 +102,7 @@ const TWO_SIDES: &[WrittenStep] = &[
         Some(sentence.into())
     })
     .optional(),
-    WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let sentence =
             t!("Each node hears only its own side, and its timeouts for the other run out.");
         let is_lasting = world.scenario().script.first()?.until.is_none_or(|until| {
@@ -105,7 +110,10 @@ const TWO_SIDES: &[WrittenStep] = &[
                 .iter()
                 .all(|suspicion| suspicion.at <= until)
         });
-        Some(Step::new(silence(world).filter(|_| is_lasting)?, sentence))
+        Some(AccountStep::new(
+            silence(world).filter(|_| is_lasting)?,
+            sentence,
+        ))
     })
     .passage(BEATS),
     WrittenStep::at(Trigger::Action(names::HEAL), |_| {
@@ -115,13 +123,13 @@ const TWO_SIDES: &[WrittenStep] = &[
 ];
 
 /// A step about the central monitor and its only peer.
-fn of_peer(world: &dyn World, at: Time, template: &str) -> Option<Step> {
+fn of_peer(world: &dyn World, at: Time, template: &str) -> Option<AccountStep> {
     let own = settings(&world.scenario().settings);
     let fields = Fields::new(&world.scenario().membership)
         .node("who", own.central_monitor()?)
         .node("node", PEER)
         .text("beat", duration(own.heartbeat_interval));
-    Some(Step::naming(at, say(template, &fields)))
+    Some(AccountStep::naming(at, say(template, &fields)))
 }
 
 /// The instant at which the last message from before the fault has arrived, if a suspicion follows.
@@ -145,7 +153,7 @@ pub(super) fn only_fault<'a>(world: &'a dyn World, names: &[&str]) -> Option<&'a
 }
 
 /// A central monitor, whose only peer crashes or is slow.
-fn one_peer(world: &dyn World) -> Option<Step> {
+fn one_peer(world: &dyn World) -> Option<AccountStep> {
     let fault = only_fault(world, &[names::CRASH, names::SLOW])?;
     let scenario = world.scenario();
     let central = settings(&scenario.settings).central_monitor();
@@ -158,28 +166,28 @@ fn one_peer(world: &dyn World) -> Option<Step> {
     let Some(first) = suspicions(world).first().copied() else {
         let template =
             text!("{Who} waits long enough for the late heartbeats, and never suspects {node}.");
-        let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
-        let is_late = |arrow: Arrow| {
+        let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
+        let is_late = |arrow: MessageArrow| {
             let sent = arrow.transit.sent;
             sent >= fault.at && fault.until.is_none_or(|until| sent < until)
         };
         return (is_slow && arrows.any(is_late))
-            .then(|| Step::naming(world.now(), say(template, &fields)));
+            .then(|| AccountStep::naming(world.now(), say(template, &fields)));
     };
     let Some(crash) = first.down else {
         let template = text!("{Who} hears nothing, and suspects {node}: wrongly, for it is alive.");
         // Only what follows shows that it was wrong, unless a crash follows.
         let at = if is_slow { world.now() } else { first.at };
-        return Some(Step::naming(at, say(template, &fields)));
+        return Some(AccountStep::naming(at, say(template, &fields)));
     };
     let fields = fields.text("time", duration(first.at.since(crash)));
     let template =
         text!("{Who} hears nothing, and suspects {node}: rightly, {time} after the crash.");
-    Some(Step::naming(first.at, say(template, &fields)))
+    Some(AccountStep::naming(first.at, say(template, &fields)))
 }
 
 /// Two sides, which between them have all nodes.
-fn partition(world: &dyn World) -> Option<Step> {
+fn partition(world: &dyn World) -> Option<AccountStep> {
     let fault = only_fault(world, &[names::PARTITION])?;
     let [one, other] = fault.args.groups("groups") else {
         return None;
@@ -194,7 +202,7 @@ fn partition(world: &dyn World) -> Option<Step> {
     let Some(last) = all.last() else {
         let sentence = t!("The network heals before a timeout expires, so nobody is suspected.");
         let healed = fault.until.filter(|until| *until <= world.now())?;
-        return Some(Step::new(healed, sentence));
+        return Some(AccountStep::new(healed, sentence));
     };
     let is_mutual = all.len() == 2 * one.len() * other.len()
         && (all.iter()).all(|suspicion| suspicion.until.is_none_or(|until| until > last.at));
@@ -215,11 +223,11 @@ fn partition(world: &dyn World) -> Option<Step> {
             "The partition is brief: some timeouts expire, and live nodes are suspected for a moment."
         )
     };
-    (is_mutual || is_brief).then(|| Step::naming(last.at, say(template, &fields)))
+    (is_mutual || is_brief).then(|| AccountStep::naming(last.at, say(template, &fields)))
 }
 
 /// A partition that is healed after it has caused suspicions, all of which are then withdrawn.
-fn healed(world: &dyn World) -> Option<Step> {
+fn healed(world: &dyn World) -> Option<AccountStep> {
     let [cut, heal] = &world.scenario().script[..] else {
         return None;
     };
@@ -235,5 +243,7 @@ fn healed(world: &dyn World) -> Option<Step> {
     let sentence = t!(
         "The partition has healed, and heartbeats cross again. Every suspicion was wrong, and is now withdrawn."
     );
-    Some(Step::new(last_withdrawal?, sentence))
+    let mut point = AccountStep::new(last_withdrawal?, sentence);
+    point.is_recovery = true;
+    Some(point)
 }

@@ -2,19 +2,19 @@
 
 use super::accounts::{PEER, has_heartbeats, only_fault};
 use crate::spec::{settings, suspicions};
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Side, Step, Twins, Written};
+use quorumscope_engine::declarations::account::{AccountStep, Side, Twins, WrittenAccount};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const CRASH_OR_DELAY: Written =
-    Written::of_twins(["heartbeats-stop", "heartbeats-late"], crash_or_delay);
+pub(super) const CRASH_OR_DELAY: WrittenAccount =
+    WrittenAccount::of_twins(["heartbeats-stop", "heartbeats-late"], crash_or_delay);
 
 fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
     let (monitor, fault) = monitored([crashed, slow])?;
@@ -36,7 +36,7 @@ fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
             duration(settings(&scenario.settings).heartbeat_interval),
         )
         .text("time", &time);
-    let step = |at, template| Step::new(at, say(template, &fields).text);
+    let step = |at, template| AccountStep::new(at, say(template, &fields).text);
     let (turn, point) = match mistake {
         Some(mistake) if mistake.at == detected && first_late.is_none_or(|at| at >= detected) => (
             step(
@@ -124,7 +124,7 @@ fn first_send(world: &dyn World, since: Time) -> Option<Time> {
 
 /// When heartbeats reach the monitor.
 fn arrivals(world: &dyn World, monitor: NodeId) -> Vec<Time> {
-    let arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     let heard = arrows.filter(|arrow| arrow.lost.is_none() && arrow.transit.to == monitor);
     heard.map(|arrow| arrow.ended).collect()
 }

@@ -6,12 +6,12 @@ use crate::node::Timer;
 use crate::probes::Probes;
 use crate::spec::Mode;
 use crate::{Algorithm, Monitor};
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone, duration,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::protocol::Protocol;
-use quorumscope_engine::model::stage::{
-    Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone, duration,
-};
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 
@@ -76,7 +76,7 @@ impl<'a> View<'a> {
     }
 
     fn is_up(&self, peer: NodeId) -> bool {
-        Condition::of(self.run.world, peer).takes_part()
+        NodeCondition::of(self.run.world, peer).takes_part()
     }
 
     /// The peers that pass a test, as `N1, N3` or `N1 +4`; `None` if there are none.
@@ -266,17 +266,17 @@ impl<'a> View<'a> {
 }
 
 /// Whom a node suspects. Until it does, it fills as its most silent peer nears the timeout.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let view = View::of(run, node);
     if let Some(nodes) = view.named(&|peer| view.suspects(peer)) {
-        return Principal::new(
+        return MainValue::new(
             view.tag().or(format!("{}?", nodes.replace(' ', ""))),
             Hue::ORANGE,
             1.0,
         );
     }
     if view.peers.is_empty() {
-        return Principal::new(Text::from(t!("heartbeats")).or("✓"), Hue::GREEN, 0.0);
+        return MainValue::new(Text::from(t!("heartbeats")).or("✓"), Hue::GREEN, 0.0);
     }
     let level = match &view.node.algorithm {
         Algorithm::Heartbeats(beats) => view
@@ -284,7 +284,7 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
             .iter()
             .filter_map(|peer| view.level(beats, *peer))
             .fold(0.0, f32::max),
-        Algorithm::Probes(probes) => Principal::of_row(view.probe(probes)).level,
+        Algorithm::Probes(probes) => MainValue::of_row(view.probe(probes)).level,
     };
-    Principal::new(Text::from(t!("trusts all")).or("✓"), Hue::GREEN, level)
+    MainValue::new(Text::from(t!("trusts all")).or("✓"), Hue::GREEN, level)
 }

@@ -2,11 +2,9 @@
 
 use quorumscope_detector as detector;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::drawing::stage::{Card, Hue, Row, Tone, duration};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Hue, Row, Tone, duration};
-use quorumscope_engine::registry::metrics_of;
-use quorumscope_engine::registry::presets;
+use quorumscope_engine::registry::{self, presets};
 use quorumscope_engine::world::{World, open};
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::inspect::{card, labels};
@@ -63,7 +61,7 @@ fn cards_and_figures_match_node_details_and_metrics() {
                 assert_eq!(card.spoken().contains("false positive"), wrong);
             }
             let headline = world.visuals().headline();
-            let mean = (metrics_of("detector")[0].measure)(&*world);
+            let mean = (registry::system("detector").metrics()[0].measure)(&*world);
             let mean = mean.map_or("–".into(), |ms| duration(Span((ms * 1000.0) as u64)));
             assert_eq!(headline.figures[0].value.full, mean);
             let mistakes = metric(&*world, "mistakes").to_string();
@@ -157,7 +155,7 @@ fn the_alert_is_raised_once_no_node_is_left() {
 
 #[test]
 fn the_opening_run_detects_a_crash_within_ten_seconds_and_then_errs() {
-    let opening = Opening::of("detector");
+    let opening = registry::system("detector").opening();
     let preset = opening.preset.unwrap();
     let world = preset_at(preset, (opening.speed.unwrap() * 8.0) as u64);
     for node in 0..3 {

@@ -3,11 +3,11 @@
 use crate::flaw;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_NODES: u16 = 64;

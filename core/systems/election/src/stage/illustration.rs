@@ -3,9 +3,11 @@
 use super::{Run, live, named_leader, tone};
 use crate::node::{Node, Status};
 use crate::spec::settings::Algorithm;
-use quorumscope_engine::model::illustration::{Arrow, Disc, Illustration, Placement, Route, Shape};
+use quorumscope_engine::drawing::illustration::{
+    Arrow, Disc, Illustration, Placement, Route, Shape,
+};
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};

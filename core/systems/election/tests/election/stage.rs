@@ -2,9 +2,9 @@
 
 use super::{run_with, scripted};
 use quorumscope_election::SPEC;
-use quorumscope_engine::model::illustration::{Illustration, Placement, Shape};
+use quorumscope_engine::drawing::illustration::{Illustration, Placement, Shape};
+use quorumscope_engine::drawing::stage::Tone;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Tone;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::channels::{at, figures, labels};
 use serde_json::json;

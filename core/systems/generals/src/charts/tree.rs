@@ -5,15 +5,15 @@ use crate::order::Order;
 use crate::path::Path;
 use crate::spec::{self, Algorithm};
 use quorumscope_engine::declarations::chart::{
-    Branch, Chart, Head, Key, Look, Pick, Plot, Shape, Source, Tree,
+    Chart, ChartShape, ChartSource, Head, Key, Look, Pick, Plot, Tree, Vertex,
 };
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::node_view::Cell;
+use quorumscope_engine::model::node_view::LogSlot;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const TREE: Chart = Chart::new("tree", Source::Picked(plot))
+pub(super) const TREE: Chart = Chart::new("tree", ChartSource::Picked(plot))
     .title("Message tree")
     .question("How does a general decide from the messages he received?");
 
@@ -52,7 +52,7 @@ fn plot(world: &dyn World, pick: Pick) -> Plot {
     };
     Plot {
         caption: caption(world, node, &log, settings.algorithm),
-        shape: Shape::Tree(Tree {
+        shape: ChartShape::Tree(Tree {
             keys: if pick.reveal {
                 STATES
             } else {
@@ -66,7 +66,7 @@ fn plot(world: &dyn World, pick: Pick) -> Plot {
 }
 
 /// Explains a general's decision in a sentence.
-fn caption(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) -> String {
+fn caption(world: &dyn World, node: NodeId, log: &[LogSlot], algorithm: Algorithm) -> String {
     let name = world.scenario().membership.name(node);
     let Some(order) = decision_of(world, node) else {
         return t!("The messages that {name} has received so far.", name);
@@ -74,7 +74,7 @@ fn caption(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) 
     let (votes, of) = log.first().map_or((0, 0), |cell| {
         (cell.digest.unwrap_or(0), u64::from(cell.round))
     });
-    let holds = |cell: &Cell| cell.value.as_deref() == Some(Order::Hold.name());
+    let holds = |cell: &LogSlot| cell.value.as_deref() == Some(Order::Hold.name());
     match algorithm {
         Algorithm::Om if 2 * votes <= of && log.iter().any(holds) => t!(
             "No order has a majority among the {of} values: by the tie-break, {name} obeys {order}.",
@@ -131,20 +131,20 @@ fn order_labels(order: &str) -> (String, String) {
 }
 
 /// A row for each path length, with children below their parent.
-fn oral_rows(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> {
+fn oral_rows(world: &dyn World, log: &[LogSlot], reveal: bool) -> Vec<Vec<Vertex>> {
     let membership = &world.scenario().membership;
-    let mut rows: Vec<Vec<Branch>> = Vec::new();
+    let mut rows: Vec<Vec<Vertex>> = Vec::new();
     let lies = |path: Path| {
         path.last()
             .is_some_and(|node| !world.node_status(node).honest)
     };
     let mut rest = log;
     while let Some(length) = rest.first().map(|cell| Path::from_number(cell.slot).len()) {
-        let same = |cell: &&Cell| Path::from_number(cell.slot).len() == length;
+        let same = |cell: &&LogSlot| Path::from_number(cell.slot).len() == length;
         let count = rest.iter().take_while(same).count();
         let (row, longer) = rest.split_at(count);
         let wide = 1.0 / count as f64;
-        let branch = |(place, cell): (usize, &Cell)| {
+        let branch = |(place, cell): (usize, &LogSlot)| {
             let path = Path::from_number(cell.slot);
             let received = cell.value.as_deref();
             let mut orders = Order::ALL.into_iter();
@@ -159,7 +159,7 @@ fn oral_rows(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> 
                 .map_or_else(String::new, |node| membership.short(node));
             let (name, letter) = is.map_or_else(|| ("–".into(), String::new()), order_labels);
             let came = received.unwrap_or(text!("nothing"));
-            Branch {
+            Vertex {
                 at: (place as f64 * wide, wide),
                 state: match () {
                     () if reveal && lies(path) => TRAITOR,
@@ -188,13 +188,13 @@ fn oral_rows(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> 
 }
 
 /// Each received order above its signatures, the commander's first.
-fn signed_rows(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
+fn signed_rows(world: &dyn World, log: &[LogSlot]) -> Vec<Vec<Vertex>> {
     let membership = &world.scenario().membership;
     let wide = 1.0 / log.len().max(1) as f64;
     let place = |place: usize| (place as f64 * wide, wide);
-    let order = |(at, cell): (usize, &Cell)| {
+    let order = |(at, cell): (usize, &LogSlot)| {
         let order = cell.value.clone().unwrap_or_default();
-        Branch {
+        Vertex {
             at: place(at),
             state: state(Some(&order)),
             description: t!(
@@ -211,9 +211,9 @@ fn signed_rows(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
         .map(|cell| Path::from_number(cell.slot).len())
         .max();
     for depth in 0..longest.unwrap_or(0) {
-        let signature = |(at, cell): (usize, &Cell)| {
+        let signature = |(at, cell): (usize, &LogSlot)| {
             let by = Path::from_number(cell.slot).names().nth(depth)?;
-            Some(Branch {
+            Some(Vertex {
                 at: place(at),
                 state: NOTHING,
                 name: (
@@ -233,8 +233,8 @@ fn signed_rows(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
 }
 
 /// One row per phase of the phase king algorithm.
-fn phase_rows(log: &[Cell], membership: &Membership) -> Vec<Vec<Branch>> {
-    let phase = |cell: &Cell| {
+fn phase_rows(log: &[LogSlot], membership: &Membership) -> Vec<Vec<Vertex>> {
+    let phase = |cell: &LogSlot| {
         let order = cell.value.clone().unwrap_or_default();
         let king = NodeId(cell.slot as u16 - 1);
         let count = cell.digest.unwrap_or(0);
@@ -243,7 +243,7 @@ fn phase_rows(log: &[Cell], membership: &Membership) -> Vec<Vec<Branch>> {
         } else {
             "adopts the king's value"
         };
-        vec![Branch {
+        vec![Vertex {
             at: (0.0, 1.0),
             state: state(Some(&order)),
             description: t!(

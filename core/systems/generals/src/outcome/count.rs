@@ -7,7 +7,7 @@ use crate::order::Order;
 use crate::spec::faulty::is_bound;
 use crate::{AlgorithmState, General, rules};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 

@@ -3,9 +3,10 @@
 use crate::path::Path;
 use quorumscope_engine::fault::behaviours::{DELAY, KINDS, PUPPET, SILENT, TO, WITHHOLD, rule};
 use quorumscope_engine::fault::{Behaviour, Scope};
-use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
+use quorumscope_engine::primitives::membership::NodeFilter;
 
 /// All traitor behaviours, in menu order.
 pub(super) const ALL: &[&Behaviour] = &[

@@ -5,11 +5,11 @@ use super::super::path::MAX_NAMES;
 use super::super::{Setup, message};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::tolerance;
 use quorumscope_engine::{audit, declare, t, text};
 

@@ -4,8 +4,8 @@ use super::super::algorithms::phase_king;
 use super::super::{AlgorithmState, General};
 use super::received::{self, Received, order_cell};
 use super::{Run, disobeys, is_loyal};
+use quorumscope_engine::drawing::stage::{Card, Cell, Cells, Row, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Row, Text};
 use quorumscope_engine::t;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {

@@ -6,8 +6,8 @@ use super::super::algorithms::signed::Orders;
 use super::super::order::Order;
 use super::super::{AlgorithmState, General};
 use super::{Run, named};
+use quorumscope_engine::drawing::stage::{Cell, Cells, Fill, Hue, InputSource, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Cell, Cells, Fill, Hue, InputSource, Text};
 use quorumscope_engine::{t, text};
 
 /// Among more generals than this, a cell has room only for the initial of an order.

@@ -8,10 +8,10 @@ use super::super::{Algorithm, AlgorithmState, General};
 use super::received::{self, Heard, hue, majority};
 use super::{Run, named};
 use crate::kinds;
-use quorumscope_engine::model::protocol::{Label, NodeId, Signed};
-use quorumscope_engine::model::stage::{
-    Cell, Fill, Input, InputSource, Principal, Ring, RingSource, Rings, Text,
+use quorumscope_engine::drawing::stage::{
+    Cell, Fill, InputSource, MainValue, Ring, RingInput, RingSource, Rings, Text,
 };
+use quorumscope_engine::model::protocol::{Label, NodeId, Signed};
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::{t, text};
 
@@ -28,7 +28,7 @@ fn of_node(run: &Run<'_>, node: NodeId, _: Option<u64>) -> Rings {
     let heard = inputs(general);
     let (order, is_final) = order_of(general, &heard);
     let mut rings = Rings {
-        value: principal_of(order, is_final),
+        value: main_value_of(order, is_final),
         note: note(general, &heard, order),
         has_stored_values: true,
         is_square: order == Some(Order::Attack),
@@ -44,15 +44,15 @@ fn of_node(run: &Run<'_>, node: NodeId, _: Option<u64>) -> Rings {
 }
 
 /// Returns the order that a general gives, favours or has decided on.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let general = run.node(node);
     let (order, is_final) = order_of(general, &inputs(general));
-    principal_of(order, is_final)
+    main_value_of(order, is_final)
 }
 
-fn principal_of(order: Option<Order>, is_final: bool) -> Principal {
-    let principal = |order| Principal::new(named(order), hue(order), f32::from(is_final));
-    order.map(principal).unwrap_or_default()
+fn main_value_of(order: Option<Order>, is_final: bool) -> MainValue {
+    let main_value = |order| MainValue::new(named(order), hue(order), f32::from(is_final));
+    order.map(main_value).unwrap_or_default()
 }
 
 /// Returns whether a general only gives his order. In phase king, the commander also takes part.
@@ -153,12 +153,12 @@ fn ring(general: &General, heard: &[Heard]) -> Ring {
     // A signed order may come from anybody, and a copy of a known one fills no further slot.
     let is_signed = matches!(general.state, AlgorithmState::Signed(_));
     let inputs = heard.iter().map(|heard| {
-        let input = heard.order.map_or(Input::AWAITED, |order| {
+        let input = heard.order.map_or(RingInput::AWAITED, |order| {
             let letter = named(order).short.chars().next().unwrap_or_default();
-            Input::new(letter, hue(order), heard.source)
+            RingInput::new(letter, hue(order), heard.source)
         });
         let from = (!is_signed).then_some(heard.sender);
-        Input { from, ..input }
+        RingInput { from, ..input }
     });
     let label = Label {
         view: general.round,

@@ -4,8 +4,8 @@
 use super::Run;
 use super::received::told_orally;
 use crate::AlgorithmState;
+use quorumscope_engine::drawing::schematic::Arrows;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Arrows;
 use quorumscope_engine::trace::{EventKind, event_index};
 use quorumscope_engine::world::{InFlight, World};
 

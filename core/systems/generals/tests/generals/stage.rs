@@ -1,9 +1,9 @@
 //! The generals' cards show the orders that arrived and the decisions that were made.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::drawing::stage::{Card, Cell, Fill, InputSource, Row, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Fill, InputSource, Row, Text, Tone};
+use quorumscope_engine::registry;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, open};
@@ -188,7 +188,7 @@ fn signatures_kings_and_vectors_are_shown() {
 
 #[test]
 fn the_opening_outvotes_a_lie_within_ten_seconds() {
-    let opening = Opening::of("generals");
+    let opening = registry::system("generals").opening();
     let preset = opening.preset.unwrap();
     let world = at(preset, opening.thumbnail_ms);
     let mut labels = Vec::new();

@@ -2,12 +2,12 @@
 
 use crate::spec::settings::{DataType, Settings};
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::key_value::WrittenValue;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
-    Args, DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
+    Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::spec::ACTION;
+use quorumscope_engine::primitives::membership::{Membership, NodeFilter};
+use quorumscope_engine::primitives::operation::WrittenValue;
 use quorumscope_engine::t;
 
 const NODE: ParameterType = ParameterType::Node(NodeFilter::Any);

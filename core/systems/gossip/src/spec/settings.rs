@@ -4,10 +4,10 @@ use crate::flaw;
 use crate::state::Operation;
 use crate::value::Element;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_NODES: u16 = 1024;

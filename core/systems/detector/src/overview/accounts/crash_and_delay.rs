@@ -4,24 +4,27 @@ use super::has_heartbeats;
 use crate::kinds;
 use crate::spec::{settings, suspicions};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const SAME_SILENCE: Written = Written::new(&["crashed-or-slow"], &[ending])
-    .given(|world| has_heartbeats(world) && Plot::of(world).is_some())
-    .after(&[
-        WrittenStep::showing(Trigger::Send(kinds::BEAT.name), heartbeats),
-        WrittenStep::showing(Trigger::Action(names::CRASH), crash),
-        WrittenStep::showing(Trigger::Start, detection),
-        WrittenStep::showing(Trigger::Action(names::SLOW), delay),
-    ])
-    .concluding();
+pub(super) const SAME_SILENCE: WrittenAccount =
+    WrittenAccount::new(&["crashed-or-slow"], &[ending])
+        .given(|world| has_heartbeats(world) && Plot::of(world).is_some())
+        .after(&[
+            WrittenStep::showing(Trigger::Send(kinds::BEAT.name), heartbeats),
+            WrittenStep::showing(Trigger::Action(names::CRASH), crash),
+            WrittenStep::showing(Trigger::Start, detection),
+            WrittenStep::showing(Trigger::Action(names::SLOW), delay),
+        ])
+        .concluding();
 
 /// A crash, and then a slow link between two other nodes.
 struct Plot {
@@ -71,40 +74,40 @@ impl Plot {
     }
 }
 
-fn heartbeats(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn heartbeats(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let own = settings(&world.scenario().settings);
     let sentence = t!(
         "Each node sends the others a heartbeat every {beat}.",
         beat = duration(own.heartbeat_interval)
     );
-    (own.central_monitor().is_none()).then(|| Step::new(at, sentence))
+    (own.central_monitor().is_none()).then(|| AccountStep::new(at, sentence))
 }
 
-fn crash(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn crash(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let plot = Plot::of(world)?;
     let fields = plot.fields(world, plot.crashed);
     let template = text!("{Node} crashes. It cannot say so: its heartbeats just stop.");
-    Some(Step::naming(at, say(template, &fields)))
+    Some(AccountStep::naming(at, say(template, &fields)))
 }
 
-fn detection(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+fn detection(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let plot = Plot::of(world)?;
     let (at, time) = plot.detection(world)?;
     let fields = plot.fields(world, plot.crashed).text("time", time);
     let template =
         text!("{Who} hears nothing, and suspects {node}: rightly, {time} after the crash.");
-    Some(Step::naming(at, say(template, &fields)))
+    Some(AccountStep::naming(at, say(template, &fields)))
 }
 
-fn delay(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn delay(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let plot = Plot::of(world)?;
     let fields = plot.fields(world, plot.slow);
     let template = text!("{Node} is alive, but the network now delays its heartbeats to {who}.");
-    Some(Step::naming(at, say(template, &fields)))
+    Some(AccountStep::naming(at, say(template, &fields)))
 }
 
 /// The slow link causes the only false positive, or there is none.
-fn ending(world: &dyn World) -> Option<Step> {
+fn ending(world: &dyn World) -> Option<AccountStep> {
     let plot = Plot::of(world)?;
     let (detected, time) = plot.detection(world)?;
     let mut events = world.event_log().events.iter();
@@ -132,5 +135,5 @@ fn ending(world: &dyn World) -> Option<Step> {
         _ => return None,
     };
     let fields = plot.fields(world, plot.slow).text("time", time);
-    Some(Step::naming(at, say(template, &fields)))
+    Some(AccountStep::naming(at, say(template, &fields)))
 }
