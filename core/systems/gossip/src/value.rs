@@ -1,8 +1,8 @@
 //! The value that a replica returns to a read, and its encoding in `Label::digest`.
 
 use quorumscope_engine::base::rng::mix;
-use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::parameter::{self, Args};
+use quorumscope_engine::primitives::operation::WrittenValue;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::{Mutex, MutexGuard, PoisonError};

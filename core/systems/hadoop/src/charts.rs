@@ -11,12 +11,12 @@ use crate::spec::properties;
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{
-    Axis, Bars, Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
+    Axis, Bars, Chart, ChartShape, ChartSource, Head, Key, Lanes, Look, Matrix, Piece, Plot,
 };
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::trace::annotation::{Annotation, Task};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
@@ -32,7 +32,7 @@ pub(super) const ALL: &[&Chart] = &[
     &demo::curve::CHART,
 ];
 
-const BLOCKS: Chart = Chart::new("blocks", Source::Run(blocks))
+const BLOCKS: Chart = Chart::new("blocks", ChartSource::Run(blocks))
     .title("Blocks")
     .question("Where are the replicas of each block?");
 
@@ -133,7 +133,7 @@ fn blocks(world: &dyn World) -> Plot {
         .count();
     Plot {
         caption: replication_summary(ids.len(), lost, too_few - lost, replication),
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("DataNode"), text!("block")),
             states: REPLICA_LEGEND,
             rows,
@@ -191,7 +191,7 @@ fn replication_summary(all: usize, lost: usize, too_few: usize, replication: usi
     }
 }
 
-const TASKS: Chart = Chart::new("tasks", Source::Run(tasks))
+const TASKS: Chart = Chart::new("tasks", ChartSource::Run(tasks))
     .title("Tasks")
     .question("Which DataNode runs which task?");
 
@@ -265,7 +265,7 @@ fn tasks(world: &dyn World) -> Plot {
             running,
             dropped
         ),
-        shape: Shape::Lanes(Lanes {
+        shape: ChartShape::Lanes(Lanes {
             until: now,
             states: TASK_LEGEND,
             rows,
@@ -300,7 +300,7 @@ fn interval(task: Option<Task>, from: Time, to: Time, is_useful: bool) -> Piece 
     }
 }
 
-const SHUFFLE: Chart = Chart::new("shuffle", Source::Run(shuffle))
+const SHUFFLE: Chart = Chart::new("shuffle", ChartSource::Run(shuffle))
     .title("Shuffle")
     .question("Why does every reduce task wait for every map task?");
 
@@ -367,7 +367,7 @@ fn shuffle(world: &dyn World) -> Plot {
             fetched,
             all = maps * reduces
         ),
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("reduce"), text!("map")),
             states: SHUFFLE_LEGEND,
             rows: heads(reduces, |number| t!("reduce {number}", number))
@@ -379,7 +379,7 @@ fn shuffle(world: &dyn World) -> Plot {
     }
 }
 
-const WORD_COUNTS: Chart = Chart::new("words", Source::Run(words))
+const WORD_COUNTS: Chart = Chart::new("words", ChartSource::Run(words))
     .title("Word counts")
     .question("Is the job's output correct?");
 
@@ -426,7 +426,7 @@ fn words(world: &dyn World) -> Plot {
     });
     Plot {
         caption: description.into(),
-        shape: Shape::Bars(Bars {
+        shape: ChartShape::Bars(Bars {
             axis: Axis {
                 title: text!("occurrences"),
                 unit: Unit::Count,

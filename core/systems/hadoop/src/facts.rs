@@ -1,11 +1,11 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::names::{block_in, task_in};
-use crate::node::stages::{ACKNOWLEDGED, COMMITTED, DELETED};
 use crate::spec::properties;
+use crate::spec::stages::index::{ACKNOWLEDGED, COMMITTED, DELETED};
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::Claim;
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.

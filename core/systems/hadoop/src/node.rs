@@ -6,13 +6,13 @@ use crate::message::Msg;
 use crate::namenode::NameNode;
 use crate::spec::{self, SPEC, Settings};
 use crate::stage;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
-    DiskState, Facts, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
+    DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol, StateFields,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -23,15 +23,6 @@ pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<R
 pub(crate) const NAMENODES: usize = 0;
 pub(crate) const STANDBYS: usize = 1;
 pub(crate) const DATANODES: usize = 2;
-
-/// The lifecycle steps of a block, as indices into [`Spec::stages`].
-pub(crate) mod stages {
-    pub(crate) const ALLOCATED: u8 = 0;
-    pub(crate) const STORED: u8 = 1;
-    pub(crate) const ACKNOWLEDGED: u8 = 2;
-    pub(crate) const COMMITTED: u8 = 3;
-    pub(crate) const DELETED: u8 = 4;
-}
 
 /// A cluster node or a client.
 #[derive(Clone, Debug)]
@@ -62,8 +53,8 @@ impl Protocol for Hadoop {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| match run.node(node)
     {
         Self::NameNode(namenode) => namenode.timeout_left(run.local_time(node)),
@@ -117,7 +108,7 @@ impl Protocol for Hadoop {
         }
     }
 
-    fn facts(&self) -> Facts {
+    fn facts(&self) -> StateFields {
         match self {
             Self::DataNode(datanode) => datanode.facts(),
             other => other.details().facts,

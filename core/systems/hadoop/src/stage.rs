@@ -16,12 +16,13 @@ use super::word_counts::{SHOWN_LENGTH, WordCounts};
 use super::{DATANODES, Hadoop, STANDBYS, Settings};
 use crate::spec::settings::{BACKUPS, BLOCKS, RACKS, REPLICATION};
 use quorumscope_engine::declarations::demo;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, Link, MainValue, Observer, Staging, Text,
+    Tone,
+};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Link, Observer, Principal, Staging, Text, Tone,
-};
 use quorumscope_engine::t;
 use quorumscope_engine::text::lines::elided;
 
@@ -44,7 +45,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("parallelism"),
     speed: Some(100.0),
     thumbnail_ms: 3010,
-    panel: Panel::Chart(1),
+    panel: OpeningPanel::Chart(1),
     settings: &[
         "workers",
         REPLICATION.name,
@@ -111,7 +112,7 @@ fn headline(run: &Run<'_>) -> Headline {
     let phase = |label: &str, reduce| {
         let (done, all) = namenode::progress(run, namenode, reduce);
         let tone = if done == all { Tone::Good } else { Tone::Plain };
-        Figure::new(label, Text::from(format!("{done} / {all}")).toned(tone))
+        HeadlineMetric::new(label, Text::from(format!("{done} / {all}")).toned(tone))
     };
     // A NameNode that is down or in safe mode has no current block locations.
     let under_replicated = if is_up(run, node) && !namenode.safe_mode {
@@ -130,7 +131,7 @@ fn headline(run: &Run<'_>) -> Headline {
     let mut figures = vec![
         phase(t!("map tasks done"), false),
         phase(t!("reduce tasks done"), true),
-        Figure::new(label, under_replicated),
+        HeadlineMetric::new(label, under_replicated),
     ];
     // Where only one phase is shown, it is the current one.
     let is_about_replicas = is_about_replicas(run);
@@ -145,7 +146,10 @@ fn headline(run: &Run<'_>) -> Headline {
     let active = namenodes(run).filter(serving).count();
     if has_standby {
         let value = Text::from(active.to_string()).bad_if(active != 1);
-        figures.insert(0, Figure::new(t!("active NameNodes"), value.observed()));
+        figures.insert(
+            0,
+            HeadlineMetric::new(t!("active NameNodes"), value.observed()),
+        );
     }
     Headline {
         title: Text::from(t!("Hadoop: HDFS and MapReduce")).or("Hadoop"),
@@ -218,10 +222,10 @@ fn counts_text(counts: &WordCounts) -> Text {
     }
 }
 
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     match run.node(node) {
-        Hadoop::NameNode(namenode) => namenode::principal(run, namenode),
-        Hadoop::DataNode(datanode) => datanode::principal(datanode),
-        Hadoop::Client(client) => client::principal(run, client),
+        Hadoop::NameNode(namenode) => namenode::main_value(run, namenode),
+        Hadoop::DataNode(datanode) => datanode::main_value(datanode),
+        Hadoop::Client(client) => client::main_value(run, client),
     }
 }

@@ -7,9 +7,9 @@ use crate::replica::Replica;
 use crate::spec::settings;
 use crate::stage::VALUES;
 use crate::{Node, rules};
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::outcome::explainer::{
     Explainer, Leadership, Slots, claimed_leadership, fields,
 };
@@ -73,13 +73,13 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
 /// What the busy replicas wait for, if a faulty leader or a doubled timeout explains it.
 fn awaited(world: &dyn World) -> Option<String> {
     let busy = replicas(world)
-        .filter(|replica| Condition::of(world, replica.id()).is_correct() && replica.is_busy());
+        .filter(|replica| NodeCondition::of(world, replica.id()).is_correct() && replica.is_busy());
     let foremost = busy.max_by_key(|it| it.view)?;
     let leader = foremost.leader();
     let has_doubled = foremost.pacemaker.doublings() > 0;
     let is_interrupted = foremost.pacemaker.failures > 0
         && foremost.high_qc.block.height > foremost.executed()
-        && foremost.lacks_consecutive_views(&|it| Condition::of(world, it).is_correct());
+        && foremost.lacks_consecutive_views(&|it| NodeCondition::of(world, it).is_correct());
     let template = match world.node_status(leader) {
         _ if is_interrupted && foremost.context.settings.phases == 3 => {
             "Blocks are certified, but none is committed: that takes four views in a row with \

@@ -2,29 +2,41 @@
 
 use crate::labels::{StampedEvent, hash_vector};
 use crate::message::{Msg, Vector, format_vector};
+use crate::spec::stages::index::{OWN_EVENT, RECEIVED, SENT};
 use crate::spec::{SPEC, Settings};
 use crate::{flaw, spec, stage};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
-    Cell, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol, ScriptedEvent,
-    To, counted,
+    DiskState, Input, LogSlot, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
+    ScriptedEvent, To, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::skips;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
 
 type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
 
-/// The kind of an event; the discriminant is its index in `Spec::stages`.
+/// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum EventType {
     Local,
     Sent,
     Received,
+}
+
+impl EventType {
+    /// The stage with which a node reports such an event.
+    const fn stage(self) -> u8 {
+        match self {
+            Self::Local => OWN_EVENT,
+            Self::Sent => SENT,
+            Self::Received => RECEIVED,
+        }
+    }
 }
 
 /// A node with a Lamport clock and a vector clock.
@@ -64,8 +76,8 @@ impl Protocol for Process {
     type Timer = ();
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 
@@ -121,11 +133,11 @@ impl Protocol for Process {
     }
 
     fn details(&self) -> NodeDetails {
-        let cell = |(slot, event): (u64, &Event)| Cell {
+        let cell = |(slot, event): (u64, &Event)| LogSlot {
             slot,
             name: Some(t!("event {slot}", slot)),
             round: event.lamport,
-            stage: Some(event.kind as u8),
+            stage: Some(event.kind.stage()),
             value: Some(format_vector(&event.vector)),
             votes: vec![(
                 text!("vector clock"),
@@ -134,7 +146,7 @@ impl Protocol for Process {
                     .zip(event.vector.iter().map(|count| u64::from(*count)))
                     .collect(),
             )],
-            ..Cell::default()
+            ..LogSlot::default()
         };
         NodeDetails {
             summary: self.sketch(),
@@ -145,7 +157,7 @@ impl Protocol for Process {
         }
     }
 
-    fn timer_name((): ()) -> &'static str {
+    fn timer_name(_timer: ()) -> &'static str {
         text!("next")
     }
 }
@@ -257,6 +269,6 @@ impl Process {
             send,
             vector_hash: hash_vector(&self.vector),
         };
-        out.claim(event.claim(kind as u8));
+        out.claim(event.claim(kind.stage()));
     }
 }

@@ -4,12 +4,12 @@ pub(crate) mod conclusion;
 
 use super::{Event, EventType, Msg, Process, format_vector, state};
 use crate::spec::settings;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
-    Observer, Principal, Row, Staging, Text,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Headline, HeadlineMetric, Hue, MainValue,
+    MessageLabel, Observer, Row, Staging, Text,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 
@@ -28,7 +28,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("vector-tells"),
     speed: Some(4.0),
     thumbnail_ms: 26,
-    panel: Panel::LargeSpaceTime,
+    panel: OpeningPanel::LargeSpaceTime,
     settings: &[
         "nodes",
         settings::EVENTS.name,
@@ -58,9 +58,9 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: t!("Logical clocks").into(),
         figures: vec![
-            Figure::new(t!("events"), events.to_string()),
-            Figure::new(t!("concurrent pairs"), concurrent.to_string()),
-            Figure::new(t!("ordered pairs"), ordered.to_string()),
+            HeadlineMetric::new(t!("events"), events.to_string()),
+            HeadlineMetric::new(t!("concurrent pairs"), concurrent.to_string()),
+            HeadlineMetric::new(t!("ordered pairs"), ordered.to_string()),
         ],
         // No node ever waits for another.
         alert: None,
@@ -140,7 +140,7 @@ fn lamport(process: &Process) -> Text {
 }
 
 /// A process's clocks, filled by the share of the processes whose events it knows of.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let process = run.node(node);
     let all = run.membership().total();
     let mut text = lamport(process);
@@ -150,5 +150,5 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
         text.short.clone()
     };
     let known = process.vector.iter().filter(|it| **it > 0).count();
-    Principal::new(text, Hue::SKY, known as f32 / f32::from(all))
+    MainValue::new(text, Hue::SKY, known as f32 / f32::from(all))
 }

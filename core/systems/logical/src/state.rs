@@ -2,8 +2,8 @@
 
 use super::{Event, EventType, Origin, Process};
 use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::drawing::stage::Observer;
 use quorumscope_engine::model::protocol::{NodeId, ScriptedEvent};
-use quorumscope_engine::model::stage::Observer;
 use serde_json::Value;
 
 type Run<'a> = Observer<'a, Process>;

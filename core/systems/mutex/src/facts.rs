@@ -3,7 +3,7 @@
 use crate::spec::properties;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.

@@ -4,8 +4,8 @@ use super::{MAX_CARDS, Run};
 use crate::spec::right_value::{RightCount, RightValue};
 use crate::spec::settings::DataType;
 use crate::state::{Assignment, Entries, Operation, Payload, Tagged, UpdateId};
+use quorumscope_engine::drawing::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use quorumscope_engine::t;
 
 const MAX_CELLS: usize = 12;

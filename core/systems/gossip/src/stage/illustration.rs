@@ -5,9 +5,11 @@ use crate::node::{Node, Status};
 use crate::spec::closed_forms::predicted_curve;
 use crate::spec::convergence::Convergence;
 use crate::spec::delivery::Delivery;
-use quorumscope_engine::model::illustration::{Disc, Illustration, Panel, Placement, Plot, Shape};
+use quorumscope_engine::drawing::illustration::{
+    Disc, Illustration, Panel, Placement, PredictionPlot, Shape,
+};
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -98,10 +100,10 @@ fn key(discs: &[Disc], has_rumours: bool) -> Shape {
 }
 
 /// The infected nodes by round, from the newest update until all have it. `None` without rounds.
-fn plot(world: &dyn World, delivery: &Delivery) -> Option<Plot> {
+fn plot(world: &dyn World, delivery: &Delivery) -> Option<PredictionPlot> {
     let settings = delivery.settings;
     let current = delivery.round_at(world.now())?;
-    let mut plot = Plot::default();
+    let mut plot = PredictionPlot::default();
     plot.title = Text::from(t!("Nodes with the update")).or(t!("Nodes"));
     plot.x_label = t!("round").into();
     (plot.max_y, plot.hue) = (settings.nodes.into(), INFECTED);
@@ -134,7 +136,7 @@ fn plot(world: &dyn World, delivery: &Delivery) -> Option<Plot> {
     Some(plot)
 }
 
-fn describe_prediction(plot: &Plot) -> Option<Text> {
+fn describe_prediction(plot: &PredictionPlot) -> Option<Text> {
     let elapsed = plot.measured.len() - 1;
     let count = plot
         .predicted

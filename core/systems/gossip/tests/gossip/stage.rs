@@ -1,9 +1,9 @@
 //! What the picture, the cards and the labels of gossip show.
 
 use super::varied;
-use quorumscope_engine::model::illustration::{Illustration, Panel, Plot, Shape};
+use quorumscope_engine::drawing::illustration::{Illustration, Panel, PredictionPlot, Shape};
+use quorumscope_engine::drawing::stage::{Hue, Row};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Row};
 use quorumscope_engine::world::World;
 use quorumscope_gossip::SPEC;
 use quorumscope_testkit::assertions::metric;
@@ -15,7 +15,7 @@ fn picture(world: &dyn World) -> Illustration {
     SPEC.illustration.expect("an illustration")(world, None)
 }
 
-fn plot(world: &dyn World) -> Plot {
+fn plot(world: &dyn World) -> PredictionPlot {
     match picture(world).panel {
         Some(Panel::Plot(plot)) => plot,
         other => panic!("{other:?}"),

@@ -1,8 +1,8 @@
 //! Numbers and texts as values, given timestamps, the multi-value register, and `right-value`.
 
 use super::{call, states, witness};
+use quorumscope_engine::drawing::stage::Row;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Row;
 use quorumscope_engine::world::World;
 use quorumscope_gossip::SPEC;
 use quorumscope_testkit::channels::{verdict_letters, with};

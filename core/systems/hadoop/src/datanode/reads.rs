@@ -4,8 +4,8 @@
 use super::DataNode;
 use crate::names::Attempt;
 use crate::word_counts::WordCounts;
+use quorumscope_engine::drawing::schematic::Job;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Job;
 use std::rc::Rc;
 
 /// The most reads that are kept: those of three jobs of the largest size that is drawn.

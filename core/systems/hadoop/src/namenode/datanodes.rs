@@ -2,8 +2,8 @@
 
 use super::super::names::{Attempt, Block, Job};
 use super::node_set::NodeSet;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;

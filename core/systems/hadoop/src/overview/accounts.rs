@@ -2,19 +2,22 @@
 
 use crate::rules;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::applies_rule;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["worker-dies-mapping"], &[runs_again])
-    .given(|world| crash(world).is_some())
-    .after(STEPS)];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["worker-dies-mapping"], &[runs_again])
+        .given(|world| crash(world).is_some())
+        .after(STEPS)];
 
 const STEPS: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Rule(rules::MAP.name), |_| {
@@ -50,19 +53,19 @@ fn is_declared_dead(event: &Event, world: &dyn World) -> bool {
 }
 
 fn about_crashed(
-    Moment {
+    StepContext {
         world, event, at, ..
-    }: Moment<'_>,
+    }: StepContext<'_>,
     template: &str,
-) -> Option<Step> {
+) -> Option<AccountStep> {
     let fields = Fields::new(&world.scenario().membership)
         .node("who", event.node)
         .node("node", crash(world)?.1);
-    Some(Step::naming(at, say(template, &fields)))
+    Some(AccountStep::naming(at, say(template, &fields)))
 }
 
 /// The middle of the second attempt, if the crash costs one task, which its node had not finished.
-fn runs_again(world: &dyn World) -> Option<Step> {
+fn runs_again(world: &dyn World) -> Option<AccountStep> {
     let (crashed_at, node) = crash(world)?;
     let events = &world.event_log().events;
     let uses = |rule| events.iter().filter(move |event| applies_rule(event, rule));
@@ -92,7 +95,7 @@ fn runs_again(world: &dyn World) -> Option<Step> {
         && again.at <= second.at
         && second.at < done.at;
     is_cause.then(|| {
-        Step::naming(
+        AccountStep::naming(
             Time(second.at.0.midpoint(done.at.0)),
             say(template, &fields),
         )

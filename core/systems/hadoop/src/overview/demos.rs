@@ -8,12 +8,14 @@ use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::obstacle;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::condition::Struck;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::{Demo, Slider, applies_rule};
 use quorumscope_engine::declarations::metric::{Metric, Unit};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::resize::resized;
 use quorumscope_engine::t;
@@ -47,16 +49,16 @@ pub(crate) const ALL: &[Demo] = &[Demo {
         EXPERIMENTS[1].after_editing(four_datanodes),
         EXPERIMENTS[2].when(EXPERIMENTS[0].ready),
     ],
-    account: Written::new(
+    account: WrittenAccount::new(
         &["parallelism"],
-        &[|world| Some(Step::closing(world, &conclusion(world)?))],
+        &[|world| Some(AccountStep::closing(world, &conclusion(world)?))],
     )
     .after(PASSAGES)
     .concluding(),
 }];
 
 const PASSAGES: &[WrittenStep] = &[
-    WrittenStep::at(Trigger::Start, |Moment { world, .. }| {
+    WrittenStep::at(Trigger::Start, |StepContext { world, .. }| {
         Some(t!(
             "Store: {blocks:the file goes into HDFS as one block|HDFS splits the file into # blocks, to share the work}.",
             blocks = blocks(world.scenario())
@@ -65,7 +67,7 @@ const PASSAGES: &[WrittenStep] = &[
     .passage(130),
     WrittenStep::at(
         Trigger::Rule(rules::MAP.name),
-        |Moment { world, .. }| {
+        |StepContext { world, .. }| {
             let datanodes = u64::from(world.scenario().membership.count(DATANODES));
             Some(match datanodes.min(blocks(world.scenario())) {
                 1 => t!("Map: one DataNode counts words block by block, in independent tasks.").into(),
@@ -130,22 +132,24 @@ fn conclusion(world: &dyn World) -> Option<String> {
     }
     let n = scenario.membership.count(DATANODES);
     let blocks = blocks(scenario);
-    Some(match u64::from(n) > blocks {
-        true => t!(
+    Some(if u64::from(n) > blocks {
+        t!(
             "The job takes {time}: {n} DataNodes have only {blocks:one block|# blocks} to share",
             time,
             n,
             blocks
-        ),
-        false if n == 1 => t!(
+        )
+    } else if n == 1 {
+        t!(
             "The job takes {time} on one DataNode, which has to count every block itself",
             time
-        ),
-        false => t!(
+        )
+    } else {
+        t!(
             "The job takes {time} on {n:one DataNode|# DataNodes}",
             time,
             n
-        ),
+        )
     })
 }
 

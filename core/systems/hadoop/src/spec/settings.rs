@@ -8,12 +8,12 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::needs::Condition::{On, When};
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::model::workload;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{declare, t, text};
 use std::rc::Rc;
 

@@ -5,8 +5,10 @@ use super::super::content::{WORDS, word_at};
 use super::super::word_counts::{SHOWN_LENGTH, WordCounts, hash, split};
 use super::super::{Hadoop, Settings};
 use super::{MAX_ITEMS, Run, settings};
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone,
+};
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_engine::text::lines::elided;
 
@@ -16,7 +18,7 @@ const MAX_LINES: u32 = 3;
 pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
     let blocks = settings(run).blocks;
     let mut card = run.card(node);
-    card.tag = principal(run, client).text;
+    card.tag = main_value(run, client).text;
     let mut op = None;
     let mut writing = None;
     let mut counts = None;
@@ -130,9 +132,9 @@ fn counts_row(counts: Option<(&WordCounts, Fill)>, spare_line: bool) -> Row {
 }
 
 /// The step of its job.
-pub(super) fn principal(run: &Run<'_>, client: &Client) -> Principal {
+pub(super) fn main_value(run: &Run<'_>, client: &Client) -> MainValue {
     let Some(workflow) = client.workflows.first() else {
-        let done = |_| Principal::plain(Text::from(t!("done")).toned(Tone::Good));
+        let done = |_| MainValue::plain(Text::from(t!("done")).toned(Tone::Good));
         return client.last_result.as_ref().map(done).unwrap_or_default();
     };
     let text = match &workflow.step {
@@ -145,5 +147,5 @@ pub(super) fn principal(run: &Run<'_>, client: &Client) -> Principal {
         Step::AwaitingJob => Text::from(t!("waiting for job")).or(t!("waiting")),
         Step::Locating | Step::Reading { .. } => Text::from(t!("reading output")).or(t!("output")),
     };
-    Principal::plain(text.toned(Tone::Active))
+    MainValue::plain(text.toned(Tone::Active))
 }

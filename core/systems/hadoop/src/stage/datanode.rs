@@ -3,8 +3,10 @@
 use super::super::datanode::{DataNode, TASK_STEPS};
 use super::super::names::{Attempt, Block};
 use super::{MAX_ITEMS, Run, attempt_name, block_name, counts_text, current_namenode, is_up};
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone,
+};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId, datanode: &DataNode) -> Card {
@@ -188,7 +190,7 @@ pub(super) fn tasks(datanode: &DataNode) -> impl Iterator<Item = (Attempt, u8)> 
 }
 
 /// Its first task, filled by its progress; or else its blocks, in the colour of the newest.
-pub(super) fn principal(datanode: &DataNode) -> Principal {
+pub(super) fn main_value(datanode: &DataNode) -> MainValue {
     const LISTED: usize = 3;
     if let Some((attempt, tenths)) = tasks(datanode).next() {
         let short = format!(
@@ -199,7 +201,7 @@ pub(super) fn principal(datanode: &DataNode) -> Principal {
         let text = Text::from(attempt_name(&attempt))
             .or(short)
             .toned(Tone::Active);
-        return Principal::new(text, Hue::BLUE, f32::from(tenths) / f32::from(TASK_STEPS));
+        return MainValue::new(text, Hue::BLUE, f32::from(tenths) / f32::from(TASK_STEPS));
     }
     let more = datanode.disk.len().saturating_sub(LISTED);
     let stored = datanode
@@ -209,7 +211,7 @@ pub(super) fn principal(datanode: &DataNode) -> Principal {
         .map(|(block, _)| (*block, 1.0));
     let blocks = Vec::from_iter(stored.chain(datanode.arriving().map(|it| (it, 0.0))));
     let Some(&(newest, level)) = blocks.last() else {
-        return Principal::default();
+        return MainValue::default();
     };
     let and = |names: String, more| match more {
         0 => names,
@@ -217,5 +219,5 @@ pub(super) fn principal(datanode: &DataNode) -> Principal {
     };
     let names = Vec::from_iter(blocks.iter().map(|block| block_name(block.0))).join(" ");
     let text = Text::from(and(names, more)).or(and(block_name(newest), more + blocks.len() - 1));
-    Principal::new(text, Hue::nth(newest.into()), level)
+    MainValue::new(text, Hue::nth(newest.into()), level)
 }

@@ -3,7 +3,7 @@
 use super::super::Msg;
 use super::super::message::Input;
 use super::{Run, attempt_name, block_name, counts_text, task_name};
-use quorumscope_engine::model::stage::{Hue, MessageLabel, Text};
+use quorumscope_engine::drawing::stage::{Hue, MessageLabel, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 

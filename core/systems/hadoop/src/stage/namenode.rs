@@ -5,8 +5,10 @@ use super::super::namenode::NameNode;
 use super::super::names::OperationId;
 use super::super::{Hadoop, STANDBYS};
 use super::{MAX_ITEMS, Run, block_name, is_up, task_name};
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone,
+};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
 
 /// Task cells show their task numbers only if the phase has at most this many tasks.
@@ -174,19 +176,19 @@ pub(super) fn dead(run: &Run<'_>, namenode: &NameNode) -> Text {
 }
 
 /// The finished tasks of its job, or else its blocks.
-pub(super) fn principal(run: &Run<'_>, namenode: &NameNode) -> Principal {
+pub(super) fn main_value(run: &Run<'_>, namenode: &NameNode) -> MainValue {
     let [maps, reduces] = [false, true].map(|reduce| progress(run, namenode, reduce));
     let done = maps.0 + reduces.0;
     let all = maps.1 + reduces.1;
     if !namenode.is_active() {
-        Principal::plain(t!("standby"))
+        MainValue::plain(t!("standby"))
     } else if namenode.safe_mode {
-        Principal::of_row(storage(run, namenode, true))
+        MainValue::of_row(storage(run, namenode, true))
     } else if namenode.jobs.is_empty() && done == 0 {
         let count = namenode.namespace.in_use();
-        Principal::plain(Text::from(t!("{count:# block|# blocks}", count)).or(count.to_string()))
+        MainValue::plain(Text::from(t!("{count:# block|# blocks}", count)).or(count.to_string()))
     } else {
         let text = Text::from(t!("{done} of {all} tasks", done, all)).or(format!("{done}/{all}"));
-        Principal::new(text, Hue::GREEN, done as f32 / all.max(1) as f32)
+        MainValue::new(text, Hue::GREEN, done as f32 / all.max(1) as f32)
     }
 }

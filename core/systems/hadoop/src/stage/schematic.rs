@@ -11,9 +11,9 @@ use crate::namenode::datanodes::rack;
 use crate::names::{self, operation_id};
 use crate::word_counts::{WordCounts, split};
 use crate::{DATANODES, Hadoop, Msg, STANDBYS, Settings};
+use quorumscope_engine::drawing::schematic::{Cargo, Counts, InputBlock, Job, Replica, Worker};
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::schematic::{Block, Cargo, Counts, Job, Replica, Worker};
-use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::{InFlight, World};
@@ -44,7 +44,7 @@ pub(crate) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
     job.masters = namenodes(run)
         .map(|(_, namenode)| master(run, namenode))
         .collect();
-    job.blocks = vec![Block::default(); settings.blocks as usize];
+    job.blocks = vec![InputBlock::default(); settings.blocks as usize];
     let mut stored = Vec::new();
     if let Some((op, sums)) = read_client(client, &mut job) {
         let input = Vec::from_iter((0..settings.blocks).map(|index| settings.block(op, index)));

@@ -8,8 +8,8 @@ use super::super::names::{Block, operation_id};
 use super::super::spec::Standby;
 use super::super::{DATANODES, Hadoop};
 use super::{MAX_ITEMS, Run, block_name, is_up, namenodes};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 
 /// The cause of the first stalled job, if any.

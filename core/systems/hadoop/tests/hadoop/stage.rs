@@ -1,10 +1,10 @@
 //! The cards, labels and figures of `hadoop` equal the state of its run.
 
-use quorumscope_engine::analysis::space_time::{Kind, Marker};
+use quorumscope_engine::analysis::space_time::{Marker, MarkerKind};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::drawing::stage::{Fill, Row};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Fill, Row};
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::world::World;
 use quorumscope_hadoop::SYSTEM;
@@ -204,7 +204,7 @@ fn racks_are_framed_groups() {
 
 #[test]
 fn fifteen_words_stores_its_blocks_and_starts_its_maps_within_ten_seconds() {
-    let opening = Opening::of("hadoop");
+    let opening = registry::system("hadoop").opening();
     let world = at("fifteen-words", opening.speed.unwrap() as u64 * 10);
     assert_eq!(metric(world.as_ref(), "copies") as u32, 6);
     let history = world.history().iter();
@@ -242,5 +242,5 @@ fn a_standby_enters_an_epoch_and_not_a_task() {
     world.run_until(Time::NEVER, u64::MAX);
     let events = world.event_log().events.iter();
     let mut markers = events.filter_map(|event| Marker::of(event, world.scenario()));
-    assert!(markers.any(|marker| marker.kind == Kind::Entered("epoch")));
+    assert!(markers.any(|marker| marker.kind == MarkerKind::Entered("epoch")));
 }

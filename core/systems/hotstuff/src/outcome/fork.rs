@@ -7,7 +7,7 @@ use quorumscope_engine::check::common_properties::AGREEMENT;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::EventKind;

@@ -6,10 +6,10 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::needs::Condition::AtLeast;
 use quorumscope_engine::declarations::needs::LIMITED_BANDWIDTH;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::sizes;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{audit, declare, text};
 
 /// The settings of one run.

@@ -4,9 +4,10 @@ use super::{Run, block_name, contents, inscription};
 use crate::block::Block;
 use crate::node_view::{newest, stage};
 use crate::replica::Replica;
-use quorumscope_bft::stage::{batch_hue, client_card, client_principal, vote_gauge};
+use crate::spec::stages::index::{CERTIFIED, LOCKED};
+use quorumscope_bft::stage::{batch_hue, client_card, client_main_value, vote_gauge};
+use quorumscope_engine::drawing::stage::{Card, Cell, Cells, Fill, MainValue, Row, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
 
 /// A card shows this many executed blocks, and at most as many above them.
@@ -157,20 +158,27 @@ fn last_executed(replica: &Replica) -> Option<&Block> {
 
 /// The next requests that a replica will execute, or else its last. Certificate, lock and commit
 /// each fill a third.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let Some(replica) = run.node(node).replica() else {
-        return client_principal(run.world, node);
+        return client_main_value(run.world, node);
     };
     let open = newest(replica).branch_above(replica.executed()).take(SHOWN);
     let (block, level) = match (
         open.filter(|it| !it.batch.is_empty()).last(),
         last_executed(replica),
     ) {
-        (Some(block), _) => (&**block, f32::from(stage(replica, block)) / 3.0),
+        (Some(block), _) => {
+            let level = match stage(replica, block) {
+                LOCKED => 2.0 / 3.0,
+                CERTIFIED => 1.0 / 3.0,
+                _ => 0.0,
+            };
+            (&**block, level)
+        }
         (None, Some(block)) => (block, 1.0),
-        (None, None) => return Principal::default(),
+        (None, None) => return MainValue::default(),
     };
-    Principal::new(
+    MainValue::new(
         inscription(run.world, block),
         batch_hue(run.world, &block.batch),
         level,

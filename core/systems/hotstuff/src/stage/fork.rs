@@ -6,9 +6,9 @@ use crate::block::Block;
 use crate::replica::history::is_in;
 use quorumscope_bft::stage::batch_hue;
 use quorumscope_engine::check::common_properties::AGREEMENT;
-use quorumscope_engine::model::illustration::{BlockState, Chain, ChainBlock, NamedValue};
+use quorumscope_engine::drawing::illustration::{BlockState, ChainBlock, ChainDiagram, NamedValue};
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -16,7 +16,7 @@ use quorumscope_engine::world::World;
 const LENGTH: usize = 2;
 
 /// Both branches from their common parent, if two of these replicas have violated agreement.
-pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chain>> {
+pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<ChainDiagram>> {
     let agreement = (world.properties().iter()).find(|it| it.promise.name == AGREEMENT.name)?;
     let witness = agreement.witnesses.first()?;
     let nodes = world.node_states::<Node>()?;
@@ -67,7 +67,7 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
             .rposition(|it| it.is_aside == is_aside);
         blocks[index].parent = earlier.or(Some(0));
     }
-    let mut chain = Chain::default();
+    let mut chain = ChainDiagram::default();
     let [node, other] = both.map(|it| membership.short(it.id()));
     chain.title = Text::from(t!(
         "Fork: {node} committed the upper branch, and {other} the lower one",

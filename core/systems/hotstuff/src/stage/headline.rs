@@ -4,9 +4,9 @@ use super::Run;
 use crate::Node;
 use crate::replica::Replica;
 use quorumscope_engine::analysis::voters::no_quorum;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::{Headline, HeadlineMetric, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Figure, Headline, Text};
 use quorumscope_engine::shared::stage::{Connectivity, followed};
 use quorumscope_engine::t;
 
@@ -32,9 +32,9 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(title).or("HotStuff"),
         figures: vec![
-            Figure::new(t!("view"), foremost.view.to_string()),
-            Figure::new(t!("committed"), committed.to_string()),
-            Figure::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
+            HeadlineMetric::new(t!("view"), foremost.view.to_string()),
+            HeadlineMetric::new(t!("committed"), committed.to_string()),
+            HeadlineMetric::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
         ],
         alert: no_quorum(run.world, needed as usize)
             .or_else(|| stall(run, foremost).map(|full| Text::from(full).or(t!("Stalled")))),
@@ -51,7 +51,7 @@ fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
     if !clients.any(|client| world.summary(client).phase != "idle") {
         return None;
     }
-    let answers = |node| Condition::of(world, node).takes_part();
+    let answers = |node| NodeCondition::of(world, node).takes_part();
     let leader = foremost.leader();
     let pacemaker = &foremost.pacemaker;
     let name = membership.short(leader);

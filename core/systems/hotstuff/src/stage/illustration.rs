@@ -6,16 +6,16 @@ use crate::block::{Block, Phase, Qc};
 use crate::replica::Replica;
 use crate::replica::history::is_in;
 use quorumscope_bft::stage::batch_hue;
-use quorumscope_engine::model::illustration::{
-    Annotation, BlockState, Certificate, Chain, ChainBlock, NamedValue,
+use quorumscope_engine::drawing::illustration::{
+    BlockRemark, BlockState, Certificate, ChainBlock, ChainDiagram, NamedValue,
 };
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
 /// The tree of the first of these replicas that has recently refused a block, or else of the first.
-pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<Chain> {
+pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<ChainDiagram> {
     let nodes = world.node_states::<Node>()?;
     let mut all = candidates
         .iter()
@@ -23,7 +23,7 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<Chain> {
     let has_refused = |replica: &&Replica| {
         let refused = replica.history.refused.as_ref();
         refused.is_some_and(|(block, _)| {
-            replica.view.saturating_sub(block.view) < Chain::BLOCKS as u32
+            replica.view.saturating_sub(block.view) < ChainDiagram::BLOCKS as u32
         })
     };
     let replica = all.clone().find(has_refused).or_else(|| all.next())?;
@@ -33,7 +33,7 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<Chain> {
         replica,
         known: known_blocks(replica),
     };
-    let mut chain = Chain::default();
+    let mut chain = ChainDiagram::default();
     let membership = &world.scenario().membership;
     let id = replica.id();
     chain.title = Text::from(t!("Blocks known to {node}", node = membership.name(id)))
@@ -59,7 +59,7 @@ fn known_blocks(replica: &Replica) -> Vec<Known<'_>> {
     let certificates = replica
         .high_qc
         .chain()
-        .take(Chain::BLOCKS)
+        .take(ChainDiagram::BLOCKS)
         .chain(justifications);
     let certified = certificates.map(|qc| (&*qc.block, Some(qc.phase)));
     let mut all: Vec<Known<'_>> = Vec::new();
@@ -72,7 +72,7 @@ fn known_blocks(replica: &Replica) -> Vec<Known<'_>> {
             ),
         }
     }
-    all.drain(..all.len().saturating_sub(Chain::BLOCKS));
+    all.drain(..all.len().saturating_sub(ChainDiagram::BLOCKS));
     all
 }
 
@@ -181,17 +181,17 @@ impl Tree<'_> {
     }
 
     /// An arrow from a refused block to the lock, until a later block comes.
-    fn refusal(&self) -> Option<Annotation> {
+    fn refusal(&self) -> Option<BlockRemark> {
         let (block, lock) = self.replica.history.refused.as_ref()?;
         let is_latest = self.known.last()?.0.view == block.view && lock.id == self.replica.lock.id;
         let text = Text::from(t!("no vote: it does not extend the lock"))
             .or(t!("conflicts with the lock"));
         let ends = [self.index(lock)?, self.index(block)?];
-        is_latest.then(|| Annotation::Arrow(ends, text.toned(Tone::Bad)))
+        is_latest.then(|| BlockRemark::Arrow(ends, text.toned(Tone::Bad)))
     }
 
     /// Chained HotStuff: a bracket over the blocks that the commit rule compares for the high QC.
-    fn bracket(&self) -> Option<Annotation> {
+    fn bracket(&self) -> Option<BlockRemark> {
         let replica = Some(self.replica).filter(|it| it.is_chained())?;
         let newest = &replica.high_qc.block;
         let needed = usize::from(replica.lock.phases);
@@ -219,7 +219,7 @@ impl Tree<'_> {
             (true, _) => Text::from(t!("{count} of {needed} consecutive views", count, needed))
                 .or(t!("{count} of {needed} views", count, needed)),
         };
-        Some(Annotation::Bracket(
+        Some(BlockRemark::Bracket(
             [self.index(oldest)?, self.index(newest)?],
             text,
         ))
@@ -281,7 +281,7 @@ fn caption(block: &ChainBlock, is_certified: bool) -> &'static str {
 }
 
 /// The newest blocks and the annotation in sentences.
-fn describe(chain: &Chain, node: &str) -> Vec<String> {
+fn describe(chain: &ChainDiagram, node: &str) -> Vec<String> {
     const SPOKEN: usize = 5;
     let view = chain.view;
     let mut sentences = vec![t!(
@@ -318,7 +318,7 @@ fn describe(chain: &Chain, node: &str) -> Vec<String> {
     }
     let views = |ends: &[usize; 2]| ends.map(|end| chain.blocks[end].view);
     sentences.extend(match &chain.annotation {
-        Some(Annotation::Bracket(ends, text)) => {
+        Some(BlockRemark::Bracket(ends, text)) => {
             let [first, last] = views(ends);
             let verdict = &text.full;
             Some(t!(
@@ -328,7 +328,7 @@ fn describe(chain: &Chain, node: &str) -> Vec<String> {
                 verdict
             ))
         }
-        Some(Annotation::Arrow(ends, _)) => {
+        Some(BlockRemark::Arrow(ends, _)) => {
             let view = views(ends)[1];
             Some(t!(
                 "The replica refused the block of view {view}, which does not extend its lock.",

@@ -1,11 +1,11 @@
 //! The replicas' transcripts as tables.
 
 use super::{distinct_name, empty_name, last_with_requests};
-use crate::audit::{COMMIT_VOTE, GAP_VOTE, VOTE, block_of};
+use crate::audit::{COMMIT_VOTE, GAP_PREPARE_VOTE, GAP_VOTE, VOTE, block_of};
 use quorumscope_bft::stage::ranked;
 use quorumscope_engine::audit::{Audit, Statement};
 use quorumscope_engine::declarations::log_format::LogFormat;
-use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -31,10 +31,10 @@ fn settles(statement: &Statement) -> Option<u64> {
 fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
     let kind = audit.kind(statement).title;
     let view = statement.view;
-    if statement.kind < GAP_VOTE {
-        t!("{kind}, view {view}", kind, view)
-    } else {
+    if matches!(statement.kind, GAP_VOTE | GAP_PREPARE_VOTE) {
         t!("{kind}, view {view}, after a gap", kind, view)
+    } else {
+        t!("{kind}, view {view}", kind, view)
     }
 }
 

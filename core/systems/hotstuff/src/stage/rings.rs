@@ -12,8 +12,8 @@ use crate::message::view_label;
 use crate::node_view::newest;
 use crate::replica::Replica;
 use quorumscope_bft::stage::rings::{having_executed, of_client, with_cells, working_on};
+use quorumscope_engine::drawing::stage::{Hue, Ring, RingSource, Rings, Row, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Ring, RingSource, Rings, Row, Text};
 use quorumscope_engine::t;
 use std::rc::Rc;
 

@@ -4,8 +4,8 @@ use super::empty_name;
 use crate::kinds::KINDS;
 use quorumscope_bft::stage::{batch_name, execution, ranked_name, stated_value};
 use quorumscope_engine::check::property::Witness;
+use quorumscope_engine::drawing::stage::{NodeDecision, Text, Values};
 use quorumscope_engine::model::protocol::About;
-use quorumscope_engine::model::stage::{NodeDecision, Text, Values};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 

@@ -1,12 +1,12 @@
 //! The block tree, compared with the run.
 
-use quorumscope_engine::model::illustration::{Annotation, BlockState, Chain, NodePanel};
+use quorumscope_engine::drawing::illustration::{BlockRemark, BlockState, ChainDiagram, NodePanel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_hotstuff::{SPEC, SYSTEM};
 use quorumscope_testkit::stage::at;
 
-fn chain(world: &dyn World, candidates: &[u16]) -> Chain {
+fn chain(world: &dyn World, candidates: &[u16]) -> ChainDiagram {
     let Some(NodePanel::Chain(build)) = SPEC.node_panel else {
         panic!("no chain");
     };
@@ -15,15 +15,15 @@ fn chain(world: &dyn World, candidates: &[u16]) -> Chain {
 }
 
 /// The blocks after genesis, such as `1 committed, 2 locked`.
-fn captions(chain: &Chain) -> String {
+fn captions(chain: &ChainDiagram) -> String {
     let blocks = chain.blocks.iter().filter(|block| block.view > 0);
     Vec::from_iter(blocks.map(|block| format!("{} {}", block.view, block.caption.full))).join(", ")
 }
 
 /// The views that the annotation joins, and its words.
-fn annotation(chain: &Chain) -> Option<([u64; 2], &str)> {
+fn annotation(chain: &ChainDiagram) -> Option<([u64; 2], &str)> {
     match chain.annotation.as_ref()? {
-        Annotation::Bracket(ends, text) | Annotation::Arrow(ends, text) => {
+        BlockRemark::Bracket(ends, text) | BlockRemark::Arrow(ends, text) => {
             Some((ends.map(|end| chain.blocks[end].view), &text.full))
         }
         _ => None,
@@ -127,7 +127,7 @@ fn every_tree_agrees_with_the_state_and_the_log_of_its_replica() {
                     matches!(locked[..], [it] if state["locked_view"] == it.view),
                     "{case}"
                 );
-                assert!(chain.blocks.len() <= Chain::BLOCKS, "{case}");
+                assert!(chain.blocks.len() <= ChainDiagram::BLOCKS, "{case}");
                 for block in &chain.blocks {
                     let parent = block.parent.map(|parent| chain.blocks[parent].view);
                     assert!(parent.is_none() || parent == block.parent_view, "{case}");

@@ -1,7 +1,7 @@
 //! Single rules, the disk, bad input, and runs of extreme size.
 
 use crate::{applications, document, log, recorded};
-use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::inspect::{latencies, state};

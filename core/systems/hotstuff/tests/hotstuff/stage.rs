@@ -1,6 +1,6 @@
 //! Cards, message labels and the headline.
 
-use quorumscope_engine::model::stage::Row;
+use quorumscope_engine::drawing::stage::Row;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::inspect::{card, cells, figure, labels};
 use quorumscope_testkit::stage::{alert, at};

@@ -2,10 +2,10 @@
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declare;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
+use quorumscope_engine::primitives::membership::Membership;
 
 /// The settings of one run.
 #[derive(Clone, Debug)]

@@ -2,9 +2,10 @@
 
 use quorumscope_engine::analysis::logical_time::LogicalTime;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::OpeningPanel;
+use quorumscope_engine::drawing::stage::Row;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Row;
+use quorumscope_engine::registry;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
@@ -62,8 +63,8 @@ fn cards_agree_with_the_diagram_and_figures_with_the_metrics() {
 
 #[test]
 fn the_opening_merges_vectors_within_ten_seconds_and_goes_on() {
-    let opening = Opening::of("logical");
-    assert_eq!(opening.panel, Panel::LargeSpaceTime);
+    let opening = registry::system("logical").opening();
+    assert_eq!(opening.panel, OpeningPanel::LargeSpaceTime);
     let scenario = find(opening.preset.unwrap()).unwrap().scenario();
     let world = at(&scenario, opening.thumbnail_ms);
     let mut labels = Vec::new();

@@ -12,8 +12,8 @@ use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, Witness,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};

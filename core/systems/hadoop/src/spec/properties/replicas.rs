@@ -13,8 +13,8 @@ use quorumscope_engine::check::property::{
     EvaluationContext, Guarantee, Property, Witness,
 };
 use quorumscope_engine::declarations::wording::Declared;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, NodeId};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::timeouts::suffices;
 use quorumscope_engine::text::template::{Fields, say};

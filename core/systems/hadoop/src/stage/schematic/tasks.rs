@@ -7,8 +7,8 @@ use crate::datanode::reads::Read;
 use crate::names::is_of;
 use crate::stage::{Run, datanode, is_up, settings, task_name};
 use crate::word_counts::WordCounts;
+use quorumscope_engine::drawing::schematic::{TaskAttempt, TaskState};
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::schematic::{Task, TaskState};
 use quorumscope_engine::trace::annotation::{self, Annotation};
 
 /// What the annotations say of an attempt.
@@ -40,13 +40,18 @@ impl Record {
 
 /// The attempts of an operation's latest submission. The input only names the words that a task
 /// will count: every count is one that its DataNode has held.
-pub(super) fn attempts(run: &Run<'_>, op: Op, input: &[WordCounts], words: &[&str]) -> Vec<Task> {
+pub(super) fn attempts(
+    run: &Run<'_>,
+    op: Op,
+    input: &[WordCounts],
+    words: &[&str],
+) -> Vec<TaskAttempt> {
     let records = records(run, op);
     let reduces = settings(run).reduces;
     let mut whole = WordCounts::default();
     input.iter().for_each(|block| whole.add(block));
     let describe = |record: &Record| {
-        let mut task = Task::default();
+        let mut task = TaskAttempt::default();
         let number = record.id.number;
         (task.node, task.is_reduce, task.number) =
             (record.node, record.is_reduce(), number as usize);
