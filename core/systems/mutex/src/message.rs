@@ -1,8 +1,9 @@
 //! Requests and their order, and the messages of all six algorithms.
 
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId};
+use quorumscope_engine::primitives::membership::Membership;
 use serde_json::Value;
 
 /// A request for the critical section. The lower of two requests precedes the other [1].
@@ -71,18 +72,18 @@ pub(crate) const fn number_in(label: Label) -> u32 {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self.body {
-            Body::Request => 0,
-            Body::Grant(_) => 1,
-            Body::Release(_) => 2,
-            Body::Token { .. } => 3,
-            Body::Reply => 4,
-            Body::Ack => 5,
-            Body::Failed => 6,
-            Body::Inquire => 7,
-            Body::Relinquish => 8,
-            Body::Write(_) => 9,
-        }
+        usize::from(match self.body {
+            Body::Request => index::REQUEST,
+            Body::Grant(_) => index::GRANT,
+            Body::Release(_) => index::RELEASE,
+            Body::Token { .. } => index::TOKEN,
+            Body::Reply => index::REPLY,
+            Body::Ack => index::ACK,
+            Body::Failed => index::FAILED,
+            Body::Inquire => index::INQUIRE,
+            Body::Relinquish => index::RELINQUISH,
+            Body::Write(_) => index::WRITE,
+        })
     }
 
     fn label(&self) -> Label {

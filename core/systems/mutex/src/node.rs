@@ -12,13 +12,13 @@ use crate::spec::settings::{self, Algorithm, Role, Settings};
 use crate::spec::stages::index::{ENTERED, EXITED, FORGOT, REQUESTED};
 use crate::{SPEC, rules, stage};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::text;
 use std::collections::VecDeque;
@@ -140,7 +140,7 @@ impl Protocol for Node {
 
     fn perform(&mut self, _: &str, args: &Args, moment: &Moment, out: &mut Out<Self>) {
         if self.status != Status::Released {
-            out.because(rules::BUSY, label(self.timestamp));
+            out.record_rule(rules::BUSY, label(self.timestamp));
         } else if self.role() != Role::Storage {
             out.cancel_timer(Timer::Request);
             let stay = args.span("hold_ms").unwrap_or(self.context.settings.hold);

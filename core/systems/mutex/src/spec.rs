@@ -14,11 +14,11 @@ use crate::spec::settings::Algorithm;
 use crate::spec::stages::index::{ACCEPTED, ENTERED, EXITED, REJECTED, REQUESTED};
 use crate::stage::illustration::illustrate;
 use crate::{kinds, rules, voting_sets};
-use quorumscope_engine::model::illustration::Stays;
-use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::drawing::illustration::Stays;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::t;
 
 /// Six algorithms for distributed mutual exclusion.

@@ -14,11 +14,11 @@ use quorumscope_engine::base::json::ms;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::{Message, NodeId};
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, MessageLabel, Observer, Staging, Text,
 };
+use quorumscope_engine::model::protocol::{Message, NodeId};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use serde_json::{Value, json};
@@ -38,7 +38,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("mutex-contention"),
     speed: Some(20.0),
     thumbnail_ms: 75,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         settings::ALGORITHM.name,
         "nodes",
@@ -103,12 +103,12 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(t!("Mutual exclusion: {name}", name)).or(name),
         figures: vec![
-            Figure::new(
+            HeadlineMetric::new(
                 t!("most inside"),
                 Text::from(most.to_string()).bad_if(most > 1).observed(),
             ),
-            Figure::new(cost_label, cost),
-            Figure::new(t!("entered"), entries.to_string()),
+            HeadlineMetric::new(cost_label, cost),
+            HeadlineMetric::new(t!("entered"), entries.to_string()),
         ],
         alert: wait_for::alert(run),
     }

@@ -1,8 +1,8 @@
 //! The voting sets of Maekawa's algorithm: a grid, or the lists in the setting `voting_sets`.
 
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 use std::rc::Rc;
 

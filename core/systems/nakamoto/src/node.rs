@@ -8,13 +8,13 @@ use crate::spec::strategy;
 use crate::{SPEC, stage};
 use quorumscope_engine::base::rng::{mix, unit};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -131,7 +131,7 @@ impl Protocol for Node {
         2048 + self.miner.store.len() / 2 + 8 * self.withheld()
     }
 
-    fn timer_name((): ()) -> &'static str {
+    fn timer_name(_timer: ()) -> &'static str {
         text!("mining")
     }
 }

@@ -14,11 +14,9 @@ use crate::spec::stages::index::{FOUND, REORGANIZED};
 use crate::stage::illustration::illustrate;
 use crate::{kinds, rules};
 use quorumscope_engine::fault::{Behaviour, Fault};
-use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::parameter::{
-    Args, DefaultValue, NodeFilter, Parameter, ParameterType,
-};
+use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::spec::{ACTION, Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::{NodeFilter, Role};
 use quorumscope_engine::{t, text};
 
 /// Proof of work and the longest chain.

@@ -10,11 +10,11 @@ use crate::node::Node;
 use crate::spec::metrics;
 use crate::spec::settings::percent;
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Headline, HeadlineMetric, Hue, MessageLabel,
     Observer, Row, Staging, Text,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::Transit;
@@ -86,19 +86,19 @@ fn headline(run: &Run<'_>) -> Headline {
     let outcome = match metrics::attackers(world).next().map(|(_, it)| it.strategy) {
         None => {
             let blocks = metrics::blocks(world);
-            Figure::new(t!("stale blocks"), fraction(blocks - height, blocks))
+            HeadlineMetric::new(t!("stale blocks"), fraction(blocks - height, blocks))
         }
         Some(Strategy::Selfish) => {
             let share = metrics::attacker_share(world).map_or_else(|| "–".into(), percentage);
-            Figure::new(t!("attacker's blocks"), share)
+            HeadlineMetric::new(t!("attacker's blocks"), share)
         }
         Some(Strategy::DoubleSpend { .. }) if conclusion::may_have_missed(world) => {
             let published = fraction(metrics::double_spends(world), metrics::attacks(world));
-            Figure::new(t!("branches published"), published)
+            HeadlineMetric::new(t!("branches published"), published)
         }
         Some(Strategy::DoubleSpend { .. }) => {
             let won = metrics::double_spends(world);
-            Figure::new(
+            HeadlineMetric::new(
                 t!("double spends"),
                 fraction(won, metrics::attacks(world)).bad_if(won > 0),
             )
@@ -108,9 +108,9 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(t!("Nakamoto consensus")).or("Nakamoto"),
         figures: vec![
-            Figure::new(t!("height"), height.to_string()),
+            HeadlineMetric::new(t!("height"), height.to_string()),
             outcome,
-            Figure::new(
+            HeadlineMetric::new(
                 t!("deepest reorganization"),
                 Text::from(depth.to_string()).bad_if(was_confirmed),
             ),

@@ -5,7 +5,7 @@ use crate::history::{Operation, Outcome, quoted};
 use crate::spec::properties::{self, operations};
 use crate::spec::workload::Workload;
 use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, fact};
-use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.

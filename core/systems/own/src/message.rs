@@ -1,8 +1,8 @@
 //! A message, which is a JSON body, and the names by which messages address nodes.
 
 use quorumscope_engine::base::rng::mix;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_sandbox::{Address, Service};
 use serde_json::{Deserializer, Value};
 use std::rc::Rc;

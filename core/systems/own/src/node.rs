@@ -9,13 +9,13 @@ use crate::spec::{SPEC, behaviours};
 use crate::stage;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text;
 use std::any::Any;
 
@@ -73,8 +73,8 @@ impl Protocol for Node {
     type Settings = Settings;
 
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, _: &Membership) -> Settings {
@@ -90,10 +90,12 @@ impl Protocol for Node {
     }
 
     fn new(context: Context) -> Self {
-        let role = match context.serves() {
-            true => Role::Server(Box::default()),
-            false if context.id().0 >= context.membership.total() => Role::Service(Box::default()),
-            false => Role::Client(Client::new(&context).into()),
+        let role = if context.serves() {
+            Role::Server(Box::default())
+        } else if context.id().0 >= context.membership.total() {
+            Role::Service(Box::default())
+        } else {
+            Role::Client(Client::new(&context).into())
         };
         Self { context, role }
     }

@@ -15,10 +15,10 @@ use crate::kinds;
 use crate::node::Node;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::programmable::Programmable;
 use quorumscope_engine::model::spec::{ACTION, Sentences, Spec, Uses};
+use quorumscope_engine::primitives::membership::{NodeFilter, Role};
 use quorumscope_engine::world::World;
 
 /// Servers that run the user's JavaScript.

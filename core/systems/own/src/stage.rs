@@ -12,13 +12,14 @@ use crate::node::{Node, Role};
 use crate::server::{Fields, Server};
 use crate::spec::settings::{self, tolerates_traitors};
 use crate::stage::console::RECENT_LINES;
-pub(super) use cards::principal;
+pub(super) use cards::main_value;
 use quorumscope_engine::base::json::clipped;
 use quorumscope_engine::declarations::opening::Opening;
-use quorumscope_engine::model::protocol::{Facts, NodeId};
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Staging, Text, Tone,
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, Link, MessageLabel, Observer, Staging,
+    Text, Tone,
 };
+use quorumscope_engine::model::protocol::{NodeId, StateFields};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
@@ -141,12 +142,12 @@ fn headline(run: &Run<'_>) -> Headline {
     let servers = run.nodes.iter().filter_map(Node::server);
     let sent: u64 = servers.map(|server| server.sent_to_servers).sum();
     // The cost of a program says more than its messages in flight.
-    let cost = Figure::new(t!("between servers"), sent.to_string());
+    let cost = HeadlineMetric::new(t!("between servers"), sent.to_string());
     headline.figures.insert(headline.figures.len() - 1, cost);
     if !run.membership().services().is_empty() {
         let servers = run.nodes.iter().filter_map(Node::server);
         let sent: u64 = servers.map(|server| server.sent_to_services).sum();
-        (headline.figures).push(Figure::new(t!("to services"), sent.to_string()));
+        (headline.figures).push(HeadlineMetric::new(t!("to services"), sent.to_string()));
     }
     if let Some(broadcast) = tallies::figure(run) {
         // The votes on the cards cannot be read without it.
@@ -209,7 +210,7 @@ fn body_label(msg: &Msg) -> MessageLabel {
 }
 
 /// All shown fields and the disk, for the inspector.
-pub(crate) fn facts(server: &Server) -> Facts {
+pub(crate) fn facts(server: &Server) -> StateFields {
     let listed = |fields: &Fields| {
         let parts = fields
             .iter()

@@ -1,10 +1,11 @@
 //! Ballots, proposals, and the messages of Paxos.
 
 use super::Value;
+use crate::kinds::index;
 use litemap::LiteMap;
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId};
+use quorumscope_engine::primitives::membership::Membership;
 use serde_json::Value as Json;
 use std::rc::Rc;
 
@@ -104,14 +105,14 @@ pub enum Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Prepare(_) => 0,
-            Self::Promise(..) => 1,
-            Self::Accept(_) => 2,
-            Self::Accepted(_) => 3,
-            Self::Nack(_) => 4,
-            Self::Decided(_) => 5,
-        }
+        usize::from(match self {
+            Self::Prepare(_) => index::PREPARE,
+            Self::Promise(..) => index::PROMISE,
+            Self::Accept(_) => index::ACCEPT,
+            Self::Accepted(_) => index::ACCEPTED,
+            Self::Nack(_) => index::NACK,
+            Self::Decided(_) => index::DECIDED,
+        })
     }
 
     fn label(&self) -> Label {

@@ -5,13 +5,13 @@ use super::learner::{Decisions, Learner};
 use super::proposer::{Proposer, Request};
 use super::spec::{ACCEPTORS, PROPOSERS, settings};
 use super::{Msg, SPEC, Settings, stage};
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, RingSource, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text;
 
 pub(super) type Context = NodeContext<Settings>;
@@ -46,8 +46,8 @@ impl Protocol for Node {
     type Timer = ();
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
@@ -130,11 +130,11 @@ impl Protocol for Node {
         }
     }
 
-    fn is_deadline(&self, (): ()) -> bool {
+    fn is_deadline(&self, _timer: ()) -> bool {
         true
     }
 
-    fn timer_name((): ()) -> &'static str {
+    fn timer_name(_timer: ()) -> &'static str {
         text!("retry")
     }
 }

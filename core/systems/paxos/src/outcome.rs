@@ -7,14 +7,14 @@ use crate::spec::stages::index::{ACCEPTED, PREPARING};
 use crate::spec::{ACCEPTORS, PROPOSERS, settings};
 use crate::{Node, Proposal, rules};
 use quorumscope_engine::check::common_properties::AGREEMENT;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::LinkFaultKind;
 use quorumscope_engine::outcome::explainer::{Electorate, Explainer, Leadership, Reason, fields};
-use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::outcome::figure::{VoteCounts, VoteRow};
 use quorumscope_engine::outcome::timeouts::{Timeout, headroom};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
@@ -60,7 +60,7 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
     let nodes = world.node_states::<Node>().unwrap_or_default().iter();
     let busy = nodes.filter(|node| matches!(&node.role, Role::Proposer(it) if it.is_busy()));
     let busy = busy.map(|node| node.context.id());
-    busy.filter(|node| Condition::of(world, *node).is_correct())
+    busy.filter(|node| NodeCondition::of(world, *node).is_correct())
         .collect()
 }
 
@@ -201,7 +201,7 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
         VoteRow::unanimous(heading, voters, side, result)
     };
     let both = chosen.get(..2)?;
-    let table = VoteTable::new(
+    let table = VoteCounts::new(
         world,
         t!("Slot {slot}, accepted by", slot = witness.sequence),
         both.iter().map(|it| it.0.value.shown().into()).collect(),

@@ -3,8 +3,8 @@
 use super::spec::ACCEPTORS;
 use crate::spec::settings;
 use quorumscope_engine::declarations::overview::Bound;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 
 /// How many of the acceptors each phase needs.

@@ -10,8 +10,8 @@ use super::{Node, Proposal, Value, rules};
 use crate::kinds;
 use crate::spec::stages::index::{ACCEPTED, DECIDED, LEARNED, PROMISED};
 use quorumscope_engine::model::decision::Decision;
-use quorumscope_engine::model::membership::{Place, Role};
 use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::{Place, Role};
 use quorumscope_engine::{t, text};
 
 /// Single-decree Paxos and Multi-Paxos.

@@ -12,16 +12,16 @@ use super::spec::{ACCEPTORS, LEARNERS, PROPOSERS};
 use super::{Ballot, Msg, Node, Proposal, Value};
 use crate::kinds::KINDS;
 use crate::spec::settings;
-pub(super) use cards::principal;
+pub(super) use cards::main_value;
 use quorumscope_engine::analysis::voters::shortage;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::{Message, NodeId};
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text, Tone,
-    duration,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, MessageLabel, Observer, Staging, Text,
+    Tone, duration,
 };
+use quorumscope_engine::model::protocol::{Message, NodeId};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 pub(super) use rings::RINGS;
@@ -42,7 +42,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("paxos-two-values"),
     speed: Some(12.0),
     thumbnail_ms: 35,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         "acceptors",
         "loss",
@@ -120,12 +120,12 @@ fn headline(run: &Run<'_>) -> Headline {
         }
         .into(),
         figures: vec![
-            Figure::new(
+            HeadlineMetric::new(
                 t!("chosen"),
                 chosen.unwrap_or_else(|| t!("nothing").into()).observed(),
             ),
-            Figure::new(t!("known to"), known.observed()),
-            Figure::new(
+            HeadlineMetric::new(t!("known to"), known.observed()),
+            HeadlineMetric::new(
                 t!("ballots"),
                 observer.map_or(0, |it| it.ballots).to_string(),
             ),
@@ -143,7 +143,7 @@ fn headline(run: &Run<'_>) -> Headline {
     headline
 }
 
-fn quorum_figure(quorums: Quorums) -> Figure {
+fn quorum_figure(quorums: Quorums) -> HeadlineMetric {
     let some = quorums.prepare;
     let last = quorums.accept;
     let all = quorums.acceptors;
@@ -157,7 +157,7 @@ fn quorum_figure(quorums: Quorums) -> Figure {
     } else {
         Tone::Warn
     };
-    Figure::new(t!("quorum"), Text::from(sizes).toned(tone))
+    HeadlineMetric::new(t!("quorum"), Text::from(sizes).toned(tone))
 }
 
 /// The alert if too few acceptors are up. A proposer that is past Phase 1 needs only Phase 2.

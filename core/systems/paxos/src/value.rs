@@ -2,8 +2,8 @@
 
 use litemap::LiteMap;
 use quorumscope_engine::base::rng::mix;
-use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::parameter::Args;
+use quorumscope_engine::primitives::operation::WrittenValue;
 use quorumscope_engine::{t, text};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 

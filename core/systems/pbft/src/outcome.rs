@@ -8,9 +8,9 @@ use crate::Pbft;
 use crate::replica::{Replica, primary};
 use crate::spec::settings;
 use crate::stage::VALUES;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::outcome::explainer::{Explainer, fields};
 use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::text::template::say;
@@ -51,7 +51,7 @@ fn correct_replicas(world: &dyn World) -> impl Iterator<Item = &Replica> {
         Pbft::Replica(replica) => Some(&**replica),
         Pbft::Client(_) => None,
     });
-    replicas.filter(|replica| Condition::of(world, replica.context.id()).is_correct())
+    replicas.filter(|replica| NodeCondition::of(world, replica.context.id()).is_correct())
 }
 
 /// Says that all correct replicas have executed up to one high watermark.

@@ -4,12 +4,12 @@ use crate::spec::settings::{Algorithm, Role};
 use crate::voting_sets;
 use quorumscope_engine::base::time::MAX_MS;
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
-    Args, DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
+    Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::ACTION;
+use quorumscope_engine::primitives::membership::{Membership, NodeFilter};
 use quorumscope_engine::t;
 
 pub(crate) const ACQUIRE: Fault = ACTION

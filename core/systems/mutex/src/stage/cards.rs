@@ -4,8 +4,8 @@ use super::Run;
 use crate::message::Request;
 use crate::node::{Node, Status};
 use crate::spec::settings::{Algorithm, Role};
+use quorumscope_engine::drawing::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use quorumscope_engine::t;
 
 /// The storage's card lists this many of the latest writes.

@@ -6,11 +6,11 @@ use crate::node::{Node, Status};
 use crate::spec::metrics::record;
 use crate::spec::settings::{Algorithm, Role};
 use crate::voting_sets;
-use quorumscope_engine::model::illustration::{
+use quorumscope_engine::drawing::illustration::{
     Arrow, Disc, Illustration, Panel, Placement, Route, Shape,
 };
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;

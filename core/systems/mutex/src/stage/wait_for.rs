@@ -4,9 +4,9 @@ use super::{Run, algorithm};
 use crate::node::{Node, Status};
 use crate::spec::properties;
 use crate::spec::settings::Algorithm;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 
 /// An edge of the wait-for graph: a node waits for a voter that has voted for another.
@@ -29,7 +29,7 @@ pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
         return Vec::new();
     }
     let is_waiting = |node| {
-        run.node(node).status == Status::Wanted && Condition::of(run.world, node).takes_part()
+        run.node(node).status == Status::Wanted && NodeCondition::of(run.world, node).takes_part()
     };
     let mut edges = Vec::new();
     for Node { granted, queue, .. } in run.nodes {

@@ -1,6 +1,6 @@
 //! What the picture, the cards and the message labels show.
 
-use quorumscope_engine::model::illustration::{Illustration, Panel, Shape};
+use quorumscope_engine::drawing::illustration::{Illustration, Panel, Shape};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_mutex::SPEC;
 use quorumscope_testkit::channels::{at, labels};

@@ -5,11 +5,11 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::needs::Condition::When;
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{declare, t, text};
 

@@ -7,11 +7,11 @@ use crate::miner::Miner;
 use crate::node::Node;
 use crate::spec::metrics::{attackers, main_miner, nodes};
 use litemap::LiteMap;
-use quorumscope_engine::model::illustration::{
-    Branch, Disc, Illustration, Panel, Placement, Tree, TreeBlock,
+use quorumscope_engine::drawing::illustration::{
+    BlockTree, BranchKind, Disc, Illustration, Panel, Placement, TreeBlock,
 };
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, list, say};
 use quorumscope_engine::world::World;
@@ -22,7 +22,7 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     let mut picture = Illustration::new(Placement::CardRing(nodes.iter().map(Node::id).collect()));
     let usual = usual_weight(nodes);
     picture.discs = nodes.iter().map(|node| disc(node, usual)).collect();
-    let mut tree = Tree::default();
+    let mut tree = BlockTree::default();
     if let Some(main) = main_miner(world).or(nodes.first().map(|node| &node.miner)) {
         let mut window = Window::of(nodes, &main.tip);
         attackers(world).for_each(|(_, it)| window.mark_attack(it));
@@ -82,7 +82,7 @@ fn disc(node: &Node, usual: Option<u64>) -> Disc {
 
 struct Entry {
     parent: BlockId,
-    branch: Branch,
+    branch: BranchKind,
     /// The most confirmations that it has at an honest miner, or had when it was dropped.
     confirmations: u32,
     note: Text,
@@ -97,8 +97,8 @@ struct Window {
 
 impl Window {
     fn of(nodes: &[Node], main: &Block) -> Self {
-        let lowest = (main.height() + 1).saturating_sub(Tree::HEIGHTS);
-        let highest = main.height() + Tree::HEIGHTS;
+        let lowest = (main.height() + 1).saturating_sub(BlockTree::HEIGHTS);
+        let highest = main.height() + BlockTree::HEIGHTS;
         let mut window = Self {
             blocks: LiteMap::new(),
             lowest,
@@ -117,7 +117,7 @@ impl Window {
         // Each kind of branch overrides the ones before it.
         let honest = nodes.iter().filter(|node| node.attacker.is_none());
         for tip in honest.filter_map(|it| it.miner.dropped_tip.as_ref()) {
-            window.mark_chain(tip, Branch::Dropped, true);
+            window.mark_chain(tip, BranchKind::Dropped, true);
         }
         for node in nodes {
             let tip = &node.miner.tip;
@@ -127,28 +127,28 @@ impl Window {
                 .and_then(|attacker| attacker.withheld.front());
             window.mark_chain(
                 secret.map_or(tip, Block::parent),
-                Branch::Fork,
+                BranchKind::Fork,
                 node.attacker.is_none(),
             );
-            window.entry(tip).branch = secret.map_or(Branch::Fork, |_| Branch::Hidden);
+            window.entry(tip).branch = secret.map_or(BranchKind::Fork, |_| BranchKind::Hidden);
         }
-        window.mark_chain(main, Branch::Main, true);
+        window.mark_chain(main, BranchKind::Main, true);
         window
     }
 
     fn entry(&mut self, block: &Block) -> &mut Entry {
         self.blocks.entry(block.id()).or_insert_with(|| Entry {
             parent: block.parent().id(),
-            branch: Branch::Stale,
+            branch: BranchKind::Stale,
             confirmations: 0,
             note: Text::default(),
         })
     }
 
-    fn mark_chain(&mut self, tip: &Block, branch: Branch, confirms: bool) {
+    fn mark_chain(&mut self, tip: &Block, branch: BranchKind, confirms: bool) {
         let count = (tip.height() + 1)
             .saturating_sub(self.lowest)
-            .min(2 * Tree::HEIGHTS);
+            .min(2 * BlockTree::HEIGHTS);
         for (block, depth) in tip.chain().zip(1..=count) {
             let entry = self.entry(block);
             if entry.branch != branch {
@@ -166,7 +166,7 @@ impl Window {
             .withheld
             .range(below(self.lowest)..below(self.highest))
         {
-            self.entry(block).branch = Branch::Hidden;
+            self.entry(block).branch = BranchKind::Hidden;
         }
         let Some(conflict) = attacker
             .conflict
@@ -198,7 +198,7 @@ impl Window {
                 .ok()
                 .filter(|_| id.height > 0);
             block.solid = id.height == 0 || entry.confirmations >= needed;
-            if !block.solid && entry.confirmations > 0 && entry.branch != Branch::Dropped {
+            if !block.solid && entry.confirmations > 0 && entry.branch != BranchKind::Dropped {
                 block.count = format!("{}/{needed}", entry.confirmations);
             }
             block.note = entry.note.clone();
@@ -228,7 +228,7 @@ fn lead(miner: &Miner, attacker: &Attacker, honest_height: u32) -> Option<Text> 
     Some(Text::from(text).observed())
 }
 
-fn describe(world: &dyn World, main: &Miner, tree: &Tree) -> Vec<Text> {
+fn describe(world: &dyn World, main: &Miner, tree: &BlockTree) -> Vec<Text> {
     let height = main.tip.height();
     let confirmed = (height + 1).saturating_sub(main.context.settings.confirmations);
     let mut sentences = vec![Text::from(t!(
@@ -248,7 +248,7 @@ fn describe(world: &dyn World, main: &Miner, tree: &Tree) -> Vec<Text> {
                 &fields,
             );
             sentences.push(Text {
-                observed: block.branch == Branch::Hidden,
+                observed: block.branch == BranchKind::Hidden,
                 ..tip.text.into()
             });
         }
@@ -267,7 +267,7 @@ fn describe(world: &dyn World, main: &Miner, tree: &Tree) -> Vec<Text> {
     let dropped = tree
         .blocks
         .iter()
-        .filter(|block| block.branch == Branch::Dropped);
+        .filter(|block| block.branch == BranchKind::Dropped);
     let dropped: Vec<String> = dropped.map(|it| it.name.clone()).collect();
     if !dropped.is_empty() {
         sentences.push(

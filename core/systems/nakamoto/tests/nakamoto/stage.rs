@@ -1,7 +1,9 @@
 //! What the block tree and the headline show.
 
 use super::{corrupt, play, preset_with};
-use quorumscope_engine::model::illustration::{Branch, Illustration, Panel, Tree, TreeBlock};
+use quorumscope_engine::drawing::illustration::{
+    BlockTree, BranchKind, Illustration, Panel, TreeBlock,
+};
 use quorumscope_engine::world::World;
 use quorumscope_nakamoto::SPEC;
 use quorumscope_testkit::channels::{at, figures};
@@ -12,7 +14,7 @@ fn picture(world: &dyn World) -> Illustration {
     illustrate.unwrap_or_else(|| panic!("no illustration"))(world, None)
 }
 
-pub(super) fn tree(world: &dyn World) -> Tree {
+pub(super) fn tree(world: &dyn World) -> BlockTree {
     match picture(world).panel {
         Some(Panel::Tree(tree)) => tree,
         other => panic!("{other:?}"),
@@ -20,7 +22,7 @@ pub(super) fn tree(world: &dyn World) -> Tree {
 }
 
 /// The blocks of one kind, each with its confirmations (`*` if solid), its note and its markers.
-fn blocks(world: &dyn World, branch: Branch) -> String {
+fn blocks(world: &dyn World, branch: BranchKind) -> String {
     let written = |it: &TreeBlock| {
         let count = if it.solid { "*" } else { &it.count };
         let mut words = vec![it.name.clone(), count.into(), it.note.full.clone()];
@@ -42,10 +44,10 @@ fn blocks(world: &dyn World, branch: Branch) -> String {
 fn a_secret_branch_replaces_the_payment() {
     let world = &*at("nakamoto-double-spend", 550);
     assert_eq!(
-        blocks(world, Branch::Main),
+        blocks(world, BranchKind::Main),
         "G *, 0.1 * pays merchant, 1.1 2/3, 2.1 1/3 M0 M1 M2"
     );
-    assert_eq!(blocks(world, Branch::Hidden), "3.1 pays itself, 3.2 M3");
+    assert_eq!(blocks(world, BranchKind::Hidden), "3.1 pays itself, 3.2 M3");
     assert_eq!(
         tree(world).note.full,
         "The secret branch of M3 is 1 behind."
@@ -59,11 +61,11 @@ fn a_secret_branch_replaces_the_payment() {
 
     let world = &*at("nakamoto-double-spend", 710);
     assert_eq!(
-        blocks(world, Branch::Main),
+        blocks(world, BranchKind::Main),
         "G *, 3.1 * pays itself, 3.2 *, 3.3 2/3, 3.4 1/3 M0 M1 M2 M3"
     );
     assert_eq!(
-        blocks(world, Branch::Dropped),
+        blocks(world, BranchKind::Dropped),
         "0.1 * pays merchant, 1.1, 2.1"
     );
     assert_eq!(figures(world), ["4", "1 of 1", "3"]);
@@ -72,11 +74,11 @@ fn a_secret_branch_replaces_the_payment() {
 #[test]
 fn a_fork_has_its_own_confirmations_until_it_is_stale() {
     assert_eq!(
-        blocks(&*at("nakamoto-partition", 740), Branch::Fork),
+        blocks(&*at("nakamoto-partition", 740), BranchKind::Fork),
         "0.1 *, 1.1 2/3, 0.2 1/3 M0 M1"
     );
     assert_eq!(
-        blocks(&*play("300", &[corrupt(3, "selfish")]), Branch::Stale),
+        blocks(&*play("300", &[corrupt(3, "selfish")]), BranchKind::Stale),
         "3.1"
     );
 }

@@ -5,9 +5,8 @@ use quorumscope_engine::base::json::unknown;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{self, DELAY, REPLAY, SILENT, WITHHOLD};
-use quorumscope_engine::model::parameter::{
-    Args, DefaultValue, NodeFilter, Parameter, ParameterType,
-};
+use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::text;

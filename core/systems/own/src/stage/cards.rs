@@ -8,8 +8,8 @@ use crate::node::{Node, Role};
 use crate::server::{CARD_FIELDS, Server};
 use quorumscope_engine::base::json::clipped;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::stage::{Card, Hue, MainValue, Row, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_sandbox::Address;
 
@@ -166,9 +166,9 @@ fn first_field(server: &Server) -> Text {
 }
 
 /// The first field of a server, where equal values have one colour; a client's answered requests.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
-    let mut principal = match &run.node(node).role {
-        Role::Server(server) if server.has_failed => Principal::new(t!("error"), Hue::RED, 1.0),
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
+    let mut main_value = match &run.node(node).role {
+        Role::Server(server) if server.has_failed => MainValue::new(t!("error"), Hue::RED, 1.0),
         Role::Server(server) => match server
             .card_fields
             .first()
@@ -178,23 +178,23 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
                 let hash = value
                     .bytes()
                     .fold(0, |sum, it| (sum * 31 + u64::from(it)) % 65_521);
-                Principal::new(
+                MainValue::new(
                     first_field(server),
                     Hue::nth(value.parse().unwrap_or(hash)),
                     1.0,
                 )
             }
-            None if server.received == 0 => Principal::default(),
-            None => Principal::plain(first_field(server)),
+            None if server.received == 0 => MainValue::default(),
+            None => MainValue::plain(first_field(server)),
         },
-        Role::Client(client) => Principal::of_row(answered(client.progress())),
+        Role::Client(client) => MainValue::of_row(answered(client.progress())),
         Role::Service(service) => {
-            Principal::of_row(services::card(run, node, service).rows.swap_remove(1))
+            MainValue::of_row(services::card(run, node, service).rows.swap_remove(1))
         }
     };
-    let short = &mut principal.text.short;
+    let short = &mut main_value.text.short;
     if short.chars().count() > MAX_SHORT {
         *short = short.chars().take(MAX_SHORT - 1).chain(['…']).collect();
     }
-    principal
+    main_value
 }

@@ -4,8 +4,8 @@ use super::{MAX_FACT, Run, unquoted};
 use crate::message::parsed;
 use crate::service::{Exchange, ServiceNode};
 use quorumscope_engine::base::json::clipped;
-use quorumscope_engine::model::protocol::{Facts, NodeId};
-use quorumscope_engine::model::stage::{Card, Row, Text, Tone};
+use quorumscope_engine::drawing::stage::{Card, Row, Text, Tone};
+use quorumscope_engine::model::protocol::{NodeId, StateFields};
 use quorumscope_engine::{t, text};
 use quorumscope_sandbox::Service;
 use serde_json::{Value, json};
@@ -88,7 +88,7 @@ fn exchange(run: &Run<'_>, last: &Exchange) -> Text {
 }
 
 /// All keys and values, for the inspector.
-pub(crate) fn facts(service: &ServiceNode) -> Facts {
+pub(crate) fn facts(service: &ServiceNode) -> StateFields {
     let mut keys = String::new();
     for key in service.store.latest.keys() {
         if keys.len() > MAX_FACT {
@@ -106,7 +106,7 @@ pub(crate) fn facts(service: &ServiceNode) -> Facts {
         (text!("lost writes"), service.store.lost),
     ];
     let counts = counts.into_iter().filter(|(_, count)| *count > 0);
-    let mut facts = Facts::from_iter(counts.map(|(name, count)| (name, count.to_string())));
+    let mut facts = StateFields::from_iter(counts.map(|(name, count)| (name, count.to_string())));
     facts.extend((!keys.is_empty()).then_some((text!("keys"), keys)));
     facts
 }

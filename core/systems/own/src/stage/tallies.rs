@@ -7,7 +7,7 @@ use crate::server::Server;
 use crate::spec::diagnosis::correct_servers;
 use crate::votes::ROUNDS;
 use quorumscope_engine::base::json::clipped;
-use quorumscope_engine::model::stage::{Figure, Text};
+use quorumscope_engine::drawing::stage::{HeadlineMetric, Text};
 use quorumscope_engine::t;
 
 /// The broadcast that the cards show, once the run has had an echo.
@@ -21,11 +21,11 @@ fn shown<'a>(run: &Run<'a>) -> Option<&'a Instance> {
 }
 
 /// The figure that names that broadcast.
-pub(super) fn figure(run: &Run<'_>) -> Option<Figure> {
+pub(super) fn figure(run: &Run<'_>) -> Option<HeadlineMetric> {
     let instance = shown(run)?;
     let id = clipped(&instance.id());
     let sender = clipped(&instance.sender());
-    Some(Figure::new(
+    Some(HeadlineMetric::new(
         t!("votes in broadcast"),
         t!("{id} of {sender}", id, sender),
     ))

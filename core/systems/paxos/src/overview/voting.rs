@@ -3,15 +3,15 @@
 use crate::quorums::Quorums;
 use crate::spec::ACCEPTORS;
 use crate::{Proposal, kinds};
-use quorumscope_engine::declarations::overview::{Subject, Voting};
+use quorumscope_engine::declarations::overview::{VoteSubject, Voting};
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 
 pub(crate) const ALL: &[Voting] = &[
     Voting {
-        subject: Subject::Named(text!("Promises"), |world, it| {
+        subject: VoteSubject::Named(text!("Promises"), |world, it| {
             (
                 Proposal::of(it).ballot.name(&world.scenario().membership),
                 Hue::SLATE,
@@ -21,7 +21,7 @@ pub(crate) const ALL: &[Voting] = &[
         ..Voting::new(&[kinds::PROMISE.name], &[kinds::PREPARE.name])
     },
     Voting {
-        subject: Subject::Named(text!("Acceptances"), |_, it| {
+        subject: VoteSubject::Named(text!("Acceptances"), |_, it| {
             let value = Proposal::of(it).value;
             (value.shown().into(), value.hue())
         }),

@@ -3,12 +3,12 @@
 use crate::Value;
 use crate::spec::{ACCEPTORS, PROPOSERS};
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
-    Args, DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
+    Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::ACTION;
+use quorumscope_engine::primitives::membership::{Membership, NodeFilter};
 use quorumscope_engine::t;
 
 pub(crate) const PROPOSE: Fault = ACTION

@@ -4,10 +4,10 @@ use crate::flaw;
 use crate::quorums::{self, Quorums};
 use crate::spec::{ACCEPTORS, PROPOSERS};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::timeouts::fitting;
 use quorumscope_engine::{declare, t, text};
 

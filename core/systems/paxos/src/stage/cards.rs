@@ -9,8 +9,10 @@ use super::super::spec::properties::Agreement;
 use super::super::{Ballot, Proposal, Value};
 use super::{Run, is_multi, quorums};
 use crate::kinds::KINDS;
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone,
+};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
 
 /// No card shows more slots.
@@ -242,9 +244,9 @@ fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
 
 /// A node's latest value: empty while wanted, half full once proposed or accepted, and full once the
 /// node knows that it is decided.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let of = |value: Value, level| {
-        Principal::new(
+        MainValue::new(
             Text::from(value.shown()).or(short(value)),
             value.hue(),
             level,
@@ -257,7 +259,7 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
                 .next_back()
                 .map(|it| of(it.value, 0.5));
             value.or_else(|| {
-                Some(Principal::new(
+                Some(MainValue::new(
                     written(acceptor.promised()?),
                     Hue::SLATE,
                     0.0,

@@ -1,7 +1,7 @@
 //! The round nodes of Paxos: a proposer's rings of promises and of acceptances, an acceptor's ballot
 //! and value, and what a learner has learned.
 
-use super::cards::{in_ballot, principal, short};
+use super::cards::{in_ballot, main_value, short};
 use super::{Run, is_multi, quorums};
 use crate::acceptor::Acceptor;
 use crate::learner::{Decisions, Learner};
@@ -9,8 +9,10 @@ use crate::message::accepted;
 use crate::node::Role;
 use crate::proposer::Proposer;
 use crate::{Node, Proposal, Value, kinds};
+use quorumscope_engine::drawing::stage::{
+    Cell, Fill, Hue, MainValue, Ring, RingSource, Rings, Text,
+};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Cell, Fill, Hue, Principal, Ring, RingSource, Rings, Text};
 use quorumscope_engine::t;
 
 pub(crate) const RINGS: RingSource<Node> = RingSource {
@@ -25,7 +27,7 @@ fn of_node(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Rings {
         Role::Learner(learner) => of_learner(run, learner),
     };
     if rings.value.hue.is_none() {
-        rings.value = principal(run, node);
+        rings.value = main_value(run, node);
         // A promise alone is no value, so it gives the body no colour.
         if rings.value.level == 0.0 && rings.rounds.is_empty() {
             rings.value.hue = None;
@@ -182,9 +184,9 @@ fn count_of_acceptances(ring: &Ring) -> Text {
     Text::from(text).or(t!("{some} of {all}", some = held, all = needed))
 }
 
-fn body(value: Value, is_decided: bool) -> Principal {
+fn body(value: Value, is_decided: bool) -> MainValue {
     let text = Text::from(value.shown()).or(short(value));
-    Principal::new(text, value.hue(), f32::from(is_decided))
+    MainValue::new(text, value.hue(), f32::from(is_decided))
 }
 
 fn cell(text: Text, value: Value, fill: Fill) -> Cell {

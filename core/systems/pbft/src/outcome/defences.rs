@@ -15,7 +15,7 @@ use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};

@@ -12,7 +12,7 @@ use quorumscope_engine::check::common_properties::AGREEMENT;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -85,9 +85,10 @@ pub(super) async fn explain(
     let first = all
         .clone()
         .rfind(|it| it.label.digest != second.label.digest)?;
-    let kind = match first.stage.min(second.stage) {
-        COMMITTED => "COMMIT",
-        _ => "PREPARE",
+    let kind = if first.stage == COMMITTED && second.stage == COMMITTED {
+        "COMMIT"
+    } else {
+        "PREPARE"
     };
     let mut both = [first, second].map(|it| {
         let (rank, name) = named(past.as_ref(), it.label.digest);
@@ -200,7 +201,9 @@ impl Reader {
         let all = self.certificates.iter();
         let own =
             all.filter(|certificate| (certificate.holder, certificate.label) == (holder, label));
-        let own = own.max_by_key(|certificate| certificate.stage).cloned();
+        let own = own
+            .max_by_key(|certificate| certificate.stage == COMMITTED)
+            .cloned();
         let sent = [COMMITTED, PREPARED].map(|stage| Certificate {
             holder,
             stage,

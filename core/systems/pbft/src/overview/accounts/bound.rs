@@ -9,11 +9,11 @@ use quorumscope_bft::stage::execution;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::common_properties::AGREEMENT;
 use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::declarations::account::{Ending, Step};
+use quorumscope_engine::declarations::account::{AccountStep, Ending};
 use quorumscope_engine::declarations::overview::byzantine_count;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::behaviours::{SILENT, TWO_FACED};
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::{World, issued_requests};
@@ -44,7 +44,7 @@ fn agreement(world: &dyn World) -> Option<&PropertyStatus> {
 }
 
 /// The point: the bound, and then these sentences.
-fn point(world: &dyn World, at: Time, templates: &[&str], fields: Fields<'_>) -> Step {
+fn point(world: &dyn World, at: Time, templates: &[&str], fields: Fields<'_>) -> AccountStep {
     let bound = match (is_within(world), world.scenario().votes().f) {
         (true, _) => {
             text!(
@@ -73,7 +73,7 @@ fn point(world: &dyn World, at: Time, templates: &[&str], fields: Fields<'_>) ->
 }
 
 /// Two honest replicas execute different requests under one number.
-fn split(world: &dyn World) -> Option<Step> {
+fn split(world: &dyn World) -> Option<AccountStep> {
     let witness = agreement(world)?.witnesses.first()?;
     let side = |index| {
         let entry = execution(world.event_log(), witness, index)?;
@@ -98,7 +98,7 @@ fn split(world: &dyn World) -> Option<Step> {
 }
 
 /// The traitors are silent, and the others are no quorum.
-fn stopped(world: &dyn World) -> Option<Step> {
+fn stopped(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let is_stopped = count_of(world, SILENT.name) > 0
         && honest(world).len() < scenario.votes().quorum as usize
@@ -114,7 +114,7 @@ fn stopped(world: &dyn World) -> Option<Step> {
 }
 
 /// Too many traitors have done no harm in this run. It says what they could do.
-fn unguaranteed(world: &dyn World) -> Option<Step> {
+fn unguaranteed(world: &dyn World) -> Option<AccountStep> {
     let sizes = world.scenario().votes();
     let traitors = byzantine_count(world.scenario());
     let template = if honest(world).len() < 2 {
@@ -137,7 +137,7 @@ fn unguaranteed(world: &dyn World) -> Option<Step> {
 }
 
 /// Few enough traitors lie, and it only costs time.
-fn tolerated(world: &dyn World) -> Option<Step> {
+fn tolerated(world: &dyn World) -> Option<AccountStep> {
     let has_lied =
         (world.begun_actions().iter()).any(|action| action.has_acted && !action.has_only_withheld);
     let is_lie = count_of(world, TWO_FACED.name) > 0 && has_lied && world.scenario().clients() > 1;

@@ -8,11 +8,11 @@ use super::reading::{
 use crate::replica::primary;
 use crate::{kinds, rules, spec};
 use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
+use quorumscope_engine::declarations::account::{AccountStep, StepContext, Trigger, WrittenStep};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::{FaultInjection, names};
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::{Label, NodeId};
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::Fields;
 use quorumscope_engine::trace::EventKind;
@@ -25,7 +25,7 @@ const FIRST: NodeId = NodeId(0);
 pub(super) const CRASH: &[WrittenStep] = &[
     WrittenStep::showing(
         Trigger::Action(names::CRASH),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let fields = fields(world).node("primary", FIRST);
             let template = text!("The primary ({primary}) crashes. No other node is told.");
             Some(step(world, at, template, &fields, &[]))
@@ -126,7 +126,7 @@ fn about_late(world: &dyn World) -> Option<Fields<'_>> {
     Some(fields(world).text("request", name(world, late(world)?.op)))
 }
 
-fn unanswered(moment: Moment<'_>) -> Option<Step> {
+fn unanswered(moment: StepContext<'_>) -> Option<AccountStep> {
     let world = moment.world;
     let event = moment.event;
     let at = moment.at;
@@ -139,7 +139,7 @@ fn unanswered(moment: Moment<'_>) -> Option<Step> {
     is_first.then(|| including(step, &[op.client, FIRST]))
 }
 
-fn asks_all(moment: Moment<'_>) -> Option<Step> {
+fn asks_all(moment: StepContext<'_>) -> Option<AccountStep> {
     let world = moment.world;
     let event = moment.event;
     let at = moment.at;
@@ -154,7 +154,10 @@ fn asks_all(moment: Moment<'_>) -> Option<Step> {
 }
 
 /// A step about those who call for the second view before they can hear of another's call.
-fn complaints(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<Step> {
+fn complaints(
+    StepContext { world, at, .. }: StepContext<'_>,
+    template: &str,
+) -> Option<AccountStep> {
     let heard = at + world.scenario().latency.sampled_mean();
     let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
     calls.retain(|call| call.at == at || call.at < heard);
@@ -163,7 +166,7 @@ fn complaints(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<St
     is_waiting.then(|| step(world, at, template, &fields, &calls))
 }
 
-fn takes_over(moment: Moment<'_>, template: &str) -> Option<Step> {
+fn takes_over(moment: StepContext<'_>, template: &str) -> Option<AccountStep> {
     let new_view =
         Sent::by(moment.event, kinds::NEW_VIEW.name).filter(|sent| sent.label.view == 1)?;
     let fields = fields(moment.world).node("who", new_view.from);
@@ -176,7 +179,7 @@ fn takes_over(moment: Moment<'_>, template: &str) -> Option<Step> {
     ))
 }
 
-fn votes_again(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+fn votes_again(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let votes = for_late(world, "prepare", 1)?;
     let running = servers(world, &|node| node != FIRST);
     let fields = about_late(world)?.number("count", running.len() as u64);
@@ -188,7 +191,7 @@ fn votes_again(Moment { world, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// The crash of the primary delays a request by one view change, and loses none.
-pub(super) fn late_reply(world: &dyn World) -> Option<Step> {
+pub(super) fn late_reply(world: &dyn World) -> Option<AccountStep> {
     let request = late(world)?;
     let (usual, usual_views) = without_faults(world, request.op)?;
     let is_cause = !world.node_status(FIRST).up
@@ -207,7 +210,7 @@ pub(super) fn late_reply(world: &dyn World) -> Option<Step> {
 }
 
 /// The first primary ignores a client, whose request is answered only in a later view.
-pub(super) fn censored(world: &dyn World) -> Option<Step> {
+pub(super) fn censored(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let censor = (scenario.script.iter()).find(|action| action.corrupts(FIRST).is_some())?;
     let ignored = (censor.args.node("client"))
@@ -229,7 +232,7 @@ pub(super) fn censored(world: &dyn World) -> Option<Step> {
     (is_cause && is_harmless).then(|| including(point, &servers(world, &|_| true)))
 }
 
-fn healthy_proposal(moment: Moment<'_>) -> Option<Step> {
+fn healthy_proposal(moment: StepContext<'_>) -> Option<AccountStep> {
     let world = moment.world;
     let event = moment.event;
     let at = moment.at;
@@ -241,7 +244,7 @@ fn healthy_proposal(moment: Moment<'_>) -> Option<Step> {
     Some(step(world, at, template, &fields, &[proposal]))
 }
 
-fn timed_votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn timed_votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let template = text!(
         "The backups vote, but their timer allows only {timeout} for PREPARE and COMMIT together."
     );
@@ -250,7 +253,7 @@ fn timed_votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// Nothing is lost and nobody fails, and yet another primary takes over.
-pub(super) fn voted_out(world: &dyn World) -> Option<Step> {
+pub(super) fn voted_out(world: &dyn World) -> Option<AccountStep> {
     let request = late(world).filter(|_| !has_losses(world))?;
     let opened = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
     let views = view_changes(world, request).unwrap_or(0);

@@ -6,9 +6,9 @@ use super::reading::{
 };
 use crate::kinds::{self, PATH};
 use crate::spec::{self, settings};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
+use quorumscope_engine::declarations::account::{AccountStep, StepContext, Trigger, WrittenStep};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::world::{World, issued_requests};
@@ -70,7 +70,11 @@ pub(super) fn is_plain(world: &dyn World) -> bool {
 }
 
 /// A step about all messages of a kind, and about those who send and get them.
-fn phase(Moment { world, at, .. }: Moment<'_>, kind: &str, template: &str) -> Option<Step> {
+fn phase(
+    StepContext { world, at, .. }: StepContext<'_>,
+    kind: &str,
+    template: &str,
+) -> Option<AccountStep> {
     let proposals = sent(world, kinds::PRE_PREPARE.name, &|_| true);
     let &[Sent { from, label, .. }] = &proposals[..] else {
         return None;
@@ -91,7 +95,7 @@ fn phase(Moment { world, at, .. }: Moment<'_>, kind: &str, template: &str) -> Op
 }
 
 /// The price of the normal case. A timeout adds messages that agreement does not need.
-pub(super) fn cost(world: &dyn World) -> Option<Step> {
+pub(super) fn cost(world: &dyn World) -> Option<AccountStep> {
     let mut requests = 0_u64;
     let mut end = None;
     for request in issued_requests(world) {
@@ -112,11 +116,11 @@ pub(super) fn cost(world: &dyn World) -> Option<Step> {
         requests
     );
     (is_normal && count(world, kinds::REQUEST.name) == requests)
-        .then_some(Step::new(end?, sentence))
+        .then_some(AccountStep::new(end?, sentence))
 }
 
 /// The price of the normal case, if some requests share a proposal.
-pub(super) fn batched(world: &dyn World) -> Option<Step> {
+pub(super) fn batched(world: &dyn World) -> Option<AccountStep> {
     let end = cost(world)?.at;
     let requests = issued_requests(world).count() as u64;
     let backups = u64::from(world.scenario().servers()) - 1;
@@ -126,11 +130,11 @@ pub(super) fn batched(world: &dyn World) -> Option<Step> {
         requests,
         rounds
     );
-    (rounds < requests).then_some(Step::new(end, sentence))
+    (rounds < requests).then_some(AccountStep::new(end, sentence))
 }
 
 /// The only timeout that expires is the client's, although nothing is lost.
-pub(super) fn asked_again(world: &dyn World) -> Option<Step> {
+pub(super) fn asked_again(world: &dyn World) -> Option<AccountStep> {
     let timeout = spec::settings(&world.scenario().settings).client_timeout;
     let mut requests = issued_requests(world);
     let late = requests.find(|request| latency(request) >= Some(timeout))?;
@@ -141,5 +145,5 @@ pub(super) fn asked_again(world: &dyn World) -> Option<Step> {
         "No replica is faulty, but the network is slow: a reply takes {time}, so the client times out and asks again.",
         time = duration(latency(late)?)
     );
-    is_needless.then_some(Step::new(late.response?.0, sentence))
+    is_needless.then_some(AccountStep::new(late.response?.0, sentence))
 }

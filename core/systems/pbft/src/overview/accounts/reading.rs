@@ -6,9 +6,9 @@ use crate::spec::{self, settings};
 use crate::stage::batch_name;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::declarations::account::AccountStep;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::{Label, NodeId, Op};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, say};
@@ -209,9 +209,9 @@ pub(super) fn step(
     template: &str,
     fields: &Fields<'_>,
     messages: &[Sent],
-) -> Step {
+) -> AccountStep {
     let rendered = say(template, fields);
-    let mut step = Step::naming(at, rendered.clone());
+    let mut step = AccountStep::naming(at, rendered.clone());
     step.sentence = rendered.counting(&world.scenario().membership, MAX_NAMED);
     for sent in messages {
         step.messages.push(sent.message);
@@ -223,7 +223,7 @@ pub(super) fn step(
 }
 
 /// The same step, also about nodes that its sentence names as a group, such as "the backups".
-pub(super) fn including(mut step: Step, nodes: &[NodeId]) -> Step {
+pub(super) fn including(mut step: AccountStep, nodes: &[NodeId]) -> AccountStep {
     step.nodes.retain(|node| !nodes.contains(node));
     step.nodes.extend(nodes);
     step

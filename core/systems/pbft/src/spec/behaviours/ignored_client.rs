@@ -1,8 +1,9 @@
 //! A Byzantine replica ignores one client and serves the others.
 
 use quorumscope_engine::fault::Behaviour;
-use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::network::ByzantinePlan;
+use quorumscope_engine::primitives::membership::NodeFilter;
 
 pub(super) const IGNORED_CLIENT: Behaviour =
     Behaviour::new("ignored-client", |scope| ByzantinePlan {
