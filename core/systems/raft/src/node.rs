@@ -6,14 +6,14 @@ use crate::server::{self, Server};
 use crate::spec::{self, SPEC, Settings};
 use crate::stage;
 use quorumscope_engine::base::copy_on_write::make_mut;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, RingSource, Staging};
 use quorumscope_engine::model::workload::REQUEST_BYTES;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
 use std::rc::Rc;

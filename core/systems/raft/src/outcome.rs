@@ -1,17 +1,17 @@
 //! Why a run of Raft ended as it did.
 
-use crate::server::WRITTEN;
+use crate::spec::stages::index::WRITTEN;
 use crate::spec::{properties, settings};
 use crate::{Raft, kinds};
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::check::property::{Property, Witness};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Protocol, value_name};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::outcome::explainer::{Electorate, Explainer, Reason, all_servers, fields};
-use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::outcome::figure::{VoteCounts, VoteRow};
 use quorumscope_engine::outcome::timeouts::Timeout;
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -52,7 +52,7 @@ pub(crate) fn electorates(world: &dyn World) -> Vec<Electorate> {
 fn awaited(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let working = (0..scenario.servers()).map(NodeId);
-    let working = working.filter(|node| Condition::of(world, *node).is_correct());
+    let working = working.filter(|node| NodeCondition::of(world, *node).is_correct());
     let term = working
         .clone()
         .map(|node| world.summary(node).round)
@@ -112,7 +112,7 @@ async fn two_leaders(
     world: &dyn World,
     property: &Property,
     leaders: [NodeId; 2],
-) -> Option<VoteTable> {
+) -> Option<VoteCounts> {
     // Each vote is a term, a voter and a candidate.
     let mut granted = BTreeSet::new();
     let mut counted = Vec::new();
@@ -150,7 +150,7 @@ async fn two_leaders(
     };
     let heading = t!("Votes in term {term}, from", term);
     let rows = vec![row(0)?, row(1)?];
-    Some(VoteTable::new(world, heading, names.into(), rows))
+    Some(VoteCounts::new(world, heading, names.into(), rows))
 }
 
 /// The servers that had stored or acknowledged each of two entries that were applied at one index.
@@ -159,7 +159,7 @@ async fn two_entries(
     property: &Property,
     appliers: [NodeId; 2],
     index: u64,
-) -> Option<VoteTable> {
+) -> Option<VoteCounts> {
     let mut stored: Vec<(u64, NodeId)> = Vec::new();
     let mut applied: Vec<(NodeId, Label, String, Vec<NodeId>)> = Vec::new();
     read_until_violated(world, property, |event| match &event.kind {
@@ -213,7 +213,7 @@ async fn two_entries(
     };
     let heading = t!("Index {index}, stored or acknowledged by", index);
     let rows = vec![row(0), row(1)];
-    Some(VoteTable::new(
+    Some(VoteCounts::new(
         world,
         heading,
         both.map(|it| it.2).into(),

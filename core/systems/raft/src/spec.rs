@@ -9,14 +9,14 @@ pub(crate) mod stages;
 use super::server::snapshot;
 use super::{Raft, kinds, rules, stage};
 pub(super) use metrics::ALL as METRICS;
+use quorumscope_engine::drawing::illustration::NodePanel;
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::decision::Decision;
-use quorumscope_engine::model::illustration::NodePanel;
-use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Uses, Words};
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::model::workload::{
     ARRIVALS, CONCURRENCY, GAP, KEYS, RATE, READS, REQUEST_BYTES, REQUESTS, ZIPF,
 };
+use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::text;
 pub use settings::Settings;
 pub(super) use settings::{Reads, read as settings};

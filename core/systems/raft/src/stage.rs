@@ -11,9 +11,9 @@ mod state;
 use super::Raft;
 use super::server::Server;
 use crate::spec::settings;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{Observer, Staging};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::shared::stage::{followed, ring};
 pub(crate) use rings::RINGS;
 
@@ -31,7 +31,7 @@ pub(crate) const OPENING: Opening = Opening {
     speed: Some(70.0),
     thumbnail_ms: 1160,
     // The stage has the logs already, so the chart below it is that of the terms.
-    panel: Panel::Chart(1),
+    panel: OpeningPanel::Chart(1),
     settings: &[
         "servers",
         "loss",

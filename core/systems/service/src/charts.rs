@@ -11,16 +11,16 @@ use super::stage::recent_rates;
 use super::{BALANCERS, PROVIDERS, SERVERS};
 pub(crate) use availability::PARALLEL;
 use quorumscope_engine::declarations::chart::{
-    Axis, Bars, Chart, Head, Key, Look, Plot, Shape, Source,
+    Axis, Bars, Chart, ChartShape, ChartSource, Head, Key, Look, Plot,
 };
 use quorumscope_engine::declarations::closed_form::{ClosedForm, is_ideal};
 use quorumscope_engine::declarations::common_charts::{AVERAGED_RATES, UPTIME, latencies};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload::{Arrivals, Workload};
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
@@ -39,8 +39,8 @@ pub(super) const ALL: &[&Chart] = &[
 ];
 
 /// The load chart. Until the run is over, its caption has the rates that the stage shows.
-const RATES: Chart = AVERAGED_RATES.plot(Source::Run(|world| {
-    let Source::Run(plot) = AVERAGED_RATES.plot else {
+const RATES: Chart = AVERAGED_RATES.plot(ChartSource::Run(|world| {
+    let ChartSource::Run(plot) = AVERAGED_RATES.plot else {
         unreachable!("the load chart plots one run");
     };
     let plot = plot(world);
@@ -50,7 +50,7 @@ const RATES: Chart = AVERAGED_RATES.plot(Source::Run(|world| {
     }
 }));
 
-const QUEUES: Chart = Chart::new("queues", Source::Run(queues))
+const QUEUES: Chart = Chart::new("queues", ChartSource::Run(queues))
     .title("Queues")
     .question("Where do requests wait?");
 
@@ -88,7 +88,7 @@ fn queues(world: &dyn World) -> Plot {
     let rows: Vec<_> = (0..membership.servers()).map(NodeId).map(row).collect();
     Plot {
         caption: describe(&rows),
-        shape: Shape::Bars(Bars {
+        shape: ChartShape::Bars(Bars {
             axis: Axis {
                 title: text!("requests"),
                 unit: Unit::Count,
@@ -115,7 +115,7 @@ fn describe(rows: &[(Head, Vec<f64>)]) -> String {
 }
 
 const LATENCIES: Chart =
-    quorumscope_engine::declarations::common_charts::LATENCIES.plot(Source::Run(|world| {
+    quorumscope_engine::declarations::common_charts::LATENCIES.plot(ChartSource::Run(|world| {
         match QueueModel::of(world.scenario()) {
             Some(model) => latencies(world, Some((model.name, &|ms| model.tail_probability(ms)))),
             None => latencies(world, None),

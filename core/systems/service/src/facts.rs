@@ -2,8 +2,8 @@
 
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.

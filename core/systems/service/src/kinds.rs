@@ -1,10 +1,10 @@
 //! The message kinds of the load-balanced service, as the page, reports and narration name them.
 
 use crate::stage::{FIRST, ROUTINE, UPDATE};
+use quorumscope_engine::drawing::shape;
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::About::{Request, View};
 use quorumscope_engine::model::protocol::Kind;
-use quorumscope_engine::model::shape;
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::{declare, t, text};
 
 /// The message kinds of the normal case, with one load balancer [10].

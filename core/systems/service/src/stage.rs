@@ -13,12 +13,12 @@ use super::balancer::Policy;
 use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
 use crate::spec::settings::{ATTEMPTS, POLICY, QUEUE, TIMEOUT_MS};
 pub(super) use headline::recent_rates;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Hue, Link, MessageLabel, Observer,
-    Principal, Slot, Staging, Text, Tone,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Hue, Link, MainValue, MessageLabel,
+    Observer, Slot, Staging, Text, Tone,
 };
+use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
 pub(super) use uptime::outages;
@@ -38,7 +38,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("scaling"),
     speed: Some(100.0),
     thumbnail_ms: 1290,
-    panel: Panel::Chart(1),
+    panel: OpeningPanel::Chart(1),
     settings: &[
         "servers",
         "rate_per_s",
@@ -224,11 +224,15 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
             (..2, false) => MessageLabel::new(t!("dispatch")),
             (attempt, false) => request(attempt),
         },
-        Msg::Result { degraded, .. } | Msg::Response { degraded, .. } => match degraded {
-            true => coloured(t(text!("card" | "fallback")), Hue::YELLOW),
-            false if matches!(msg, Msg::Result { .. }) => MessageLabel::new(t!("result")),
-            false => MessageLabel::new(t!("response")),
-        },
+        Msg::Result { degraded, .. } | Msg::Response { degraded, .. } => {
+            if degraded {
+                coloured(t(text!("card" | "fallback")), Hue::YELLOW)
+            } else if matches!(msg, Msg::Result { .. }) {
+                MessageLabel::new(t!("result"))
+            } else {
+                MessageLabel::new(t!("response"))
+            }
+        }
         Msg::Probe { .. } => MessageLabel::faint(default_label().text),
         Msg::Alive { .. } => MessageLabel::faint(t(text!("card" | "healthy"))),
         Msg::Call { .. } => MessageLabel::new(default_label().text.or(t(text!("card" | "call")))),
@@ -240,16 +244,16 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
 }
 
 /// The load of a machine, and what a client waits for.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     match run.node(node) {
-        Service::Balancer(state) => balancer::principal(run, state),
-        Service::Server(state) => machines::principal(run, node, state),
+        Service::Balancer(state) => balancer::main_value(run, state),
+        Service::Server(state) => machines::main_value(run, node, state),
         Service::Provider(state) => {
             machines::filled(run, state.cores.waiting.len(), state.cores.busy(), None)
         }
         Service::Client(client) => match client.pending_count() {
-            0 => Principal::plain(clients::served(&client.stats)),
-            count => Principal::new(clients::waiting(count), FIRST, 0.0),
+            0 => MainValue::plain(clients::served(&client.stats)),
+            count => MainValue::new(clients::waiting(count), FIRST, 0.0),
         },
     }
 }

@@ -6,10 +6,10 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{audit, declare, t};
 

@@ -7,12 +7,12 @@ use crate::kinds::{self, KINDS};
 use crate::replica::Replica;
 use crate::replica::log::{Slot, Stage};
 use crate::spec::stages::index::PREPARED;
-use quorumscope_bft::stage::{batch_hue, client_card, client_principal, vote_gauge};
+use quorumscope_bft::stage::{batch_hue, client_card, client_main_value, vote_gauge};
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::model::protocol::{Claim, NodeId, Op, value_name};
-use quorumscope_engine::model::stage::{
-    Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone, duration,
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone, duration,
 };
+use quorumscope_engine::model::protocol::{Claim, NodeId, Op, value_name};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 
@@ -29,13 +29,13 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
 
 /// The request in the slot that a replica works on, or else in its last: empty once proposed, half
 /// full once prepared, and full once committed.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let Pbft::Replica(replica) = run.node(node) else {
-        return client_principal(run.world, node);
+        return client_main_value(run.world, node);
     };
     if !replica.active && !has_caught_up(replica) {
         let text = Text::from(t!("view change")).or(t!("view {view}", view = replica.view));
-        return Principal::plain(text.toned(Tone::Warn));
+        return MainValue::plain(text.toned(Tone::Warn));
     }
     let of_slot = |sequence| {
         let slot = replica.log.get(sequence)?;
@@ -44,14 +44,14 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
             (_, Some((_, batch))) if slot.stage == Stage::PrePrepared => (batch, 0.0),
             (_, accepted) => (&accepted.as_ref()?.1, 0.5),
         };
-        Some(Principal::new(
+        Some(MainValue::new(
             request_name(run, batch),
             batch_hue(run.world, batch),
             level,
         ))
     };
     let last = replica.last_executed;
-    let checkpoint = || (last > 0).then(|| Principal::new(checkpoint_name(last), Hue::SLATE, 1.0));
+    let checkpoint = || (last > 0).then(|| MainValue::new(checkpoint_name(last), Hue::SLATE, 1.0));
     of_slot(last + 1)
         .or_else(|| of_slot(last))
         .or_else(checkpoint)

@@ -4,9 +4,9 @@ use super::Run;
 use crate::Pbft;
 use crate::replica::{Replica, primary};
 use quorumscope_engine::analysis::voters::no_quorum;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::{Headline, HeadlineMetric, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone};
 use quorumscope_engine::shared::stage::{Connectivity, followed};
 use quorumscope_engine::t;
 
@@ -60,9 +60,9 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(title).or("pBFT"),
         figures: vec![
-            Figure::new(t!("view"), shown),
-            Figure::new(t!("executed"), executed.to_string()),
-            Figure::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
+            HeadlineMetric::new(t!("view"), shown),
+            HeadlineMetric::new(t!("executed"), executed.to_string()),
+            HeadlineMetric::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
         ],
         alert: stall(run, replicas[primary(view, all).index()], next),
     }
@@ -97,7 +97,7 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
     let name = membership.short(id);
     let correct = || {
         let statuses = replicas.iter().map(|node| world.node_status(*node));
-        statuses.filter(Condition::runs_program).count()
+        statuses.filter(NodeCondition::runs_program).count()
     };
     let full = if waiting == 0 {
         return None;

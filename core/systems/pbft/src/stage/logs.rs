@@ -6,7 +6,7 @@ use crate::message::{NewView, ViewChange};
 use quorumscope_bft::stage::ranked;
 use quorumscope_engine::audit::{Audit, Statement};
 use quorumscope_engine::declarations::log_format::LogFormat;
-use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 

@@ -10,8 +10,8 @@ use crate::{Pbft, kinds};
 use quorumscope_bft::stage::rings::{
     executed_earlier, having_executed, of_client, with_cells, working_on,
 };
+use quorumscope_engine::drawing::stage::{Ring, RingSource, Rings};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Ring, RingSource, Rings};
 
 /// How many unexecuted entries the log beside a replica shows. The rest of it are executed ones.
 const AHEAD: u64 = 2;

@@ -1,9 +1,9 @@
 //! Tests that pBFT's node cards, message labels and headline figures match the simulation state.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::drawing::stage::{Fill, Row};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::model::stage::{Fill, Row};
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::replicas;
@@ -130,7 +130,7 @@ fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
 
 #[test]
 fn the_opening_is_the_default_run_and_its_still_frame_has_votes_in_flight() {
-    let opening = Opening::of("pbft");
+    let opening = registry::system("pbft").opening();
     assert_eq!(opening.preset, None);
     let world = at("normal-case", opening.thumbnail_ms);
     assert!(labels(world.as_ref()).contains(&"PREPARE m1".into()));

@@ -1,13 +1,13 @@
 //! The logs of all servers side by side.
 
 use crate::stage::logs::grid;
-use quorumscope_engine::declarations::chart::{Chart, Head, Logs, Plot, Shape, Source};
-use quorumscope_engine::model::illustration::{Log, LogGrid, LogRow};
+use quorumscope_engine::declarations::chart::{Chart, ChartShape, ChartSource, Head, Logs, Plot};
+use quorumscope_engine::drawing::illustration::{Log, LogGrid, LogRow};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const LOGS: Chart = Chart::new("logs", Source::Run(plot))
+pub(super) const LOGS: Chart = Chart::new("logs", ChartSource::Run(plot))
     .title("Logs")
     .question("Which entries does each server store, and which are committed?");
 
@@ -49,7 +49,7 @@ fn plot(world: &dyn World) -> Plot {
                 last
             ),
         },
-        shape: Shape::Logs(Logs {
+        shape: ChartShape::Logs(Logs {
             of: (text!("index"), text!("term")),
             first,
             count,

@@ -2,16 +2,16 @@
 
 use crate::kinds;
 use crate::outcome::electorates;
-use quorumscope_engine::declarations::overview::{Subject, Vote, Voting};
+use quorumscope_engine::declarations::overview::{Vote, VoteSubject, Voting};
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::trace::{Event, EventKind, event_index};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
 pub(crate) const ALL: &[Voting] = &[
     Voting {
-        subject: Subject::Named(text!("Votes"), |world, it| {
+        subject: VoteSubject::Named(text!("Votes"), |world, it| {
             let candidate = world.scenario().membership.short(NodeId(it.digest as u16));
             (candidate, Hue::nth(it.view.into()))
         }),
@@ -20,7 +20,7 @@ pub(crate) const ALL: &[Voting] = &[
         ..Voting::new(&[kinds::VOTE.name], &[kinds::REQUEST_VOTE.name])
     },
     Voting {
-        subject: Subject::Named(text!("Copies"), |_, it| {
+        subject: VoteSubject::Named(text!("Copies"), |_, it| {
             (
                 t!("entry {index}", index = it.sequence),
                 Hue::nth(it.view.into()),

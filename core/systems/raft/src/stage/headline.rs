@@ -5,8 +5,8 @@ use crate::outcome::electorates;
 use crate::server::Server;
 use crate::server::members::Configuration;
 use quorumscope_engine::analysis::voters::{lacks_quorum, shortage};
+use quorumscope_engine::drawing::stage::{Headline, HeadlineMetric, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Figure, Headline, Text};
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
 
@@ -22,8 +22,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let mut headline = Headline {
         title: Text::from(t!("Raft consensus")).or("Raft"),
         figures: vec![
-            Figure::new(t!("term"), term.to_string()),
-            Figure::new(t!("commit index"), commit.to_string()),
+            HeadlineMetric::new(t!("term"), term.to_string()),
+            HeadlineMetric::new(t!("commit index"), commit.to_string()),
         ],
         alert: None,
     };
@@ -40,18 +40,18 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
 }
 
 /// The quorum; during joint consensus, that of each configuration.
-fn quorum(members: &Configuration) -> Figure {
+fn quorum(members: &Configuration) -> HeadlineMetric {
     let of = |group: &[NodeId]| {
         let needed = members.quorum_size(group);
         let all = group.len();
         t!("{needed} of {all}", needed, all)
     };
     match &members.next {
-        Some(next) => Figure::new(
+        Some(next) => HeadlineMetric::new(
             t!("joint quorum"),
             format!("{} + {}", of(&members.current), of(next)),
         ),
-        None => Figure::new(t!("quorum"), of(&members.current)),
+        None => HeadlineMetric::new(t!("quorum"), of(&members.current)),
     }
 }
 

@@ -4,8 +4,8 @@ use super::Run;
 use crate::message::{AppendEntries, Msg, RequestVoteReply};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
 use quorumscope_engine::check::consistency::value_of;
+use quorumscope_engine::drawing::stage::{Hue, MessageLabel, Text};
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::stage::{Hue, MessageLabel, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 

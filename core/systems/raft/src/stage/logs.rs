@@ -5,7 +5,7 @@ use crate::Raft;
 use crate::server::Server;
 use crate::server::log::Entry;
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::model::illustration::{Log, LogGrid, LogRow, Record};
+use quorumscope_engine::drawing::illustration::{Log, LogGrid, LogRow, Record};
 use quorumscope_engine::model::protocol::{NodeId, value_name};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;

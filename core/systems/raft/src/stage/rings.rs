@@ -10,8 +10,8 @@ use crate::server::leader::LeaderState;
 use crate::server::{Role, Server};
 use crate::{Raft, kinds, term_label};
 use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::drawing::stage::{Hue, MainValue, Ring, RingSource, Rings, Text};
 use quorumscope_engine::model::protocol::{Kind, Label, NodeId, Op, Voters};
-use quorumscope_engine::model::stage::{Hue, Principal, Ring, RingSource, Rings, Text};
 use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
@@ -54,7 +54,7 @@ pub(super) fn of_server(run: &Run<'_>, server: &Server) -> Rings {
         }
         Role::Follower if !server.is_member() => {
             rings.heading = Text::from(capital(t!("not a member"))).or(t!("Outside"));
-            rings.value = Principal::default();
+            rings.value = MainValue::default();
         }
         Role::Follower => {
             // Once the election has a winner, the vote no longer matters.
@@ -70,14 +70,14 @@ pub(super) fn of_server(run: &Run<'_>, server: &Server) -> Rings {
 
 /// Returns the colour of a server's term, which is solid while its log ends in a committed entry of
 /// that term.
-fn value(server: &Server) -> Principal {
+fn value(server: &Server) -> MainValue {
     let term = server.term;
     if term == 0 {
-        return Principal::default();
+        return MainValue::default();
     }
     let log = &server.log;
     let is_committed = log.last_term() == term && log.last_index() <= server.commit_index;
-    Principal::new("", Hue::nth(term.into()), f32::from(is_committed))
+    MainValue::new("", Hue::nth(term.into()), f32::from(is_committed))
 }
 
 /// Returns an empty ring for the quorum of one configuration, in the colour of its term.

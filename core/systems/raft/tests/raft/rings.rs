@@ -1,8 +1,8 @@
 //! Tests that Raft's rings count what the trace shows, and that its grid holds the servers' logs.
 
-use quorumscope_engine::model::illustration::NodePanel;
+use quorumscope_engine::drawing::illustration::NodePanel;
+use quorumscope_engine::drawing::stage::Rings;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::model::stage::Rings;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 use quorumscope_raft::SPEC;

@@ -1,7 +1,7 @@
 //! Tests that Raft's node cards, message labels and headline figures match the simulation state.
 
-use quorumscope_engine::declarations::opening::Opening;
-use quorumscope_engine::model::stage::{Fill, Hue, Row};
+use quorumscope_engine::drawing::stage::{Fill, Hue, Row};
+use quorumscope_engine::registry;
 use quorumscope_testkit::inspect::card;
 use quorumscope_testkit::replicas;
 use quorumscope_testkit::stage::{alert, at, slots, watch};
@@ -164,7 +164,7 @@ fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
 
 #[test]
 fn the_opening_elects_a_leader_and_commits_an_entry_within_ten_seconds() {
-    let opening = Opening::of("raft");
+    let opening = registry::system("raft").opening();
     let world = at(
         opening.preset.unwrap(),
         (opening.speed.unwrap() * 10.0) as u64,

@@ -4,18 +4,18 @@ use crate::spec::RENTED;
 use crate::{SERVERS, Service};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::chart::{
-    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, step,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Key, Look, Plot, Stroke, step,
 };
 use quorumscope_engine::declarations::metric::{Unit, issued_requests};
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const LATENCY: Chart = Chart::new("latency-over-time", Source::Run(latency))
+pub(super) const LATENCY: Chart = Chart::new("latency-over-time", ChartSource::Run(latency))
     .title(text!("Latency over time"))
     .question(text!("When are responses slow?"));
 
-pub(super) const RENTED_SERVERS: Chart = Chart::new("rented", Source::Run(rented))
+pub(super) const RENTED_SERVERS: Chart = Chart::new("rented", ChartSource::Run(rented))
     .title(text!("Rented servers"))
     .question(text!("How many servers are billed?"));
 
@@ -23,10 +23,10 @@ pub(super) const RENTED_SERVERS: Chart = Chart::new("rented", Source::Run(rented
 const MAX_POINTS: u64 = 200;
 
 /// One curve over the time of the run.
-fn curve(name: &'static str, y: Axis, stroke: Stroke, points: Vec<(f64, f64)>) -> Shape {
+fn curve(name: &'static str, y: Axis, stroke: Stroke, points: Vec<(f64, f64)>) -> ChartShape {
     let style = Look::Main;
     let key = Key { name, style };
-    Shape::Curves(Curves {
+    ChartShape::Curves(Curves {
         x: Axis {
             title: text!("time"),
             unit: Unit::Ms,

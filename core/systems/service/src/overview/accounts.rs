@@ -8,30 +8,30 @@ use crate::spec::settings;
 use crate::{BALANCERS, PROVIDERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::{Step, Written};
+use quorumscope_engine::declarations::account::{AccountStep, WrittenAccount};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::world::{World, issued_requests};
 
-pub(crate) const ACCOUNTS: &[Written] = &[
-    Written::new(&["one-image"], &[image])
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
+    WrittenAccount::new(&["one-image"], &[image])
         .given(is_faultless)
         .after(steps::IMAGE),
-    Written::new(&["one-request"], &[round_trip])
+    WrittenAccount::new(&["one-request"], &[round_trip])
         .given(is_faultless)
         .after(steps::ROUND_TRIP)
         .concluding(),
-    Written::new(&["pick-a-machine"], &[one_user])
+    WrittenAccount::new(&["pick-a-machine"], &[one_user])
         .given(is_faultless)
         .after(steps::ONE_USER),
-    Written::new(&["network-outage"], &[outage])
+    WrittenAccount::new(&["network-outage"], &[outage])
         .given(is_plain)
         .after(steps::OUTAGE),
-    Written::new(&["often-or-seldom"], &[two_servers])
+    WrittenAccount::new(&["often-or-seldom"], &[two_servers])
         .after(steps::TWO_SERVERS)
         .given(is_plain)
         .concluding(),
@@ -58,7 +58,7 @@ pub(super) fn last_arrival(world: &dyn World) -> Option<Time> {
 }
 
 /// A single request, straight to its server.
-fn round_trip(world: &dyn World) -> Option<Step> {
+fn round_trip(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let Latency::Constant(latency) = scenario.latency else {
         return None;
@@ -73,11 +73,11 @@ fn round_trip(world: &dyn World) -> Option<Step> {
     );
     let is_direct =
         requests.asked == 1 && world.stats().total_sent() == 2 && !scenario.has_message_costs();
-    is_direct.then_some(Step::new(issued + wait, sentence))
+    is_direct.then_some(AccountStep::new(issued + wait, sentence))
 }
 
 /// What the user of a single request sees of several machines.
-fn image(world: &dyn World) -> Option<Step> {
+fn image(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let requests = Requests::of(world);
     let machines = scenario.membership.count(SERVERS) + scenario.membership.count(BALANCERS);
@@ -94,11 +94,11 @@ fn image(world: &dyn World) -> Option<Step> {
     };
     let is_apt =
         (requests.asked, requests.answered) == (1, 1) && scenario.membership.count(SERVERS) > 2;
-    is_apt.then_some(Step::new(requests.last_response?, sentence))
+    is_apt.then_some(AccountStep::new(requests.last_response?, sentence))
 }
 
 /// One client with work for several servers, which it names or leaves to the system.
-fn one_user(world: &dyn World) -> Option<Step> {
+fn one_user(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let own = settings(&scenario.settings, &scenario.membership);
     let servers = scenario.membership.count(SERVERS);
@@ -115,23 +115,25 @@ fn one_user(world: &dyn World) -> Option<Step> {
         asked, answered, ..
     } = Requests::of(world);
     let is_shared = answered == asked && asked >= servers.into() && own.scale_every.is_none();
-    let sentence = match own.by_name {
-        true => t!(
+    let sentence = if own.by_name {
+        t!(
             "As in a network operating system, the client names its server. {idle:One other stays|# others stay} idle, and {failed:one request has|# requests have} failed.",
             idle = servers - 1,
             failed
-        ),
-        false if is_shared => t!(
+        )
+    } else if is_shared {
+        t!(
             "As in a distributed operating system, the system picks the servers. All {servers} share the work, and no request fails.",
             servers
-        ),
-        false => return None,
+        )
+    } else {
+        return None;
     };
-    Some(Step::new(at, sentence))
+    Some(AccountStep::new(at, sentence))
 }
 
 /// The last moment of a partition that lets no request through.
-fn outage(world: &dyn World) -> Option<Step> {
+fn outage(world: &dyn World) -> Option<AccountStep> {
     let (from, to) = match &world.scenario().script[..] {
         [action] if action.fault.name == names::PARTITION => (action.at, action.until?),
         _ => return None,
@@ -146,11 +148,11 @@ fn outage(world: &dyn World) -> Option<Step> {
     let mut meanwhile = issued_requests(world).filter(|request| request.at >= from);
     let is_total = !meanwhile.any(|request| request.response.is_some_and(|(end, _)| end < to));
     let is_cause = is_total && failed > 0 && failed_by(world, from) == 0 && to <= world.now();
-    is_cause.then_some(Step::new(at, sentence))
+    is_cause.then_some(AccountStep::new(at, sentence))
 }
 
 /// The availability and the reliability of two servers that each have their own clients, and crash.
-fn two_servers(world: &dyn World) -> Option<Step> {
+fn two_servers(world: &dyn World) -> Option<AccountStep> {
     let membership = &world.scenario().membership;
     let has_other_faults = (world.scenario().script.iter()).any(|action| {
         !matches!(
@@ -183,7 +185,7 @@ fn two_servers(world: &dyn World) -> Option<Step> {
         });
         Vec::from_iter(sentences).join(" ")
     });
-    Some(Step::new(at, sentence))
+    Some(AccountStep::new(at, sentence))
 }
 
 /// How a server has fared so far.

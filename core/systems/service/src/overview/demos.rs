@@ -10,13 +10,13 @@ use crate::{BALANCERS, PROVIDERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::condition::Struck;
-use quorumscope_engine::declarations::account::{Step, Trigger, WrittenStep};
+use quorumscope_engine::declarations::account::{AccountStep, Trigger, WrittenStep};
 use quorumscope_engine::declarations::demo::Demo;
 use quorumscope_engine::declarations::experiment::{Experiment, is_under_way, on_spare};
 use quorumscope_engine::declarations::metric::Metric;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::{World, issued_requests};
@@ -55,9 +55,9 @@ const fn first_request(speed: u32) -> WrittenStep {
 /// A demo's point: a timeout that is too short, since it hides all else, or else the `conclusion`.
 /// Without a fault, its instant is one at which the servers still work: at the end
 /// of the run, every queue is empty.
-fn point(world: &dyn World, conclusion: fn(&dyn World) -> Option<String>) -> Option<Step> {
+fn point(world: &dyn World, conclusion: fn(&dyn World) -> Option<String>) -> Option<AccountStep> {
     let outcome = short_timeout(world).or_else(|| conclusion(world))?;
-    let mut point = Step::closing(world, &outcome);
+    let mut point = AccountStep::closing(world, &outcome);
     if world.scenario().script.is_empty() {
         let failures = issued_requests(world).filter_map(|request| Some(request.failed?.0));
         point.at = failures.fold(last_arrival(world)?, Time::max);

@@ -2,9 +2,9 @@
 
 use crate::spec::settings;
 use litemap::LiteMap;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::protocol::{DiskState, NodeId, Op};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::numbers::SequenceSet;
 use quorumscope_engine::t;
 use std::collections::VecDeque;

@@ -4,9 +4,9 @@ use super::super::balancer::Policy;
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
 use super::settings::{self, Settings};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::parameter::{Args, NodeFilter};
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::workload::{Arrivals, ServiceTime, WORK, Workload};
+use quorumscope_engine::primitives::membership::{Membership, NodeFilter};
 use quorumscope_engine::t;
 
 /// The demand on a service and its capacity.

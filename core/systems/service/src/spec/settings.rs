@@ -7,10 +7,10 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::needs::Condition::On;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{declare, t, text};
 use std::rc::Rc;
 

@@ -4,8 +4,10 @@ use super::super::balancer::{Balancer, Policy, Rotation};
 use super::super::{BALANCERS, SERVERS, SPEC};
 use super::machines::{filled, load};
 use super::{MAX_CELLS, Run, queue, request_cell, settings};
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone,
+};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::{t, text};
 
 /// The load balancer's card labels servers by name only if there are at most this many.
@@ -104,13 +106,13 @@ fn health(run: &Run<'_>, balancer: &Balancer) -> Text {
 }
 
 /// Its central queue, or else the servers in rotation if that can change.
-pub(super) fn principal(run: &Run<'_>, balancer: &Balancer) -> Principal {
+pub(super) fn main_value(run: &Run<'_>, balancer: &Balancer) -> MainValue {
     let settings = settings(run);
     match balancer.queue.len() {
         length @ 1.. => filled(run, length, 0, settings.queue),
         _ if settings.by_name || settings.scale_every.is_none() && settings.probe.is_none() => {
-            Principal::default()
+            MainValue::default()
         }
-        _ => Principal::plain(health(run, balancer)),
+        _ => MainValue::plain(health(run, balancer)),
     }
 }

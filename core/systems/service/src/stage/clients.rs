@@ -4,8 +4,8 @@ use super::super::Service;
 use super::super::client::{Count, Stats};
 use super::{Run, per_second, settings};
 use quorumscope_engine::declarations::common_charts::LoadPeriod;
+use quorumscope_engine::drawing::stage::{Card, Row, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Row, Text, Tone};
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::{t, text};
 

@@ -4,8 +4,8 @@ use super::super::server::{Breaker, Server, Task};
 use super::super::{PROVIDERS, SERVERS, Service, provider::Provider};
 use super::{MAX_CELLS, Run, queue, queue_cell, request_cell, settings};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::drawing::stage::{Card, Cell, Cells, Hue, MainValue, Row, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::{t, text};
 
@@ -232,15 +232,15 @@ pub(super) fn activity(run: &Run<'_>, node: NodeId, server: &Server) -> Text {
     }
 }
 
-pub(super) fn principal(run: &Run<'_>, node: NodeId, server: &Server) -> Principal {
-    let mut principal = filled(
+pub(super) fn main_value(run: &Run<'_>, node: NodeId, server: &Server) -> MainValue {
+    let mut main_value = filled(
         run,
         server.cores.waiting.len(),
         server.cores.busy(),
         settings(run).queue,
     );
-    principal.text = tripped_breaker(run, server).unwrap_or_else(|| activity(run, node, server));
-    principal
+    main_value.text = tripped_breaker(run, server).unwrap_or_else(|| activity(run, node, server));
+    main_value
 }
 
 /// A load: busy cores fill one half, and the queue the other. A long or full queue is red.
@@ -249,14 +249,14 @@ pub(super) fn filled(
     length: usize,
     busy: usize,
     capacity: Option<u32>,
-) -> Principal {
+) -> MainValue {
     let text = load(length, busy, capacity);
     match text.tone {
-        Tone::Plain => Principal::plain(text),
-        Tone::Bad => Principal::new(text, Hue::RED, 1.0),
+        Tone::Plain => MainValue::plain(text),
+        Tone::Bad => MainValue::new(text, Hue::RED, 1.0),
         _ => {
             let cores = busy as f32 / f32::from(settings(run).cores);
-            Principal::new(
+            MainValue::new(
                 text,
                 super::FIRST,
                 cores.min(1.0).midpoint(length as f32 / LONG_QUEUE as f32),

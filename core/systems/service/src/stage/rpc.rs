@@ -4,8 +4,8 @@ use super::super::Service;
 use super::super::server::{Procedure, Server, Storage};
 use super::clients::Traffic;
 use super::{Run, settings};
+use quorumscope_engine::drawing::stage::{HeadlineMetric, Row, Text};
 use quorumscope_engine::model::protocol::{DiskState, NodeId, Op};
-use quorumscope_engine::model::stage::{Figure, Row, Text};
 use quorumscope_engine::t;
 
 /// A call as a program would write it, such as `add(10)`; `None` without a procedure.
@@ -62,7 +62,7 @@ pub(super) fn title(run: &Run<'_>) -> Text {
 }
 
 /// The headline's figures, which compare calls with executions.
-pub(super) fn figures(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Vec<Figure> {
+pub(super) fn figures(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Vec<HeadlineMetric> {
     let calls: usize = clients
         .iter()
         .map(|node| run.world.request_count(*node))
@@ -74,9 +74,9 @@ pub(super) fn figures(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> V
     let number = |count: u64| Text::from(count.to_string());
     let failed = traffic.total.failed;
     vec![
-        Figure::new(t!("calls made"), number(calls as u64)),
-        Figure::new(t!("executions"), number(executions.sum()).observed()),
-        Figure::new(t!("retries"), number(traffic.total.retries)),
-        Figure::new(t!("failed"), number(failed).bad_if(failed > 0)),
+        HeadlineMetric::new(t!("calls made"), number(calls as u64)),
+        HeadlineMetric::new(t!("executions"), number(executions.sum()).observed()),
+        HeadlineMetric::new(t!("retries"), number(traffic.total.retries)),
+        HeadlineMetric::new(t!("failed"), number(failed).bad_if(failed > 0)),
     ]
 }

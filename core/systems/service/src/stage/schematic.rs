@@ -8,9 +8,11 @@ use crate::cores::Cores;
 use crate::server::{Breaker, Server, Task};
 use crate::{PROVIDERS, SERVERS, Service, Timer};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::drawing::schematic::{
+    ClientResults, RequestEnding, ServiceMachine, ServiceQueues,
+};
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::schematic::{Ending, Machine, Queues, Results};
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::t;
 use quorumscope_engine::world::{InFlight, World};
@@ -21,7 +23,7 @@ const MAX_CORES: u16 = 32;
 const MAX_CLIENTS: u16 = 64;
 
 /// Remote procedure calls keep their cards, since their subject is the server's state.
-pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Queues> {
+pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<ServiceQueues> {
     let run = &Run::of(world)?;
     let membership = run.membership();
     let settings = settings(run);
@@ -33,7 +35,7 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Queues> {
     {
         return None;
     }
-    let mut queues = Queues::default();
+    let mut queues = ServiceQueues::default();
     let omits_queues = needs_no_queue(run);
     let planned = world.scenario().workload.number(REQUESTS.name).unwrap_or(0);
     queues.kept = (planned as usize).min(MAX_COMPLETED);
@@ -126,9 +128,9 @@ fn request_hue(run: &Run<'_>, op: Op, is_repeated: bool) -> Hue {
     }
 }
 
-fn balancer(run: &Run<'_>, balancer: &Balancer) -> Machine {
+fn balancer(run: &Run<'_>, balancer: &Balancer) -> ServiceMachine {
     let settings = settings(run);
-    let mut machine = Machine::default();
+    let mut machine = ServiceMachine::default();
     if settings.by_name {
         machine.note = t!("bypassed").into();
     } else if settings.policy == Policy::Central {
@@ -142,7 +144,7 @@ fn balancer(run: &Run<'_>, balancer: &Balancer) -> Machine {
     machine
 }
 
-fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Machine {
+fn server(run: &Run<'_>, node: NodeId, server: &Server) -> ServiceMachine {
     let hue = |task: &Task| match task {
         Task::Serve(job) if run.membership().is_client(job.requester) => {
             request_hue(run, job.op, job.id > 1)
@@ -182,8 +184,8 @@ fn working<T>(
     node: NodeId,
     cores: &Cores<T>,
     describe: impl Fn(&T) -> (Hue, Span),
-) -> Machine {
-    let mut machine = Machine::default();
+) -> ServiceMachine {
+    let mut machine = ServiceMachine::default();
     (machine.has_queue, machine.length) = (true, cores.waiting.len());
     machine.waiting = cores
         .waiting
@@ -199,17 +201,17 @@ fn working<T>(
     machine
 }
 
-fn results(run: &Run<'_>, node: NodeId, client: &Client) -> Results {
+fn results(run: &Run<'_>, node: NodeId, client: &Client) -> ClientResults {
     let requests = &run.world.event_log().requests[node.index()];
     let stats = client.stats;
-    let mut results = Results::default();
+    let mut results = ClientResults::default();
     results.count = (stats.answered + stats.degraded + stats.failed) as usize;
     results.latest = Vec::from_iter(client.recent.completed().filter_map(|number| {
         let request = requests.get((number as usize).checked_sub(1)?)?;
         Some(match request.failed {
-            Some((at, true)) => (at, Ending::Fallback),
-            Some((at, false)) => (at, Ending::Failed),
-            None => (request.response?.0, Ending::Served),
+            Some((at, true)) => (at, RequestEnding::Fallback),
+            Some((at, false)) => (at, RequestEnding::Failed),
+            None => (request.response?.0, RequestEnding::Served),
         })
     }));
     results

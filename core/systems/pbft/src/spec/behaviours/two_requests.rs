@@ -2,8 +2,9 @@
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::PER_MILLE;
-use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
+use quorumscope_engine::primitives::membership::NodeFilter;
 
 pub(super) const TWO_REQUESTS: Behaviour = Behaviour::new("two-requests", |scope| {
     let to = match scope.args.nodes("to") {

@@ -3,8 +3,9 @@
 use crate::replica::lies::half_mask;
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, rule};
-use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::network::ByzantineAct;
+use quorumscope_engine::primitives::membership::NodeFilter;
 
 pub(in crate::spec) const UNVERIFIABLE: Behaviour = Behaviour::new("unverifiable", |scope| {
     let named = scope.args.nodes("unverified_by").iter();

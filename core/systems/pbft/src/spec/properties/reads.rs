@@ -8,8 +8,8 @@ use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
 };
 use quorumscope_engine::declarations::wording::Declared;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Claim, Op};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 use std::collections::VecDeque;

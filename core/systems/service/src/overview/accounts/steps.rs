@@ -5,10 +5,10 @@ use crate::spec::settings;
 use crate::{SERVERS, kinds};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
+use quorumscope_engine::declarations::account::{AccountStep, StepContext, Trigger, WrittenStep};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -21,7 +21,7 @@ const REQUEST: Trigger = Trigger::Send(kinds::REQUEST.name);
 const RESPONSE: Trigger = Trigger::Send(kinds::ANSWER.name);
 
 pub(super) const ROUND_TRIP: &[WrittenStep] = &[
-    WrittenStep::at(REQUEST, |Moment { world, .. }| {
+    WrittenStep::at(REQUEST, |StepContext { world, .. }| {
         Some(t!(
             "The client sends a request, which is on its way for {time}.",
             time = duration(world.scenario().latency.sampled_mean())
@@ -37,56 +37,57 @@ pub(super) const ROUND_TRIP: &[WrittenStep] = &[
     .optional(),
 ];
 
-pub(super) const IMAGE: &[WrittenStep] = &[WrittenStep::at(REQUEST, |Moment { world, .. }| {
-    let sentence = if is_by_name(world) {
-        t!("The user must know the machines, and name the one that is to do the work.")
-    } else {
-        t!("The user hands the work to the system, and does not learn where it runs.")
-    };
-    Some(sentence.into())
-})
-.optional()];
+pub(super) const IMAGE: &[WrittenStep] =
+    &[WrittenStep::at(REQUEST, |StepContext { world, .. }| {
+        let sentence = if is_by_name(world) {
+            t!("The user must know the machines, and name the one that is to do the work.")
+        } else {
+            t!("The user hands the work to the system, and does not learn where it runs.")
+        };
+        Some(sentence.into())
+    })
+    .optional()];
 
 pub(super) const ONE_USER: &[WrittenStep] = &[
-    WrittenStep::showing(REQUEST, |Moment { world, at, .. }| {
+    WrittenStep::showing(REQUEST, |StepContext { world, at, .. }| {
         let sentence = if is_by_name(world) {
             t!("One user sends all work to one server, by its name.")
         } else {
             t!("One user sends all work to the system, and names no server.")
         };
-        Some(Step::new(at, sentence))
+        Some(AccountStep::new(at, sentence))
     })
     .passage(LOAD),
     WrittenStep::showing(
         Trigger::Where(is_response),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let sentence = match (is_by_name(world), Requests::of(world).failed) {
                 (true, 0) => return None,
                 (true, _) => t!("Requests queue at that server, and it turns some away."),
                 (false, _) => t!("The system gives each request to the next server."),
             };
-            Some(Step::new(at, sentence))
+            Some(AccountStep::new(at, sentence))
         },
     )
     .passage(LOAD),
 ];
 
 pub(super) const OUTAGE: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Start, |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::Start, |StepContext { world, at, .. }| {
         let begins = world.scenario().script.first()?.at;
         let mut answers = issued_requests(world).filter_map(|request| request.response);
         let sentence = t!("While the network works, requests get their responses.");
         (answers.any(|(end, _)| end < begins) && failed_by(world, begins) == 0)
-            .then(|| Step::new(at, sentence))
+            .then(|| AccountStep::new(at, sentence))
     })
     .passage(LOAD),
     WrittenStep::at(Trigger::Action(names::PARTITION), |_| {
         Some(t!("The network fails. Every machine still runs.").into())
     })
     .optional(),
-    WrittenStep::showing(Trigger::Where(is_failure), |Moment { at, .. }| {
+    WrittenStep::showing(Trigger::Where(is_failure), |StepContext { at, .. }| {
         let sentence = t!("No request gets through. Each client waits for a while, and gives up.");
-        Some(Step::new(at, sentence))
+        Some(AccountStep::new(at, sentence))
     })
     .passage(LOAD),
 ];
@@ -110,7 +111,7 @@ fn is_failure(event: &Event, _: &dyn World) -> bool {
 }
 
 /// The first crash of the server with this index, and how long it lasts.
-fn first_outage(world: &dyn World, index: usize) -> Option<Step> {
+fn first_outage(world: &dyn World, index: usize) -> Option<AccountStep> {
     let server = NodeId(world.scenario().membership.nodes_of(SERVERS).nth(index)?);
     let first = |annotation: Annotation| {
         let mut history = world.history().iter();
@@ -128,5 +129,5 @@ fn first_outage(world: &dyn World, index: usize) -> Option<Step> {
         time = duration(down.since(Time::ZERO)),
         repair = duration(up.since(down))
     );
-    Some(Step::new(down, sentence))
+    Some(AccountStep::new(down, sentence))
 }

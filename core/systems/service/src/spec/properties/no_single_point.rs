@@ -15,8 +15,8 @@ use quorumscope_engine::check::property::{
     Guarantee, Property, RunStatus, Witness,
 };
 use quorumscope_engine::declarations::wording::Declared;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};

@@ -12,8 +12,8 @@ use quorumscope_engine::check::property::{
     Guarantee, Property, Witness,
 };
 use quorumscope_engine::declarations::wording::Declared;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::{Claim, Op};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::{t, text};

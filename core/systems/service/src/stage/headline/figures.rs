@@ -10,9 +10,9 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::common_charts::LoadPeriod;
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::{THROUGHPUT, rank, response_times};
+use quorumscope_engine::drawing::stage::{HeadlineMetric, Text, Tone, duration};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Figure, Text, Tone, duration};
 use quorumscope_engine::t;
 
 /// The approximate limit on requests sampled for the latency shown during a run.
@@ -56,10 +56,10 @@ fn topic(run: &Run<'_>) -> [Measure; 2] {
     }
 }
 
-pub(super) fn of(run: &Run<'_>, clients: &[NodeId]) -> Vec<Figure> {
+pub(super) fn of(run: &Run<'_>, clients: &[NodeId]) -> Vec<HeadlineMetric> {
     let traffic = Traffic::for_display(run, clients);
     let ended = LoadPeriod::is_over(run.world);
-    let answered = Figure::new(t!("answered"), traffic.total.answered.to_string());
+    let answered = HeadlineMetric::new(t!("answered"), traffic.total.answered.to_string());
     let mut rest = vec![
         (Measure::Answered, answered),
         (Measure::Lost, lost(run, &traffic)),
@@ -75,19 +75,19 @@ pub(super) fn of(run: &Run<'_>, clients: &[NodeId]) -> Vec<Figure> {
     figures
 }
 
-fn lost(run: &Run<'_>, traffic: &Traffic) -> Figure {
+fn lost(run: &Run<'_>, traffic: &Traffic) -> HeadlineMetric {
     let (label, count, tone) = match traffic.total.failed {
         0 if settings(run).fallback => (t!("fallbacks"), traffic.total.degraded, Tone::Warn),
         failed => (t!("failed"), failed, Tone::Bad),
     };
     let tone = if count > 0 { tone } else { Tone::Plain };
-    Figure::new(label, Text::from(count.to_string()).toned(tone))
+    HeadlineMetric::new(label, Text::from(count.to_string()).toned(tone))
 }
 
 /// How fast requests come and are served; of a few, only how many have come.
-fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Figure)> {
+fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, HeadlineMetric)> {
     if has_few_requests(run) {
-        let asked = Figure::new(t!("requests"), traffic.asked.to_string());
+        let asked = HeadlineMetric::new(t!("requests"), traffic.asked.to_string());
         return vec![(Measure::Offered, asked)];
     }
     let rate = |rate| {
@@ -105,7 +105,7 @@ fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Figure)
         (_, false) => t!("offered + retries"),
         (_, true) => t!("mean attempts"),
     };
-    let offered = Figure::new(offered, rate(traffic.first + traffic.retries));
+    let offered = HeadlineMetric::new(offered, rate(traffic.first + traffic.retries));
     // One rate has one name: goodput only where it stands against the offered load.
     let (measure, label, served) = match (topic(run).contains(&Measure::Throughput), ended) {
         (false, false) => (Measure::Goodput, t!("goodput"), traffic.goodput),
@@ -120,12 +120,12 @@ fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Figure)
             (Measure::Throughput, t!("throughput"), whole)
         }
     };
-    let served = Figure::new(label, rate(served).bad_if(traffic.failures > 0.0));
+    let served = HeadlineMetric::new(label, rate(served).bad_if(traffic.failures > 0.0));
     vec![(Measure::Offered, offered), (measure, served)]
 }
 
 /// The mean and the tail of the latency.
-fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, Figure); 2] {
+fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, HeadlineMetric); 2] {
     let all = if ended {
         response_times(run.world).map(|span| span.0).collect()
     } else {
@@ -136,7 +136,7 @@ fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, Figur
     let figure = |label: &str, latency: Option<Span>| {
         let is_slow = latency.is_some_and(|latency| latency > settings(run).timeout);
         let text = Text::from(latency.map_or_else(|| "–".into(), duration));
-        Figure::new(label, text.bad_if(is_slow))
+        HeadlineMetric::new(label, text.bad_if(is_slow))
     };
     let [usual, tail] = match (has_few_requests(run), ended) {
         // The 99th percentile of so few is their maximum.
@@ -155,7 +155,7 @@ fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, Figur
 
 /// The latency of the latest response, if that is a fallback. The mean counts only full
 /// responses, so it would be outdated then.
-fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<Figure> {
+fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<HeadlineMetric> {
     /// How many of a client's latest requests are read.
     const RECENT: usize = 64;
     if !settings(run).fallback {
@@ -174,7 +174,7 @@ fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<Figure> {
         })
     });
     let (_, is_fallback, latency) = ends.max()?;
-    is_fallback.then(|| Figure::new(t!("last fallback"), Text::from(duration(latency))))
+    is_fallback.then(|| HeadlineMetric::new(t!("last fallback"), Text::from(duration(latency))))
 }
 
 /// The latencies, in microseconds, of the requests that each client completed last.
