@@ -9,11 +9,11 @@ use proptest::sample::{Index, select};
 use quorumscope_engine::base::rng::{below, mix};
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::fault::{Behaviour, Fault};
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::removable;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::KNOWN_REGIONS;
+use quorumscope_engine::primitives::membership::{Membership, NodeFilter};
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use serde_json::{Map, Value, json};
 
@@ -229,7 +229,7 @@ fn action(
 
 /// The faults that a system supports.
 pub fn applicable(spec: &'static Spec) -> impl Iterator<Item = &'static Fault> {
-    actions::of(spec)
+    actions::accepted_by(spec)
 }
 
 fn action_of(

@@ -1,8 +1,8 @@
 //! Reads what a run shows, in the forms that tests compare.
 
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::stage::{Card, Cells, Row};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cells, Row};
 use quorumscope_engine::world::World;
 use serde_json::Value;
 

@@ -1,7 +1,7 @@
 //! Helpers for testing the visualization of a preset's run.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::stage::{Card, Cell, Row};
+use quorumscope_engine::drawing::stage::{Card, Cell, Row};
 use quorumscope_engine::registry::presets;
 use quorumscope_engine::world::{World, open};
 

@@ -1,6 +1,6 @@
 //! An example scenario for each fault, behaviour, latency model and field.
 
-use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems as systems;
 use serde_json::{Value, json};

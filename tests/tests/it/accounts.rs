@@ -2,11 +2,11 @@
 
 mod pbft;
 
-use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::declarations::account::AccountStep;
 use quorumscope_engine::fault::{self, actions};
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_explain::account::{self, Focus};
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::{self, story};
 use quorumscope_export::{link, source};
 use quorumscope_systems as systems;
@@ -22,7 +22,7 @@ fn linked(query: &str) -> Scenario {
 }
 
 /// The steps of a run's account. The last is its point.
-fn steps(scenario: &Scenario) -> Vec<Step> {
+fn steps(scenario: &Scenario) -> Vec<AccountStep> {
     let told = finish(account::of(scenario, Focus::default()));
     told.lead.into_iter().chain([told.point]).collect()
 }

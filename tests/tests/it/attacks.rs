@@ -3,17 +3,17 @@
 use quorumscope_engine::analysis::no_effect::warnings;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::experiment::Plan;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::primitives::membership::NodeFilter;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::world::{World, open};
 use quorumscope_export::report::report;
 use quorumscope_systems::attack::{leading, occasion, with_servers, with_traitors};
-use quorumscope_systems::{self as systems, declared, presets};
+use quorumscope_systems::{self as systems, presets};
 use quorumscope_tests::assertions::guarantee;
 use quorumscope_tests::{broken, finish, read, run};
 use serde_json::{Value, json};
@@ -25,7 +25,10 @@ fn listed() -> impl Iterator<Item = &'static Spec> {
 
 /// The scenario that the page opens for a system, without its traitors.
 pub(crate) fn opening(spec: &'static Spec) -> Scenario {
-    let preset = Opening::of(spec.name).preset.and_then(presets::find);
+    let preset = registry::system(spec.name)
+        .opening()
+        .preset
+        .and_then(presets::find);
     let scenario = preset.map_or_else(|| Scenario::of(spec), Preset::scenario);
     with_traitors(&scenario, 0, "")
 }
@@ -78,7 +81,7 @@ fn every_behaviour_in_every_menu_deviates() {
 #[test]
 fn declarations_name_behaviours_of_their_system() {
     for spec in listed() {
-        let attacks = declared::attacks(spec.name);
+        let attacks = registry::system(spec.name).attacks();
         let occasions = attacks
             .occasions
             .iter()
@@ -121,7 +124,7 @@ fn experiments_with_traitors_equal_the_sliders() {
         let plain = opening(spec);
         let first = leading(spec).first().unwrap_or(&"");
         for start in [plain.clone(), with_traitors(&plain, 2, first)] {
-            for experiment in systems::experiments(spec.name) {
+            for experiment in registry::system(spec.name).experiments() {
                 let Some(Plan::Rerun(tried)) = experiment.plan(&start) else {
                     continue;
                 };

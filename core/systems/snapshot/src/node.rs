@@ -7,14 +7,14 @@ use crate::spec::stages::index::{COMPLETE, IN_CHANNEL, RECEIVED, RECORDED};
 use litemap::LiteMap;
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, To,
     counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::disk::Disk;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::{skips, text};
@@ -75,8 +75,8 @@ impl Protocol for Node {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 
@@ -216,10 +216,10 @@ impl Node {
     /// Sends `amount` to `to`, unless there is no such channel or the balance is too low [1].
     fn transfer(&mut self, to: NodeId, amount: u64, out: &mut Out<Self>) {
         if !self.recipients().contains(&to) {
-            return out.because(rules::NO_CHANNEL, label(0, amount, 0));
+            return out.record_rule(rules::NO_CHANNEL, label(0, amount, 0));
         }
         let Some(rest) = self.balance().checked_sub(amount) else {
-            return out.because(rules::OVERDRAWN, label(0, amount, 0));
+            return out.record_rule(rules::OVERDRAWN, label(0, amount, 0));
         };
         self.disk.put(BALANCE, Some(rest));
         self.sent += 1;
@@ -248,7 +248,7 @@ impl Node {
         if self.recordings.contains_key(&id) {
             return;
         }
-        out.because(rules::INITIATE, label(id, 0, 0));
+        out.record_rule(rules::INITIATE, label(id, 0, 0));
         self.record(id, out);
         if self.context.settings.is_naive {
             out.multicast(Msg::Record(id));
@@ -311,7 +311,7 @@ impl Node {
     fn receive_marker(&mut self, from: NodeId, id: u32, out: &mut Out<Self>) {
         match self.recordings.get(&id) {
             None => {
-                out.because(rules::FIRST_MARKER, label(id, 0, 0));
+                out.record_rule(rules::FIRST_MARKER, label(id, 0, 0));
                 self.record(id, out);
             }
             Some(recording) if recording.is_open(from) => {
@@ -319,7 +319,7 @@ impl Node {
                     self.incomplete.contains(&id),
                     "a snapshot with an open channel is incomplete"
                 );
-                out.because(rules::LATER_MARKER, label(id, 0, 0));
+                out.record_rule(rules::LATER_MARKER, label(id, 0, 0));
             }
             Some(_) => return,
         }

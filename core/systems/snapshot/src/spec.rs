@@ -10,8 +10,8 @@ use super::message::amount_in;
 use super::{Node, rules};
 use crate::kinds;
 use crate::spec::stages::index::{IN_CHANNEL, RECORDED};
-use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Cuts, Sentences, Spec, Words};
+use quorumscope_engine::model::spec::{CutDefinition, Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::t;
 
 /// The Chandy-Lamport algorithm over money transfers.
@@ -53,9 +53,9 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("snapshot")
         IN_CHANNEL => Some(t!("in channel: {some}", some = money(amount_in(label)))),
         _ => None,
     })
-    .cuts(Some(Cuts {
+    .cuts(Some(CutDefinition {
         stage: RECORDED,
-        kind: 0,
+        kind: crate::kinds::index::TRANSFER,
     }));
 
 pub(super) fn money(amount: u64) -> String {

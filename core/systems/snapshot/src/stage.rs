@@ -9,12 +9,12 @@ use super::spec::properties::Conservation;
 use super::{Msg, Node};
 use crate::spec::settings;
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, Link, MessageLabel,
-    Observer, Principal, Row, Staging, Text, Tone,
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Headline, HeadlineMetric, Hue, Link,
+    MainValue, MessageLabel, Observer, Row, Staging, Text, Tone,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::outcome::work::termination;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
@@ -36,7 +36,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("snapshot-in-flight"),
     speed: Some(4.0),
     thumbnail_ms: 19,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         "nodes",
         settings::ALGORITHM.name,
@@ -106,10 +106,10 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(title).or(t!("Snapshot")),
         figures: vec![
-            Figure::new(t!("recorded"), recorded),
-            Figure::new(t!("true total"), Text::from(money(present)).observed()),
-            Figure::new(t!("recorded in channels"), in_channels),
-            Figure::new(
+            HeadlineMetric::new(t!("recorded"), recorded),
+            HeadlineMetric::new(t!("true total"), Text::from(money(present)).observed()),
+            HeadlineMetric::new(t!("recorded in channels"), in_channels),
+            HeadlineMetric::new(
                 t(text!("snapshot" | "complete")),
                 t!("{some} of {all}", some, all),
             ),
@@ -226,17 +226,17 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
 
 /// A node's balance. Once it has recorded, the recorded one, in a colour that fills
 /// as its channels close.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let node = run.node(node);
     let Some(recording) = shown(run).and_then(|it| node.recordings.get(&it)) else {
-        return Principal::plain(money(node.balance()));
+        return MainValue::plain(money(node.balance()));
     };
     let open = node
         .senders()
         .filter(|sender| recording.is_open(*sender))
         .count();
     let some = money(recording.balance);
-    Principal::new(
+    MainValue::new(
         Text::from(t!("recorded {some}", some)).or(some),
         Hue::ORANGE,
         1.0 - open as f32 / node.senders().count().max(1) as f32,

@@ -1,8 +1,8 @@
 //! The directed graph of channels.
 
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 
 /// For each node, the recipients of its outgoing channels, in ring order from its successor.

@@ -5,13 +5,13 @@ use crate::message::Packet;
 use crate::replica::Replica;
 use crate::spec::{self, SPEC, Setup};
 use crate::stage;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -49,8 +49,8 @@ impl Protocol for Store {
     type Timer = Timer;
     type Settings = Rc<Setup>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| Some(stage::main_value(run, node));
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| match run.node(node)
     {
         Self::Replica(_) => None,

@@ -16,16 +16,17 @@ use super::{Setup, Store, Stored};
 use crate::spec::properties;
 use crate::spec::settings::{ACK, MODE, R, STAMP, W};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Flow, Group, Headline, HeadlineMetric, Hue, MainValue, Observer, Staging, Text,
+    Tone,
+};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::fault::names::READ;
-use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Focus;
-use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Hue, Observer, Principal, Staging, Text, Tone,
-};
 use quorumscope_engine::model::workload::{READS, REQUESTS};
+use quorumscope_engine::primitives::operation::WrittenValue;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
@@ -60,7 +61,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("write-then-read"),
     speed: Some(35.0),
     thumbnail_ms: 260,
-    panel: Panel::Chart(1),
+    panel: OpeningPanel::Chart(1),
     settings: &["replicas", R.name, W.name, MODE.name, ACK.name],
 };
 
@@ -109,10 +110,16 @@ fn headline(run: &Run<'_>) -> Headline {
     let count = |count: usize| Text::from(count.to_string()).bad_if(count > 0).observed();
     let mut figures = Vec::new();
     if settings.primary {
-        figures.push(Figure::new(t!("primary"), primaries(run).observed()));
+        figures.push(HeadlineMetric::new(
+            t!("primary"),
+            primaries(run).observed(),
+        ));
         let lost = latest_primary(run).map(|primary| recent.lost_writes(run, primary));
         let label = lost_label(run, lost.unwrap_or(0), recent.complete);
-        figures.push(Figure::new(label, lost.map_or_else(|| "–".into(), count)));
+        figures.push(HeadlineMetric::new(
+            label,
+            lost.map_or_else(|| "–".into(), count),
+        ));
     }
     let label = if recent.complete {
         t!("stale reads")
@@ -125,12 +132,12 @@ fn headline(run: &Run<'_>) -> Headline {
         Some(lost) if stale > 0 && lost.value.tone != Tone::Bad => 1,
         _ => figures.len(),
     };
-    figures.insert(place, Figure::new(label, count(stale)));
+    figures.insert(place, HeadlineMetric::new(label, count(stale)));
     let failed = run.nodes.iter().map(|node| match node {
         Store::Client(client) => client.counters.failed as usize,
         Store::Replica(_) => 0,
     });
-    figures.push(Figure::new(t!("timeouts"), count(failed.sum())));
+    figures.push(HeadlineMetric::new(t!("timeouts"), count(failed.sum())));
     Headline {
         title: title(settings),
         figures,
@@ -278,9 +285,9 @@ fn hue(run: &Run<'_>, stored: Stored) -> Hue {
     }
 }
 
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     match run.node(node) {
-        Store::Replica(replica) => replica::principal(run, replica),
-        Store::Client(client) => client::principal(run, client),
+        Store::Replica(replica) => replica::main_value(run, replica),
+        Store::Client(client) => client::main_value(run, client),
     }
 }

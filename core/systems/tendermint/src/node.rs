@@ -10,14 +10,14 @@ use quorumscope_bft::service::Service;
 use quorumscope_bft::session::Session;
 use quorumscope_bft::stage::stored::{self, Holder};
 use quorumscope_engine::base::copy_on_write::make_mut;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{MainValue, Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     Absorb, AuthenticatedSender, DiskState, Input, Moment, NodeContext, NodeDetails, NodeId,
     NodeSummary, Op, Out, Protocol, Rule,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, RingSource, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
 use std::rc::Rc;
@@ -109,8 +109,8 @@ impl Protocol for Node {
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| stored::principal(run, node).or_else(|| Some(stage::principal(run, node)));
+    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
+        |run, node| stored::main_value(run, node).or_else(|| Some(stage::main_value(run, node)));
     const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
     const STAGING: Staging<Self> = stage::STAGING;
     const FAST_PATH: Option<Absorb<Self>> = Some(absorb);

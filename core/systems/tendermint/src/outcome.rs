@@ -9,8 +9,8 @@ use crate::stage::VALUES;
 use crate::validator::{Step, Validator, proposer};
 use crate::{Node, rules};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::check::condition::Condition;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::outcome::explainer::{Explainer, Leadership, Slots, fields};
 use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::text::template::say;
@@ -85,7 +85,8 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
 /// What the foremost validator waits for, if its round has a faulty proposer or is not the first.
 fn awaited(world: &dyn World) -> Option<String> {
     let working = validators(world).filter(|validator| {
-        Condition::of(world, validator.context.id()).is_correct() && validator.step != Step::Idle
+        NodeCondition::of(world, validator.context.id()).is_correct()
+            && validator.step != Step::Idle
     });
     let foremost = working.clone().max_by_key(|it| (it.height, it.round))?;
     let peers = working.filter(|it| it.height == foremost.height);

@@ -10,14 +10,13 @@ use crate::{Node, kinds, rules, stage};
 use quorumscope_bft::spec::{
     CORRUPT_REPLY, INVALID_BLOCK, OLD_VALUE_CHOICE, OUT_OF_TURN, double_vote, equivocate, phrases,
 };
+use quorumscope_engine::drawing::illustration::NodePanel;
 use quorumscope_engine::fault::Behaviour;
 pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
 use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
 use quorumscope_engine::model::decision::Decision;
-use quorumscope_engine::model::illustration::NodePanel;
-use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Words};
+use quorumscope_engine::primitives::membership::{NodeFilter, Role};
 use quorumscope_engine::text;
 
 /// Tendermint consensus.

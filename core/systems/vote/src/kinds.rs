@@ -1,9 +1,9 @@
 //! The message kinds of the vote: REPORT and PROPOSE, one kind for each value.
 
 use crate::spec;
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::About::View;
 use quorumscope_engine::model::protocol::Kind;
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::{declare, t, text};
 
 /// The message kinds of the normal case.
@@ -24,7 +24,7 @@ declare!(
     .with_article("a REPORT(0)")
     .hue(Hue::BLUE)
     .caption(REPORT_CAPTION)
-    .because(REPORT_REASON);
+    .reason(REPORT_REASON);
 
     pub(crate) const REPORT_1: Kind = Kind::new(
         text!("report-1"),
@@ -36,7 +36,7 @@ declare!(
     .with_article("a REPORT(1)")
     .hue(Hue::ORANGE)
     .caption(REPORT_CAPTION)
-    .because(REPORT_REASON);
+    .reason(REPORT_REASON);
 
     pub(crate) const PROPOSE_0: Kind = Kind::new(
         text!("propose-0"),
@@ -48,7 +48,7 @@ declare!(
     .with_article("a PROPOSE(0)")
     .hue(Hue::BLUE)
     .caption(PROPOSE_CAPTION)
-    .because(PROPOSE_REASON);
+    .reason(PROPOSE_REASON);
 
     pub(crate) const PROPOSE_1: Kind = Kind::new(
         text!("propose-1"),
@@ -60,7 +60,7 @@ declare!(
     .with_article("a PROPOSE(1)")
     .hue(Hue::ORANGE)
     .caption(PROPOSE_CAPTION)
-    .because(PROPOSE_REASON)
+    .reason(PROPOSE_REASON)
     .purpose(|scenario| {
         let settings = spec::settings(&scenario.settings, &scenario.membership);
         let n = u32::from(scenario.membership.total());
@@ -83,7 +83,7 @@ declare!(
     .with_article("a PROPOSE(?)")
     .hue(Hue::SLATE)
     .caption(PROPOSE_CAPTION)
-    .because(PROPOSE_REASON);
+    .reason(PROPOSE_REASON);
 );
 
 const REPORT_CAPTION: &str = text!("the processes exchange their values in round {round}.");

@@ -1,18 +1,18 @@
 //! The state machine of a node.
 
-use crate::labels::{reached, round_label};
+use crate::labels::{decided_stage, initial_stage, reached, round_label};
 use crate::message::Msg;
 use crate::spec::{self, SPEC, Settings};
 use crate::{flaw, rules, stage};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
-    AuthenticatedSender, Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeSummary, Out,
+    AuthenticatedSender, Claim, DiskState, Input, LogSlot, Moment, NodeDetails, NodeSummary, Out,
     Protocol, Voters, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, RingSource, Staging};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{skips, t, text};
 use std::rc::Rc;
 
@@ -88,7 +88,7 @@ impl Protocol for Voter {
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match input {
             Input::Start if self.round == 0 => {
-                out.claim(reached(u8::from(self.estimate), 1, 1));
+                out.claim(reached(initial_stage(self.estimate), 1, 1));
                 self.start_round(moment, out);
             }
             // A restart loses the timer.
@@ -137,12 +137,12 @@ impl Protocol for Voter {
     }
 
     fn details(&self) -> NodeDetails {
-        let cell = |(round, estimate): (u64, &bool)| Cell {
+        let cell = |(round, estimate): (u64, &bool)| LogSlot {
             slot: round,
             name: Some(t!("round {round}", round)),
-            stage: Some(u8::from(*estimate)),
+            stage: Some(initial_stage(*estimate)),
             value: Some(u8::from(*estimate).to_string()),
-            ..Cell::default()
+            ..LogSlot::default()
         };
         NodeDetails {
             summary: self.sketch(),
@@ -153,7 +153,7 @@ impl Protocol for Voter {
         }
     }
 
-    fn timer_name((): ()) -> &'static str {
+    fn timer_name(_timer: ()) -> &'static str {
         text!("pause")
     }
 }
@@ -301,7 +301,7 @@ impl Voter {
         let count = counts[usize::from(value)];
         if count > self.context.settings.f && self.decided.is_none() {
             self.decided = Some(value);
-            out.claim(reached(2 + u8::from(value), count, self.round));
+            out.claim(reached(decided_stage(value), count, self.round));
         }
         let keeps_own = self.decided.is_none()
             && skips!(
@@ -317,7 +317,7 @@ impl Voter {
             );
         self.estimate = match count {
             0 if self.context.settings.coin => {
-                out.because(rules::TOSS, round_label(self.round));
+                out.record_rule(rules::TOSS, round_label(self.round));
                 moment.bits(0) & 1 == 1
             }
             0 => false,

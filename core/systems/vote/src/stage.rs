@@ -7,13 +7,13 @@ mod state;
 use super::charts::{BOTH, possible};
 use super::{Msg, Tally, Voter};
 use crate::spec::settings;
-use quorumscope_engine::check::condition::Condition;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::{Message, NodeId, Voters};
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Headline, HeadlineMetric, Hue, MessageLabel,
     Observer, Row, Staging, Text, Tone,
 };
+use quorumscope_engine::model::protocol::{Message, NodeId, Voters};
 use quorumscope_engine::shared::stage::followed;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
@@ -37,7 +37,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("four-slow-links"),
     speed: Some(8.0),
     thumbnail_ms: 54,
-    panel: Panel::Chart(0),
+    panel: OpeningPanel::Chart(0),
     settings: &[
         "voters",
         settings::COIN.name,
@@ -102,9 +102,9 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title,
         figures: vec![
-            Figure::new(t!("round"), round.to_string()),
-            Figure::new(t!("may decide"), values.observed()),
-            Figure::new(t!("decided"), decided),
+            HeadlineMetric::new(t!("round"), round.to_string()),
+            HeadlineMetric::new(t!("may decide"), values.observed()),
+            HeadlineMetric::new(t!("decided"), decided),
         ],
         alert: stall(run),
     }
@@ -140,7 +140,7 @@ fn stall(run: &Run<'_>) -> Option<Text> {
     let mut waiting = 0;
     for (node, voter) in (0..).map(NodeId).zip(run.nodes) {
         let lost_state = voter.round == u32::MAX && voter.decided.is_none();
-        if !Condition::of(run.world, node).takes_part() || lost_state {
+        if !NodeCondition::of(run.world, node).takes_part() || lost_state {
             continue;
         }
         // It is about to begin a round.

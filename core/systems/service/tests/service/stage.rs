@@ -2,11 +2,12 @@
 //! state.
 
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource};
 use quorumscope_engine::declarations::metric::issued_requests;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::OpeningPanel;
+use quorumscope_engine::drawing::stage::{Card, Cells, Fill, Hue, Row, duration};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cells, Fill, Hue, Row, duration};
+use quorumscope_engine::registry;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, open};
@@ -226,13 +227,13 @@ fn the_alert_names_the_cause_of_a_stall_and_no_other_preset_raises_it() {
 
 #[test]
 fn the_default_chart_shows_a_steady_load_and_responses_that_fall_short_of_it() {
-    let Panel::Chart(index) = Opening::of("service").panel else {
+    let OpeningPanel::Chart(index) = registry::system("service").opening().panel else {
         panic!("the opening has a chart");
     };
-    let Source::Run(plot) = SYSTEM.charts[usize::from(index)].plot else {
+    let ChartSource::Run(plot) = SYSTEM.charts[usize::from(index)].plot else {
         panic!("it is a chart of the run");
     };
-    let Shape::Curves(chart) = plot(at("one-slow-server", 4000).as_ref()).shape else {
+    let ChartShape::Curves(chart) = plot(at("one-slow-server", 4000).as_ref()).shape else {
         panic!("it has curves");
     };
     let rates = |name| {
@@ -248,7 +249,7 @@ fn the_default_chart_shows_a_steady_load_and_responses_that_fall_short_of_it() {
 
 #[test]
 fn one_slow_server_shows_a_queue_retries_and_abandoned_requests_within_ten_seconds() {
-    let opening = Opening::of("service");
+    let opening = registry::system("service").opening();
     let preset = "one-slow-server";
     let ms = opening.speed.unwrap() as u64 * 10;
     let world = at(preset, ms);

@@ -4,9 +4,10 @@ use crate::spec::settings::MAX_MONEY;
 use quorumscope_engine::base::time::MAX_MS;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::parameter::{
-    DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
+    DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::spec::ACTION;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::t;
 
 pub(crate) const TRANSFER: Fault = ACTION

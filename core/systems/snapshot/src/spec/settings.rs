@@ -4,10 +4,10 @@ use crate::flaw;
 use crate::topology::{self, Topology};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_MONEY: i64 = 1_000_000_000;

@@ -2,8 +2,8 @@
 
 use super::{order, scripted, transfer};
 use quorumscope_engine::analysis::cuts::{Crossing, Cuts};
+use quorumscope_engine::drawing::stage::{Row, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Row, Tone};
 use quorumscope_testkit::channels::{at, figures, labels, recorded, with};
 use quorumscope_testkit::{broken, read};
 use serde_json::json;
@@ -56,7 +56,7 @@ fn cards_show_the_balances_and_each_incoming_channel() {
 
 #[test]
 fn a_small_node_calls_only_its_recorded_balance_recorded() {
-    let shown = at("snapshot-in-flight", 25).visuals().principal(NodeId(0));
+    let shown = at("snapshot-in-flight", 25).visuals().main_value(NodeId(0));
     assert_eq!(shown.text.full, "recorded $100");
 }
 

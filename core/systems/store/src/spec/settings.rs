@@ -3,12 +3,12 @@
 use crate::{Stored, Version};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{declare, t, text};
 use std::ops::Deref;
 
@@ -113,10 +113,12 @@ impl Setup {
 
     /// How many replicas must reply and how many must ack, for a read or for a write.
     pub(crate) fn quorums(&self, read: bool) -> (u16, u16) {
-        match read {
-            true => (self.r, if self.write_back { self.w } else { 0 }),
-            false if self.read_first && self.fallbacks == 0 => (self.r, self.w),
-            false => (0, self.w),
+        if read {
+            (self.r, if self.write_back { self.w } else { 0 })
+        } else if self.read_first && self.fallbacks == 0 {
+            (self.r, self.w)
+        } else {
+            (0, self.w)
         }
     }
 }

@@ -5,8 +5,10 @@ use super::super::{Settings, Store};
 use super::recent::Recent;
 use super::{Run, empty, empty_entry, entry, hue, is_up, settings, siblings, value, version};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone,
+};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
 
 /// The largest quorum size for which a client's card labels each response.
@@ -192,12 +194,12 @@ fn operation(run: &Run<'_>, pending: &Pending, outcome: Option<Outcome>) -> Stri
 }
 
 /// Its operation in the colour of the version, filled by the responses.
-pub(super) fn principal(run: &Run<'_>, client: &Client) -> Principal {
+pub(super) fn main_value(run: &Run<'_>, client: &Client) -> MainValue {
     let Some((pending, outcome)) = shown(client) else {
-        return Principal::default();
+        return MainValue::default();
     };
     let (stored, level) = match outcome {
-        Some(Outcome::TimedOut) => return Principal::plain(status(pending, outcome)),
+        Some(Outcome::TimedOut) => return MainValue::plain(status(pending, outcome)),
         Some(Outcome::Done(result)) => (result.or(pending.stored), 1.0),
         None => {
             let (needed, _) = progress(run, settings(run), pending);
@@ -210,7 +212,7 @@ pub(super) fn principal(run: &Run<'_>, client: &Client) -> Principal {
     let text = operation(run, pending, outcome);
     // The short form has no verb.
     let short = String::from_iter(text.split(' ').skip(1));
-    Principal::new(
+    MainValue::new(
         Text::from(text).or(short),
         stored.map_or(Hue::SLATE, |it| hue(run, it)),
         level,

@@ -3,7 +3,7 @@
 use super::super::{Msg, Packet, Updates};
 use super::{Run, empty, entry, siblings, version};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
-use quorumscope_engine::model::stage::{MessageLabel, Text};
+use quorumscope_engine::drawing::stage::{MessageLabel, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 

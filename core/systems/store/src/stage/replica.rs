@@ -7,10 +7,10 @@ use super::{
     version,
 };
 use quorumscope_engine::analysis::operations::key_name;
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone, duration,
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone, duration,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
 /// Up to this many keys have a fixed cell each; with more keys, only the latest writes are shown.
@@ -36,10 +36,12 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         _ => many_keys(run, replica),
     };
     if replica.context.settings.primary {
-        let role = match replica.is_primary() {
-            true => t!("primary"),
-            false if replica.replication.primary == node => t!("candidate"),
-            false => t!("backup"),
+        let role = if replica.is_primary() {
+            t!("primary")
+        } else if replica.replication.primary == node {
+            t!("candidate")
+        } else {
+            t!("backup")
         };
         card.tag = match replica.replication.epoch {
             0 => role.into(),
@@ -250,14 +252,14 @@ fn replication_status(run: &Run<'_>, node: NodeId, replica: &Replica) -> Text {
 }
 
 /// Its newest write, in the colour of that version. It is half full while the key has siblings.
-pub(super) fn principal(run: &Run<'_>, replica: &Replica) -> Principal {
+pub(super) fn main_value(run: &Run<'_>, replica: &Replica) -> MainValue {
     let settings = &replica.context.settings;
     let of = |key, values: String, stored, level| {
         let text = Text::from(format!("{} = {values}", key_name(key))).or(values.replace(' ', ""));
-        Principal::new(text, hue(run, stored), level)
+        MainValue::new(text, hue(run, stored), level)
     };
     let newest = if !replica.is_home() {
-        Some(Principal::of_row(hints(run, replica)))
+        Some(MainValue::of_row(hints(run, replica)))
     } else if settings.vectors() {
         let keys = replica.siblings.table.iter().take(MAX_COMPARED_KEYS);
         let versions =

@@ -5,14 +5,14 @@ use super::{Run, empty, empty_entry, entry, hue, keys, replicas, settings, versi
 use crate::Store;
 use crate::client::Quorum;
 use crate::replica::Replica;
+use quorumscope_engine::drawing::schematic::QuorumOperation;
+use quorumscope_engine::drawing::stage::{Cell, Fill, Hue, Text};
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::schematic::Quorums;
-use quorumscope_engine::model::stage::{Cell, Fill, Hue, Text};
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{InFlight, World};
 
 /// A primary has no quorums. Siblings and hinted writes need the rows of a card.
-pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Quorums> {
+pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<QuorumOperation> {
     let run = &Run::of(world)?;
     let settings = settings(run);
     if settings.primary
@@ -28,7 +28,7 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Quorums> {
             .map(NodeId)
             .collect()
     };
-    let mut picture = Quorums::default();
+    let mut picture = QuorumOperation::default();
     let mut latest = last(run, |_| true);
     let key = latest.map_or(0, |(request, _)| request.op.key);
     if let Some((read, quorum)) = latest.filter(|(request, _)| request.op.read) {

@@ -5,8 +5,8 @@ use super::super::siblings::{Clock, Sibling};
 use super::replica::{warning, with_headings};
 use super::{Run, empty, entry, hue, replicas, value};
 use quorumscope_engine::analysis::operations::key_name;
+use quorumscope_engine::drawing::stage::{Cell, Fill, Row, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Cell, Fill, Row, Text};
 use quorumscope_engine::t;
 
 /// The maximum number of version cells.

@@ -3,9 +3,9 @@
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::consistency::{of_run, stale};
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::drawing::stage::Fill;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Fill;
+use quorumscope_engine::registry;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::inspect::{alert, cells, figure};
@@ -243,7 +243,7 @@ fn labels_show_the_value_that_a_message_carries() {
 
 #[test]
 fn the_opening_completes_a_write_and_a_read_within_ten_seconds() {
-    let opening = Opening::of("store");
+    let opening = registry::system("store").opening();
     let world = at(opening.preset.unwrap(), opening.speed.unwrap() as u64 * 10);
     let mut history = of_run(world.as_ref());
     history.retain(|op| op.returned.is_some() && op.value != 0);

@@ -13,7 +13,7 @@ use quorumscope_bft::outcome::{Premise, argue};
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::Fields;
 use quorumscope_engine::trace::{Event, EventKind};

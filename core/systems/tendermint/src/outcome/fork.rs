@@ -1,14 +1,15 @@
 //! The two quorums behind conflicting decisions of two correct validators.
 
 use super::{named, validators};
-use crate::kinds::KINDS;
+use crate::kinds;
 use crate::log::Decided;
+use crate::message::VoteKind;
 use quorumscope_bft::outcome::{Side, fork};
 use quorumscope_engine::check::common_properties::AGREEMENT;
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
-use quorumscope_engine::outcome::replay::{replay, until};
+use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::EventKind;
@@ -46,7 +47,11 @@ pub(super) async fn explain(
     let first = decisions
         .iter()
         .rfind(|decision| digest(decision) != digest(second))?;
-    let kind = KINDS[usize::from(first.1.kind.index().min(second.1.kind.index()))].title;
+    let kind = if [first.1.kind, second.1.kind].contains(&VoteKind::Prevote) {
+        kinds::PREVOTE.title
+    } else {
+        kinds::PRECOMMIT.title
+    };
     let mut both = [first, second].map(|it| {
         let (rank, name) = named(past.as_ref(), digest(it));
         let voters = it.1.voters.iter().collect();

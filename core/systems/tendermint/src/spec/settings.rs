@@ -5,8 +5,8 @@ use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::needs::Condition::AtLeast;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{audit, declare};
 
 /// The settings of one run.

@@ -5,10 +5,12 @@ use crate::Node;
 use crate::log::Polka;
 use crate::message::{Proposal, Value};
 use crate::validator::{Step, Validator};
-use quorumscope_bft::stage::{batch_hue, client_card, client_principal, vote_gauge};
+use quorumscope_bft::stage::{batch_hue, client_card, client_main_value, vote_gauge};
 use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::drawing::stage::{
+    Card, Cell, Cells, Fill, Hue, MainValue, Row, Text, Tone,
+};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;
 
 /// How many of the last decisions a card shows.
@@ -153,9 +155,9 @@ fn conflict(run: &Run<'_>, node: NodeId, own: &Proposal) -> Option<String> {
 
 /// The value of a validator's height, or else of its last: empty once proposed, half full once
 /// locked, and full once decided.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
+pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let Some(validator) = run.node(node).validator() else {
-        return client_principal(run.world, node);
+        return client_main_value(run.world, node);
     };
     let round = validator.current();
     let proposal = round.and_then(|round| round.proposals().next());
@@ -163,13 +165,13 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
         match (&validator.locked, proposal, validator.decisions.last()) {
             (Some(lock), ..) => (&lock.value, 0.5),
             _ if round.is_some_and(|round| round.why_nil.is_some()) => {
-                return Principal::new("nil", Hue::SLATE, 0.0);
+                return MainValue::new("nil", Hue::SLATE, 0.0);
             }
             (_, Some(proposal), _) => (&proposal.value, 0.0),
             (.., Some(decided)) => (&decided.proposal.body().value, 1.0),
-            _ => return Principal::default(),
+            _ => return MainValue::default(),
         };
-    Principal::new(
+    MainValue::new(
         batch_name(run.world, batch),
         batch_hue(run.world, batch),
         level,

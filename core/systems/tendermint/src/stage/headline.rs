@@ -4,8 +4,8 @@ use super::Run;
 use crate::Node;
 use crate::validator::{Step, Validator};
 use quorumscope_engine::analysis::voters::no_quorum;
+use quorumscope_engine::drawing::stage::{Headline, HeadlineMetric, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone};
 use quorumscope_engine::shared::stage::{Connectivity, followed};
 use quorumscope_engine::t;
 
@@ -23,10 +23,10 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: "Tendermint".into(),
         figures: vec![
-            Figure::new(t!("height"), shown.height.to_string()),
-            Figure::new(t!("round"), Text::from(shown.round.to_string()).toned(tone)),
-            Figure::new(t!("proposer"), run.membership().short(shown.proposer())),
-            Figure::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
+            HeadlineMetric::new(t!("height"), shown.height.to_string()),
+            HeadlineMetric::new(t!("round"), Text::from(shown.round.to_string()).toned(tone)),
+            HeadlineMetric::new(t!("proposer"), run.membership().short(shown.proposer())),
+            HeadlineMetric::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
         ],
         alert: stall(run, shown),
     }

@@ -6,9 +6,9 @@ use crate::log::{Polka, Round, Rounds, WhyNil};
 use crate::message::{NIL, Value, VoteKind};
 use crate::validator::{Step, Validator, proposer};
 use quorumscope_bft::stage::batch_hue;
-use quorumscope_engine::model::illustration::{NamedValue, Tally, VoteRound, VoteTable};
+use quorumscope_engine::drawing::illustration::{NamedValue, VoteRound, VoteTable, VoteTally};
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::names;
 use quorumscope_engine::world::World;
@@ -176,8 +176,8 @@ impl Reader<'_> {
         shown
     }
 
-    fn tally(&self, height: Height<'_>, number: u32, round: &Round, kind: VoteKind) -> Tally {
-        let mut tally = Tally::default();
+    fn tally(&self, height: Height<'_>, number: u32, round: &Round, kind: VoteKind) -> VoteTally {
+        let mut tally = VoteTally::default();
         let votes = round.votes(kind);
         let validator = self.validator;
         for (digest, voters) in votes.iter() {
@@ -198,14 +198,18 @@ impl Reader<'_> {
             VoteKind::Precommit => Text::from(t!("precommit")).or(t!("prec.")),
         };
         tally.is_framed = held >= needed;
-        tally.note = match tally.is_framed {
-            true if is_prevote => t!("polka").into(),
-            true if !is_current && number == height.round => Text::from(t!("decided")).or("✓"),
-            true => Text::from(t!("quorum")).or("Q"),
-            false if nil > held => Text::from(format!("{nil} nil")),
-            false => {
-                Text::from(t!("{held} of {needed}", held, needed)).or(format!("{held}/{needed}"))
+        tally.note = if tally.is_framed {
+            if is_prevote {
+                t!("polka").into()
+            } else if !is_current && number == height.round {
+                Text::from(t!("decided")).or("✓")
+            } else {
+                Text::from(t!("quorum")).or("Q")
             }
+        } else if nil > held {
+            Text::from(format!("{nil} nil"))
+        } else {
+            Text::from(t!("{held} of {needed}", held, needed)).or(format!("{held}/{needed}"))
         };
         let locked_round = validator.locked.as_ref().map(|it| it.round);
         tally.has_lock = is_current && !is_prevote && locked_round == Some(number);

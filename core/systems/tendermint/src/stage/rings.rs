@@ -7,8 +7,8 @@ use crate::message::{NIL, VoteKind, label};
 use crate::validator::{Step, Validator};
 use crate::{Node, kinds};
 use quorumscope_bft::stage::rings::{having_executed, of_client, with_cells, working_on};
+use quorumscope_engine::drawing::stage::{MainValue, Ring, RingSource, Rings, Text};
 use quorumscope_engine::model::protocol::{Label, NodeId};
-use quorumscope_engine::model::stage::{Principal, Ring, RingSource, Rings, Text};
 use quorumscope_engine::t;
 
 pub(crate) const RINGS: RingSource<Node> = RingSource {
@@ -76,7 +76,7 @@ fn of_round(run: &Run<'_>, validator: &Validator) -> Option<Rings> {
             let (name, hue) = digest_name_and_hue(run.world, precommitted);
             Rings {
                 slot: validator.height,
-                value: Principal::new(name, hue, 0.0),
+                value: MainValue::new(name, hue, 0.0),
                 ..Rings::default()
             }
         }

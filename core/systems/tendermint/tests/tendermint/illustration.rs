@@ -1,7 +1,7 @@
 //! The vote table, compared with the run.
 
 use super::{preset, recorded};
-use quorumscope_engine::model::illustration::{NodePanel, Tally, VoteTable};
+use quorumscope_engine::drawing::illustration::{NodePanel, VoteTable, VoteTally};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_tendermint::{SPEC, SYSTEM};
@@ -16,7 +16,7 @@ fn table(world: &dyn World, candidates: &[u16]) -> VoteTable {
 }
 
 /// A column in words, such as `m1 023, nil 1`.
-fn column(tally: &Tally) -> String {
+fn column(tally: &VoteTally) -> String {
     let each = tally.votes.iter().map(|(value, voters)| {
         let voters = String::from_iter(voters.iter().map(ToString::to_string));
         format!("{} {voters}", value.as_ref().map_or("nil", |it| &it.name))

@@ -1,8 +1,8 @@
 //! The rules that the presets do not show: idleness, round skipping, gossip and restarts.
 
 use super::{A, decision, document, first_decision, preset, recorded, state_at, users, uses};
-use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::ignored;
 use quorumscope_testkit::assertions::{metric, sent};
 use quorumscope_testkit::short_runs::{act, stale, verdict, wipe, with};
 use quorumscope_testkit::{broken, read, report_on};

@@ -1,11 +1,11 @@
 //! The settings of the FLP vote: their definitions and their parsed values.
 
 use quorumscope_engine::declare;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 
 /// The settings of one run.
 #[derive(Clone, Debug)]

@@ -4,10 +4,10 @@
 use super::{Run, VALUES};
 use crate::labels::round_label;
 use crate::{Msg, SPEC, Voter, kinds};
-use quorumscope_engine::model::protocol::{Message, NodeId};
-use quorumscope_engine::model::stage::{
-    Cell, Fill, Hue, Input, InputSource, Principal, Ring, RingSource, Rings, Text,
+use quorumscope_engine::drawing::stage::{
+    Cell, Fill, Hue, InputSource, MainValue, Ring, RingInput, RingSource, Rings, Text,
 };
+use quorumscope_engine::model::protocol::{Message, NodeId};
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::{t, text};
 
@@ -34,7 +34,7 @@ fn of_node(run: &Run<'_>, node: NodeId, _: Option<u64>) -> Rings {
     let hue = SPEC.kind_hue(value.into());
     Rings {
         slot: voter.last_round().into(),
-        value: Principal::new(state, hue, f32::from(voter.decided.is_some())),
+        value: MainValue::new(state, hue, f32::from(voter.decided.is_some())),
         rounds: vec![ring(voter, false), ring(voter, true)],
         note,
         cells: Vec::from_iter(failed_round(voter)),
@@ -64,7 +64,7 @@ fn ring(voter: &Voter, proposes: bool) -> Ring {
             proposes,
             value,
         };
-        let input = Input::new(letter, SPEC.kind_hue(msg.kind() as u8), source);
+        let input = RingInput::new(letter, SPEC.kind_hue(msg.kind() as u8), source);
         for sender in senders.iter() {
             let is_own = sender == voter.context.id();
             inputs.insert(if is_own { 0 } else { inputs.len() }, input);

@@ -1,9 +1,9 @@
 //! The cards of the vote show each process's estimate, and the messages that it counts.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::drawing::stage::{Fill, Hue, InputSource, Row};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Fill, Hue, InputSource, Row};
+use quorumscope_engine::registry;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
@@ -131,7 +131,7 @@ fn a_stall_names_its_cause() {
 
 #[test]
 fn the_opening_stays_bivalent_round_after_round() {
-    let opening = Opening::of("vote");
+    let opening = registry::system("vote").opening();
     let preset = opening.preset.unwrap();
     let speed = opening.speed.unwrap() as u64;
     assert_eq!(figures(&*at(preset, 10 * speed)), ["5", "0 or 1", "0 of 3"]);

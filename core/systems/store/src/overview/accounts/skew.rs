@@ -4,19 +4,22 @@ use crate::rules;
 use crate::spec::{properties, settings};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::applies_rule;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::{FaultInjection, names};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
 
-pub(super) const LAST_WRITE_WINS: Written = Written::new(&["skewed-timestamps"], &[ending])
-    .given(|world| skew(world).is_some())
-    .after(STEPS)
-    .concluding();
+pub(super) const LAST_WRITE_WINS: WrittenAccount =
+    WrittenAccount::new(&["skewed-timestamps"], &[ending])
+        .given(|world| skew(world).is_some())
+        .after(STEPS)
+        .concluding();
 
 const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Rule(rules::WRITE.name), first_write),
@@ -56,32 +59,37 @@ fn requests(world: &dyn World) -> Option<[&RequestRecord; 3]> {
     is_in_turn.then_some([first, second, read])
 }
 
-fn first_write(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+fn first_write(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let template =
         text!("The clock of {who} is {ahead} ahead. It writes a value, with the timestamp {time}.");
     write(world, requests(world)?[0], skew(world)?.1, template)
 }
 
-fn second_write(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+fn second_write(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let template = text!(
         "Later, {who} writes another value. Its clock is right, and gives the timestamp {time}."
     );
     write(world, requests(world)?[1], Span::ZERO, template)
 }
 
-fn write(world: &dyn World, write: &RequestRecord, ahead: Span, template: &str) -> Option<Step> {
+fn write(
+    world: &dyn World,
+    write: &RequestRecord,
+    ahead: Span,
+    template: &str,
+) -> Option<AccountStep> {
     let fields = Fields::new(&world.scenario().membership)
         .node("who", write.op.client)
         .text("ahead", duration(ahead))
         .text("time", duration(Span((write.at + ahead).0)));
-    let step = Step::naming(write.at, say(template, &fields));
+    let step = AccountStep::naming(write.at, say(template, &fields));
     let step = step.with_messages(world, &|transit| {
         (transit.from, transit.sent) == (write.op.client, write.at)
     });
     Some(step).filter(|step| !step.messages.is_empty())
 }
 
-fn ending(world: &dyn World) -> Option<Step> {
+fn ending(world: &dyn World) -> Option<AccountStep> {
     let [first, second, read] = requests(world)?;
     let (at, result) = read.response?;
     let mut statuses = world.properties().iter();
@@ -101,5 +109,5 @@ fn ending(world: &dyn World) -> Option<Step> {
     };
     let value = Operations::of(world).result(read.op, result)?;
     let fields = Fields::new(&world.scenario().membership).text("value", value);
-    Some(Step::new(at, say(template, &fields).text))
+    Some(AccountStep::new(at, say(template, &fields).text))
 }
