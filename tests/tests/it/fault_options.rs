@@ -1,7 +1,7 @@
 //! An option of a fault acts as the reference says, or gets a warning.
 
 use quorumscope_engine::analysis::no_effect::warnings;
-use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome;
 use quorumscope_systems::ALL;

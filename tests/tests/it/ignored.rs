@@ -10,8 +10,9 @@ use inputs::{Input, inputs_of, variants_of};
 use quorumscope::soak::{self, Plan};
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::ignored;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 use quorumscope_exploration::search::{Coverage, FaultClass, Search, Trial};
@@ -31,9 +32,9 @@ const WARNED_RUNS: usize = 3;
 
 /// Documents in which many things happen, without a removed rule.
 fn bases(spec: &'static Spec) -> Vec<Value> {
-    let rules = systems::removable_rules(spec.name).iter();
+    let rules = registry::system(spec.name).removable().iter();
     let stored = rules.map(|rule| serde_json::from_str(rule.counterexample).unwrap());
-    let presets = systems::presets_of(spec.name).iter();
+    let presets = registry::system(spec.name).presets().iter();
     let random = (0..RANDOM_SCENARIOS).map(|seed| soak::scenario(Plan::Given, &[spec], seed));
     let rare = expected(spec.name).rare_scenarios.into_iter();
     let named = |document| with(document, &json!({ "protocol": spec.name }));
@@ -242,8 +243,8 @@ fn every_input_is_refused_or_gets_a_warning_or_has_an_effect() {
 fn no_preset_or_counterexample_states_what_is_ignored() {
     let mut faults = Vec::new();
     for spec in systems::ALL.iter().map(|it| it.spec) {
-        let presets = systems::presets_of(spec.name).iter();
-        let rules = systems::removable_rules(spec.name).iter();
+        let presets = registry::system(spec.name).presets().iter();
+        let rules = registry::system(spec.name).removable().iter();
         let stored = rules.map(|rule| (rule.name, Scenario::parse(rule.counterexample).unwrap()));
         for (name, scenario) in presets
             .map(|preset| (preset.name, preset.scenario()))

@@ -26,15 +26,16 @@ use proptest::test_runner::TestRunner;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::Sign;
 use quorumscope_engine::declarations::demo;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::language::t;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::story::{self, Part};
 use quorumscope_explain::outcome::{self, Grade, Outcome, OutcomeKind};
 use quorumscope_export::link;
 use quorumscope_model::edit::setup::opening_run;
 use quorumscope_model::failure_table::{Cell, Question};
-use quorumscope_systems::{self as systems, declared};
+use quorumscope_systems as systems;
 use quorumscope_testkit::read;
 use quorumscope_tests::sample;
 use rayon::prelude::*;
@@ -157,7 +158,7 @@ impl Court {
             let denies = [" no ", " nothing "].iter().any(|word| text.contains(word));
             let is_event = cues.iter().any(|cue| {
                 !matches!(cue.sign, Sign::Absent(_))
-                    && [cue.says, cue.again]
+                    && [cue.caption, cue.again]
                         .iter()
                         .any(|says| sentences(says).contains(&text))
             });
@@ -266,7 +267,7 @@ impl Court {
     fn hear_table(&self, scenario: &Scenario) {
         let table = finish(Question::new(scenario, None, None).answer()).unwrap();
         let first = &table.rows[0].cells[0];
-        if let Some(demo) = demo::of(scenario) {
+        if let Some(demo) = demo::find_demo(scenario) {
             let cure = scenario
                 .spec
                 .roles
@@ -319,7 +320,7 @@ fn has_its_title(run: &Run, outcome: &Outcome) -> bool {
     let spec = run.scenario().spec;
     let name = run.world.properties()[index].promise.name;
     if ["agreement", "IC1", "state-machine-safety"].contains(&name)
-        && declared::explains_outcomes(spec.name)
+        && registry::system(spec.name).explains_outcomes()
     {
         outcome.title() == "Safety violated"
     } else {
@@ -404,7 +405,7 @@ fn every_sentence_obeys_its_law_and_every_law_is_tried() {
         .map(|system| system.spec)
         .for_each(|spec| {
             // The systems with reasons of their own have most of the templates.
-            let weight = if declared::explains_outcomes(spec.name) {
+            let weight = if registry::system(spec.name).explains_outcomes() {
                 6
             } else {
                 1

@@ -17,15 +17,16 @@ mod votes;
 use oracle::Trace;
 use proptest::prelude::*;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::primitives::membership::NodeFilter;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests, open};
 use quorumscope_explain::outcome::{self, OutcomeKind, timeouts};
 use quorumscope_export::report::report;
-use quorumscope_systems::{self as systems, attack, declared};
+use quorumscope_systems::{self as systems, attack};
 use quorumscope_testkit::{read, report_on, run};
 use quorumscope_tests::sample;
 use serde_json::{Value, json};
@@ -33,7 +34,7 @@ use serde_json::{Value, json};
 /// The default scenario of each system that has reasons of its own.
 fn explained() -> Vec<Scenario> {
     let specs = systems::ALL.iter().map(|system| system.spec);
-    let specs = specs.filter(|spec| declared::explains_outcomes(spec.name));
+    let specs = specs.filter(|spec| registry::system(spec.name).explains_outcomes());
     specs.map(Scenario::of).collect()
 }
 
@@ -277,9 +278,9 @@ fn a_violation_of_agreement_lists_two_quorums_in_every_system() {
             .max_by_key(|property| property.severity)
             .unwrap()
             .name;
-        let presets = systems::presets_of(base.spec.name).iter();
+        let presets = registry::system(base.spec.name).presets().iter();
         let presets = presets.filter(|preset| preset.expects.breaks.contains(&agreement));
-        let rules = systems::removable_rules(base.spec.name).iter();
+        let rules = registry::system(base.spec.name).removable().iter();
         let rules = rules.filter(|rule| rule.property == agreement);
         let stored = rules.map(|rule| Scenario::parse(rule.counterexample).unwrap());
         let forks = Vec::from_iter(presets.map(|preset| preset.scenario()).chain(stored));
@@ -321,7 +322,7 @@ fn alarms(scenario: &Scenario) -> Vec<&'static str> {
 fn no_timeout_expires_below_the_mark_of_the_latency_and_raising_them_helps() {
     let mut marks = 0;
     for base in explained() {
-        let own = declared::timeouts(base.spec.name);
+        let own = registry::system(base.spec.name).timeouts();
         let Some(headroom) = timeouts::headroom(&base, own) else {
             continue;
         };

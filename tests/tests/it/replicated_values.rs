@@ -3,13 +3,13 @@
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::consistency::{Conformance, Model, check, of_run};
-use quorumscope_engine::declarations::account::Source;
+use quorumscope_engine::declarations::account::PointSource;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests, open};
 use quorumscope_explain::account::{self, Focus};
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_export::link;
 use quorumscope_export::report::report;
 use quorumscope_tests::{broken, read, run};
@@ -220,7 +220,7 @@ fn the_preset_tells_why_one_reply_is_not_enough() {
         let told = finish(account::of(&scenario, Focus::default()));
         assert_eq!(
             (told.source, told.lead.len()),
-            (Source::System, 3),
+            (PointSource::System, 3),
             "{query}"
         );
         assert!(

@@ -4,12 +4,12 @@
 //! since its last restart. The trace shows most quorums directly. It does not show the votes and
 //! certificates that travel inside another message, so after such a message either state is allowed.
 
+use quorumscope_engine::drawing::stage::{Ring, Rings};
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
-use quorumscope_engine::model::stage::{Ring, Rings};
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, EventKind, Transit};
 use quorumscope_engine::world::{World, open};
-use quorumscope_systems::presets_of;
 use quorumscope_testkit::read;
 use quorumscope_tests::systems;
 use serde_json::json;
@@ -266,7 +266,7 @@ fn a_ring_is_closed_exactly_when_its_node_has_had_the_quorum() {
             continue;
         }
         with_rings += 1;
-        let presets = presets_of(spec.name).iter();
+        let presets = registry::system(spec.name).presets().iter();
         let presets = presets.map(|preset| (preset.name.to_owned(), preset.scenario()));
         let mut counts = Counts::default();
         for (name, scenario) in presets.chain(restarts(spec.name)) {

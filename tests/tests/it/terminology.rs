@@ -1,8 +1,9 @@
 //! Every system's texts use standard terms, and none that are specific to another system.
 
 use quorumscope_course::glossary::terms;
-use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::primitives::membership::Role;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::{self as systems, System};
 use quorumscope_tests::expected::expected;
@@ -35,7 +36,7 @@ fn texts(system: &System) -> Vec<String> {
     for property in spec.properties {
         add(&[&spec.property_title(property.name), property.description]);
     }
-    for rule in systems::removable_rules(spec.name) {
+    for rule in registry::system(spec.name).removable() {
         add(&[rule.term, rule.title, rule.rule, rule.hint]);
     }
     for behaviour in spec.behaviours {

@@ -17,8 +17,8 @@ pub use words::short_number;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_engine::declarations::overview::byzantine_count;
+use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::pause;
 use quorumscope_systems::attack::with_servers;
 use quorumscope_systems::bound_map::{Attempt, BoundMap, Cell, Cost, Measurement, worst};
 use serde_json::Value;
@@ -136,7 +136,7 @@ impl Survey {
         KEPT.set(kept);
     }
 
-    /// Makes the remaining runs, in [slices](quorumscope_explain::outcome::slices).
+    /// Makes the remaining runs, in [slices](quorumscope_engine::replay::slices).
     pub async fn completed(mut self) -> Self {
         let task = BoundMap::clone(&self.map).into_task();
         while !self.is_complete() {

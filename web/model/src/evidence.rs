@@ -17,14 +17,15 @@ pub use tables::{Chip, Table, Tables};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::audit::{self, Audit, Exhibit, Proof, Receipt, Servers, Statement};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::EventId;
 use quorumscope_engine::world::World;
 use quorumscope_explain::outcome::finished;
-use quorumscope_systems::declared::log_format;
+use quorumscope_systems::FrontEndFields;
 
 /// What a pool of logs holds against a node, weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,7 +123,7 @@ impl Evidence {
     /// The evidence that these nodes hold so far; `None` if the run is not audited.
     #[must_use]
     pub fn of(world: &dyn World, chosen: Servers) -> Option<Self> {
-        let audit = audit::of(world)?;
+        let audit = audit::run_audit(world)?;
         let witnesses = chosen & audit.correct();
         let receipts = witnesses.iter().flat_map(|node| audit.transcript(node));
         let receipts: Vec<Receipt> = receipts.collect();
@@ -149,8 +150,12 @@ impl Evidence {
                 .iter()
                 .map(|offence| finding(&reader, offence))
                 .collect(),
-            fork: fork::find(&reader, &receipts, log_format(scenario.spec.name).settles)
-                .filter(|_| audit.is_signed()),
+            fork: fork::find(
+                &reader,
+                &receipts,
+                registry::system(scenario.spec.name).log_format().settles,
+            )
+            .filter(|_| audit.is_signed()),
             unexamined: Vec::from_iter(audit.unexamined_lies().iter().map(|kind| kind.title)),
         })
     }
@@ -206,9 +211,11 @@ fn finding(reader: &tables::Reader<'_>, proof: &Proof) -> Finding {
     if matches!(&renamed[..], [one, other] if one.0.len() < other.0.len()) {
         renamed.reverse();
     }
-    let says = renamed.iter().fold(proof.says.clone(), |text, (old, new)| {
-        text.replace(old, new)
-    });
+    let says = renamed
+        .iter()
+        .fold(proof.description.clone(), |text, (old, new)| {
+            text.replace(old, new)
+        });
     Finding {
         culprit: proof.culprit,
         title: t(proof.offence.title),

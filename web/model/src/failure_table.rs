@@ -62,7 +62,7 @@ impl Question {
         }
     }
 
-    /// Makes all runs, in [slices](quorumscope_explain::outcome::slices).
+    /// Makes all runs, in [slices](quorumscope_engine::replay::slices).
     ///
     /// # Errors
     /// Fails with a sentence if the runs are too long, or a further column cannot be run.

@@ -2,24 +2,26 @@
 //!
 //! They are true only of the runs that `Step::has_cards` admits.
 
-use super::colours::request_at;
-use super::names::Names;
-use super::present::{Actor, Present, RunReader};
-use super::session::Session;
+pub mod picture;
+
 use crate::study::Shared;
 use quorumscope_course::lesson::Detail;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::overview::VoteCount;
+use quorumscope_engine::drawing::stage::{Arrangement, Hue};
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Label, NodeId, Op};
-use quorumscope_engine::model::stage::{Arrangement, Hue};
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
-use quorumscope_systems as systems;
+use quorumscope_session::colours::request_at;
+use quorumscope_session::names::Names;
+use quorumscope_session::present::{Actor, Present, RunReader};
+use quorumscope_session::session::Session;
 
 /// The first decision is looked for among this many events.
 const MAX_EVENTS: usize = 5_000;
@@ -220,7 +222,7 @@ fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
     let scenario = world.scenario();
     let mut votes = Votes::default();
     let values = scenario.spec.values?;
-    let voting = systems::votings(scenario.spec.name).first()?;
+    let voting = registry::system(scenario.spec.name).votings().first()?;
     votes.needed = scenario.quorums()?.quorum as usize;
     let events = past(world).filter(|it| it.node == node);
     let held = Vec::from_iter(events.filter_map(|event| voting.held(world, event)));

@@ -4,8 +4,8 @@ use super::{linked, sized};
 use quorumscope_engine::declarations::metric::{
     PROCESSOR_UTILIZATION, THROUGHPUT, issued_requests,
 };
+use quorumscope_engine::replay::trials::longer;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::trials::longer;
 use quorumscope_export::recorded;
 use quorumscope_systems::known;
 use quorumscope_tests::{report_on, run};

@@ -2,9 +2,9 @@
 
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::{Scope, actions};
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{DiskState, Label, NodeId};
 use quorumscope_engine::network::*;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::trace::DropReason;
 use quorumscope_systems as systems;

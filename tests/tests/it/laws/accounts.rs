@@ -5,14 +5,14 @@ use super::runs;
 use super::templates::sentences;
 use crate::outcomes::replays::without;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::Source;
+use quorumscope_engine::declarations::account::PointSource;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_explain::account::{self, Focus};
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::{self, Cause, OutcomeKind};
 use quorumscope_export::link;
 use quorumscope_systems as systems;
@@ -38,7 +38,8 @@ const LAWS: &[(&str, Law)] = &[
 fn inferred(scenario: &Scenario) -> Option<Vec<Told>> {
     let told = finish(account::of(scenario, Focus::default()));
     let steps = told.lead.into_iter().chain([told.point]);
-    (told.source == Source::Inferred).then(|| steps.map(|step| (step.at, step.sentence)).collect())
+    (told.source == PointSource::Inferred)
+        .then(|| steps.map(|step| (step.at, step.sentence)).collect())
 }
 
 /// The failures that have had an effect by an instant, each with its index.

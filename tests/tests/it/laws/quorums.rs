@@ -4,8 +4,8 @@ use super::run::{Run, State};
 use super::statement::{Law, Statement, law};
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::trace::{Event, EventKind};
 
 pub(super) const LAWS: &[Law] = &[

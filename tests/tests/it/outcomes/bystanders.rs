@@ -2,7 +2,7 @@
 
 use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_explain::outcome::{self, Cause, Outcome, OutcomeKind};
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};

@@ -1,15 +1,16 @@
 //! A fault of one vote ends on what its recipient has counted.
 
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Source, Step};
+use quorumscope_engine::declarations::account::{AccountStep, PointSource};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::open;
 use quorumscope_explain::account::{self, Focus};
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::story;
 use quorumscope_systems as systems;
 use quorumscope_testkit::read;
@@ -28,10 +29,10 @@ fn votes(scenario: &Scenario) -> Vec<(Time, Transit)> {
     let mut world = open(scenario);
     world.record(true);
     world.run_until(Time::NEVER, u64::MAX);
-    let arrows = world.event_log().events.iter().filter_map(Arrow::of);
-    let is_vote = |arrow: &Arrow| {
+    let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
+    let is_vote = |arrow: &MessageArrow| {
         let kind = scenario.spec.kinds[usize::from(arrow.transit.kind)].name;
-        let mut votings = systems::votings(scenario.spec.name).iter();
+        let mut votings = registry::system(scenario.spec.name).votings().iter();
         arrow.lost.is_none() && votings.any(|voting| voting.votes.contains(&kind))
     };
     Vec::from_iter(
@@ -59,7 +60,7 @@ fn strike(system: &str, vote: &Transit, how: &str) -> Value {
 }
 
 /// The point of a figure in which the reader has added the last action, if that is a count.
-fn count(scenario: &Scenario) -> Option<Step> {
+fn count(scenario: &Scenario) -> Option<AccountStep> {
     let added = Some(scenario.script.len() - 1);
     let told = finish(account::of(
         scenario,
@@ -68,11 +69,11 @@ fn count(scenario: &Scenario) -> Option<Step> {
             added,
         },
     ));
-    (told.source == Source::Count).then_some(told.point)
+    (told.source == PointSource::Count).then_some(told.point)
 }
 
 /// A sentence about a quorum has as many votes as it names, and each of those has arrived.
-fn assert_is_true(point: &Step, scenario: &Scenario, struck: &Transit) {
+fn assert_is_true(point: &AccountStep, scenario: &Scenario, struck: &Transit) {
     let says = &point.sentence;
     println!("{} at {}: {says}", scenario.spec.name, point.at);
     assert!(says.split(' ').count() <= 30, "{says}");
@@ -100,7 +101,7 @@ fn assert_is_true(point: &Step, scenario: &Scenario, struck: &Transit) {
 
 fn voting_systems() -> impl Iterator<Item = &'static str> {
     let names = systems::ALL.iter().map(|system| system.spec.name);
-    names.filter(|name| !systems::votings(name).is_empty())
+    names.filter(|name| !registry::system(name).votings().is_empty())
 }
 
 #[test]
@@ -187,7 +188,7 @@ fn message(system: &str, kind: &str, from: u16, to: u16) -> Transit {
     let mut world = open(&scenario(system, &[]));
     world.record(true);
     world.run_until(Time::NEVER, u64::MAX);
-    let arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     let mut all = arrows.map(|arrow| arrow.transit);
     let found = all.find(|own| {
         let name = world.kinds()[usize::from(own.kind)].name;

@@ -7,18 +7,20 @@ mod common;
 
 use crate::edit::faults::is_offered;
 pub use common::{CommonFault, common};
-use quorumscope_systems::declared::{self, Meaning};
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::registry;
 
 use crate::edit::forms::{Draft, entry, initial_draft, parameters};
-use crate::ui::Target;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::fault::{Family, Fault};
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::t;
+use quorumscope_session::target::Target;
 
 /// An applicable fault and its variants.
 #[derive(Clone, Debug)]
@@ -34,7 +36,7 @@ pub struct ApplicableFault {
 /// All faults that fit what is selected, or those of the whole run if nothing is.
 #[must_use]
 pub fn applicable(target: Option<Target>, scenario: &Scenario) -> Vec<ApplicableFault> {
-    let fitting = actions::of(scenario.spec).filter(|fault| fits(fault, target, scenario));
+    let fitting = actions::accepted_by(scenario.spec).filter(|fault| fits(fault, target, scenario));
     fitting
         .map(|fault| for_target(fault, target, scenario))
         .collect()
@@ -166,7 +168,7 @@ fn directions(
 fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Draft)> {
     let mut offered = parameters(fault, draft, spec)
         .into_iter()
-        .filter(|parameter| !declared::means(spec.name, parameter.name, Meaning::Cosmetic))
+        .filter(|parameter| !registry::system(spec.name).means(parameter.name, Meaning::Cosmetic))
         .filter_map(|parameter| match parameter.value_type {
             ParameterType::Choice([_, ..]) | ParameterType::Disk => {
                 Some((parameter.name, spec.names(parameter.value_type)))

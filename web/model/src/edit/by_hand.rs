@@ -9,17 +9,17 @@ use super::setup::{Field, byzantine_nodes};
 use quorumscope_engine::analysis::requests::{is_steady, unissued};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::{Family, FaultInjection, actions, names};
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload::{
     ARRIVALS, PER_CLIENT, RATE, READS, REQUESTS as WORKLOAD_SIZE,
 };
+use quorumscope_engine::primitives::membership::NodeFilter;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind, Transit};
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_explain::outcome;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems::Presentation;
 use quorumscope_systems::comparison::leading;
 use serde_json::{Value, json};

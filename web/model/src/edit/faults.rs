@@ -4,9 +4,9 @@
 //! A fault's name is its `Fault::title`.
 
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::{Family, Fault, names};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use serde_json::{Value, json};

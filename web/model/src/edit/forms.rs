@@ -7,15 +7,15 @@ pub mod labels;
 
 use crate::edit::faults;
 use crate::edit::number::parse_lenient;
-use crate::ui::Target;
 use quorumscope_engine::base::time::{MAX_MS, Time, max_ms_of};
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_session::target::Target;
 use serde_json::{Map, Value};
 
 /// The name of a fault's duration field.

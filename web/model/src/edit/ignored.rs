@@ -1,7 +1,7 @@
 //! Which of a scenario's ignored inputs the page warns of.
 
 use super::setup::opening_run;
-use quorumscope_engine::declarations::ignored::{Ignored, inputs};
+use quorumscope_engine::replay::ignored::{Ignored, inputs};
 use quorumscope_engine::scenario::Scenario;
 
 /// The ignored inputs, except the settings of the system's opening run, which the user never chose.

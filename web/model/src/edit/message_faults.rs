@@ -3,16 +3,16 @@
 use super::by_hand::{Intervention, Offer};
 use super::faults::delays;
 use super::setup::{add_message_signature, parse_actions};
-use crate::run::session::sending::Sending;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Choice;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventKind, Transit};
 use quorumscope_engine::world::World;
+use quorumscope_session::session::sending::Sending;
 use serde_json::json;
 
 /// How many of a node's messages its menu lists.

@@ -7,12 +7,13 @@ use super::setup::{Field, byzantine_nodes, check};
 use super::sliders::with_limit;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::experiment::{Experiment, Plan};
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::trials::{Trials, longer};
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::timeouts::{fitting_factor, scaled};
-use quorumscope_explain::outcome::trials::{Trials, longer};
 use quorumscope_explain::outcome::{Outcome, OutcomeKind, is_unfinished, kind_within, time_limit};
-use quorumscope_systems::{self as systems, RECOVERIES, attack, declared};
+use quorumscope_systems::{self as systems, RECOVERIES, attack};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -188,7 +189,7 @@ fn restore_rule(scenario: &Scenario) -> Vec<NextStep> {
 }
 
 fn raise_timeouts(scenario: &Scenario) -> Vec<NextStep> {
-    let timeouts = declared::timeouts(scenario.spec.name);
+    let timeouts = registry::system(scenario.spec.name).timeouts();
     let raised =
         [1, 4].map(|it| scaled(scenario, timeouts, it * fitting_factor(scenario, timeouts)));
     let both = t!("Raise the timeout and run longer");

@@ -11,8 +11,8 @@ use super::setup::{Field, check};
 use super::typed_link::Traitors;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::replay::slices::Sliced;
 use quorumscope_engine::scenario::{Scenario, tolerance};
-use quorumscope_explain::outcome::slices::Sliced;
 
 /// A new value of a main setting.
 #[derive(Clone, Debug)]

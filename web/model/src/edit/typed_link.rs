@@ -4,9 +4,9 @@
 //! run they are guessed. Either way, a link counts only if reading it gives the same scenario.
 
 use crate::edit::setup::{byzantine_nodes, current_behaviour, loss, with_loss, with_traitors};
-use quorumscope_engine::declarations::opening::Opening;
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::NodeFilter;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_export::link::{differences, read_query};
 use quorumscope_systems::{self as systems, presets};
@@ -166,7 +166,10 @@ impl TypedLink {
     pub(crate) fn guess(run: &Scenario, preset: Option<&str>) -> Option<Self> {
         let over = |origin| Self::guess_traitors(run, origin);
         preset.and_then(Origin::preset).and_then(over).or_else(|| {
-            let opening = Opening::of(run.spec.name).preset.and_then(Origin::preset);
+            let opening = registry::system(run.spec.name)
+                .opening()
+                .preset
+                .and_then(Origin::preset);
             let origins = [Origin::Defaults].into_iter().chain(opening);
             origins.filter_map(over).min_by_key(|it| it.words.len())
         })

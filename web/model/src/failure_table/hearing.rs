@@ -2,13 +2,14 @@
 
 use super::plan::Plan;
 use super::{Class, Row};
-use crate::run::session::background;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::Label;
+use quorumscope_engine::replay;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
-use quorumscope_explain::outcome::{replay, time_limit};
+use quorumscope_explain::outcome::time_limit;
+use quorumscope_session::session::background;
 use std::ops::Range;
 
 /// The most events of one run. A table replays each about six times.

@@ -2,18 +2,18 @@
 
 use super::Class;
 use super::hearing::until;
-use crate::scene::look::Look;
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::analysis::situation::{Violation, obstacle};
+use quorumscope_engine::analysis::situation::{FirstViolation, obstacle};
 use quorumscope_engine::analysis::staleness;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_explain::outcome::story::{self, Beat, Ending, Part, Story};
 use quorumscope_explain::outcome::{Baseline, Grade, Judgement, OutcomeKind};
+use quorumscope_scene::look::Look;
 
 /// The result of one run.
 #[derive(Clone, Debug, PartialEq)]
@@ -132,7 +132,7 @@ fn told(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> String {
 
 /// The property that a run gives up, if it has done its work.
 fn given_up(world: &dyn World) -> Option<String> {
-    let violation = Violation::gravest(world.properties(), &|_| true)?;
+    let violation = FirstViolation::gravest(world.properties(), &|_| true)?;
     let property = world
         .scenario()
         .spec

@@ -1,15 +1,15 @@
 //! The answer to a lesson's step in words: a student's, of which a result code has only numbers, and
 //! the run's.
 
-use crate::run::present::Present;
 use quorumscope_course::lesson::{self, Accusation, Evaluation, Step, Task};
 use quorumscope_course::progress::Progress;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text::template::{Fields, list, say};
 use quorumscope_engine::trace::event_log::NoEffectActions;
 use quorumscope_engine::{t, text};
 use quorumscope_explain::narrator::{Level, Line, Narrator, Tone};
+use quorumscope_session::present::Present;
 use std::rc::Rc;
 
 /// The accused, or that one cannot tell.

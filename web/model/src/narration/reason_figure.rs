@@ -2,16 +2,16 @@
 
 mod pictures;
 
-use crate::geometry::{Point, at};
-use crate::run::names::Names;
-use crate::scene::look::Look;
-use crate::scene::measure;
-use crate::scene::{Align, Ink, Mark, Scene, figure};
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::Outcome;
 use quorumscope_explain::outcome::figure::Figure;
 use quorumscope_export::Size;
+use quorumscope_scene::geometry::{Point, at};
+use quorumscope_scene::look::Look;
+use quorumscope_scene::measure;
+use quorumscope_scene::{Align, Ink, Mark, Scene, figure};
+use quorumscope_session::names::Names;
 
 const MARGIN: f32 = 14.0;
 /// The font size of all but the title, and the height of its lines.
@@ -138,5 +138,5 @@ impl Sheet {
 
 /// Breaks a text between words into lines of at most this width.
 fn wrap(text: &str, room: f32) -> Vec<String> {
-    measure::wrap(text, (TEXT, false), room)
+    measure::wrap(text, TEXT, false, room)
 }

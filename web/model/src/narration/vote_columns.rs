@@ -1,10 +1,10 @@
 //! The columns of a table of votes. In a large cluster, voters who acted alike share one.
 
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::figure::VoteTable;
+use quorumscope_explain::outcome::figure::VoteCounts;
 
 /// Voters with the same votes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl Column {
 /// A column for each voter, or for each group of equal ones if there are more than `max`. Marked
 /// columns come first, so that one frame holds them all.
 #[must_use]
-pub fn columns(table: &VoteTable, max: usize) -> Vec<Column> {
+pub fn columns(table: &VoteCounts, max: usize) -> Vec<Column> {
     let mut all: Vec<Column> = Vec::new();
     for &voter in &table.voters {
         let cells = table.rows.iter().map(|row| row.votes_of(voter).collect());

@@ -1,11 +1,11 @@
 //! Draws the links and the messages of the plain stage, between cards that the page lays out.
 
-use super::measure::width;
-use super::{Ink, Scene, Seg};
-use crate::geometry::{Point, Rect, at};
-use crate::run::plain::{Flight, Request};
+use crate::plain::{Flight, Request};
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Hue;
+use quorumscope_scene::geometry::{Point, Rect, at};
+use quorumscope_scene::measure::width;
+use quorumscope_scene::{Ink, Scene, Seg};
 
 /// Messages on their way down carry their request's name if at most this many are in flight.
 const MAX_NAMED: usize = 6;

@@ -9,11 +9,11 @@ use super::{State, still, update};
 use crate::action::{External, Navigation};
 use crate::address::link_view::LinkView;
 use crate::view::telling::{WORD_MS, as_played};
-use crate::visibility::Fact;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::narrator::Line;
-use quorumscope_explain::outcome::slices::pause;
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 
 /// The wall time of one frame, in milliseconds.
@@ -35,7 +35,7 @@ pub struct Frame {
 }
 
 /// Plays a run with the speed and the viewpoint of `shown`, in
-/// [slices](quorumscope_explain::outcome::slices). `normal_speed` is that of the page's 1×.
+/// [slices](quorumscope_engine::replay::slices). `normal_speed` is that of the page's 1×.
 pub async fn frames(
     scenario: &Scenario,
     shown: &LinkView,

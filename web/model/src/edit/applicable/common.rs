@@ -2,15 +2,15 @@
 
 use crate::edit::faults::{LOSS_PERCENT, NodeFault, delays, slowdown};
 use crate::edit::forms::Draft;
-use crate::run::present::Actor;
-use crate::ui::Target;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_session::present::Actor;
+use quorumscope_session::target::Target;
 
 /// A fault with all its values chosen.
 #[derive(Clone, Debug)]

@@ -5,14 +5,15 @@ use crate::edit::by_hand::{
     next_instant, requests, time_limit,
 };
 use crate::edit::lasting::insisting;
-use crate::run::session::Session;
 use quorumscope_engine::analysis::requests::is_steady;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_time_left};
 use quorumscope_engine::fault::{FaultInjection, NodeReference, names};
-use quorumscope_engine::model::parameter::{NodeFilter, Value};
+use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_session::session::Session;
 
 /// A link holds each added request, so their number is limited.
 const MAX_REQUESTS: usize = 64;

@@ -1,10 +1,11 @@
 //! Form labels, choice titles and placeholders.
 
 use super::DURATION_FIELD;
-use crate::text::capital;
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::{t, text};
+use quorumscope_scene::text::capital;
 
 /// Labels derived from parameter names, listed so that they are extracted for translation.
 #[cfg(test)]

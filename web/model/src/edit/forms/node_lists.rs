@@ -2,8 +2,9 @@
 
 use super::Draft;
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::parameter::{Args, NodeFilter, Parameter, ParameterType, Value};
+use quorumscope_engine::model::parameter::{Args, Parameter, ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 
 /// With more candidate nodes than this, the user types the list instead of clicking nodes.

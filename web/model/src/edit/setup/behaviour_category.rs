@@ -2,8 +2,9 @@
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{Behaviour, Scope};
-use quorumscope_engine::model::parameter::{Args, NodeFilter};
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::network::{ByzantineAct, ByzantinePlan};
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_systems::attack::leading;

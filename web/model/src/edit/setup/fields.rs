@@ -2,14 +2,14 @@
 
 use super::ScriptField;
 use quorumscope_engine::declarations::demo::{self, Slider};
-use quorumscope_engine::declarations::ignored::has_effect;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::ignored::has_effect;
 use quorumscope_engine::scenario::{Scenario, costs, resize, top_level};
 use quorumscope_engine::t;
-use quorumscope_systems::declared::{self, Meaning};
 use quorumscope_systems::{Presentation, bound};
 
 /// A field of the Settings tab, or several that belong together.
@@ -79,7 +79,7 @@ impl Field {
     /// The fields listed first; the cluster sizes if the system specifies none.
     #[must_use]
     pub fn first(spec: &Spec) -> Vec<Self> {
-        Self::listed(spec, Opening::of(spec.name).settings)
+        Self::listed(spec, registry::system(spec.name).opening().settings)
     }
 
     fn listed(spec: &Spec, names: &[&str]) -> Vec<Self> {
@@ -219,8 +219,8 @@ impl Field {
 
 /// Lists of numbers, other than identifiers and weights, are set in scenario files only.
 fn has_field(spec: &Spec, parameter: &Parameter) -> bool {
-    declared::means(spec.name, parameter.name, Meaning::Identifiers)
-        || declared::means(spec.name, parameter.name, Meaning::Weights)
+    registry::system(spec.name).means(parameter.name, Meaning::Identifiers)
+        || registry::system(spec.name).means(parameter.name, Meaning::Weights)
         || matches!(
             parameter.value_type,
             ParameterType::Votes
@@ -242,7 +242,7 @@ fn has_field(spec: &Spec, parameter: &Parameter) -> bool {
 pub(crate) fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
     let spec = scenario.spec;
     let mut next = scenario.clone();
-    declared::after_edit(spec.name)(&mut next, edited);
+    registry::system(spec.name).after_edit()(&mut next, edited);
     resize::fitted(next, edited, None).unwrap_or(scenario)
 }
 
@@ -257,7 +257,7 @@ mod tests {
     #[test]
     fn every_first_setting_is_a_field_and_is_named_once() {
         for spec in systems::known() {
-            let names = Opening::of(spec.name).settings;
+            let names = registry::system(spec.name).opening().settings;
             for (index, name) in names.iter().enumerate() {
                 assert!(Field::named(spec, name).is_some(), "{}: {name}", spec.name);
                 assert!(!names[..index].contains(name), "{}: {name}", spec.name);

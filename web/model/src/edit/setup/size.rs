@@ -1,6 +1,6 @@
 //! Resizes the cluster and adapts the script.
 
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 pub use quorumscope_engine::scenario::resize::ScriptLoss;
 use quorumscope_engine::scenario::resize::resized;

@@ -3,8 +3,8 @@
 
 use crate::edit::setup::{check, opening_run};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::Sliced;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::Sliced;
 use quorumscope_explain::outcome::time_limit::doubled;
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Filters the event log's lines by category, node and words.
 
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::text::template::Arg;
 use quorumscope_engine::trace::{Event, EventKind, Recipients};
 use quorumscope_engine::{t, text};

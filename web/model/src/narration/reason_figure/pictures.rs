@@ -2,14 +2,14 @@
 
 use super::super::vote_columns::{Column, columns};
 use super::{LINE, Sheet, TEXT, wrap};
-use crate::geometry::{Rect, at, rect};
-use crate::scene::measure::{abridged, width};
-use crate::scene::{Align, Ink};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::figure::{Presence, Roll, Timeline, VoteTable};
+use quorumscope_explain::outcome::figure::{DeadlineBars, Presence, Roll, VoteCounts};
+use quorumscope_scene::geometry::{Rect, at, rect};
+use quorumscope_scene::measure::{abridged, width};
+use quorumscope_scene::{Align, Ink};
 
 /// The most voters with a column each.
 const MAX_COLUMNS: usize = 5;
@@ -20,7 +20,7 @@ const GAP: f32 = 4.0;
 impl Sheet {
     /// Writes a text in the middle of an area, shortened if necessary.
     fn centred(&mut self, area: Rect, text: &str, ink: Ink) {
-        let text = abridged(text, (TEXT, false), area.w - 2.0);
+        let text = abridged(text, TEXT, false, area.w - 2.0);
         let middle = area.center();
         let lines = Vec::from_iter(text);
         self.lines(&lines, middle.x, middle.y, ink, Align::Middle);
@@ -49,7 +49,7 @@ impl Sheet {
     }
 }
 
-pub(super) fn votes(sheet: &mut Sheet, table: &VoteTable, membership: &Membership) {
+pub(super) fn votes(sheet: &mut Sheet, table: &VoteCounts, membership: &Membership) {
     sheet.paragraph(&table.heading, Ink::Muted);
     let columns = columns(table, MAX_COLUMNS);
     let side = 0.17 * sheet.width;
@@ -167,7 +167,7 @@ fn threshold(sheet: &mut Sheet, x: f32, top: f32, bottom: f32, title: String) {
     sheet.embolden();
 }
 
-pub(super) fn timeline(sheet: &mut Sheet, timeline: &Timeline) {
+pub(super) fn timeline(sheet: &mut Sheet, timeline: &DeadlineBars) {
     let bars = &timeline.bars;
     let deadline = timeline.deadline;
     let top = sheet.y;

@@ -6,11 +6,11 @@
 
 use crate::state::{State, follow, settings};
 use crate::ui::Part;
-use crate::visibility::Fact;
-use quorumscope_engine::declarations::account::{Account, Source};
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::account::{Account, PointSource};
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_explain::account;
-use quorumscope_explain::outcome::slices::{Sliced, advance};
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::{Presentation, bound};
 use std::rc::Rc;
 use std::task::Poll;
@@ -107,11 +107,11 @@ pub(super) fn work(state: &mut State) {
 
 fn found(state: &State, account: Account) -> Box<Found> {
     let scenario = &state.track.scenario;
-    let opening = Opening::of(scenario.spec.name).preset;
+    let opening = registry::system(scenario.spec.name).opening().preset;
     let is_opening = opening.is_some_and(|name| account.presets.contains(&name));
     let has_passages = Presentation::of(scenario).plays_whole();
     let tells_steps = (account.concludes
-        || matches!(account.source, Source::Preset | Source::Count))
+        || matches!(account.source, PointSource::Preset | PointSource::Count))
         && !account.lead.is_empty()
         && !has_passages
         && (is_opening || !account.has_violation);
