@@ -2,7 +2,7 @@
 //! run through the accessors of `reading`.
 
 mod about;
-mod bottom_panels;
+mod availability;
 pub mod caption;
 pub mod critical_path;
 mod differences;
@@ -24,30 +24,17 @@ pub use interface::Ui;
 pub use reading::Events;
 pub(crate) use restricted::shown_timeline;
 
-use crate::narration::stage::describe;
-use crate::playback::Pace;
-use crate::run::focus::Focus;
-use crate::run::knowledge::LastReceived;
-use crate::run::marks::Tick;
-use crate::run::message_details::MessageDetails;
-use crate::run::notes;
-use crate::run::present::{Present, RunReader};
-use crate::run::time_scale::TimeScale;
-use crate::run::timeline::Timeline;
-use crate::scene::layout::{Layout, LayoutCache};
-use crate::text::capital;
-use crate::ui::{BottomPanel, Notice, Panel, Part, Target};
-use crate::visibility::Fact;
+use crate::ui::{BottomPanel, Notice, Panel, Part};
 use quorumscope_engine::analysis::forecast::Forecast;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{Chart, Plot};
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::drawing::stage::Card;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Card;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Note, Scenario};
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::{EventId, Transit};
@@ -59,7 +46,20 @@ use quorumscope_explain::narrator::{Line, Narrator};
 use quorumscope_explain::phases::PhaseState;
 use quorumscope_exploration::adversary::SearchOutcome;
 use quorumscope_export::exercise;
-use quorumscope_systems::{charts_of, presets_of};
+use quorumscope_scene::description::describe;
+use quorumscope_scene::layout::{Layout, LayoutCache};
+use quorumscope_scene::text::capital;
+use quorumscope_session::focus::Focus;
+use quorumscope_session::knowledge::LastReceived;
+use quorumscope_session::marks::Tick;
+use quorumscope_session::message_details::MessageDetails;
+use quorumscope_session::notes;
+use quorumscope_session::playback::Pace;
+use quorumscope_session::present::{Present, RunReader};
+use quorumscope_session::target::Target;
+use quorumscope_session::time_scale::TimeScale;
+use quorumscope_session::timeline::Timeline;
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 
 /// The playback state.
@@ -285,7 +285,7 @@ impl View {
         (view.comparison, view.third_run) = (None, None);
         (view.present, view.scenario) = (other.present, other.scenario);
         (view.reader, view.final_hash, view.preset) = (other.reader, other.final_hash, None);
-        view.ui.selection.focus_on((None, None));
+        view.ui.selection.focus_on(None, None);
         view.clock.complete = false;
         Some(view)
     }
@@ -323,8 +323,8 @@ impl View {
     /// The system's charts; none in an exercise, where they would reveal the faults.
     #[must_use]
     pub fn charts(&self) -> &'static [&'static Chart] {
-        if self.ui.allows(Fact::Faults) && !self.ui.mode.hidden.contains(&Part::Charts) {
-            charts_of(self.present.spec.name)
+        if self.ui.allows(Fact::Faults) && !self.ui.mode.hidden.contains(&Part::CHARTS) {
+            registry::system(self.present.spec.name).charts()
         } else {
             &[]
         }
@@ -378,9 +378,15 @@ impl View {
     #[must_use]
     pub fn can_undo_experiment(&self) -> bool {
         let system = self.scenario.spec.name;
-        let first = || presets_of(system).first().map(|preset| preset.name);
-        let is_opening =
-            |preset: &Preset| Some(preset.name) == Opening::of(system).preset.or_else(first);
+        let first = || {
+            registry::system(system)
+                .presets()
+                .first()
+                .map(|preset| preset.name)
+        };
+        let is_opening = |preset: &Preset| {
+            Some(preset.name) == registry::system(system).opening().preset.or_else(first)
+        };
         self.can_undo && !self.preset.is_some_and(is_opening)
     }
 

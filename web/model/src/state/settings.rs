@@ -21,8 +21,8 @@ use crate::edit::sliders::{Setup, Sliders, sufficient, with_limit};
 use crate::edit::typed_link::{self, Traitors, TypedLink};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::{Sliced, advance, finish};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::{Sliced, advance, finish};
 use quorumscope_export::link::{find_in, query_of};
 use std::task::Poll;
 

@@ -16,22 +16,23 @@ use crate::address::options::options;
 use crate::address::share::{TWIN_HEIGHT, handover};
 use crate::edit::setup::Field;
 use crate::edit::typed_link::millionths;
-use crate::run::staging::Staging;
-use crate::scene::Ink;
-use crate::scene::svg::themed::{colour, image_url, inert};
-use crate::ui::{BottomPanel, TableKind, Theme};
+use crate::ui::{BottomPanel, TableKind};
 use crate::view::View;
 use crate::view::figure::TellingInstant;
 use crate::view::telling::Request;
 use picture::Still;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_export::escape;
 use quorumscope_export::link::query_of;
+use quorumscope_scene::Ink;
+use quorumscope_scene::svg::themed::{colour, image_url, inert};
+use quorumscope_scene::theme::Theme;
+use quorumscope_session::staging::Staging;
 use quorumscope_systems::bound_map::Cost;
-use quorumscope_systems::{charts_of, presets_of};
 use std::fmt::Write;
 use std::rc::Rc;
 use twin::NamedTwin;
@@ -91,7 +92,10 @@ impl Snippet {
         }
         let figure = options.figure.unwrap_or_default();
         let shown = address::read(link).map_or(options.view, |requested| requested.view);
-        let mut presets = presets_of(scenario.spec.name).iter().copied();
+        let mut presets = registry::system(scenario.spec.name)
+            .presets()
+            .iter()
+            .copied();
         let preset = presets.find(|preset| preset.scenario() == *scenario);
         let twin = figure.twin.as_deref();
         let twin = twin
@@ -174,7 +178,7 @@ impl Snippet {
         request
     }
 
-    /// The HTML, in [slices](quorumscope_explain::outcome::slices). `page` is the address of
+    /// The HTML, in [slices](quorumscope_engine::replay::slices). `page` is the address of
     /// a Quorumscope page, and `language` is the code of the active language, that of the still.
     pub async fn html(&self, page: &str, language: &str) -> String {
         self.html_around(&Still::of(self).await, page, language)
@@ -225,13 +229,14 @@ impl Snippet {
     /// The parameters of the live figure.
     fn attributes(&self, language: &str) -> Vec<(&'static str, String)> {
         let chart = match self.panel {
-            BottomPanel::Chart(index) => charts_of(self.scenario.spec.name).get(usize::from(index)),
+            BottomPanel::Chart(index) => registry::system(self.scenario.spec.name)
+                .charts()
+                .get(usize::from(index)),
             _ => None,
         };
         let view = match self.panel {
             BottomPanel::Hidden => (self.staging == Staging::Votes).then_some("votes"),
-            BottomPanel::Chart(_) => Some("charts"),
-            _ => Some(self.table().map_or("spacetime", TableKind::name)),
+            panel => panel.name(),
         };
         let all = [
             ("figure", Some(self.settings.clone())),
@@ -359,7 +364,7 @@ fn settings(figure: &Figure, scenario: &Scenario) -> Result<String, String> {
 
 /// The panel that `view` and `chart` put in the place of the stage.
 fn panel(views: &[&str], figure: &Figure, scenario: &Scenario) -> Result<BottomPanel, String> {
-    let charts = charts_of(scenario.spec.name);
+    let charts = registry::system(scenario.spec.name).charts();
     if charts.is_empty() && views == ["charts"] {
         return Err(t!("This run has no chart.").into());
     }
@@ -375,7 +380,7 @@ fn panel(views: &[&str], figure: &Figure, scenario: &Scenario) -> Result<BottomP
         };
         return Ok(BottomPanel::Chart(found.ok_or_else(unknown)?.0));
     }
-    Ok(match (views, BottomPanel::of(scenario)) {
+    Ok(match (views, BottomPanel::default_for(scenario)) {
         (["spacetime"], _) => BottomPanel::SpaceTime,
         _ if let Some(table) = figure.table => table.panel(),
         (["charts"], chart @ BottomPanel::Chart(_)) => chart,

@@ -8,11 +8,11 @@ use crate::action::Navigation;
 use crate::address::RequestedRun;
 use crate::address::link_view::LinkView;
 use crate::address::options::Options;
-use crate::ui::Theme;
 use crate::view::View;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::pause;
+use quorumscope_scene::theme::Theme;
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -85,7 +85,7 @@ pub(super) fn page(
     };
     let mut state = State::new(Startup::of(options, Ok(run), &*environment), environment);
     let (_, viewpoint) = shown.focus(scenario.membership.services().end);
-    state.ui.selection.focus_on((None, viewpoint));
+    state.ui.selection.focus_on(None, viewpoint);
     state
 }
 
@@ -107,7 +107,7 @@ pub(super) async fn finish_seek(state: &mut State) {
 }
 
 /// What the page shows of a run alone, with the moment, the selection and the viewpoint of `shown`.
-/// It works in [slices](quorumscope_explain::outcome::slices).
+/// It works in [slices](quorumscope_engine::replay::slices).
 pub async fn view_in_slices(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<View> {
     let options = Options {
         hides_faults,
@@ -135,7 +135,8 @@ pub async fn view_in_slices(scenario: &Scenario, shown: &LinkView, hides_faults:
     }
     let mut state = State::new(startup, Rc::new(Headless::default()));
     let nodes = state.track.scenario.membership.services().end;
-    state.ui.selection.focus_on(shown.focus(nodes));
+    let (target, viewpoint) = shown.focus(nodes);
+    state.ui.selection.focus_on(target, viewpoint);
     state.install(0, &Explaining);
     state.track.update_if_changed(Span::ZERO);
     state.refresh();

@@ -3,25 +3,25 @@
 use super::features::captions::Captions;
 use super::{State, still};
 use crate::address::link_view::LinkView;
-use crate::geometry::{Rect, at};
-use crate::hooks;
-use crate::run::spotlight::Spotlight;
-use crate::run::staging::Staging;
-use crate::scene::layout::Layout;
-use crate::scene::measure::{abridged, wrap};
-use crate::scene::stage::draw_stage;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Align, Ink, Mark, Scene, figure};
 use crate::view::telling::{as_played, paced};
-use crate::visibility::Fact;
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Callouts;
-use quorumscope_engine::declarations::account::{Account, Source, Step};
-use quorumscope_engine::model::schematic::Schematic;
-use quorumscope_engine::model::stage::{Flow, duration};
+use quorumscope_engine::declarations::account::{Account, AccountStep, PointSource};
+use quorumscope_engine::drawing::schematic::Schematic;
+use quorumscope_engine::drawing::stage::{Flow, duration};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::Size;
+use quorumscope_scene::geometry::{Rect, at};
+use quorumscope_scene::hooks;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::measure::{abridged, wrap};
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::{Align, Ink, Mark, Scene, figure};
+use quorumscope_session::spotlight::Spotlight;
+use quorumscope_session::staging::Staging;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 
 /// The width of a page of notes in the units of a scene, and in pixels.
@@ -69,7 +69,7 @@ pub struct Strip {
 }
 
 /// A step's sentence, after its title if it has one.
-pub(super) fn titled(step: &Step) -> String {
+pub(super) fn titled(step: &AccountStep) -> String {
     match &step.title {
         Some(title) => format!("{title}: {}", step.sentence),
         None => step.sentence.clone(),
@@ -77,7 +77,7 @@ pub(super) fn titled(step: &Step) -> String {
 }
 
 impl Strip {
-    /// That of a run with the viewpoint of `shown`, in [slices](quorumscope_explain::outcome::slices).
+    /// That of a run with the viewpoint of `shown`, in [slices](quorumscope_engine::replay::slices).
     pub async fn of(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Self {
         let mut strip = Self {
             account: as_played(scenario).await,
@@ -102,13 +102,20 @@ impl Strip {
             let caption = view.caption.as_deref().map_or("", |line| &line.text);
             let sentence = view.with_operations(caption);
             // A caption that still stands tells nothing about the later picture.
-            let mut told = steps.iter().rev().map(|step: &Step| &step.sentence);
+            let mut told = steps.iter().rev().map(|step: &AccountStep| &step.sentence);
             let is_new = told.find(|told| !told.is_empty()) != Some(&sentence);
-            steps.push(Step::new(at, if is_new { sentence } else { String::new() }));
+            steps.push(AccountStep::new(
+                at,
+                if is_new { sentence } else { String::new() },
+            ));
         }
         let notes = scenario.reached_notes();
         steps.retain(|step| notes.iter().all(|note| note.at != step.at));
-        steps.extend(notes.iter().map(|note| Step::new(note.at, &*note.text)));
+        steps.extend(
+            notes
+                .iter()
+                .map(|note| AccountStep::new(note.at, &*note.text)),
+        );
         insertion_sort_by_key(&mut steps, |step| step.at);
         let point = steps.remove(steps.len() - 1);
         self.account = Account::new(steps, point, self.account.source);
@@ -129,8 +136,9 @@ impl Strip {
             ..
         } = &self.account;
         let delay = self.state.view.scenario.latency.sampled_mean();
-        let is_phase =
-            |step: &Step| step.title.is_none() && !step.is_cause && *source != Source::Notes;
+        let is_phase = |step: &AccountStep| {
+            step.title.is_none() && !step.is_cause && *source != PointSource::Notes
+        };
         let mut stills = Vec::new();
         for (index, (step, shown)) in lead.iter().zip(paced(lead, point.at, delay)).enumerate() {
             // A job's data flow shows what a phase has produced, and other stages its messages.
@@ -204,7 +212,7 @@ impl Strip {
             self.state.track.session.set_callouts(Callouts::Off);
         }
         let mut heading = Scene::default();
-        let short = abridged(title, (13.0, true), width - 2.0 * GAP).unwrap_or_default();
+        let short = abridged(title, 13.0, true, width - 2.0 * GAP).unwrap_or_default();
         write(&mut heading, (GAP, TITLE / 2.0), short, 13.0, true);
         let mut scenes = vec![(heading, (0.0, 0.0))];
         let mut y = TITLE;
@@ -221,7 +229,7 @@ impl Strip {
                 Layout::without_headline(stage, &self.state.view.present)
             };
             scenes.push((
-                self.draw((still, &layout), stage, caption, below),
+                self.draw(still, &layout, stage, caption, below),
                 (GAP + column as f32 * (each + GAP), y),
             ));
             if column + 1 == columns || index + 1 == stills.len() {
@@ -270,8 +278,9 @@ impl Strip {
     /// The present instant in a frame, above a caption of this height.
     fn draw(
         &self,
-        (still, layout): (&Still, &Layout),
-        (w, h): (f32, f32),
+        still: &Still,
+        layout: &Layout,
+        (width, height): (f32, f32),
         caption: Vec<String>,
         below: f32,
     ) -> Scene {
@@ -290,15 +299,15 @@ impl Strip {
         let frame = Rect {
             x: 0.0,
             y: 0.0,
-            w,
-            h: h + below,
+            w: width,
+            h: height + below,
         };
         scene.rounded_rect(frame, 6.0, None, Some((Ink::Edge, 1.0)));
-        scene.line(at(0.0, h), at(w, h), Ink::Line, 1.0);
+        scene.line(at(0.0, height), at(width, height), Ink::Line, 1.0);
         for (row, line) in caption.into_iter().enumerate() {
             write(
                 &mut scene,
-                (GAP, h + GAP + LINE * (row as f32 + 0.5)),
+                (GAP, height + GAP + LINE * (row as f32 + 0.5)),
                 line,
                 TEXT,
                 false,
@@ -331,7 +340,7 @@ fn caption(number: usize, still: &Still, is_dated: bool) -> String {
 }
 
 fn lines(caption: &str, width: f32) -> Vec<String> {
-    let mut lines = wrap(caption, (TEXT, false), width - 2.0 * GAP);
+    let mut lines = wrap(caption, TEXT, false, width - 2.0 * GAP);
     if lines.len() > MAX_LINES {
         lines.truncate(MAX_LINES);
         lines[MAX_LINES - 1].push('…');

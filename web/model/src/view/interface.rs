@@ -4,29 +4,31 @@ use super::ReasonMode;
 use super::mode::Mode;
 use crate::edit::forms::Draft;
 use crate::edit::variation::Variation;
-use crate::geometry::Rect;
-use crate::geometry::{Point, Stroke};
 use crate::place::Place;
-use crate::scene::layout::zoom;
-use crate::scene::signs::Sign;
-use crate::scene::spacetime::Window;
 use crate::study::{Shared, Study};
-use crate::ui::{
-    BottomPanel, Dialog, LoopMark, Panel, Part, Picture, StepUnit, SweepRequest, Target, Theme,
-};
-use crate::visibility::{Fact, Visibility};
+use crate::ui::{BottomPanel, Dialog, LoopMark, Panel, Picture, SweepRequest};
 use quorumscope_course::curriculum::Bundle;
 use quorumscope_course::glossary::Term;
-use quorumscope_course::lesson::{Exhibit, Screen};
+use quorumscope_course::lesson::Screen;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::Pick;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::MessageId;
 use quorumscope_explain::narrator::Level;
+use quorumscope_scene::geometry::Rect;
+use quorumscope_scene::geometry::{Point, Stroke};
+use quorumscope_scene::layout::zoom;
+use quorumscope_scene::signs::Sign;
+use quorumscope_scene::spacetime::Exhibit;
+use quorumscope_scene::spacetime::Window;
+use quorumscope_scene::theme::Theme;
+use quorumscope_session::step::StepUnit;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::{Fact, Visibility};
 use quorumscope_systems::bound_map::Cost;
 use std::rc::Rc;
 
@@ -99,31 +101,10 @@ impl Ui {
         (self.place.study.as_ref()).is_some_and(|study| study.runs.screen.has_cards)
     }
 
-    /// Whether the page offers a side panel.
-    pub fn offers(&self, panel: Panel) -> bool {
-        let mode = &self.mode;
-        let in_course = self.place.study.is_some();
-        let hides = |part| mode.hidden.contains(&part);
-        let is_hidden = Panel::ALL
-            .iter()
-            .any(|(part, it)| *it == panel && hides(*part));
-        let fits = match panel {
-            Panel::Overview => {
-                mode.abilities().fills_window && !hides(Part::Settings) && !in_course
-            }
-            Panel::Lesson => in_course,
-            // Preset descriptions would reveal answers, and the course has its own runs.
-            Panel::Presets | Panel::Comparison => !in_course,
-            Panel::Audit => !in_course && self.allows(Fact::Script),
-            _ => true,
-        };
-        fits && !is_hidden && !mode.hides_side && !hides(Part::Side)
-    }
-
     /// The side panel to show: the chosen one, or else the first that is offered.
     pub fn shown_panel(&self) -> Option<Panel> {
         let preferred = [self.side.panel, Panel::Lesson, Panel::Overview].into_iter();
-        let mut all = preferred.chain(Panel::ALL.map(|(_, panel)| panel));
+        let mut all = preferred.chain(Panel::tabs());
         all.find(|panel| self.offers(*panel))
     }
 
@@ -157,7 +138,9 @@ impl Ui {
     pub fn visibility(&self) -> Visibility {
         let own = Visibility::new(self.selection.viewpoint, self.mode.concealment);
         match &self.place.study {
-            Some(study) => own.in_lesson(study, self.bottom.panel),
+            Some(study) => {
+                own.in_lesson(study.hides_future(), study.hides_chart(self.bottom.panel))
+            }
             None => own,
         }
     }
@@ -188,13 +171,18 @@ impl Ui {
 
     /// The evidence that a lesson shows in its first run, and in the run beside it.
     #[must_use]
-    pub fn exhibits(&self) -> [Vec<&Exhibit>; 2] {
+    pub fn exhibits(&self) -> [Vec<Exhibit<'_>>; 2] {
         let study = self.place.study.as_ref();
         let all = study.map_or(&[][..], Study::exhibits);
         let beside = study.and_then(|study| study.step()?.beside());
         [Some(0), beside].map(|run| {
             all.iter()
-                .filter(|it| run.is_some() && it.run == run)
+                .filter(|exhibit| run.is_some() && exhibit.run == run)
+                .map(|exhibit| Exhibit {
+                    events: &exhibit.events,
+                    interval: exhibit.interval,
+                    label: exhibit.text(),
+                })
                 .collect()
         })
     }
@@ -225,17 +213,6 @@ impl Ui {
         [Fact::Script, Fact::Future, Fact::Chart]
             .iter()
             .all(|it| self.allows(*it))
-    }
-
-    /// Whether the visitor may open that table. In the course only a step opens it, since it would
-    /// answer the questions of others.
-    #[must_use]
-    pub fn offers_failure_table(&self) -> bool {
-        let mode = &self.mode;
-        let hidden = &self.mode.hidden;
-        let has_room = !mode.hides_bottom && !hidden.contains(&Part::Bottom);
-        let is_free = !mode.locked && self.place.study.is_none();
-        has_room && is_free && !hidden.contains(&Part::Failures) && self.allows_failure_table()
     }
 
     /// Whether the page may make and show runs other than the one on the stage. They could give away
@@ -366,8 +343,9 @@ pub struct Selection {
 
 impl Selection {
     /// Sets the selected object and the viewpoint.
-    pub(crate) const fn focus_on(&mut self, focus: (Option<Target>, Option<NodeId>)) {
-        (self.current, self.viewpoint) = focus;
+    pub(crate) const fn focus_on(&mut self, target: Option<Target>, viewpoint: Option<NodeId>) {
+        self.current = target;
+        self.viewpoint = viewpoint;
     }
 
     /// Pools the logs of these servers. A single one becomes the viewpoint.

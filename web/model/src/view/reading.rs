@@ -7,23 +7,23 @@
 
 use super::View;
 use crate::evidence::{Evidence, Standing};
-use crate::run::knowledge::kinds_seen;
-use crate::run::message_details::votes;
-use crate::run::plain::PlainRun;
-use crate::run::request::focused_request;
-use crate::visibility::{Fact, Visibility};
+use crate::plain::PlainRun;
 use quorumscope_engine::audit::{self, Servers};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::stage::Headline;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::{NodeDetails, NodeId};
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Headline;
 use quorumscope_engine::trace::event_log::{EventLog, Executed, RequestRecord};
 use quorumscope_engine::trace::{Event, EventId, event_index};
 use quorumscope_engine::world::World;
 use quorumscope_explain::narrator::Level;
 use quorumscope_explain::narrator::Line;
 use quorumscope_explain::narrator::story::NarratedLog;
+use quorumscope_session::knowledge::kinds_seen;
+use quorumscope_session::message_details::votes;
+use quorumscope_session::request::focused_request;
+use quorumscope_session::visibility::{Fact, Visibility};
 
 /// The events of a run that may be shown.
 #[derive(Clone, Copy)]
@@ -202,7 +202,7 @@ impl View {
     #[must_use]
     pub fn standings(&self, chosen: Servers) -> Vec<(NodeId, Standing)> {
         self.reader.with_world(|world| {
-            audit::of(world).map_or_else(Vec::new, |audit| Standing::all(&audit, chosen))
+            audit::run_audit(world).map_or_else(Vec::new, |audit| Standing::all(&audit, chosen))
         })
     }
 

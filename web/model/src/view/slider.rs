@@ -13,20 +13,20 @@ mod whole_runs;
 use crate::edit::setup::Field;
 use crate::edit::sliders::with_limit;
 use crate::narration::comparison::{latencies, mean};
-use crate::run::session::point::Point;
-use crate::text::capital;
 use crate::view::View;
-use crate::visibility::Fact;
 use change::{Cause, Change};
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::stage::{self, duration};
+use quorumscope_engine::drawing::stage::{self, duration};
+use quorumscope_engine::replay::slices::Sliced;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
-use quorumscope_explain::outcome::slices::Sliced;
 use quorumscope_explain::outcome::violation;
+use quorumscope_scene::text::capital;
+use quorumscope_session::session::point::Point;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
 
@@ -186,7 +186,8 @@ impl Moved {
     pub fn describe(&self) -> Sliced<'_, Option<String>> {
         Box::pin(async move {
             let Cause::Setting(field) = self.cause else {
-                return cost::until(&self.runs, self.rest?, self.cause).await;
+                let (point, now) = self.rest?;
+                return cost::until(&self.runs, point, now, self.cause).await;
             };
             if self.rest.is_none() {
                 return whole_runs::compared(&self.runs, field, self.sentence.as_deref()).await;
@@ -220,7 +221,7 @@ impl Moved {
 
 /// The property whose violation is the outcome of a run.
 fn violated(world: &dyn World) -> Option<Broken> {
-    let name = Violation::leading(world)?.property.name;
+    let name = FirstViolation::leading(world)?.property.name;
     let title = world.scenario().spec.property_title(name);
     Some(Broken { name, title })
 }
@@ -233,8 +234,8 @@ struct Broken {
 
 impl Broken {
     fn is_violated_in(&self, world: &dyn World) -> bool {
-        let is_this = |violation: &Violation<'_>| violation.property.name == self.name;
-        Violation::gravest(world.properties(), &is_this).is_some()
+        let is_this = |violation: &FirstViolation<'_>| violation.property.name == self.name;
+        FirstViolation::gravest(world.properties(), &is_this).is_some()
     }
 }
 
@@ -326,7 +327,7 @@ impl Reading {
         }
     }
 
-    fn of_headline(shown: stage::Figure) -> Self {
+    fn of_headline(shown: stage::HeadlineMetric) -> Self {
         let kind = if shown.counts_messages {
             Measure::OwnMessages
         } else {

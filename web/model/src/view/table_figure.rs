@@ -8,6 +8,7 @@
 mod audit;
 mod bound;
 mod failures;
+pub(crate) mod hooks;
 
 pub use audit::AuditProof;
 pub use bound::BoundFigure;
@@ -18,18 +19,18 @@ use super::telling::{Request, reading_ms};
 use crate::bound_map::Survey;
 use crate::evidence::Evidence;
 use crate::failure_table::Table;
-use crate::run::spotlight::Spotlight;
-use crate::scene::Scene;
 use crate::study::Shared;
 use crate::ui::TableKind;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Callouts;
-use quorumscope_explain::outcome::slices::Sliced;
+use quorumscope_engine::replay::slices::Sliced;
+use quorumscope_scene::Scene;
+use quorumscope_session::spotlight::Spotlight;
 use quorumscope_systems::bound_map::{Cell, Cost};
 use serde_json::Value;
 use std::rc::Rc;
 
-/// The code of such a figure. Other parts reach it only through [a hook](crate::hooks).
+/// The code of such a figure. Other parts reach it only through its hook.
 pub trait TableFigure: Sync {
     /// Which table it shows.
     fn kind(&self) -> TableKind;

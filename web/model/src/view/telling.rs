@@ -5,16 +5,16 @@ mod twins;
 
 use super::figure::{LeadStep, TellingInstant};
 use crate::edit::twin::TwinRun;
-use crate::run::names::Names;
-use crate::run::spotlight::Spotlight;
-use crate::run::{notes, session};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::{Account, Source, Step};
+use quorumscope_engine::declarations::account::{Account, AccountStep, PointSource};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::registry::presets;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_explain::account::{self, Focus};
+use quorumscope_session::names::Names;
+use quorumscope_session::spotlight::Spotlight;
+use quorumscope_session::{notes, session};
 use quorumscope_systems::Presentation;
 use quorumscope_systems::bound_map::Cost;
 use quorumscope_systems::comparison::title_alone;
@@ -80,13 +80,13 @@ impl Request {
         })
     }
 
-    /// Finds the steps, in [slices](quorumscope_explain::outcome::slices).
+    /// Finds the steps, in [slices](quorumscope_engine::replay::slices).
     pub async fn tell(&self) -> TellingInstant {
         let mut instant = match &self.twin {
             Some(twin) => twins::tell(self, twin).await,
             None => {
                 let mut account = self.account().await;
-                if account.source == Source::Inferred && self.original.is_none() {
+                if account.source == PointSource::Inferred && self.original.is_none() {
                     add_title(&mut account.point, &self.run);
                 }
                 TellingInstant::of_account(&account, &self.run)
@@ -141,7 +141,7 @@ pub(crate) async fn as_played(run: &Scenario) -> Account {
         return on_stage(run, Focus::default()).await;
     };
     let mut account = on_stage(&run.without_commentary(), Focus::default()).await;
-    let mut remark = Step::new(note.at, &*note.text);
+    let mut remark = AccountStep::new(note.at, &*note.text);
     if note.at > account.point.at {
         let point = std::mem::replace(&mut account.point, remark);
         account.lead.push(point);
@@ -155,9 +155,9 @@ pub(crate) async fn as_played(run: &Scenario) -> Account {
 }
 
 /// An inferred sentence may be all that a reader sees, so the run's title gives it its subject.
-fn add_title(point: &mut Step, run: &Scenario) {
+fn add_title(point: &mut AccountStep, run: &Scenario) {
     let own = Some(run.title()).filter(|title| !title.is_empty());
-    let Some(title) = own.or_else(|| Some(t(title_alone(presets::of(run)?)?).into())) else {
+    let Some(title) = own.or_else(|| Some(t(title_alone(presets::matching(run)?)?).into())) else {
         return;
     };
     let stop = if title.ends_with(['.', '?', '!']) {
@@ -204,7 +204,7 @@ impl TellingInstant {
             sentence: account.point.sentence.as_str().into(),
             callouts: account.callouts,
             // A demo's sliders declare what to compare.
-            stands_alone: account.source != Source::Inferred
+            stands_alone: account.source != PointSource::Inferred
                 && Presentation::of(run).sliders.is_empty(),
             spotlight: Spotlight::of(&account.point),
             lead: paced(&account.lead, at, delay),
@@ -220,8 +220,8 @@ pub(super) fn reading_ms(sentence: &str) -> u32 {
 }
 
 /// The steps before an `end`, none of which reaches into the next.
-pub(crate) fn paced(steps: &[Step], end: Time, delay: Span) -> Vec<LeadStep> {
-    let step = |(index, step): (usize, &Step)| {
+pub(crate) fn paced(steps: &[AccountStep], end: Time, delay: Span) -> Vec<LeadStep> {
+    let step = |(index, step): (usize, &AccountStep)| {
         let next = steps.get(index + 1).map_or(end, |next| next.at).min(end);
         let from = step.at.min(next);
         // At its own instant, the next step's events have happened.

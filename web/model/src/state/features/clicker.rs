@@ -8,18 +8,18 @@
 
 use super::closing;
 use crate::action::{Navigation, UiAction};
-use crate::playback::{Command, Pause, Rest};
 use crate::state::narration::notes;
 use crate::state::{LOOK_AHEAD_MS, State};
-use crate::ui::{StepDirection, StepUnit};
 use crate::view::telling::paced;
-use crate::visibility::Fact;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::{Note, Scenario};
 use quorumscope_explain::account::{self, Focus};
 use quorumscope_explain::narrator::{Line, Tone};
-use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_explain::outcome::story::Part;
+use quorumscope_session::playback::{Command, Pause, Rest};
+use quorumscope_session::step::{StepDirection, StepUnit};
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use std::task::Poll;
 

@@ -5,31 +5,31 @@ pub mod aligned;
 use super::charts::OpenChart;
 use crate::action::UiAction;
 use crate::edit::variation::{Variation, VariedScenario, apply_variation, title};
-use crate::run::board::ActiveNodes;
-use crate::run::focus::Focus;
-use crate::run::marks::Marks;
-use crate::run::memory;
-use crate::run::present::Present;
-use crate::run::session::Session;
-use crate::run::session::hops::message_delays;
-use crate::scene::Scene;
-use crate::scene::layout::Partner;
-use crate::scene::spacetime::{Sources, spacetime};
 use crate::state::editing;
 use crate::state::environment::Deadline;
 use crate::state::narration::notes;
 use crate::state::{Controller, Signal, State};
 use crate::study::Shared;
-use crate::ui::Target;
 use crate::view::{ComparisonRun, Ui};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::model::stage::Flow;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::EventLog;
-use quorumscope_systems as systems;
+use quorumscope_scene::Scene;
+use quorumscope_scene::layout::partner;
+use quorumscope_scene::spacetime::{Sources, spacetime};
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::focus::Focus;
+use quorumscope_session::marks::Marks;
+use quorumscope_session::memory;
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
+use quorumscope_session::session::hops::message_delays;
+use quorumscope_session::target::Target;
 use quorumscope_systems::comparison::{paired_with, short_title};
 use std::rc::Rc;
 
@@ -288,11 +288,7 @@ impl Comparison {
                 focus: self.focus,
                 visibility: ui.visibility().of_compared_run(),
                 exhibits: &ui.exhibits()[1],
-                ..Sources::plain(
-                    (&self.scenario, &self.present),
-                    (event_log, &self.marks),
-                    now,
-                )
+                ..Sources::plain(&self.scenario, &self.present, event_log, &self.marks, now)
             };
             spacetime(&sources, ui.bottom.window, size)
         })
@@ -351,7 +347,7 @@ pub(crate) fn sync_comparison(state: &mut State) {
         && let Some(absent) = variation
             .systems()
             .iter()
-            .find_map(|system| systems::absent(system))
+            .find_map(|system| registry::system(system).missing_to_run())
     {
         state.ui.comparison = None;
         state.load_then(absent, UiAction::Compare(Some(variation)).into());
@@ -392,7 +388,7 @@ fn share_layout(state: &mut State) {
         )
     };
     let is_alike = shape(first) == shape(second);
-    let partners = [&*second, &*first].map(|it| is_alike.then(|| Partner::of(&it.board)));
+    let partners = [&*second, &*first].map(|it| is_alike.then(|| partner(&it.board)));
     for (present, partner) in [first, second].into_iter().zip(partners) {
         if present.board.partner.as_deref() != partner.as_ref() {
             Rc::make_mut(present).board.partner = partner.map(Rc::new);

@@ -1,17 +1,18 @@
 //! Chooses the response whose critical path is shown, and runs the trials of regions.
 
 use crate::edit::placement::{Placement, placement};
-use crate::scene::overlay::Overlay;
 use crate::state::{Controller, Signal, State};
-use crate::ui::{BottomPanel, Target};
+use crate::ui::BottomPanel;
 use crate::view::critical_path::{PathPanel, Response};
-use crate::visibility::Fact;
+use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
-use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_export::critical_path::{CriticalPath, Paths};
+use quorumscope_scene::overlay::Overlay;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use std::task::Poll;
 

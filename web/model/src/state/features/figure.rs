@@ -14,17 +14,17 @@ mod stepping;
 
 pub use replays::{Replaying, needs_replays};
 
-use crate::hooks;
 use crate::state::{Controller, LOOK_AHEAD_MS, Signal, State, settings};
 use crate::ui::{BottomPanel, Notice, TableKind};
 use crate::view::figure::{Button, FigureView, FurtherPositions, TellingInstant};
 use crate::view::table_figure::TableFigure;
+use crate::view::table_figure::hooks;
 use crate::view::telling::Request;
 use film::Film;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::slices::{Sliced, advance};
 use std::rc::Rc;
 use std::task::Poll;
 
@@ -129,7 +129,7 @@ pub struct Tabulating(pub &'static dyn TableFigure);
 
 impl Controller for Tabulating {
     fn start(&self, _: &mut State) {
-        hooks::install_table_figure(self.0);
+        hooks::install(self.0);
     }
 }
 
@@ -263,7 +263,7 @@ fn tell_table(
         Some(Poll::Ready(file)) => file,
         None => None,
     };
-    let steps = hooks::table_figure(kind)?.tell(request.clone(), stored);
+    let steps = hooks::installed(kind)?.tell(request.clone(), stored);
     Some(Box::pin(async { Found::Instant(steps.await) }))
 }
 

@@ -6,13 +6,13 @@ use crate::state::follow;
 use crate::state::narration::announcer;
 use crate::state::{Controller, Signal, State, settings};
 use crate::view::{Explanation, ReasonMode};
-use crate::visibility::Fact;
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_explain::outcome::story::Story;
 use quorumscope_explain::outcome::{self, OutcomeKind};
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
 use std::task::Poll;
@@ -342,7 +342,7 @@ fn explain_compared(state: &mut State) {
         // A lesson's second run stops with the first, whether or not it is over.
         let is_cut_short = index > 0 && ui.place.study.is_some() && !present.ended;
         let is_violated = state.view.has_own_reasons()
-            && Violation::gravest(&present.properties, &|it| it.may_lead(scenario)).is_some();
+            && FirstViolation::gravest(&present.properties, &|it| it.may_lead(scenario)).is_some();
         if is_cut_short
             || is_violated
             || !present.awaited.is_empty()

@@ -2,12 +2,12 @@
 
 use crate::state::narration::notes;
 use crate::state::{Controller, Signal, State, settings};
-use crate::visibility::Fact;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::names;
+use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use std::task::Poll;
 

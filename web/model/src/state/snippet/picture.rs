@@ -5,13 +5,6 @@ use crate::action::{External, Navigation};
 use crate::address::RequestedRun;
 use crate::address::link_view::LinkView;
 use crate::address::options::Options;
-use crate::hooks;
-use crate::scene::layout::Layout;
-use crate::scene::phase_bar::PhaseBar;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage_view::StageView;
-use crate::scene::svg::themed::Drawing;
-use crate::scene::{Scene, chart};
 use crate::state::features::charts::{Charts, axes, axes_partner};
 use crate::state::features::comparison::comparison_lags;
 use crate::state::features::diagram::{self, Diagram};
@@ -21,8 +14,15 @@ use crate::state::still::{Headless, TICK_MS, finish_seek};
 use crate::state::{State, update};
 use crate::ui::{BottomPanel, Part, TableKind};
 use crate::view::figure::{FigureView, TellingInstant};
+use crate::view::table_figure::hooks;
+use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::slices::pause;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::phase_bar::PhaseBar;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::svg::themed::Drawing;
+use quorumscope_scene::{Scene, chart};
 use quorumscope_systems::comparison::title_alone;
 use std::rc::Rc;
 
@@ -63,7 +63,8 @@ impl Still {
             Some(_) => twin::picture::describe(&view, &figure),
             None => view.describe_picture(
                 snippet.panel,
-                (&view.scenario, &view.present),
+                &view.scenario,
+                &view.present,
                 view.plot.as_deref(),
             ),
         };
@@ -87,7 +88,7 @@ impl Still {
 
     async fn of_table(snippet: &Snippet, kind: TableKind) -> Self {
         let table = loop {
-            match hooks::table_figure(kind) {
+            match hooks::installed(kind) {
                 Some(table) => break table,
                 None => pause().await,
             }

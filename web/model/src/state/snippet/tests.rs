@@ -1,7 +1,8 @@
 //! The snippet of every system, and of an author's words.
 
 use super::*;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_systems as systems;
 
 const PAGE: &str = "https://example.org/q/";
@@ -54,13 +55,13 @@ fn assert_is_whole(html: &str, name: &str) {
 #[test]
 fn every_system_has_a_small_still_of_each_view() {
     for spec in systems::known() {
-        let presets = presets_of(spec.name);
+        let presets = registry::system(spec.name).presets();
         let scenario = presets
             .first()
             .copied()
             .map_or_else(|| Scenario::of(spec), Preset::scenario);
         let mut seen = Vec::new();
-        let charts = charts_of(spec.name).iter();
+        let charts = registry::system(spec.name).charts().iter();
         let charts = charts.map(|chart| format!("?chart={}", chart.name));
         for link in [String::new(), "?view=spacetime".into()]
             .into_iter()

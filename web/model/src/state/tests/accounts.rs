@@ -5,16 +5,19 @@ use crate::action::{Change, Navigation};
 use crate::edit::experiments::fitting;
 use crate::view::figure::TellingInstant;
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::declarations::account::Written;
-use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::account::WrittenAccount;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_systems::{LISTED, accounts, presets, presets_of};
+use quorumscope_systems::{LISTED, presets};
 use serde_json::{Value, json};
 
-fn written(system: &str) -> impl Iterator<Item = &'static Written> {
-    let of_demos = demo::all(system).iter().map(|demo| &demo.account);
-    accounts(system).iter().chain(of_demos)
+fn written(system: &str) -> impl Iterator<Item = &'static WrittenAccount> {
+    let of_demos = registry::system(system)
+        .demos()
+        .iter()
+        .map(|demo| &demo.account);
+    registry::system(system).accounts().iter().chain(of_demos)
 }
 
 fn preset(name: &str) -> Scenario {
@@ -75,7 +78,7 @@ fn every_ending_is_refused_for_some_preset() {
     for system in LISTED {
         for (index, account) in written(system.name).enumerate() {
             for ending in account.endings {
-                let mut runs = presets_of(system.name).iter();
+                let mut runs = registry::system(system.name).presets().iter();
                 let is_refused = runs.any(|run| ending(&*finished(&run.scenario())).is_none());
                 assert!(is_refused, "account {index} of {}", system.name);
             }
@@ -105,7 +108,7 @@ fn an_account_is_shown_whole_or_not_at_all() {
     // The crash interrupts the first write, so the second step is untrue. The ending still holds.
     let run = restart(|document| document["script"][1]["at_ms"] = json!(50));
     let world = finished(&run);
-    let account = &accounts("store")[0];
+    let account = &registry::system("store").accounts()[0];
     assert!(
         account
             .endings

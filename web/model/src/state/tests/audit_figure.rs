@@ -5,12 +5,12 @@ use super::figure::{instant, open};
 use super::table_figure::{SIZES, assert_legible, texts};
 use crate::action::{StepChoice, UiAction};
 use crate::address;
-use crate::scene::Scene;
 use crate::state::snippet::Snippet;
 use crate::ui::BottomPanel;
 use crate::view::table_figure::{AuditProof, TableFigure};
 use quorumscope_engine::base::time::Time;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::replay::slices::finish;
+use quorumscope_scene::Scene;
 
 fn figure_of(run: &str) -> Page {
     open(&format!("?{run}&figure=none&view=audit"))

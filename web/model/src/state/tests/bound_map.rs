@@ -8,17 +8,18 @@ use crate::address;
 use crate::address::share::{FigureOptions, Shown, handover};
 use crate::bound_map::{Mark, Survey, for_figure, short_number};
 use crate::edit::sliders::Move;
-use crate::scene::Scene;
 use crate::state::snippet::Snippet;
 use crate::ui::{BottomPanel, TableKind};
 use crate::view::mode::Appearance;
 use crate::view::table_figure::{BoundFigure, TableFigure};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::metric::MESSAGES_PER_ANSWER;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::{finished, slices::finish};
+use quorumscope_explain::outcome::finished;
 use quorumscope_export::Size;
 use quorumscope_export::link::query_of;
+use quorumscope_scene::Scene;
 use quorumscope_systems::attack::{with_servers, with_traitors};
 use quorumscope_systems::bound_map::{BoundMap, Cell, Cost};
 use serde_json::json;
@@ -62,7 +63,12 @@ fn the_map_stays_while_a_cell_plays_and_a_reload_restores_its_cost() {
 
 #[test]
 fn an_exercise_a_locked_page_and_an_open_question_withhold_the_map() {
-    assert!(Page::open("?view=bound").state.view.offers_bound_map());
+    assert!(
+        Page::open("?view=bound")
+            .state
+            .view
+            .offers(BottomPanel::Bound)
+    );
     for query in [
         "?n=4&f=1&reveal=0&view=bound",
         "?editable=0&view=bound",

@@ -4,12 +4,12 @@ use super::experiments::{opening, selected_systems};
 use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::state::features::Replaying;
-use crate::ui::StepDirection::{self, Back, Forward};
-use crate::ui::StepUnit;
 use crate::view::caption;
 use crate::view::telling::{on_stage, paced};
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_explain::account::Focus;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_session::step::StepDirection::{self, Back, Forward};
+use quorumscope_session::step::StepUnit;
 
 /// An instant, and what stands below the stage there.
 type Stop = (Time, String);

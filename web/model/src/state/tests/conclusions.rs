@@ -3,20 +3,21 @@
 use super::experiments::{finished, opening, paused};
 use super::*;
 use crate::action::{Navigation, UiAction};
-use crate::ui::{StepDirection, StepUnit};
 use crate::view::telling::on_stage;
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::analysis::requests::unissued;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::account::Source;
+use quorumscope_engine::declarations::account::PointSource;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::outcome::work;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::world::{World, open};
 use quorumscope_explain::account::{self, Focus};
 use quorumscope_explain::narrator::Tone;
 use quorumscope_explain::outcome::Grade;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_session::step::{StepDirection, StepUnit};
 use quorumscope_systems as systems;
 use quorumscope_testkit::expected::expected;
 
@@ -112,10 +113,10 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     }
     // Notes have their own place, and a program is replayed only on request.
     let told = finish(on_stage(&scenario.without_commentary(), Focus::default()));
-    let is_bare = scenario.spec.is_programmable() && told.source == Source::Inferred;
+    let is_bare = scenario.spec.is_programmable() && told.source == PointSource::Inferred;
     let has_notes = !scenario.notes().is_empty();
     // The point of a pair's preset is about both runs, and the caption about the first.
-    let is_of_pair = page.state.has_comparison() && told.source == Source::Preset;
+    let is_of_pair = page.state.has_comparison() && told.source == PointSource::Preset;
     // A violation that is over has its details after the caption.
     let details = view.caption.as_ref().and_then(|line| line.why.as_deref());
     // A figure may rest before the end of the first cause, and then leaves that cause out.
@@ -162,7 +163,7 @@ fn every_opening_run_ends_on_its_outcome() {
 fn every_preset_ends_on_its_outcome() {
     let presets = systems::LISTED
         .iter()
-        .flat_map(|listed| systems::presets_of(listed.name));
+        .flat_map(|listed| registry::system(listed.name).presets());
     let faults: Vec<_> = presets
         .flat_map(|preset| faults(preset.name, &preset.scenario()))
         .collect();

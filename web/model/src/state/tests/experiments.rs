@@ -7,12 +7,12 @@ use crate::state::strip::{Still, Strip};
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::analysis::no_effect::warning;
 use quorumscope_engine::declarations::account::Account;
-use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::experiment::{Experiment, Plan};
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::world::{World, open};
 use quorumscope_explain::account::{self, Focus};
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_systems::declared::{Meaning, named};
 use quorumscope_systems::{self as systems, RECOVERIES, presets};
 use quorumscope_testkit::expected::expected;
 use quorumscope_testkit::sample;
@@ -132,11 +132,12 @@ fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
     let play = |name: &'static str| {
         let mut findings = Findings::default();
         // A demo has experiments of its own, so the system's are played on another preset.
-        let others = demo::all(name)
+        let others = registry::system(name)
+            .demos()
             .iter()
             .skip(1)
             .map(|demo| demo.name)
-            .chain(named(name, Meaning::OpeningSpeed));
+            .chain(registry::system(name).names_meaning(Meaning::OpeningSpeed));
         for run in others
             .map(|it| presets::find(it).unwrap().scenario())
             .chain([opening(name)])
@@ -160,7 +161,7 @@ fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
 fn every_experiment_promises_more_than_its_own_action() {
     let own = systems::LISTED
         .iter()
-        .map(|listed| systems::experiments(listed.name));
+        .map(|listed| registry::system(listed.name).experiments());
     for experiment in own.flatten().chain(RECOVERIES) {
         let mut names = (experiment.promise()).split(|sign: char| !sign.is_alphabetic());
         assert!(!experiment.promise().is_empty(), "{}", experiment.title);
@@ -176,7 +177,7 @@ fn every_experiment_keeps_its_promise_at_any_time_and_after_another() {
     let mut recoveries = BTreeSet::new();
     for (name, mut findings) in play_openings(2) {
         let starts = expected(name).experiment_presets;
-        for experiment in systems::experiments(name) {
+        for experiment in registry::system(name).experiments() {
             let path = format!("{name} > {}", experiment.title);
             let Some(preset) = starts.get(experiment.title) else {
                 let is_played = findings.played.contains(experiment.title);

@@ -8,10 +8,10 @@ use crate::failure_table::{Class, Question, Table};
 use crate::ui::BottomPanel;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
 use quorumscope_explain::outcome::Grade;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 
@@ -179,9 +179,9 @@ fn an_exercise_and_an_open_question_have_no_table() {
         "?preset=crashed-primary&reveal=0&view=failures",
         "?chapter=it-stops&step=1",
     ] {
-        let ui = Page::open(query).state.view.ui.clone();
+        let view = Page::open(query).state.view.clone();
         assert!(
-            !ui.allows_failure_table() && !ui.offers_failure_table(),
+            !view.ui.allows_failure_table() && !view.offers(BottomPanel::Failures),
             "{query}"
         );
     }

@@ -12,7 +12,7 @@ use crate::view::figure::TellingInstant;
 use crate::view::mode::Appearance;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_export::link::{LinkExtras, is_parameter};
 use quorumscope_systems::{self as systems, presets};
 use quorumscope_testkit::sample;

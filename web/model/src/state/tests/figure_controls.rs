@@ -12,8 +12,8 @@ use crate::state::snippet::Snippet;
 use quorumscope_course::search::primer;
 use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_export::link::{LinkExtras, encode};
 use quorumscope_systems::{LISTED, presets};
 

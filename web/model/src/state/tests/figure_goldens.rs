@@ -7,9 +7,10 @@ use crate::action::Change;
 use crate::edit::experiments::fitting;
 use crate::view::figure::TellingInstant;
 use quorumscope_engine::declarations::demo::Demo;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_systems::{Presentation, presets, presets_of};
+use quorumscope_systems::{Presentation, presets};
 
 fn line(name: &str, instant: &TellingInstant) -> String {
     let mut text = format!("{name} at {}: {}\n", instant.at, instant.sentence);
@@ -46,7 +47,7 @@ fn assert_unchanged(goldens: impl Iterator<Item = (&'static str, String)>) {
 fn the_figures_of_presets_and_experiments_are_unchanged() {
     assert_unchanged(selected_systems().map(|system| {
         let mut text = String::from("# Presets\n");
-        for preset in presets_of(system.name) {
+        for preset in registry::system(system.name).presets() {
             let instant = finish(TellingInstant::of(&preset.scenario(), None, None));
             text += &line(preset.name, &instant);
         }

@@ -5,8 +5,8 @@ use super::figure::{instant, open};
 use crate::address;
 use crate::view::figure::TellingInstant;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::story::{self, Beat};
 use quorumscope_testkit::sample;
 

@@ -12,8 +12,8 @@ use crate::edit::later_faults::{drop_future, yet_to_act};
 use crate::edit::setup::{Field, byzantine_nodes};
 use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_systems::{Presentation, presets};
 use quorumscope_testkit::sample;
 

@@ -4,11 +4,12 @@ use crate::state::snippet::Snippet;
 use crate::view::figure::TellingInstant;
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::point::{PresetPoint, Statement};
+use quorumscope_engine::declarations::point::{PointStatement, PresetPoint};
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::world::{World, open};
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_systems::{LISTED, Presentation, accounts, points, presets, presets_of};
+use quorumscope_systems::{LISTED, Presentation, presets};
 
 /// A figure on a phone has room for three lines.
 const MAX_LENGTH: usize = 170;
@@ -57,7 +58,7 @@ fn is_title_with_count(sentence: &str, title: &str, closing: &str) -> bool {
 }
 
 /// What is wrong with a statement's claim.
-fn fault_of_claim(statement: Statement, preset: &Preset, world: &dyn World) -> Option<String> {
+fn fault_of_claim(statement: PointStatement, preset: &Preset, world: &dyn World) -> Option<String> {
     let at_ms = statement.at.0 as f64 / Span::from_ms(1).0 as f64;
     let holds = |run: &dyn World| Query::holds(statement.claim, &[("", run)], &[("at_ms", at_ms)]);
     match holds(world) {
@@ -75,13 +76,19 @@ fn fault_of_claim(statement: Statement, preset: &Preset, world: &dyn World) -> O
     if let Some(number) = stated.into_iter().find(|number| !is_proved(*number)) {
         return Some(format!("neither its claim nor its scenario has {number}"));
     }
-    let mut others = presets_of(world.scenario().spec.name).iter();
+    let mut others = registry::system(world.scenario().spec.name)
+        .presets()
+        .iter();
     let is_refused = others.any(|other| matches!(holds(&*run_to(other, Time::NEVER)), Ok(false)));
     (!is_refused).then(|| "its claim holds for every preset".into())
 }
 
 /// What is wrong with whether a statement is `violating`, given the ended run.
-fn fault_of_violation(statement: Statement, preset: &str, world: &dyn World) -> Option<String> {
+fn fault_of_violation(
+    statement: PointStatement,
+    preset: &str,
+    world: &dyn World,
+) -> Option<String> {
     let witnesses = world
         .properties()
         .iter()
@@ -121,7 +128,7 @@ pub(crate) fn fault(point: &PresetPoint) -> Option<String> {
         return Some(format!("it says too little: {}", told.sentence));
     }
     let Some(statement) = point.statement else {
-        let mut written = accounts(scenario.spec.name).iter();
+        let mut written = registry::system(scenario.spec.name).accounts().iter();
         let is_told = written.any(|account| account.presets.contains(&preset.name))
             || Presentation::of(&scenario).plays_whole()
             || preset.document.contains("\"notes\"");
@@ -146,7 +153,10 @@ pub(crate) fn fault(point: &PresetPoint) -> Option<String> {
 #[test]
 fn every_preset_has_one_point() {
     for system in LISTED {
-        let declared = points(system.name).iter().map(|point| point.preset);
+        let declared = registry::system(system.name)
+            .points()
+            .iter()
+            .map(|point| point.preset);
         assert_eq!(Vec::from_iter(declared), system.presets);
     }
 }
@@ -154,7 +164,8 @@ fn every_preset_has_one_point() {
 #[test]
 #[ignore = "slow tier"]
 fn every_run_proves_its_point() {
-    let all = super::experiments::selected_systems().flat_map(|system| points(system.name));
+    let all = super::experiments::selected_systems()
+        .flat_map(|system| registry::system(system.name).points());
     let faults = all.filter_map(|point| Some(format!("{}: {}\n", point.preset, fault(point)?)));
     let faults = String::from_iter(faults);
     assert!(faults.is_empty(), "{faults}");
@@ -163,7 +174,7 @@ fn every_run_proves_its_point() {
 #[test]
 fn a_lazy_point_is_refused() {
     let stating = |sentence, claim| {
-        let statement = Statement::new(120, sentence, claim, false);
+        let statement = PointStatement::new(120, sentence, claim, false);
         let preset = presets::find("paxos-adopt").unwrap();
         fault_of_claim(statement, preset, &*run_to(preset, Time::NEVER))
     };
@@ -182,7 +193,7 @@ fn the_run_decides_whether_a_point_is_violating() {
     for (name, is_violated) in [("all-forget", true), ("paxos-adopt", false)] {
         let world = run_to(presets::find(name).unwrap(), Time::NEVER);
         let accepts = |tells_violation| {
-            let statement = Statement::new(3000, "", "", tells_violation);
+            let statement = PointStatement::new(3000, "", "", tells_violation);
             fault_of_violation(statement, name, &*world).is_none()
         };
         assert_eq!(accepts(true), is_violated, "{name}");

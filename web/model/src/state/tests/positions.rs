@@ -9,11 +9,12 @@ use crate::address::share::{FigureOptions, figure_link, handover};
 use crate::edit::sliders::Move;
 use crate::state::features::figure::{Illustrating, positions};
 use crate::state::snippet::Snippet;
-use crate::ui::StepDirection::{self, Back, Forward};
 use crate::view::figure::{FigureView, Position};
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_export::link::query_of;
-use quorumscope_systems::{self as systems, point_of};
+use quorumscope_session::step::StepDirection::{self, Back, Forward};
+use quorumscope_systems as systems;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -240,8 +241,8 @@ fn share_starts_from_the_positions_of_the_figure_that_opened_the_page() {
 #[test]
 fn the_line_of_every_demo_in_the_gallery_has_further_positions() {
     for spec in systems::known() {
-        for demo in quorumscope_engine::declarations::demo::all(spec.name) {
-            let link = point_of(spec.name, demo.name).unwrap().link();
+        for demo in registry::system(spec.name).demos() {
+            let link = registry::system(spec.name).point(demo.name).unwrap().link();
             let page = open(&format!("{link}&present=999"));
             assert!(shown(&page).further.shown().is_some(), "{link}");
             assert_eq!(page.notice(), "", "{link}");

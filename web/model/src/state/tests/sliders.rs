@@ -12,7 +12,7 @@ use crate::state::settings;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::parameter::{self, ParameterType};
 use quorumscope_engine::model::workload;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_explain::outcome::{self, OutcomeKind};
 use quorumscope_export::{link, source};
 use quorumscope_systems as systems;
@@ -560,7 +560,7 @@ fn the_time_limit_follows_the_text_of_a_demo() {
     await_limit(&mut page);
     let pasted = Scenario::clone(&page.state.view.scenario);
     let world = super::experiments::finished(&pasted);
-    let job_time = quorumscope_engine::declarations::demo::of(&pasted)
+    let job_time = quorumscope_engine::declarations::demo::find_demo(&pasted)
         .unwrap()
         .sliders[0]
         .figures[0];

@@ -3,13 +3,13 @@
 use super::*;
 use crate::action::Navigation;
 use crate::address::link_view::LinkView;
-use crate::geometry::at;
-use crate::scene::{Mark, Scene};
 use crate::state::still::{is_view_final, view_in_slices};
 use crate::view::View;
+use quorumscope_engine::replay::slices;
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::slices;
 use quorumscope_explain::phases::Progress;
+use quorumscope_scene::geometry::at;
+use quorumscope_scene::{Mark, Scene};
 use quorumscope_systems as systems;
 
 /// The bold texts of the main run's bar, after a check that all its texts fit.

@@ -5,12 +5,13 @@ use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::edit::experiments::fitting;
 use crate::edit::setup::with_traitors;
-use crate::playback::Command;
-use crate::scene::layout::Layout;
 use quorumscope_engine::declarations::cue::Sign;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_explain::outcome::slices::{Sliced, advance, finish};
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::{Sliced, advance, finish};
 use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
+use quorumscope_scene::layout::Layout;
+use quorumscope_session::playback::Command;
 use quorumscope_systems as systems;
 use std::task::Poll;
 
@@ -148,7 +149,8 @@ fn an_update_that_only_a_crashed_node_has_is_told_as_no_recovery() {
 fn a_long_script_has_its_first_stories_and_the_page_paints_between_them() {
     let slow = |at| json!({ "at_ms": 1000 + at, "do": "slow", "from": at % 4, "extra_ms": 1 });
     let scenario = Scenario::from_value(&pbft(&(0..500).map(slow).collect())).unwrap();
-    let (mut work, mut slices) = (Box::pin(story::of(&scenario)) as Sliced<'_, _>, 0);
+    let mut work = Box::pin(story::of(&scenario)) as Sliced<'_, _>;
+    let mut slices = 0;
     let all: Vec<Story> = loop {
         match advance(&mut work) {
             Poll::Ready(all) => break all,
@@ -205,7 +207,7 @@ fn the_beats_of_every_preset_are_whole_sentences_in_order() {
         .iter()
         .filter(|listed| !systems::find(listed.name).unwrap().is_programmable());
     let mut count = 0;
-    for preset in presets.flat_map(|preset| systems::presets_of(preset.name)) {
+    for preset in presets.flat_map(|preset| registry::system(preset.name).presets()) {
         let all = finish(story::of(&preset.scenario()));
         let beats = Vec::from_iter(all.iter().flat_map(|it| &it.beats));
         println!(

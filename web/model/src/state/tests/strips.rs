@@ -6,7 +6,7 @@ use crate::address::link_view::LinkView;
 use crate::edit::setup::opening_run;
 use crate::state::animation;
 use crate::state::strip::Strip;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_export::Size;
 use quorumscope_systems as systems;
 

@@ -7,12 +7,13 @@ use crate::address;
 use crate::address::share::{FigureOptions, Shown, handover};
 use crate::edit::setup::Field;
 use crate::failure_table::{Class, Question};
-use crate::scene::{Ink, Mark, Scene};
 use crate::state::snippet::Snippet;
-use crate::ui::{BottomPanel, StepDirection, TableKind};
+use crate::ui::{BottomPanel, TableKind};
 use crate::view::table_figure::{FailureModels, TableFigure};
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_export::link::query_of;
+use quorumscope_scene::{Ink, Mark, Scene};
+use quorumscope_session::step::StepDirection;
 use quorumscope_systems as systems;
 
 const RAFT: &str = "?protocol=raft&figure&view=failures";

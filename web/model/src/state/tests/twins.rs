@@ -5,16 +5,17 @@ use crate::action::{Action, Change, Edit};
 use crate::address;
 use crate::edit::setup::current_behaviour;
 use crate::edit::sliders::Move;
-use crate::scene::Mark;
 use crate::state::features::figure::Illustrating;
 use crate::state::features::twin::{self, Twinning, picture};
 use crate::state::snippet::Snippet;
 use crate::view::figure::TellingInstant;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_systems::{LISTED, accounts, charts_of, points};
+use quorumscope_scene::Mark;
+use quorumscope_systems::LISTED;
 
 const PAYMENTS: &str = "?preset=votes-for-both&twin=stays-silent&figure=quorum,n&view=votes";
 
@@ -69,7 +70,9 @@ fn texts(page: &mut Page, size: (f32, f32)) -> Vec<(String, f32)> {
 
 #[test]
 fn every_account_of_twins_fits_its_presets_in_either_order() {
-    let all = LISTED.iter().flat_map(|system| accounts(system.name));
+    let all = LISTED
+        .iter()
+        .flat_map(|system| registry::system(system.name).accounts());
     let pairs = Vec::from_iter(all.filter_map(|written| Some(written.twins?.0)));
     assert!(!pairs.is_empty());
     for [first, second] in pairs {
@@ -97,7 +100,7 @@ fn any_two_presets_of_a_system_have_each_picture_and_steps_in_order() {
         let [first, second, ..] = system.presets else {
             continue;
         };
-        let chart = (!charts_of(system.name).is_empty()).then_some("charts");
+        let chart = (!registry::system(system.name).charts().is_empty()).then_some("charts");
         for view in ["stage", "spacetime"].into_iter().chain(chart) {
             let link = format!("?figure&preset={first}&twin={second}&view={view}");
             let mut page = open(&link);
@@ -290,7 +293,9 @@ fn a_buttons_fault_strikes_both_runs() {
 
 #[test]
 fn no_title_has_a_number_that_a_control_could_make_false() {
-    let all = LISTED.iter().flat_map(|system| points(system.name));
+    let all = LISTED
+        .iter()
+        .flat_map(|system| registry::system(system.name).points());
     let movable =
         Vec::from_iter(all.filter(|point| point.twin.is_some() && point.setting != "none"));
     assert!(!movable.is_empty());

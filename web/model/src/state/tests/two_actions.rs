@@ -11,7 +11,7 @@ use crate::edit::experiments::fitting;
 use crate::edit::sliders::Move;
 use crate::view::slider::Baseline;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_systems::{Presentation, presets};
 
 /// The experiments of a run, a move of its first two main settings, and a crash by hand.

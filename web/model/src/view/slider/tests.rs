@@ -12,13 +12,14 @@ use crate::edit::sliders::{Move, Sliders};
 use crate::state::features::{captions, links, outcome, stories};
 use crate::state::startup::Startup;
 use crate::state::{Environment, State, editing, update};
-use crate::ui::Theme;
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::DROPPED;
 use quorumscope_engine::model::parameter::{self, ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_export::link::{query_of, read_over};
+use quorumscope_scene::theme::Theme;
 use quorumscope_systems as systems;
 
 struct Address(String);
@@ -247,7 +248,7 @@ fn every_main_setting_of_every_system_has_a_figure() {
 
 /// A demo with its first slider one step up, on which its other sliders depend. Other runs stay.
 fn cured(run: &Scenario) -> Scenario {
-    demo::of(run).map_or_else(
+    demo::find_demo(run).map_or_else(
         || run.clone(),
         |demo| demo.sliders[0].with(run, demo.sliders[0].values[1]),
     )
@@ -277,7 +278,8 @@ fn means(run: &Scenario) -> Vec<(&'static str, f64)> {
         let values = Vec::from_iter(worlds.iter().filter_map(|world| measure(&**world)));
         values.iter().sum::<f64>() / values.len() as f64
     };
-    let own = systems::metrics_of(run.spec.name)
+    let own = registry::system(run.spec.name)
+        .metrics()
         .iter()
         .map(|metric| (metric.name, mean(metric.measure)));
     Vec::from_iter(own.chain([
@@ -303,7 +305,7 @@ fn every_main_setting_moves_its_run_in_the_stated_direction() {
     let stated = std::fs::read_to_string(path).unwrap();
     let mut wrong = Vec::new();
     let runs = systems::known().into_iter().flat_map(|spec| {
-        let demos = demo::all(spec.name).iter().skip(1);
+        let demos = registry::system(spec.name).demos().iter().skip(1);
         let demos = demos.map(|demo| {
             (
                 demo.name,
@@ -357,7 +359,7 @@ fn a_move_reports_its_gain_and_its_price_over_whole_runs() {
     );
     for spec in systems::known() {
         let run = Scenario::of(spec);
-        let is_declared = systems::figures(spec.name).is_some();
+        let is_declared = registry::system(spec.name).figures().is_some();
         assert_eq!(
             Presentation::of(&run).figures("latency").is_some(),
             is_declared,

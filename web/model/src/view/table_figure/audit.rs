@@ -2,7 +2,6 @@
 
 use super::{TableData, TableFigure, data_of, only_sentence, with_steps};
 use crate::evidence::Evidence;
-use crate::scene::Scene;
 use crate::study::Shared;
 use crate::ui::TableKind;
 use crate::view::figure::{FigureView, TellingInstant};
@@ -10,10 +9,11 @@ use crate::view::telling::Request;
 use quorumscope_engine::audit;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::outcome::trials::Trials;
+use quorumscope_engine::replay::slices::Sliced;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::slices::Sliced;
+use quorumscope_scene::Scene;
 use serde_json::Value;
 use std::rc::Rc;
 

@@ -2,13 +2,13 @@
 
 use super::{TableData, TableFigure, data_of, only_sentence, with_steps};
 use crate::failure_table::Question;
-use crate::scene::Scene;
 use crate::study::Shared;
 use crate::ui::TableKind;
 use crate::view::figure::{FigureView, TellingInstant};
 use crate::view::telling::Request;
 use quorumscope_engine::base::time::Time;
-use quorumscope_explain::outcome::slices::Sliced;
+use quorumscope_engine::replay::slices::Sliced;
+use quorumscope_scene::Scene;
 use serde_json::Value;
 use std::rc::Rc;
 

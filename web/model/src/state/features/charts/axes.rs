@@ -1,12 +1,12 @@
 //! The axes of a figure's chart. If they grew with the run, every frame would look the same.
 
 use crate::edit::setup::Field;
-use crate::run::session::Session;
 use crate::state::State;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::{Chart, Pick, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{Chart, ChartShape, ChartSource, Pick, Plot};
+use quorumscope_engine::replay::slices::{Sliced, advance, pause};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::slices::{Sliced, advance, pause};
+use quorumscope_session::session::Session;
 use std::rc::Rc;
 use std::task::Poll;
 
@@ -89,8 +89,8 @@ async fn widest(
     let mut plot = plot_at(chart, first, rest).await?;
     for run in twins.iter().chain(&highest) {
         match (&mut plot.shape, plot_at(chart, run, rest).await?.shape) {
-            (Shape::Curves(own), Shape::Curves(other)) => own.curves.extend(other.curves),
-            (Shape::Bars(own), Shape::Bars(other)) => own.rows.extend(other.rows),
+            (ChartShape::Curves(own), ChartShape::Curves(other)) => own.curves.extend(other.curves),
+            (ChartShape::Bars(own), ChartShape::Bars(other)) => own.rows.extend(other.rows),
             _ => {}
         }
     }
@@ -99,7 +99,7 @@ async fn widest(
 
 /// The chart of a run at an instant; `None` for a chart of many runs.
 async fn plot_at(chart: &Chart, run: &Scenario, at: Time) -> Option<Plot> {
-    if let Source::Sweep(_) = chart.plot {
+    if let ChartSource::Sweep(_) = chart.plot {
         return None;
     }
     let mut session = Session::open(run);

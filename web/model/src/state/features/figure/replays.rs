@@ -5,12 +5,12 @@
 
 use super::{Figure, Found, Work};
 use crate::action::{Action, UiAction};
-use crate::hooks::IS_SPLIT;
 use crate::state::features::clicker;
 use crate::state::{Controller, Signal, State};
 use crate::view::slider::Moved;
 use crate::view::telling::Request;
-use quorumscope_explain::outcome::slices::Sliced;
+use quorumscope_engine::replay::slices::Sliced;
+use quorumscope_session::hooks::IS_SPLIT;
 use std::rc::Rc;
 
 pub(super) trait Replays {
