@@ -16,12 +16,12 @@ use super::shapes::on_circle;
 use super::token::is_free;
 use super::{Ink, Mark, Scene, card, headline};
 use crate::geometry::{Point, Rect, rect};
-use crate::run::present::Present;
-use crate::run::regions;
 use land::Projection;
+use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Flow;
 use quorumscope_engine::network::latency::Regions;
+use quorumscope_session::present::Present;
+use quorumscope_session::regions;
 
 /// A node that is dropped this near to a region goes there.
 const REACH: f32 = 36.0;
@@ -64,7 +64,7 @@ pub struct Atlas {
 impl Atlas {
     /// The index of the region whose nodes, pin or name are nearest to a point, if any are near.
     #[must_use]
-    pub(crate) fn region_at(&self, point: Point) -> Option<usize> {
+    pub fn region_at(&self, point: Point) -> Option<usize> {
         let point = Rect::from_center(point, (0.0, 0.0));
         let mut nearest = (REACH, None);
         for site in &self.sites {

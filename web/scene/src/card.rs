@@ -18,11 +18,11 @@ use super::pen::{FittedText, Pen};
 use super::stage_view::StageView;
 use super::{Align, Ink, Mark, Scene, node};
 use crate::geometry::{Rect, at, rect};
-use crate::run::board::Change;
-use crate::run::present::Present;
-use crate::ui::Target;
+use quorumscope_engine::drawing::stage::{Card, MainValue, Row, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Principal, Row, Text};
+use quorumscope_session::board::Change;
+use quorumscope_session::present::Present;
+use quorumscope_session::target::Target;
 use std::borrow::Cow;
 
 /// An open card keeps clear of up to this many nodes, and tries this many steps across the stage.
@@ -59,7 +59,7 @@ impl CardStyle<'_> {
             let name = found.max_by_key(|name| name.len())?;
             let (before, after) = text.full.split_once(name)?;
             let rest = pen.measure(text, &[before, after].concat()).width;
-            let name = abridged(name, (pen.size, pen.bold), room - rest)?;
+            let name = abridged(name, pen.size, pen.bold, room - rest)?;
             Some(pen.measure(text, &[before, &name, after].concat()))
         })
     }
@@ -127,11 +127,11 @@ fn draw_each(
         }
         let steps = height_steps(&card.rows[..board.summary_rows[index].min(card.rows.len())]);
         let is_cropped = !style.full_width || steps.last().is_some_and(|step| place.h < *step);
-        let principal = board
-            .principals
+        let main_value = board
+            .main_values
             .get(slot.nodes[0].index())
             .filter(|_| is_cropped && slot.nodes.len() == 1 && view.viewpoint.is_none());
-        draw_keeping(scene, &card, principal, *place, &style);
+        draw_keeping(scene, &card, main_value, *place, &style);
         let is_full =
             |mark: &Mark| matches!(mark, Mark::Text { text, .. } if *text == card.title.full);
         forms[usize::from(scene.marks[first..].iter().any(is_full))] |= role;
@@ -140,12 +140,12 @@ fn draw_each(
     forms[0] & forms[1]
 }
 
-/// Draws a card. If it is too small to show its principal value, that replaces its tag. A card
+/// Draws a card. If it is too small to show its main value, that replaces its tag. A card
 /// without a tag first rescues its row of large text, such as a decision.
 fn draw_keeping(
     scene: &mut Scene,
     card: &Card,
-    principal: Option<&Principal>,
+    main_value: Option<&MainValue>,
     place: Rect,
     style: &CardStyle<'_>,
 ) {
@@ -161,11 +161,11 @@ fn draw_keeping(
         _ => None,
     });
     let keeps_tag = card.central && !is_lost(&&card.tag);
-    match principal
-        .and_then(|principal| {
+    match main_value
+        .and_then(|main_value| {
             value
                 .filter(is_lost)
-                .or(Some(&principal.text).filter(is_lost))
+                .or(Some(&main_value.text).filter(is_lost))
         })
         .filter(|_| style.status.tags.is_empty() && !keeps_tag)
     {
@@ -335,7 +335,7 @@ fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
         let row = votes
             .filter(|_| matches!(row, Row::Arc { .. }))
             .unwrap_or(row);
-        let Some(h) = rows::draw(scene, (index, row), room, style) else {
+        let Some(h) = rows::draw(scene, index, row, room, style) else {
             break;
         };
         let fact = status.fact.filter(|_| replaced == Some(index));
@@ -374,7 +374,7 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
         let min_width = if count == 0 { 0.0 } else { MIN_NAME };
         let tags = fit_tags(&tags[..count], room - min_width)?;
         let taken: f32 = tags.iter().map(|tag| tag.width + PAD).sum();
-        let name = abridged(name, (pen.size, pen.bold), room - taken)?;
+        let name = abridged(name, pen.size, pen.bold, room - taken)?;
         Some((pen.measure(&card.title, &name), tags))
     };
     // A short name would rename all nodes of its role, which no further tag is worth.

@@ -12,7 +12,7 @@ mod map;
 mod matrix;
 mod tree;
 
-pub(crate) use compared::with_common_bins;
+pub use compared::with_common_bins;
 pub use frame::Frame;
 pub use map::is_world_map;
 
@@ -20,12 +20,12 @@ use super::measure::{SMALL, width};
 use super::{Align, Ink, Scene, Seg};
 use crate::geometry::{Point, at};
 use crate::text::hundredths;
-use crate::ui::Target;
-use quorumscope_engine::declarations::chart::{Head, Key, Look, Plot, Shape, step};
+use quorumscope_engine::declarations::chart::{ChartShape, Head, Key, Look, Plot, step};
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
+use quorumscope_session::target::Target;
 
 /// The line height of text.
 const LINE: f32 = 12.0;
@@ -71,15 +71,17 @@ pub fn compared_chart(
     // The pointer finds its place in the same frame, outside the canvas.
     let frame = super::measure::with_estimates(|| Frame::compared(plot, other, size));
     match &plot.shape {
-        Shape::Curves(shape) => curves::draw(&mut scene, shape, frame),
-        Shape::Bars(shape) => bars::draw(&mut scene, shape, frame),
-        Shape::Matrix(shape) if layers::is_stack(shape) => layers::draw(&mut scene, shape, frame),
-        Shape::Matrix(shape) => matrix::draw(&mut scene, shape, frame),
-        Shape::Lanes(shape) => lanes::draw(&mut scene, shape, frame),
-        Shape::Map(shape) => map::draw(&mut scene, shape, frame),
-        Shape::Tree(shape) => tree::draw(&mut scene, shape, frame),
-        Shape::Dials(shape) => dials::draw(&mut scene, shape, frame),
-        Shape::Logs(shape) => logs::draw(&mut scene, shape, frame),
+        ChartShape::Curves(shape) => curves::draw(&mut scene, shape, frame),
+        ChartShape::Bars(shape) => bars::draw(&mut scene, shape, frame),
+        ChartShape::Matrix(shape) if layers::is_stack(shape) => {
+            layers::draw(&mut scene, shape, frame)
+        }
+        ChartShape::Matrix(shape) => matrix::draw(&mut scene, shape, frame),
+        ChartShape::Lanes(shape) => lanes::draw(&mut scene, shape, frame),
+        ChartShape::Map(shape) => map::draw(&mut scene, shape, frame),
+        ChartShape::Tree(shape) => tree::draw(&mut scene, shape, frame),
+        ChartShape::Dials(shape) => dials::draw(&mut scene, shape, frame),
+        ChartShape::Logs(shape) => logs::draw(&mut scene, shape, frame),
     }
     if let Some(cursor) = cursor {
         crosshair(&mut scene, plot, frame, cursor);
@@ -89,7 +91,7 @@ pub fn compared_chart(
 
 /// Draws the crosshair at the cursor.
 fn crosshair(scene: &mut Scene, plot: &Plot, frame: Frame, (x, y): (f64, f64)) {
-    if let Shape::Map(_) | Shape::Tree(_) | Shape::Dials(_) = plot.shape {
+    if let ChartShape::Map(_) | ChartShape::Tree(_) | ChartShape::Dials(_) = plot.shape {
         return;
     }
     let count = plot.places().1;
@@ -99,11 +101,11 @@ fn crosshair(scene: &mut Scene, plot: &Plot, frame: Frame, (x, y): (f64, f64)) {
         panels => frame.panel(row / count.div_ceil(panels)),
     };
     let x = frame.left + frame.width() * frame.filled * x as f32;
-    let vertical = !matches!(plot.shape, Shape::Bars(_));
+    let vertical = !matches!(plot.shape, ChartShape::Bars(_));
     if vertical {
         scene.line(at(x, frame.top), at(x, frame.bottom), Ink::Ink, 1.0);
     }
-    if !matches!(plot.shape, Shape::Curves(_)) {
+    if !matches!(plot.shape, ChartShape::Curves(_)) {
         let (top, height) = frame.row(row - rows.start, rows.len());
         let middle = top + height / 2.0;
         scene
@@ -129,7 +131,8 @@ const fn ink(look: Look) -> Ink {
     }
 }
 
-fn rectangle((left, top): (f32, f32), (width, height): (f32, f32)) -> Vec<Seg> {
+fn rectangle(corner: (f32, f32), (width, height): (f32, f32)) -> Vec<Seg> {
+    let (left, top) = corner;
     let right = left + width.max(0.5);
     let bottom = top + height.max(0.5);
     vec![

@@ -17,11 +17,11 @@ use super::token::is_free;
 use super::{Align, Ink, Scene, partition};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::hooks;
-use crate::run::conflict::{Conflict, Fact, Look, Told};
-use crate::run::present::Present;
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::drawing::stage::Text;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
+use quorumscope_session::conflict::{Conflict, Fact, Look, Told};
+use quorumscope_session::present::Present;
 
 /// The height of a value's box, and the padding at each side of its text.
 const CHIP: f32 = 20.0;
@@ -47,7 +47,8 @@ pub(crate) trait Painter {
         &self,
         layers: [&mut Scene; 3],
         present: &Present,
-        stage: (&Layout, &StageView<'_>),
+        layout: &Layout,
+        view: &StageView<'_>,
         taken: &mut Vec<Rect>,
     );
 }
@@ -79,12 +80,13 @@ impl Painter for Conflicts {
         &self,
         [below, nodes, front]: [&mut Scene; 3],
         present: &Present,
-        (layout, view): (&Layout, &StageView<'_>),
+        layout: &Layout,
+        view: &StageView<'_>,
         taken: &mut Vec<Rect>,
     ) {
         let name = partition::draw(below, present, layout, taken);
         let earlier = taken.len();
-        facts::draw([below, nodes, front], present, (layout, view), taken);
+        facts::draw([below, nodes, front], present, layout, view, taken);
         if layout.has_rings {
             spokes::draw(below, nodes, present, layout, view, taken);
         }
@@ -113,14 +115,22 @@ pub(super) fn is_aside(present: &Present, view: &StageView<'_>, index: usize) ->
     conflict.is_some_and(|conflict| conflict.is_aside.get(index) == Some(&true))
 }
 
-impl Look {
-    /// Its colour.
-    pub(super) const fn ink(self) -> Ink {
+/// How the look of a value in a conflict is drawn.
+pub(crate) trait LookStyle {
+    /// The value's colour.
+    fn ink(self) -> Ink;
+    /// The corner radius of a box of this height.
+    fn corner(self, height: f32) -> f32;
+    /// The corners of a vote's mark.
+    fn glyph(self) -> Vec<(f32, f32)>;
+}
+
+impl LookStyle for Look {
+    fn ink(self) -> Ink {
         Ink::Kind(self.hue().0)
     }
 
-    /// The corner radius of a box of this height.
-    pub(super) fn corner(self, height: f32) -> f32 {
+    fn corner(self, height: f32) -> f32 {
         match self {
             Self::First => height / 10.0,
             Self::Second => height / 2.0,
@@ -128,8 +138,7 @@ impl Look {
         }
     }
 
-    /// The corners of a vote's mark.
-    pub(super) fn glyph(self) -> Vec<(f32, f32)> {
+    fn glyph(self) -> Vec<(f32, f32)> {
         shape(self.shape())
     }
 }
@@ -184,7 +193,7 @@ fn fitted(pen: Pen, text: &Text, width: f32) -> Option<FittedText> {
             &text.short
         };
         let pen = Pen { size: SMALL, ..pen };
-        Some(pen.measure(text, &abridged(value, (SMALL, true), width - PAD)?))
+        Some(pen.measure(text, &abridged(value, SMALL, true, width - PAD)?))
     };
     pen.shrink(text, width - PAD).or_else(cut)
 }

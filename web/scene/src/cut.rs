@@ -5,8 +5,8 @@ use super::node::MIN_NAMED_RADIUS;
 use super::{Ink, Scene};
 use crate::geometry::Stroke;
 use crate::geometry::{Point, at};
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 use serde_json::{Map, Value};
 
@@ -42,7 +42,7 @@ pub fn sides(stroke: Stroke, layout: &Layout) -> Option<[Vec<u16>; 2]> {
 
 /// The partition action for these sides.
 #[must_use]
-pub(crate) fn partition_action(sides: &[Vec<u16>; 2]) -> Value {
+pub fn partition_action(sides: &[Vec<u16>; 2]) -> Value {
     let groups = sides.iter().map(|side| Value::from(side.clone())).collect();
     let mut entry = Map::new();
     entry.insert("do".into(), "partition".into());

@@ -1,12 +1,12 @@
 //! Describes the stage for screen readers.
 
-use crate::run::conflict::Fact;
-use crate::run::present::Present;
-use crate::scene::{atlas, picture};
-use quorumscope_engine::model::membership::Place;
+use crate::{atlas, picture};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Place;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
+use quorumscope_session::conflict::Fact;
+use quorumscope_session::present::Present;
 
 /// The template of the stage's screen-reader text.
 const STAGE: &str =

@@ -4,9 +4,9 @@ use super::pen::Pen;
 use super::stage_view::StageView;
 use super::{Align, Ink, Scene};
 use crate::geometry::at;
-use crate::run::present::Present;
-use quorumscope_engine::model::stage::{Text, Tone};
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::t;
+use quorumscope_session::present::Present;
 
 /// The height of the headline.
 pub(super) const HEIGHT: f32 = 20.0;

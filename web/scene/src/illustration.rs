@@ -22,11 +22,11 @@ use super::stage_view::StageView;
 use super::token::is_free;
 use super::{Scene, card};
 use crate::geometry::{Point, Rect};
-use crate::run::present::Present;
 use orbit::Orbit;
-use quorumscope_engine::model::illustration::{Illustration, Panel, Shape};
+use quorumscope_engine::drawing::illustration::{Illustration, Panel, Shape};
+use quorumscope_engine::drawing::stage::{Arrangement, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Arrangement, Text};
+use quorumscope_session::present::Present;
 
 pub(crate) struct Illustrator;
 

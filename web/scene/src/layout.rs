@@ -31,18 +31,18 @@ mod tiers;
 
 pub use cache::LayoutCache;
 pub(super) use cards::GROWTH;
-pub use cards::Partner;
-pub(crate) use cards::SizeRequest;
+pub use cards::partner;
+pub(crate) use cards::size_requests;
 pub use dots::{shape, zoom};
 pub use notes::NotePlace;
 
 use super::atlas::Atlas;
 use super::{headline, node_panel, picture};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Flow;
+use quorumscope_engine::primitives::membership::Membership;
+use quorumscope_session::present::Present;
 
 /// From this many nodes on, a ring uses dots, because cards would block message paths.
 const COMPACT: usize = 8;

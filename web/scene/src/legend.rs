@@ -11,17 +11,17 @@ use super::spacetime::marker_style;
 use super::stage_view::StageView;
 use super::{Ink, Mark, Scene, links, partition, svg, token, traffic};
 use crate::geometry::{Point, at};
-use crate::run::present::{Flash, FlashKind, Present};
-use quorumscope_engine::analysis::space_time::Kind;
+use quorumscope_engine::analysis::space_time::MarkerKind;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Hue, MainValue};
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Hue, Principal};
 use quorumscope_engine::network::LinkFaultKind;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::trace::{DropReason, MessageId, Transit};
 use quorumscope_engine::world::InFlight;
 use quorumscope_engine::{t, text};
+use quorumscope_session::present::{Flash, FlashKind, Present};
 
 pub use cards::cards;
 pub use conflicts::conflicts;
@@ -195,16 +195,16 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
 const VALUE_STATES: [(&str, NodeSetup); 5] = [
     (text!("idle"), |_| ()),
     (text!("has a value, such as a proposal"), |it| {
-        it.principal = Principal::new("", Hue::BLUE, 0.0);
+        it.main_value = MainValue::new("", Hue::BLUE, 0.0);
     }),
     (text!("the fill shows its progress, or its load"), |it| {
-        it.principal = Principal::new("", Hue::BLUE, 0.5);
+        it.main_value = MainValue::new("", Hue::BLUE, 0.5);
     }),
     (text!("full: the value is final"), |it| {
-        it.principal = Principal::new("", Hue::BLUE, 1.0);
+        it.main_value = MainValue::new("", Hue::BLUE, 1.0);
     }),
     (text!("another colour and shape: another value"), |it| {
-        it.principal = Principal::new("", Hue::ORANGE, 1.0);
+        it.main_value = MainValue::new("", Hue::ORANGE, 1.0);
     }),
 ];
 
@@ -242,11 +242,11 @@ fn still_view(present: &Present) -> StageView<'static> {
 pub fn links_and_messages(present: &Present) -> Vec<Entry> {
     let faults = LINK_FAULTS.map(|(fault, description)| {
         let mut scene = Scene::default();
-        let ends = (NodeId(0), NodeId(1));
         links::draw_fault(
             &mut scene,
             &two_nodes(present),
-            ends,
+            NodeId(0),
+            NodeId(1),
             fault,
             &mut Vec::new(),
         );
@@ -394,24 +394,27 @@ fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
 #[must_use]
 pub fn markers(spec: &Spec) -> Vec<Entry> {
     let words = spec.words;
-    let stage = spec.stages.first().map(|stage| Kind::Reached(stage.name));
+    let stage = spec
+        .stages
+        .first()
+        .map(|stage| MarkerKind::Reached(stage.name));
     let kinds = [
         stage.map(|kind| (kind, t!("a node reached a protocol stage").into())),
         Some((
-            Kind::Executed(words.done),
+            MarkerKind::Executed(words.done),
             t!("{done}, or a response accepted", done = words.done),
         )),
         spec.entered_word()
-            .map(|round| (Kind::Entered(round), t!("a new {round}", round))),
-        Some((Kind::Timeout, t!("a timer expired").into())),
+            .map(|round| (MarkerKind::Entered(round), t!("a new {round}", round))),
+        Some((MarkerKind::Timeout, t!("a timer expired").into())),
         Some((
-            Kind::Action,
+            MarkerKind::Action,
             t!("a fault or other action; hollow where it ends").into(),
         )),
-        Some((Kind::Violated, t!("a property was violated").into())),
+        Some((MarkerKind::Violated, t!("a property was violated").into())),
     ];
     let middle = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
-    let draw = |(kind, description): (Kind, String)| {
+    let draw = |(kind, description): (MarkerKind, String)| {
         let mut scene = Scene::default();
         let left = at(8.0, middle.y);
         let right = at(SIZE.0 - 8.0, middle.y);

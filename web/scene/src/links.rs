@@ -10,13 +10,13 @@ use super::stage_view::StageView;
 use super::token::is_free;
 use super::{Align, Ink, Scene, Seg};
 use crate::geometry::{Point, Rect};
-use crate::run::link_faults::MAX_DRAWN_SERVERS;
-use crate::run::present::Present;
-use crate::ui::Target;
+use quorumscope_engine::drawing::stage::{Arrangement, Flow, Group};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Arrangement, Flow, Group};
 use quorumscope_engine::network::{Impairment, LinkFaultKind};
 use quorumscope_engine::t;
+use quorumscope_session::link_faults::MAX_DRAWN_SERVERS;
+use quorumscope_session::present::Present;
+use quorumscope_session::target::Target;
 
 /// With more servers, a link is selected only by a drag between its nodes.
 const MAX_MESH_NODES: usize = 16;
@@ -44,7 +44,8 @@ const FAULT_LABEL_AT: [f32; 5] = [0.62, 0.5, 0.75, 0.35, 0.2];
 pub(super) fn draw(
     scene: &mut Scene,
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
     taken: &mut Vec<Rect>,
 ) {
     // A schematic that fills the room between its nodes has lines of its own.
@@ -65,12 +66,12 @@ pub(super) fn draw(
             let lane = Lane::between(layout, from, to);
             if let Some(lane) = lane.filter(|_| is_one_of_many && named.contains(&fault)) {
                 draw_unnamed_fault(scene, lane, fault, Target::Link(from, to));
-            } else if draw_fault(scene, layout, (from, to), fault, taken) {
+            } else if draw_fault(scene, layout, from, to, fault, taken) {
                 named.push(fault);
             }
         }
         for (from, to) in &present.one_way {
-            draw_fault(scene, layout, (*from, *to), LinkFaultKind::Cut, taken);
+            draw_fault(scene, layout, *from, *to, LinkFaultKind::Cut, taken);
         }
     }
 }
@@ -121,7 +122,7 @@ fn pairs(present: &Present, layout: &Layout) -> Vec<(NodeId, NodeId)> {
 }
 
 /// The undirected line between two nodes.
-pub(super) fn line(layout: &Layout, (from, to): (NodeId, NodeId)) -> Option<Lane> {
+pub(super) fn line(layout: &Layout, from: NodeId, to: NodeId) -> Option<Lane> {
     let a = layout.nodes.get(from.index())?;
     let b = layout.nodes.get(to.index())?;
     Some(match a.card.zip(b.card) {
@@ -164,7 +165,7 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, view: &Stag
         _ => 0.3,
     };
     for (from, to) in pairs {
-        let Some(lane) = line(layout, (from, to)) else {
+        let Some(lane) = line(layout, from, to) else {
             continue;
         };
         for half in [0.0, 0.5] {
@@ -194,7 +195,12 @@ fn declared_labels<'a>(present: &'a Present, layout: &Layout) -> Vec<(Point, &'a
     let links = present.board.arrangement.links.iter().flatten();
     let labelled = links.filter(|link| has_room && !link.label.is_empty());
     labelled
-        .filter_map(|link| Some((line(layout, link.ends)?.at(LABEL_AT), &*link.label)))
+        .filter_map(|link| {
+            Some((
+                line(layout, link.ends.0, link.ends.1)?.at(LABEL_AT),
+                &*link.label,
+            ))
+        })
         .collect()
 }
 
@@ -314,7 +320,8 @@ fn draw_unnamed_fault(scene: &mut Scene, lane: Lane, fault: LinkFaultKind, targe
 pub(super) fn draw_fault(
     scene: &mut Scene,
     layout: &Layout,
-    (from, to): (NodeId, NodeId),
+    from: NodeId,
+    to: NodeId,
     fault: LinkFaultKind,
     taken: &mut Vec<Rect>,
 ) -> bool {
@@ -350,7 +357,7 @@ pub(super) fn draw_fault(
 }
 
 /// The selected link: a broad band, and an arrow for its direction.
-pub(super) fn draw_selected(scene: &mut Scene, layout: &Layout, (from, to): (NodeId, NodeId)) {
+pub(super) fn draw_selected(scene: &mut Scene, layout: &Layout, from: NodeId, to: NodeId) {
     let Some(lane) = Lane::between(layout, from, to) else {
         return;
     };
@@ -388,11 +395,11 @@ pub(super) fn draw_drag(scene: &mut Scene, from: Point, to: Point, layout: &Layo
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::conflict::facts::tests::at;
-    use crate::run::session::Session;
     use quorumscope_engine::base::time::Time;
     use quorumscope_engine::scenario::Scenario;
     use quorumscope_export::link;
+    use quorumscope_session::session::Session;
+    use quorumscope_session::testing::seek;
     use quorumscope_systems as systems;
     use serde_json::{Value, json};
 
@@ -401,7 +408,7 @@ mod tests {
         let mut document = link::open(query).unwrap().0.to_value();
         let open = |document: &Value| {
             let scenario = Scenario::parse(&document.to_string()).unwrap();
-            at(&mut Session::open(&scenario), Time(1000))
+            seek(&mut Session::open(&scenario), Time(1000))
         };
         let client = open(&document).servers();
         document["script"] = json!([{ "do": "slow", "from": client, "extra_ms": 100 }]);
@@ -420,7 +427,7 @@ mod tests {
     fn under(system: &str, script: &[&Value]) -> Present {
         let document = json!({ "protocol": system, "script": script });
         let scenario = Scenario::parse(&document.to_string()).expect(system);
-        at(&mut Session::open(&scenario), Time(1))
+        seek(&mut Session::open(&scenario), Time(1))
     }
 
     #[test]

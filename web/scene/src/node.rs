@@ -18,10 +18,10 @@ use super::shapes::{colour, on_circle, star};
 use super::stage_view::StageView;
 use super::{Ink, Scene, Seg, timer};
 use crate::geometry::{Point, Rect, at};
-use crate::run::conflict::Look;
-use crate::run::present::{Actor, Present};
-use crate::ui::Target;
-use quorumscope_engine::model::stage::{Hue, Principal, Text};
+use quorumscope_engine::drawing::stage::{Hue, MainValue, Text};
+use quorumscope_session::conflict::Look;
+use quorumscope_session::present::{Actor, Present};
+use quorumscope_session::target::Target;
 use voter::Voter;
 
 /// A smaller node is a dot, without a name.
@@ -32,7 +32,7 @@ pub(super) const MIN_NAMED_RADIUS: f32 = 8.0;
 pub(super) struct SmallNode<'a> {
     pub(super) place: NodePlace,
     pub(super) name: String,
-    pub(super) principal: Principal,
+    pub(super) main_value: MainValue,
     pub(super) status: Status<'a>,
     /// The letter of its role.
     pub(super) role: char,
@@ -47,7 +47,8 @@ pub(super) struct SmallNode<'a> {
 pub(super) fn draw_all(
     scene: &mut Scene,
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
     taken: &mut Vec<Rect>,
 ) {
     let places = present.actors.iter().zip(&layout.nodes);
@@ -81,8 +82,8 @@ pub(super) fn draw_all(
     let followed = voter::followed_server(present, view).filter(|_| layout.has_rings);
     let mut labelled = Vec::new();
     for (mut node, actor) in nodes.into_iter().zip(&present.actors) {
-        if let Some(place) = layout.note(actor.id) {
-            node.draw_note(scene, place, actor, present, view, taken);
+        if layout.note(actor.id).is_some() {
+            node.draw_note(scene, layout, actor, present, view, taken);
             continue;
         }
         let has_line =
@@ -95,9 +96,9 @@ pub(super) fn draw_all(
             // Servers with a heading share it as one label, and few of them count votes.
             let has_heading = !rings.heading.is_empty();
             if has_heading && rings.rounds.is_empty() {
-                node.principal.text = rings.heading.clone();
+                node.main_value.text = rings.heading.clone();
             } else if has_heading || has_line {
-                node.principal.text = rings.line();
+                node.main_value.text = rings.line();
             }
         }
         labelled.push(node);
@@ -120,26 +121,26 @@ impl<'a> SmallNode<'a> {
         // Rivals for leadership, such as Paxos proposers, have no crown.
         status.leads &=
             view.viewpoint.is_some() || board.card(node).is_none_or(|card| card.central);
-        let mut principal = board
-            .principals
+        let mut main_value = board
+            .main_values
             .get(node.index())
             .cloned()
             .unwrap_or_default();
         match view.viewpoint {
-            Some((viewpoint, _)) if viewpoint == node => principal.conceal(),
+            Some((viewpoint, _)) if viewpoint == node => main_value.conceal(),
             Some((_, received)) => {
                 let last = last_received(node, present, received, view.now).pop();
-                principal = Principal::plain(last.unwrap_or_default());
+                main_value = MainValue::plain(last.unwrap_or_default());
             }
-            None if status.down || status.byzantine => principal = Principal::default(),
+            None if status.down || status.byzantine => main_value = MainValue::default(),
             None => {}
         }
         // While values conflict, a node shows its side of the conflict.
         if let Some(conflict) = status
             .conflict
-            .filter(|conflict| !conflict.is_fixed && principal.hue.is_some() && !board.has_rings())
+            .filter(|conflict| !conflict.is_fixed && main_value.hue.is_some() && !board.has_rings())
         {
-            let text = &principal.text;
+            let text = &main_value.text;
             let own = conflict
                 .look_named(&text.short)
                 .or(conflict.look_named(&text.full));
@@ -149,14 +150,14 @@ impl<'a> SmallNode<'a> {
                 .filter(|_| look != own)
                 .and_then(|it| conflict.name_of(it))
             {
-                (principal.text, principal.level) = (name.clone(), 1.0);
+                (main_value.text, main_value.level) = (name.clone(), 1.0);
             }
-            principal.hue = Some(look.unwrap_or(Look::Other).hue());
+            main_value.hue = Some(look.unwrap_or(Look::Other).hue());
         }
         Self {
             place,
             name: present.names().short(node),
-            principal,
+            main_value,
             status,
             role: actor.letter,
             is_client: actor.client,
@@ -221,7 +222,7 @@ impl<'a> SmallNode<'a> {
         let radius = self.name_radius();
         if self.voter.as_ref().is_some_and(|voter| voter.is_laptop) {
             voter::laptop(scene, middle, radius, ink);
-        } else if let Some(hand) = self.principal.hand {
+        } else if let Some(hand) = self.main_value.hand {
             let (x, y) = on_circle(hand, radius * 0.85);
             scene.line(middle, middle.offset(0.0, -radius), Ink::Observer, 1.0);
             let width = (radius / 6.0).clamp(1.0, 2.5);
@@ -278,7 +279,7 @@ impl<'a> SmallNode<'a> {
     /// Its rounded box and the radius of the corners, for an outline of this width.
     fn shape(&self, line: f32) -> (Rect, f32) {
         // The shapes of two conflicting values are a square and a circle.
-        let (half, roundness) = match self.principal.hue.filter(|_| !self.is_round) {
+        let (half, roundness) = match self.main_value.hue.filter(|_| !self.is_round) {
             None if self.is_client => (0.95, 0.3),
             None | Some(Hue::ORANGE) => (1.0, 1.0),
             Some(Hue::BLUE) => (0.92, 0.2),
@@ -312,14 +313,14 @@ impl<'a> SmallNode<'a> {
             let spikes = star(if radius < MIN_NAMED_RADIUS { 8 } else { 14 }, 1.15, 0.9);
             // The star is dark in both themes, so a dark background needs its edge.
             let ink = self
-                .principal
+                .main_value
                 .hue
                 .map_or(Ink::Observer, |hue| Ink::Kind(colour(hue.0)));
             let edge = Some((ink, (radius / 8.0).clamp(0.75, 1.5)));
             scene.polygon(middle, radius, &spikes, Some(Ink::Traitor), edge);
             return Ink::OnTraitor;
         }
-        let Principal { hue, level, .. } = self.principal;
+        let MainValue { hue, level, .. } = self.main_value;
         let (bounds, corner) = self.shape(line);
         let own = hue.map(|hue| Ink::Kind(colour(hue.0)));
         let plain = if self.is_client {
@@ -356,10 +357,10 @@ impl<'a> SmallNode<'a> {
         Ink::Ink
     }
 
-    /// What is written beside it: its principal value, and what was done to it.
+    /// What is written beside it: its main value, and what was done to it.
     fn label(&self) -> [Option<&Text>; 2] {
         [
-            Some(&self.principal.text).filter(|it| !it.is_empty()),
+            Some(&self.main_value.text).filter(|it| !it.is_empty()),
             self.status.tags.first(),
         ]
     }
@@ -403,7 +404,7 @@ pub(super) fn fit_name(name: &str, radius: f32) -> Option<(String, f32)> {
         fits.then(|| (name.to_owned(), size.floor().max(SMALL)))
     };
     let found = fit(name).or_else(|| fit(name.trim_start_matches(char::is_alphabetic)));
-    let found = found.or_else(|| Some((abridged(name, (SMALL, true), room)?, SMALL)));
+    let found = found.or_else(|| Some((abridged(name, SMALL, true, room)?, SMALL)));
     found.filter(|it| radius >= MIN_NAMED_RADIUS && !it.0.is_empty())
 }
 

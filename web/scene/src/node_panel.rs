@@ -18,10 +18,10 @@ use super::legend::Entry;
 use super::stage_view::StageView;
 use crate::geometry::{Rect, rect};
 use crate::hooks;
-use crate::run::present::Present;
-use crate::run::tally::Tally;
-use quorumscope_engine::model::illustration::{Chain, LogGrid, VoteTable};
+use quorumscope_engine::drawing::illustration::{ChainDiagram, LogGrid, VoteTable};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::present::Present;
+use quorumscope_session::tally::Tally;
 use std::any::Any;
 
 /// The distance of a panel from the edge of the stage.
@@ -43,7 +43,7 @@ pub(crate) trait Content {
     /// Its place, if a stage has room for it below `top`. It must depend only on the scenario.
     fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<Place>;
     /// Draws it on the layer of the nodes.
-    fn draw(&self, scene: &mut Scene, present: &Present, stage: (&Layout, &StageView<'_>));
+    fn draw(&self, scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>);
     /// What its marks mean.
     fn legend(&self) -> Vec<Entry>;
 }
@@ -59,28 +59,35 @@ pub(crate) struct Place {
 
 impl Place {
     /// A panel of this height at the right of a low stage, if that leaves the servers enough room.
-    fn beside((w, h): (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
-        let left = (w * 0.5 - 20.0).floor().max(MIN_NODES.0);
-        let y = top + (h - top - height - MARGIN / 2.0) / 2.0;
-        let has_width = w >= ROOMY_WIDTH || w >= MIN_WIDTH && servers <= 4;
-        let fits = has_width && h - top >= MIN_NODES.1;
+    fn beside(stage_size: (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
+        let (stage_width, stage_height) = stage_size;
+        let left = (stage_width * 0.5 - 20.0).floor().max(MIN_NODES.0);
+        let y = top + (stage_height - top - height - MARGIN / 2.0) / 2.0;
+        let has_width = stage_width >= ROOMY_WIDTH || stage_width >= MIN_WIDTH && servers <= 4;
+        let fits = has_width && stage_height - top >= MIN_NODES.1;
         fits.then_some(Self {
-            nodes: (left, h),
+            nodes: (left, stage_height),
             // The nearest node's timer reaches beyond the room of the nodes.
-            panel: rect(left + MARGIN / 2.0, y, w - left - 1.5 * MARGIN, height),
+            panel: rect(
+                left + MARGIN / 2.0,
+                y,
+                stage_width - left - 1.5 * MARGIN,
+                height,
+            ),
         })
     }
 
     /// A strip of this height below the nodes, if it leaves them enough room.
-    fn below((w, h): (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
-        let rest = h - height - MARGIN / 2.0;
+    fn below(stage_size: (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
+        let (stage_width, stage_height) = stage_size;
+        let rest = stage_height - height - MARGIN / 2.0;
         let least = match servers {
             0..=4 => MIN_HEIGHTS.0,
             _ => MIN_HEIGHTS.1,
         };
-        (w >= MIN_WIDTH && rest - top >= least).then_some(Self {
-            nodes: (w, rest),
-            panel: rect(MARGIN, rest, w - 2.0 * MARGIN, height),
+        (stage_width >= MIN_WIDTH && rest - top >= least).then_some(Self {
+            nodes: (stage_width, rest),
+            panel: rect(MARGIN, rest, stage_width - 2.0 * MARGIN, height),
         })
     }
 }
@@ -111,10 +118,13 @@ pub(crate) type HandoverPainter = fn(&mut Scene, &Tally, Rect, &Present) -> Opti
 
 /// The table of the change of view that is under way, as a picture of its own, and in words.
 #[must_use]
-pub fn view_change_picture(present: &Present, (w, h): (f32, f32)) -> Option<(Scene, String)> {
+pub fn view_change_picture(
+    present: &Present,
+    (width, height): (f32, f32),
+) -> Option<(Scene, String)> {
     let tally = present.tally()?;
     let mut scene = Scene::default();
-    let area = rect(0.0, 0.0, w, h).inflate(-MARGIN / 2.0);
+    let area = rect(0.0, 0.0, width, height).inflate(-MARGIN / 2.0);
     hooks::installed().draw_handover?(&mut scene, tally, area, present)?;
     Some((scene, present.names().sentence(&tally.description)))
 }
@@ -123,7 +133,7 @@ pub fn view_change_picture(present: &Present, (w, h): (f32, f32)) -> Option<(Sce
 pub(crate) const DRAW_HANDOVER: HandoverPainter = table::handover::draw;
 pub(crate) const VOTE_TABLE: &dyn TablePainter = &table::Table;
 pub(crate) const READ_VOTES: Reader = read::<VoteTable>;
-pub(crate) const READ_CHAIN: Reader = read::<Chain>;
+pub(crate) const READ_CHAIN: Reader = read::<ChainDiagram>;
 pub(crate) const READ_LOGS: Reader = read::<LogGrid>;
 
 /// The system's own panel, unless it shows what the viewpoint node cannot know.

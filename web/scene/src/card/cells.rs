@@ -6,9 +6,10 @@ use super::super::shapes::colour;
 use super::super::{Align, Ink, Scene};
 use super::CardStyle;
 use super::rows::bar;
+use crate::conflict::LookStyle;
 use crate::geometry::{Rect, at, rect};
-use crate::run::conflict::Look;
-use quorumscope_engine::model::stage::{Cell, Cells, Fill, Text};
+use quorumscope_engine::drawing::stage::{Cell, Cells, Fill, Text};
+use quorumscope_session::conflict::Look;
 
 const HEIGHT: f32 = 20.0;
 const GAP: f32 = 3.0;
@@ -39,7 +40,7 @@ fn cell_width(row: &Cells, short: bool, padding: f32) -> f32 {
 
 /// For `count` cells in lines of a width: the width of a cell, how many are shown, and the room for
 /// the number of the others.
-fn fit(row: &Cells, count: usize, (room, lines): (f32, usize)) -> (f32, usize, Option<f32>) {
+fn fit(row: &Cells, count: usize, room: f32, lines: usize) -> (f32, usize, Option<f32>) {
     let columns = |width: f32, room: f32| ((room + GAP + 0.01) / (width + GAP)) as usize;
     // Use the largest width at which all cells fit; otherwise the smallest, with an overflow count.
     let widths = [(false, 10.0), (false, 6.0), (true, 10.0), (true, 6.0)];
@@ -68,7 +69,7 @@ fn fit(row: &Cells, count: usize, (room, lines): (f32, usize)) -> (f32, usize, O
 
 /// How many places a log leaves for the entries up to `end` that it lacks; none if that would hide
 /// all of its own.
-fn lacking(row: &Cells, end: Option<u64>, room: (f32, usize)) -> usize {
+fn lacking(row: &Cells, end: Option<u64>, room: f32, lines: usize) -> usize {
     let own = row
         .cells
         .last()
@@ -77,15 +78,17 @@ fn lacking(row: &Cells, end: Option<u64>, room: (f32, usize)) -> usize {
     let count = end
         .zip(own)
         .map_or(0, |(end, own)| end.saturating_sub(own) as usize);
-    let (_, shown, _) = fit(row, row.cells.len() + count, room);
+    let (_, shown, _) = fit(row, row.cells.len() + count, room, lines);
     if shown > count { count } else { 0 }
 }
 
 /// Draws `lines` lines of cells; `bounds` is that of the first line.
 pub(super) fn draw(
     scene: &mut Scene,
-    (index, row): (usize, &Cells),
-    (bounds, lines): (Rect, usize),
+    index: usize,
+    row: &Cells,
+    bounds: Rect,
+    lines: usize,
     style: &CardStyle<'_>,
 ) {
     let top = bounds.y + 1.0 + if row.headings { HEADING } else { 0.0 };
@@ -102,8 +105,8 @@ pub(super) fn draw(
         label.draw(scene, at(bounds.x, middle(0)), Align::Start);
     }
     let room = bounds.right() - left;
-    let lacking = lacking(row, style.status.log_end, (room, lines));
-    let (cell_w, places, reserved) = fit(row, row.cells.len() + lacking, (room, lines));
+    let lacking = lacking(row, style.status.log_end, room, lines);
+    let (cell_w, places, reserved) = fit(row, row.cells.len() + lacking, room, lines);
     let shown = places - lacking;
     let total = row.cells.len() + row.more;
     let overflows = reserved.is_some();
@@ -174,7 +177,7 @@ fn look(cell: &Cell, style: &CardStyle<'_>) -> Option<Look> {
 }
 
 /// Draws one cell; `changed` is the opacity of its highlight.
-pub(in crate::scene) fn draw_cell(
+pub(crate) fn draw_cell(
     scene: &mut Scene,
     cell: &Cell,
     bounds: Rect,

@@ -5,15 +5,15 @@
 
 use super::{CORNER, Status};
 use crate::geometry::{Point, Rect, at};
-use crate::scene::{Ink, Scene, Seg, node, timer};
-use quorumscope_engine::model::stage::Card;
+use crate::{Ink, Scene, Seg, node, timer};
+use quorumscope_engine::drawing::stage::Card;
 
 /// The distance between two spikes of a Byzantine node, and their height.
 const SPIKE_PITCH: f32 = 9.0;
 const SPIKE_HEIGHT: f32 = 3.5;
 
 /// Draws the outline and the fill of a card, and the signs on its edge.
-pub(in crate::scene) fn draw(scene: &mut Scene, card: &Card, place: Rect, status: &Status<'_>) {
+pub(crate) fn draw(scene: &mut Scene, card: &Card, place: Rect, status: &Status<'_>) {
     if status.selected {
         let ring = Some((Ink::Accent, 2.0));
         scene.rounded_rect(place.inflate(3.5), CORNER + 3.0, Some(Ink::Wash), ring);
@@ -49,7 +49,7 @@ pub(in crate::scene) fn draw(scene: &mut Scene, card: &Card, place: Rect, status
 }
 
 /// Returns the area at the corner of a card that the pie of a timeout takes, if there is one.
-pub(in crate::scene) fn sign_area(place: Rect) -> Rect {
+pub(crate) fn sign_area(place: Rect) -> Rect {
     let side = 2.0 * timer::RADIUS;
     Rect::from_center(at(place.right() - 3.0, place.y - 1.0), (side, side))
 }
@@ -74,7 +74,7 @@ fn cross_out(scene: &mut Scene, place: Rect) {
 }
 
 /// Draws a dark box whose edge is that of a Byzantine node's star.
-pub(in crate::scene) fn spikes(scene: &mut Scene, place: Rect) {
+pub(crate) fn spikes(scene: &mut Scene, place: Rect) {
     let tips = corners(place.inflate(SPIKE_HEIGHT - 1.0));
     let mut segs = vec![Seg::Move(tips[0])];
     for (side, start) in tips.into_iter().enumerate() {

@@ -5,9 +5,10 @@ use super::super::pen::{FittedText, Pen, ink_of};
 use super::super::shapes::{colour, on_circle};
 use super::super::{Align, Ink, Scene, Seg, queue};
 use super::{CardStyle, FOOTER, HEADER, PAD, cells};
+use crate::conflict::LookStyle;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::conflict::Look;
-use quorumscope_engine::model::stage::{Dial, Row, Text};
+use quorumscope_engine::drawing::stage::{Dial, Row, Text};
+use quorumscope_session::conflict::Look;
 use std::f32::consts::TAU;
 
 /// The minimum gap between two texts of a row.
@@ -39,7 +40,7 @@ fn lines(row: &Row) -> usize {
 }
 
 /// The card heights that clip no row, in ascending order.
-pub(in crate::scene) fn height_steps(rows: &[Row]) -> Vec<f32> {
+pub(crate) fn height_steps(rows: &[Row]) -> Vec<f32> {
     let mut steps = Vec::new();
     let mut total = HEADER + FOOTER;
     for row in rows {
@@ -65,9 +66,10 @@ pub(super) fn for_fact(rows: &[Row], mut room: f32) -> usize {
 }
 
 /// Draws a row at the top of `room` and returns its height; `None` if it does not fit.
-pub(in crate::scene) fn draw(
+pub(crate) fn draw(
     scene: &mut Scene,
-    (index, row): (usize, &Row),
+    index: usize,
+    row: &Row,
     room: Rect,
     style: &CardStyle<'_>,
 ) -> Option<f32> {
@@ -84,7 +86,7 @@ pub(in crate::scene) fn draw(
         _ if lines == 0 => return None,
         Row::Line(text, note) => text_with_note(scene, line, text, note, bounds, style),
         Row::Value(text, note) => text_with_note(scene, value, text, note, bounds, style),
-        Row::Cells(row) => cells::draw(scene, (index, row), (bounds, lines), style),
+        Row::Cells(row) => cells::draw(scene, index, row, bounds, lines, style),
         Row::Meter {
             label,
             level,
@@ -218,7 +220,7 @@ fn meter_labels(
 }
 
 /// Draws a progress bar. An inactive one has a fainter track.
-pub(in crate::scene) fn bar(scene: &mut Scene, track: Rect, level: Option<f32>, ink: Ink) {
+pub(crate) fn bar(scene: &mut Scene, track: Rect, level: Option<f32>, ink: Ink) {
     let background = scene.rounded_rect(track, track.h / 2.0, Some(Ink::Edge), None);
     background.faded(if level.is_some() { 0.28 } else { 0.12 });
     let w = track.w * level.unwrap_or(0.0).clamp(0.0, 1.0);

@@ -5,12 +5,12 @@
 
 use super::super::stage_view::StageView;
 use super::super::{conflict, cut};
-use crate::run::conflict::{Conflict, Fact, Look, Told};
-use crate::run::present::{Actor, Present};
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Text, Tone};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
+use quorumscope_session::conflict::{Conflict, Fact, Look, Told};
+use quorumscope_session::present::{Actor, Present};
 
 /// A figure has a pie only for a timeout of which less than this is left.
 const ABOUT_TO_EXPIRE: f32 = 0.3;
@@ -18,45 +18,41 @@ const ABOUT_TO_EXPIRE: f32 = 0.3;
 /// The protocol-independent indicators of a card.
 #[derive(Clone, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent marks")]
-pub(in crate::scene) struct Status<'a> {
-    pub(in crate::scene) down: bool,
-    pub(in crate::scene) byzantine: bool,
-    pub(in crate::scene) silent: bool,
-    pub(in crate::scene) paused: bool,
-    pub(in crate::scene) leads: bool,
-    pub(in crate::scene) selected: bool,
+pub(crate) struct Status<'a> {
+    pub(crate) down: bool,
+    pub(crate) byzantine: bool,
+    pub(crate) silent: bool,
+    pub(crate) paused: bool,
+    pub(crate) leads: bool,
+    pub(crate) selected: bool,
     /// Whether it is an end of the selected message or link.
-    pub(in crate::scene) involved: bool,
+    pub(crate) involved: bool,
     /// The name that the scenario gives to its node.
-    pub(in crate::scene) name: Option<&'static str>,
+    pub(crate) name: Option<&'static str>,
     /// Used to find and abbreviate custom node names in the card's texts.
-    pub(in crate::scene) membership: Option<Membership>,
+    pub(crate) membership: Option<Membership>,
     /// The position at which the logs on all cards end, so that they are aligned.
-    pub(in crate::scene) log_end: Option<u64>,
+    pub(crate) log_end: Option<u64>,
     /// The name, the length and the capacity of each bounded queue of its network interface.
-    pub(in crate::scene) buffers: Vec<(&'static str, (u64, u64))>,
+    pub(crate) buffers: Vec<(&'static str, (u64, u64))>,
     /// Its side of a partition.
-    pub(in crate::scene) side: Option<u8>,
+    pub(crate) side: Option<u8>,
     /// The fraction that is left of its most urgent timeout.
-    pub(in crate::scene) timeout: Option<f32>,
+    pub(crate) timeout: Option<f32>,
     /// The faults as text tags, the most important first.
-    pub(in crate::scene) tags: Vec<Text>,
+    pub(crate) tags: Vec<Text>,
     /// The conflict that gives the card's cells their looks.
-    pub(in crate::scene) conflict: Option<&'a Conflict>,
+    pub(crate) conflict: Option<&'a Conflict>,
     /// The look of the votes that its node is counting.
-    pub(in crate::scene) counts: Option<Look>,
+    pub(crate) counts: Option<Look>,
     /// What its node tells whom, which replaces the rows.
-    pub(in crate::scene) tells: &'a [Told],
+    pub(crate) tells: &'a [Told],
     /// Its node's part in a violation, which replaces one row.
-    pub(in crate::scene) fact: Option<&'a Fact>,
+    pub(crate) fact: Option<&'a Fact>,
 }
 
 impl<'a> Status<'a> {
-    pub(in crate::scene) fn of(
-        present: &'a Present,
-        nodes: &[NodeId],
-        view: &StageView<'_>,
-    ) -> Self {
+    pub(crate) fn of(present: &'a Present, nodes: &[NodeId], view: &StageView<'_>) -> Self {
         let actors = || nodes.iter().map(|node| &present.actors[node.index()]);
         let mut status = Self {
             selected: view.focus.node.is_some_and(|node| nodes.contains(&node)),
@@ -144,7 +140,7 @@ impl<'a> Status<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::conflict::tests::{at, attacked};
+    use quorumscope_session::testing::{at, attacked};
 
     #[test]
     fn a_traitor_is_crowned_only_while_a_correct_server_follows_it() {

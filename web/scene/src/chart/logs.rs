@@ -3,12 +3,12 @@
 //! The chart and the grid on the stage have different margins, and share the drawing of the logs.
 
 use super::{Frame, LINE, SMALL, fits_bold, legend_label, margin_text, row_labels, text_width};
+use crate::conflict::unequal;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::scene::conflict::unequal;
-use crate::scene::{Ink, Scene};
+use crate::{Ink, Scene};
 use quorumscope_engine::declarations::chart::{Head, Logs};
-use quorumscope_engine::model::illustration::{Log, Record};
-use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::drawing::illustration::{Log, Record};
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::t;
 
 pub(super) const MAX_CELL_WIDTH: f32 = 84.0;
@@ -19,31 +19,31 @@ const TINT: f32 = 0.3;
 
 /// The indexes that a picture of logs shows, and their horizontal places.
 #[derive(Clone, Copy)]
-pub(in crate::scene) struct Columns {
+pub(crate) struct Columns {
     /// The index in the first column.
-    pub(in crate::scene) first: u64,
+    pub(crate) first: u64,
     /// How many records of each log lie before the first column.
-    pub(in crate::scene) skipped: usize,
-    pub(in crate::scene) count: usize,
-    pub(in crate::scene) left: f32,
+    pub(crate) skipped: usize,
+    pub(crate) count: usize,
+    pub(crate) left: f32,
     /// The width of one column.
-    pub(in crate::scene) pitch: f32,
+    pub(crate) pitch: f32,
 }
 
 impl Columns {
     /// Returns the left edge of a column, which is counted from 0.
-    pub(in crate::scene) fn x(self, column: usize) -> f32 {
+    pub(crate) fn x(self, column: usize) -> f32 {
         self.left + self.pitch * column as f32
     }
 
     /// Returns the column of an index, if it has one.
-    pub(in crate::scene) fn of_index(self, index: u64) -> Option<usize> {
+    pub(crate) fn of_index(self, index: u64) -> Option<usize> {
         let column = index.checked_sub(self.first)? as usize;
         (column < self.count).then_some(column)
     }
 
     /// Writes the indexes at this height, as many as fit.
-    pub(in crate::scene) fn draw_indexes(self, scene: &mut Scene, y: f32) {
+    pub(crate) fn draw_indexes(self, scene: &mut Scene, y: f32) {
         let widest = text_width(&(self.first + self.count as u64 - 1).to_string());
         let stride = ((widest + 4.0) / self.pitch).ceil().max(1.0) as usize;
         // The newest index matters most, so the count of the stride starts there.
@@ -57,7 +57,7 @@ impl Columns {
     }
 
     /// Draws a log in a row of this height around `y`. Its entries are compared with those of `all`.
-    pub(in crate::scene) fn draw_log(
+    pub(crate) fn draw_log(
         self,
         scene: &mut Scene,
         log: &Log,
@@ -149,7 +149,7 @@ fn diverges(all: &[&Log], position: usize, record: &Record) -> bool {
 }
 
 /// Draws an entry with its term and its command.
-pub(in crate::scene) fn draw_record(scene: &mut Scene, record: &Record, area: Rect) {
+pub(crate) fn draw_record(scene: &mut Scene, record: &Record, area: Rect) {
     let hue = Hue::nth(record.round.into());
     draw_box(scene, hue, record.committed, area);
     let ink = if record.committed {
@@ -161,7 +161,7 @@ pub(in crate::scene) fn draw_record(scene: &mut Scene, record: &Record, area: Re
 }
 
 /// Draws a committed entry that contradicts another server's.
-pub(in crate::scene) fn draw_divergent(scene: &mut Scene, record: &Record, area: Rect) {
+pub(crate) fn draw_divergent(scene: &mut Scene, record: &Record, area: Rect) {
     scene.rounded_rect(area, CORNER, Some(Ink::BadWash), Some((Ink::Bad, 2.0)));
     if area.w >= 60.0 {
         unequal(scene, at(area.x + 10.0, area.center().y), 7.0);
@@ -172,7 +172,7 @@ pub(in crate::scene) fn draw_divergent(scene: &mut Scene, record: &Record, area:
 }
 
 /// Draws the part of a log that a snapshot has replaced.
-pub(in crate::scene) fn draw_snapshot(scene: &mut Scene, area: Rect) {
+pub(crate) fn draw_snapshot(scene: &mut Scene, area: Rect) {
     let hue = Hue::SLATE;
     draw_box(scene, hue, true, area);
     // Not a system: the snapshot that has replaced a part of the log.

@@ -1,21 +1,22 @@
 //! Draws the facts of a violation, each at its node, and joins two that conflict.
 
 use super::{CHIP, Chip, note, unequal};
+use crate::conflict::LookStyle;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::conflict::{Conflict, Fact};
-use crate::run::present::Present;
-use crate::scene::lane::Lane;
-use crate::scene::layout::{Layout, NodePlace};
-use crate::scene::measure::{SMALL, bounds};
-use crate::scene::shapes::on_circle;
-use crate::scene::stage_view::StageView;
-use crate::scene::token::is_free;
-use crate::scene::traffic::progress;
-use crate::scene::{Align, Ink, Mark, Scene, headline};
+use crate::lane::Lane;
+use crate::layout::{Layout, NodePlace};
+use crate::measure::{SMALL, bounds};
+use crate::shapes::on_circle;
+use crate::stage_view::StageView;
+use crate::token::is_free;
+use crate::traffic::progress;
+use crate::{Align, Ink, Mark, Scene, headline};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::text::times::rounded;
+use quorumscope_session::conflict::{Conflict, Fact};
+use quorumscope_session::present::Present;
 
 /// The largest and the smallest radius of the sign between two facts.
 const SIGN: f32 = 12.0;
@@ -70,7 +71,8 @@ struct Label {
 pub(super) fn draw(
     [below, nodes, above]: [&mut Scene; 3],
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
     taken: &mut Vec<Rect>,
 ) {
     let Some(conflict) = present.board.conflict.as_ref() else {
@@ -134,7 +136,7 @@ pub(super) fn draw(
         }
         // A violation of the past is dated, because the nodes have moved on.
         if conflict.at < present.now {
-            draw_time(above, sign, &rounded(Span(conflict.at.0)), layout, taken);
+            draw_time(above, sign, conflict, layout, taken);
         }
     }
     for (fact, label) in conflict.facts.iter().zip(labels) {
@@ -165,7 +167,7 @@ fn resting_messages(
     }
     let positions = present.flights.iter().filter_map(|flight| {
         let lane = Lane::between(layout, flight.transit.from, flight.transit.to)?;
-        Some(lane.at(progress(flight, &lane, (present, layout), view)))
+        Some(lane.at(progress(flight, &lane, present, layout, view)))
     });
     positions.collect()
 }
@@ -292,14 +294,32 @@ fn draw_sign(
     area
 }
 
-/// Writes the time of the violation beside the sign, if there is room.
-fn draw_time(scene: &mut Scene, sign: Rect, time: &str, layout: &Layout, taken: &mut Vec<Rect>) {
-    let text = bounds(sign.center(), time, SMALL, false, Align::Middle);
+/// Writes the time of the violation beside the sign, if there is room. The time lies in front of
+/// the messages, so it takes the place that is least in their way.
+fn draw_time(
+    scene: &mut Scene,
+    sign: Rect,
+    conflict: &Conflict,
+    layout: &Layout,
+    taken: &mut Vec<Rect>,
+) {
+    let time = rounded(Span(conflict.at.0));
+    let text = bounds(sign.center(), &time, SMALL, false, Align::Middle);
     let (x, y) = (sign.w.midpoint(text.w) + 3.0, sign.h.midpoint(text.h) + 2.0);
-    let shifts = [(x, 0.0), (-x, 0.0), (0.0, y), (0.0, -y)].into_iter();
-    let mut all =
-        shifts.map(|(x, y)| Rect::from_center(sign.center().offset(x, y), (text.w, text.h)));
-    if let Some(area) = all.find(|it| is_free(it.inflate(1.0), layout, taken)) {
+    let beside = [(x, 0.0), (-x, 0.0), (0.0, y), (0.0, -y)];
+    let diagonal = [(x, -y), (-x, -y), (x, y), (-x, y)];
+    let shifts = beside.into_iter().chain(diagonal);
+    let all = shifts.map(|(x, y)| Rect::from_center(sign.center().offset(x, y), (text.w, text.h)));
+    let mut points = Vec::new();
+    for fact in &conflict.facts {
+        points.extend(paths(fact.node, layout));
+    }
+    let crossings = |area: &Rect| {
+        let is_near = |point: &&Point| is_crossed(*area, &[**point]);
+        points.iter().filter(is_near).count()
+    };
+    let free = all.filter(|area| is_free(area.inflate(1.0), layout, taken));
+    if let Some(area) = free.min_by_key(crossings) {
         scene.text(area.center(), time, SMALL, Ink::Bad, Align::Middle);
         taken.push(area);
     }

@@ -5,16 +5,17 @@
 //! reader see at any later instant why two correct nodes hold different values.
 
 use super::{CHIP, Chip, note};
+use crate::conflict::LookStyle;
 use crate::geometry::{Point, Rect};
-use crate::run::conflict::Told;
-use crate::run::present::Present;
-use crate::scene::layout::Layout;
-use crate::scene::stage_view::StageView;
-use crate::scene::token::is_free;
-use crate::scene::{Ink, Scene, picture};
-use crate::ui::Target;
+use crate::layout::Layout;
+use crate::stage_view::StageView;
+use crate::token::is_free;
+use crate::{Ink, Scene, picture};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Text;
+use quorumscope_session::conflict::Told;
+use quorumscope_session::present::Present;
+use quorumscope_session::target::Target;
 
 /// With more spokes than this, only one traitor has its spokes drawn.
 const MAX_SPOKES: usize = 6;

@@ -3,11 +3,11 @@
 use super::Drawing;
 use super::orbit::clockwise;
 use crate::geometry::{Point, Rect};
-use crate::scene::lane::Lane;
-use crate::scene::measure::{SMALL, width};
-use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Seg};
-use quorumscope_engine::model::illustration::{Arrow, Route, Shape};
+use crate::lane::Lane;
+use crate::measure::{SMALL, width};
+use crate::shapes::colour;
+use crate::{Align, Ink, Seg};
+use quorumscope_engine::drawing::illustration::{Arrow, Route, Shape};
 
 /// A smaller ring has no room for labels beside their arrows.
 const MIN_ROOMY_RADIUS: f32 = 100.0;

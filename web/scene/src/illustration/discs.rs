@@ -1,17 +1,17 @@
 //! Draws nodes as discs, with their crowns, timers and captions.
 
 use super::Drawing;
+use crate::card::Status;
 use crate::geometry::Rect;
-use crate::scene::card::Status;
-use crate::scene::layout::NodePlace;
-use crate::scene::node::{MIN_NAMED_RADIUS, SmallNode, fit_name, last_received};
-use crate::scene::pen::{Pen, ink_of};
-use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Mark, node};
-use crate::ui::Target;
-use quorumscope_engine::model::illustration::Disc;
+use crate::layout::NodePlace;
+use crate::node::{MIN_NAMED_RADIUS, SmallNode, fit_name, last_received};
+use crate::pen::{Pen, ink_of};
+use crate::shapes::colour;
+use crate::{Align, Ink, Mark, node};
+use quorumscope_engine::drawing::illustration::Disc;
+use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Text, Tone};
+use quorumscope_session::target::Target;
 use std::f32::consts::PI;
 
 /// A node's disc, found in constant time if the discs are in the order of their nodes.
@@ -75,7 +75,7 @@ impl Drawing<'_> {
             is_round: true,
             ..SmallNode::default()
         };
-        (node.principal.hue, node.principal.level) = (disc.fill, 1.0);
+        (node.main_value.hue, node.main_value.level) = (disc.fill, 1.0);
         (node.status.leads, node.status.silent) = (false, status.silent || disc.hollow);
         node.status.timeout = disc.meter.or(status.timeout);
         node.draw(scene);

@@ -3,16 +3,16 @@
 use super::Drawing;
 use super::discs::disc_of;
 use crate::geometry::{Point, Rect, at};
-use crate::scene::lane::Lane;
-use crate::scene::layout::{Layout, NodePlace};
-use crate::scene::pen::Pen;
-use crate::scene::shapes::{colour, on_circle};
-use crate::scene::traffic::{is_visible, progress};
-use crate::scene::{Align, Ink, Scene, Seg};
-use crate::ui::Target;
-use quorumscope_engine::model::illustration::Disc;
+use crate::lane::Lane;
+use crate::layout::{Layout, NodePlace};
+use crate::pen::Pen;
+use crate::shapes::{colour, on_circle};
+use crate::traffic::{is_visible, progress};
+use crate::{Align, Ink, Scene, Seg};
+use quorumscope_engine::drawing::illustration::Disc;
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text};
+use quorumscope_session::target::Target;
 use std::f32::consts::TAU;
 
 /// Up to this many nodes form a ring, and their messages are drawn as in other systems.
@@ -183,7 +183,7 @@ impl Drawing<'_> {
                 continue;
             };
             let ink = Ink::Kind(colour(label.hue.map_or(transit.kind, |hue| hue.0)));
-            let along = progress(flight, &lane, (self.present, self.layout), view);
+            let along = progress(flight, &lane, self.present, self.layout, view);
             let head = lane.at(along);
             let streak = [Seg::Move(lane.at((along - 0.07).max(0.0))), Seg::Line(head)];
             // A sender does not know whether its message is news.

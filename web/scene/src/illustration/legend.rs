@@ -2,19 +2,19 @@
 
 use super::orbit::Orbit;
 use super::{Drawing, field, plot, tree};
+use crate::Scene;
+use crate::card::Status;
 use crate::geometry::{Point, Rect, at};
-use crate::run::present::Present;
-use crate::scene::Scene;
-use crate::scene::card::Status;
-use crate::scene::layout::{Layout, NodePlace};
-use crate::scene::legend::{Entry, SIZE, entry, layout_of};
-use crate::scene::stage_view::StageView;
-use quorumscope_engine::model::illustration::{
-    Arrow, Branch, Disc, Illustration, Panel, Placement, Route, Shape, TreeBlock,
+use crate::layout::{Layout, NodePlace};
+use crate::legend::{Entry, SIZE, entry, layout_of};
+use crate::stage_view::StageView;
+use quorumscope_engine::drawing::illustration::{
+    Arrow, BranchKind, Disc, Illustration, Panel, Placement, Route, Shape, TreeBlock,
 };
+use quorumscope_engine::drawing::stage::{Hue, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Tone};
 use quorumscope_engine::{t, text};
+use quorumscope_session::present::Present;
 
 /// A description, and how to draw what it describes.
 type Sample = (&'static str, fn(&mut Drawing<'_>));
@@ -128,20 +128,20 @@ const PLOT: &[Sample] = &[(text!("solid: this run; dashed: the prediction"), |it
 
 const TREE: &[Sample] = &[
     (text!("a confirmed block, in its miner's colour"), |it| {
-        block(it, Branch::Main, "");
+        block(it, BranchKind::Main, "");
     }),
     (
         text!("a block with two of the three confirmations that it needs"),
-        |it| block(it, Branch::Main, "2/3"),
+        |it| block(it, BranchKind::Main, "2/3"),
     ),
     (text!("a stale block, which no miner extends"), |it| {
-        block(it, Branch::Stale, "");
+        block(it, BranchKind::Stale, "");
     }),
     (text!("a block that a reorganization dropped"), |it| {
-        block(it, Branch::Dropped, "");
+        block(it, BranchKind::Dropped, "");
     }),
     (text!("a block that an attacker withholds"), |it| {
-        block(it, Branch::Hidden, "");
+        block(it, BranchKind::Hidden, "");
     }),
     (text!("a miner, next to the block that it extends"), |it| {
         tree::marker(
@@ -173,7 +173,7 @@ fn between(drawing: &mut Drawing<'_>, shape: Shape) {
     drawing.shapes(&[shape]);
 }
 
-fn block(drawing: &mut Drawing<'_>, branch: Branch, count: &str) {
+fn block(drawing: &mut Drawing<'_>, branch: BranchKind, count: &str) {
     let mut block = TreeBlock::default();
     (block.name, block.count) = ("1.4".into(), count.into());
     (block.branch, block.solid) = (branch, count.is_empty());

@@ -1,10 +1,10 @@
 //! The ellipse on which nodes lie. Angles are fractions of a turn, clockwise from the top.
 
 use crate::geometry::Point;
-use crate::scene::layout::Layout;
-use crate::scene::shapes::on_circle;
+use crate::layout::Layout;
+use crate::shapes::on_circle;
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
-use quorumscope_engine::model::illustration::Placement;
+use quorumscope_engine::drawing::illustration::Placement;
 use quorumscope_engine::model::protocol::NodeId;
 use std::f32::consts::TAU;
 

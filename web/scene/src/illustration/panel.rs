@@ -3,11 +3,11 @@
 use super::Drawing;
 use super::shapes::{first_tags, tags_width};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::scene::measure::SMALL;
-use crate::scene::pen::Pen;
-use crate::scene::{Align, Ink};
-use quorumscope_engine::model::illustration::Panel;
-use quorumscope_engine::model::stage::Text;
+use crate::measure::SMALL;
+use crate::pen::Pen;
+use crate::{Align, Ink};
+use quorumscope_engine::drawing::illustration::Panel;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
 
 /// The size of a resource with its queue below it.
@@ -71,7 +71,7 @@ impl Drawing<'_> {
         self.above.rounded_rect(frame, 3.0, Some(fill), Some(edge));
         let names = match holders {
             [] => Text::from(t!("empty")),
-            [only] => Text::from(only.as_str()).or(crate::scene::measure::short_name(only)),
+            [only] => Text::from(only.as_str()).or(crate::measure::short_name(only)),
             [first, others @ ..] => {
                 Text::from(holders.join(", ")).or(format!("{first} +{}", others.len()))
             }

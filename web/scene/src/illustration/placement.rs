@@ -3,16 +3,16 @@
 use super::field;
 use super::orbit::{Orbit, min_angle};
 use super::panel::{RESOURCE_SIZE, STRIP_HEIGHT};
+use crate::card::height_steps;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::board::Board;
-use crate::run::staging::Staging;
-use crate::scene::card::height_steps;
-use crate::scene::headline;
-use crate::scene::layout::{CardPlace, Layout, NodePlace};
-use crate::scene::shapes::on_circle;
-use quorumscope_engine::model::illustration::{Illustration, Panel, Placement};
+use crate::headline;
+use crate::layout::{CardPlace, Layout, NodePlace};
+use crate::shapes::on_circle;
+use quorumscope_engine::drawing::illustration::{Illustration, Panel, Placement};
+use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Flow;
+use quorumscope_session::board::Board;
+use quorumscope_session::staging::Staging;
 use std::f32::consts::TAU;
 
 const MARGIN: f32 = 8.0;

@@ -2,12 +2,12 @@
 
 use super::Drawing;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::scene::measure::{SMALL, width};
-use crate::scene::pen::Pen;
-use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Scene, Seg};
-use quorumscope_engine::model::illustration::Plot;
-use quorumscope_engine::model::stage::{Hue, Text};
+use crate::measure::{SMALL, width};
+use crate::pen::Pen;
+use crate::shapes::colour;
+use crate::{Align, Ink, Scene, Seg};
+use quorumscope_engine::drawing::illustration::PredictionPlot;
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::t;
 
 const LINE: f32 = 15.0;
@@ -31,7 +31,7 @@ pub(super) fn curve(scene: &mut Scene, points: &[Point], hue: Option<Hue>) {
 }
 
 impl Drawing<'_> {
-    pub(super) fn plot(&mut self, area: Rect, plot: &Plot) {
+    pub(super) fn plot(&mut self, area: Rect, plot: &PredictionPlot) {
         let area = Rect::from_center(area.center(), (area.w, area.h.min(area.w + 70.0)));
         let title = at(area.center().x, area.y + 7.0);
         self.write(Pen::new(12.0, true, Ink::Ink), &plot.title, title, area.w);
@@ -90,7 +90,7 @@ impl Drawing<'_> {
     }
 
     /// Names the two curves below the title, and returns the y of the last line.
-    fn plot_key(&mut self, area: Rect, plot: &Plot) -> f32 {
+    fn plot_key(&mut self, area: Rect, plot: &PredictionPlot) -> f32 {
         const SAMPLE: f32 = 24.0;
         let mut y = area.y + 7.0;
         if plot.predicted.is_empty() {
@@ -114,9 +114,7 @@ impl Drawing<'_> {
 
     /// Writes a small label if its place is free.
     pub(super) fn axis_label(&mut self, anchor: Point, label: &str, align: Align) {
-        if self.reserve(crate::scene::measure::bounds(
-            anchor, label, SMALL, false, align,
-        )) {
+        if self.reserve(crate::measure::bounds(anchor, label, SMALL, false, align)) {
             Pen::NOTE
                 .measure(&Text::default(), label)
                 .draw(self.above, anchor, align);

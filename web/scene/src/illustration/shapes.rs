@@ -3,14 +3,14 @@
 use super::Drawing;
 use super::orbit::clockwise;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::scene::lane::Lane;
-use crate::scene::measure::{SMALL, width};
-use crate::scene::pen::{Pen, ink_of};
-use crate::scene::shapes::{colour, on_circle};
-use crate::scene::{Align, Ink, Seg};
-use quorumscope_engine::model::illustration::Shape;
+use crate::lane::Lane;
+use crate::measure::{SMALL, width};
+use crate::pen::{Pen, ink_of};
+use crate::shapes::{colour, on_circle};
+use crate::{Align, Ink, Seg};
+use quorumscope_engine::drawing::illustration::Shape;
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text};
 use std::f32::consts::TAU;
 
 const TAG: Pen = Pen::new(SMALL, false, Ink::Ink);

@@ -4,17 +4,19 @@ mod field;
 mod tree;
 
 use super::*;
-use crate::run::board::ActiveNodes;
-use crate::run::session::Session;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
-use crate::scene::{Ink, Mark};
-use crate::ui::Target;
+use crate::stage::draw_stage;
+use crate::stage::legibility::{STAGES, problems, render};
+use crate::testing::texts;
+use crate::{Ink, Mark};
 use quorumscope_engine::analysis::stays;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::illustration::{Arrow, Disc, Placement, Route};
-use quorumscope_engine::model::stage::Tone;
+use quorumscope_engine::drawing::illustration::{Arrow, Disc, Placement, Route};
+use quorumscope_engine::drawing::stage::Tone;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::session::Session;
+use quorumscope_session::target::Target;
+use quorumscope_session::testing::seek;
 use quorumscope_systems as systems;
 use quorumscope_testkit::expected::{configurations, expected};
 use quorumscope_testkit::read;
@@ -180,7 +182,7 @@ fn a_stay_ends_at_the_exit_or_at_a_crash() {
 fn each_illustrated_system_has_a_legend_of_distinct_shapes() {
     for spec in systems::known() {
         let present = Session::open(&Scenario::of(spec)).present(Span::ZERO);
-        let entries = crate::scene::legend::illustration(&present);
+        let entries = crate::legend::illustration(&present);
         let is_expected = match expected(spec.name).legend {
             Some(phrase) => entries
                 .iter()

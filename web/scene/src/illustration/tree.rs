@@ -4,15 +4,15 @@ mod grid;
 
 use super::Drawing;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::scene::measure::{SMALL, short_name, width};
-use crate::scene::pen::{Pen, observer_icon};
-use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Scene, Seg};
-use crate::ui::Target;
-use quorumscope_engine::model::illustration::{Branch, Tree, TreeBlock};
+use crate::measure::{SMALL, short_name, width};
+use crate::pen::{Pen, observer_icon};
+use crate::shapes::colour;
+use crate::{Align, Ink, Scene, Seg};
+use quorumscope_engine::drawing::illustration::{BlockTree, BranchKind, TreeBlock};
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text};
 use quorumscope_engine::t;
+use quorumscope_session::target::Target;
 
 pub(super) const BLOCK_HEIGHT: f32 = 30.0;
 /// The height of a marker, and of a line of text.
@@ -33,14 +33,14 @@ pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
     let hue = colour(block.hue.0);
     let fill = Ink::Kind(hue);
     let centre = area.center();
-    let is_faded = matches!(block.branch, Branch::Stale | Branch::Dropped);
-    let is_solid = block.solid && !is_faded && block.branch != Branch::Hidden;
+    let is_faded = matches!(block.branch, BranchKind::Stale | BranchKind::Dropped);
+    let is_solid = block.solid && !is_faded && block.branch != BranchKind::Hidden;
     let (inside, ink) = match () {
         () if is_faded => (Ink::Paper, Ink::Muted),
         () if is_solid => (fill, Ink::OnKind(hue)),
         () => (Ink::Node, Ink::Ink),
     };
-    let line = if block.branch == Branch::Main {
+    let line = if block.branch == BranchKind::Main {
         2.5
     } else {
         1.75
@@ -48,11 +48,11 @@ pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
     let outline = scene.rounded_rect(area, 4.0, Some(inside), Some((fill, line)));
     if is_faded {
         outline.faded(0.5);
-    } else if block.branch == Branch::Hidden {
+    } else if block.branch == BranchKind::Hidden {
         outline.dashed();
         observer_icon(scene, at(area.right() - 3.0, area.y));
     }
-    if block.branch == Branch::Dropped {
+    if block.branch == BranchKind::Dropped {
         scene
             .line(
                 at(area.x, area.bottom()),
@@ -84,11 +84,11 @@ pub(super) fn marker(scene: &mut Scene, area: Rect, name: &str, hue: Option<Hue>
 }
 
 /// Draws the arrow from a block to its parent. It changes rows in the gap next to the parent.
-fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: Branch) {
+fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: BranchKind) {
     let (ink, line) = match branch {
-        Branch::Main => (Ink::Ink, 2.5),
-        Branch::Fork => (Ink::Muted, 1.5),
-        Branch::Hidden => (Ink::Observer, 1.5),
+        BranchKind::Main => (Ink::Ink, 2.5),
+        BranchKind::Fork => (Ink::Muted, 1.5),
+        BranchKind::Hidden => (Ink::Observer, 1.5),
         _ => (Ink::Faint, 1.0),
     };
     let base = tip.offset(7.0, 0.0);
@@ -96,7 +96,7 @@ fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: Br
     let mut segs = vec![Seg::Move(tail)];
     segs.extend([at(turn, tail.y), at(turn, tip.y), base].map(Seg::Line));
     let shaft = scene.path(segs, None, Some((ink, line)));
-    if branch == Branch::Hidden {
+    if branch == BranchKind::Hidden {
         shaft.dashed();
     }
     scene.polygon(
@@ -109,7 +109,7 @@ fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: Br
 }
 
 impl Drawing<'_> {
-    pub(super) fn tree(&mut self, area: Rect, tree: &Tree) {
+    pub(super) fn tree(&mut self, area: Rect, tree: &BlockTree) {
         let blocks = self.known_blocks(tree);
         let below_key = self.tree_key(area, tree);
         let area = below_key.unwrap_or(area);
@@ -123,7 +123,7 @@ impl Drawing<'_> {
         };
         let box_width = blocks.iter().map(text_width).fold(least, f32::max).ceil() + 8.0;
         let columns = ((area.w - MARKER_ROOM) / (box_width + gap)) as usize;
-        let heights = grid::heights(&blocks, columns.clamp(1, Tree::HEIGHTS as usize));
+        let heights = grid::heights(&blocks, columns.clamp(1, BlockTree::HEIGHTS as usize));
         let body = rect(area.x, area.y + 12.0, area.w, area.h - 12.0);
         let rows = grid::rows(&blocks, &heights, (body.h / (BLOCK_HEIGHT + 4.0)) as i16);
         // Where there is room, the main chain does not move for the first fork on either side.
@@ -163,7 +163,7 @@ impl Drawing<'_> {
 
     /// Writes the key and the note in a line at the top of an area, and returns what remains; `None`
     /// if there is no key, or a fork needs that room.
-    fn tree_key(&mut self, area: Rect, tree: &Tree) -> Option<Rect> {
+    fn tree_key(&mut self, area: Rect, tree: &BlockTree) -> Option<Rect> {
         const MIN_HEIGHT: f32 = 3.0 * (BLOCK_HEIGHT + 4.0) + 12.0 + LINE;
         if tree.key.is_empty() || area.h < MIN_HEIGHT {
             return None;
@@ -200,12 +200,12 @@ impl Drawing<'_> {
     }
 
     /// The blocks that may be shown. The markers of a hidden block move to its public ancestor.
-    fn known_blocks(&self, tree: &Tree) -> Vec<TreeBlock> {
+    fn known_blocks(&self, tree: &BlockTree) -> Vec<TreeBlock> {
         let mut known = Vec::<TreeBlock>::new();
         let mut indices = Vec::<Option<usize>>::new();
         for block in &tree.blocks {
             let parent = block.parent.and_then(|parent| *indices.get(parent)?);
-            if block.branch == Branch::Hidden && !self.observes() {
+            if block.branch == BranchKind::Hidden && !self.observes() {
                 if let Some(parent) = parent {
                     known[parent].markers.extend(&block.markers);
                 }

@@ -1,14 +1,15 @@
 //! Keeps the last layout: fitting cards would take almost half of an animation frame.
 
-use super::{Layout, Partner, SizeRequest};
+use super::{Layout, size_requests};
 use crate::geometry::Rect;
-use crate::run::present::Present;
-use crate::run::schematic::Sizes;
-use crate::run::staging::Staging;
-use crate::scene::{atlas, headline, measure, node_panel};
-use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::stage::Arrangement;
+use crate::{atlas, headline, measure, node_panel, schematic};
+use quorumscope_engine::drawing::stage::Arrangement;
 use quorumscope_engine::network::latency::Regions;
+use quorumscope_engine::primitives::membership::Membership;
+use quorumscope_session::card_sizes::{Partner, SizeRequest};
+use quorumscope_session::present::Present;
+use quorumscope_session::schematic::Sizes;
+use quorumscope_session::staging::Staging;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -50,12 +51,12 @@ impl LayoutCache {
             size,
             system: present.spec.name,
             membership: present.membership,
-            cards: SizeRequest::of(board),
+            cards: size_requests(board),
             regions: board.regions.clone(),
             has_atlas: atlas::shown_regions(present).is_some(),
             partner: board.layout_partner().cloned(),
             is_small: matches!(board.staging, Staging::Small),
-            schematic: board.schematic.as_ref().map(|subject| subject.sizes),
+            schematic: schematic::sizes(board),
             panel: place.map(|place| place.panel),
         };
         let last = self
@@ -78,16 +79,21 @@ impl LayoutCache {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
-    use crate::scene::stage::legibility::{NARROW_FRAME, STAGES, seek};
+    use crate::stage::legibility::{NARROW_FRAME, STAGES};
     use quorumscope_engine::base::time::Time;
-    use quorumscope_systems::{LISTED, presets_of};
+    use quorumscope_engine::registry;
+    use quorumscope_session::session::Session;
+    use quorumscope_session::testing::seek;
+    use quorumscope_systems::LISTED;
 
     #[test]
     #[ignore = "slow tier"]
     fn a_kept_layout_is_that_of_the_present() {
         let caches = [STAGES[0], NARROW_FRAME].map(|size| (size, LayoutCache::default()));
-        for preset in LISTED.iter().flat_map(|system| presets_of(system.name)) {
+        for preset in LISTED
+            .iter()
+            .flat_map(|system| registry::system(system.name).presets())
+        {
             let mut session = Session::open(&preset.scenario());
             for ms in [0, 900] {
                 let present = seek(&mut session, Time(ms * 1000));

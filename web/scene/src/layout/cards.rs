@@ -8,11 +8,11 @@ use super::super::card::height_steps;
 use super::super::lane::Lane;
 use super::{COMPACT, CardPlace, Layout, NodePlace, ring, tiers};
 use crate::geometry::{Point, Rect};
-use crate::run::board::Board;
-pub use crate::run::card_sizes::Partner;
-pub(crate) use crate::run::card_sizes::SizeRequest;
-use crate::run::staging::Staging;
-use quorumscope_engine::model::stage::{Arrangement, Card, Flow, Group, Slot};
+use crate::schematic;
+use quorumscope_engine::drawing::stage::{Arrangement, Card, Flow, Group, Slot};
+use quorumscope_session::board::Board;
+use quorumscope_session::card_sizes::{Partner, SizeRequest};
+use quorumscope_session::staging::Staging;
 
 pub(super) const MIN_WIDTH: f32 = 50.0;
 /// A narrower card says less than a small node.
@@ -24,38 +24,47 @@ const MAX_CROPPED: usize = 5;
 /// The minimum gap between cards.
 pub(super) const GAP: f32 = 10.0;
 /// Cards grow by this much where there is room, which helps longer languages.
-pub(in crate::scene) const GROWTH: f32 = 1.15;
+pub(crate) const GROWTH: f32 = 1.15;
 
-impl SizeRequest {
-    /// The size request of each card. A layout stays valid while these and the arrangement are
-    /// unchanged.
-    #[must_use]
-    pub(crate) fn of(board: &Board) -> Vec<Self> {
-        let cards = board.arrangement.slots().zip(&board.cards);
-        let request = |((slot, card), rows): ((&Slot, &Card), &usize)| Self {
-            width: slot.width.into(),
-            heights: height_steps(&card.rows[..*rows]),
-        };
-        cards.zip(&board.summary_rows).map(request).collect()
-    }
+/// The size request of each card. A layout stays valid while these and the arrangement are
+/// unchanged.
+pub(crate) fn size_requests(board: &Board) -> Vec<SizeRequest> {
+    let cards = board.arrangement.slots().zip(&board.cards);
+    let request = |((slot, card), rows): ((&Slot, &Card), &usize)| SizeRequest {
+        width: slot.width.into(),
+        heights: height_steps(&card.rows[..*rows]),
+    };
+    cards.zip(&board.summary_rows).map(request).collect()
+}
 
-    pub(super) fn full_height(&self) -> f32 {
+/// Fits a card into the room that a layout has for it.
+pub(super) trait Fit {
+    /// The card's height with all its rows.
+    fn full_height(&self) -> f32;
+    /// The card's size within the given limits; `None` if not even its first row fits.
+    fn size_in(&self, limits: (f32, f32)) -> Option<(f32, f32)>;
+    /// The largest height within `limit`, or else the minimum height.
+    fn height_within(&self, limit: f32) -> f32;
+    /// Scores how much of the card is visible in `bounds`, from 0 to slightly over 1.
+    fn visibility(&self, bounds: Rect) -> f32;
+}
+
+impl Fit for SizeRequest {
+    fn full_height(&self) -> f32 {
         self.heights[self.heights.len() - 1]
     }
 
-    /// The card's size within the given limits; `None` if not even its first row fits.
-    pub(super) fn size_in(&self, (w, h): (f32, f32)) -> Option<(f32, f32)> {
-        let height = self.heights.iter().rfind(|step| **step <= h)?;
-        (w >= MIN_WIDTH).then(|| (w.min(self.width * GROWTH).floor(), *height))
+    fn size_in(&self, limits: (f32, f32)) -> Option<(f32, f32)> {
+        let (max_width, max_height) = limits;
+        let height = self.heights.iter().rfind(|step| **step <= max_height)?;
+        (max_width >= MIN_WIDTH).then(|| (max_width.min(self.width * GROWTH).floor(), *height))
     }
 
-    /// The largest height within `limit`, or else the minimum height.
-    pub(super) fn height_within(&self, limit: f32) -> f32 {
+    fn height_within(&self, limit: f32) -> f32 {
         let height = self.heights.iter().rfind(|step| **step <= limit);
         *height.unwrap_or(&self.heights[0])
     }
 
-    /// Scores how much of the card is visible in `bounds`, from 0 to slightly over 1.
     fn visibility(&self, bounds: Rect) -> f32 {
         // A slightly narrow card only loses notes; a very narrow one is unreadable.
         let width = match bounds.w / self.width {
@@ -109,22 +118,23 @@ pub(super) struct Tier<'a> {
     pub(super) requests: &'a [SizeRequest],
 }
 
-impl Partner {
-    /// Describes a board to the one beside it.
-    #[must_use]
-    pub fn of(board: &Board) -> Self {
-        Self {
-            arrangement: board.arrangement.clone(),
-            schematic: board.schematic.clone(),
-            requests: SizeRequest::of(board),
-        }
+/// Describes a board to the layout of the run beside it.
+#[must_use]
+pub fn partner(board: &Board) -> Partner {
+    Partner {
+        arrangement: board.arrangement.clone(),
+        schematic: board.schematic.clone(),
+        schematic_sizes: schematic::sizes(board),
+        requests: size_requests(board),
     }
 }
 
 /// The best way to place cards, with its score; if `only` is given, in that direction.
 fn best(
-    (arrangement, requests): (&Arrangement, &[SizeRequest]),
-    (area, layout): (Rect, &Layout),
+    arrangement: &Arrangement,
+    requests: &[SizeRequest],
+    area: Rect,
+    layout: &Layout,
     only: Option<Flow>,
 ) -> Option<(f32, Candidate)> {
     let mut all = Vec::new();
@@ -137,7 +147,7 @@ fn best(
     }
     let count = all.last()?.requests.len();
     let has_clear_paths = |Candidate { flow, cards, .. }: &Candidate| {
-        *flow != Flow::Ring || Lane::all_clear((layout, cards), &cards[cards.len() - count..])
+        *flow != Flow::Ring || Lane::all_clear(layout, cards, &cards[cards.len() - count..])
     };
     let consider = |best: &mut Option<(f32, Candidate)>, candidate: Candidate| {
         let score = candidate.bonus + visibility(&all, &candidate.cards);
@@ -178,9 +188,8 @@ fn best(
 
 /// The layout of a board's cards in an area; `None` if there are none, or no room for them.
 pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<Layout> {
-    let requests = SizeRequest::of(board);
-    let room = (area, &layout);
-    let own = |only| best((&board.arrangement, &requests), room, only);
+    let requests = size_requests(board);
+    let own = |only| best(&board.arrangement, &requests, area, &layout, only);
     let (_, Candidate { flow, cards, .. }) = match board.layout_partner() {
         _ if matches!(board.staging, Staging::Small) => None,
         None => own(None),
@@ -189,7 +198,13 @@ pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<La
             .into_iter()
             .filter_map(|flow| {
                 let (score, candidate) = own(Some(flow))?;
-                let other = best((&partner.arrangement, &partner.requests), room, Some(flow))?;
+                let other = best(
+                    &partner.arrangement,
+                    &partner.requests,
+                    area,
+                    &layout,
+                    Some(flow),
+                )?;
                 Some((score + other.0, candidate))
             })
             .max_by(|a, b| a.0.total_cmp(&b.0)),

@@ -3,9 +3,9 @@
 
 use super::{COMPACT, Layout, NodePlace};
 use crate::geometry::{Point, at};
-use crate::scene::node::MIN_NAMED_RADIUS;
-use crate::scene::shapes::on_circle;
-use quorumscope_engine::model::membership::{Membership, Place};
+use crate::node::MIN_NAMED_RADIUS;
+use crate::shapes::on_circle;
+use quorumscope_engine::primitives::membership::{Membership, Place};
 use quorumscope_engine::text;
 use std::ops::Range;
 
@@ -46,7 +46,7 @@ pub fn zoom(size: (f32, f32), membership: &Membership) -> f32 {
 
 /// Lays out the nodes as dots.
 #[must_use]
-pub(in crate::scene) fn layout(size: (f32, f32), membership: &Membership) -> Layout {
+pub(crate) fn layout(size: (f32, f32), membership: &Membership) -> Layout {
     let w = size.0.max(160.0);
     let h = size.1.max(120.0);
     let side_nodes = at_place(membership, Place::Beside)
@@ -219,17 +219,17 @@ fn strip_width(width: f32, nodes: usize) -> f32 {
 }
 
 /// The horizontal and vertical radii of a ring of `nodes` nodes.
-fn ring_radii((w, h): (f32, f32), nodes: usize, strip: f32) -> (f32, f32) {
-    let node = radius(1.3 * (w - strip + h), nodes).min(max_radius((w, h)));
+fn ring_radii((width, height): (f32, f32), nodes: usize, strip: f32) -> (f32, f32) {
+    let node = radius(1.3 * (width - strip + height), nodes).min(max_radius((width, height)));
     // A crown or a label needs room outside.
-    let ry = (h / 2.0 - node - CROWN_HEIGHT).max(30.0);
-    let rx = (w - strip) / 2.0 - node - ((w - 180.0) * 0.1).clamp(4.0, 48.0);
+    let ry = (height / 2.0 - node - CROWN_HEIGHT).max(30.0);
+    let rx = (width - strip) / 2.0 - node - ((width - 180.0) * 0.1).clamp(4.0, 48.0);
     (rx.max(36.0).min(ry * MAX_ASPECT), ry)
 }
 
 /// The radius of a node that leaves room for messages on a stage of this size.
-fn max_radius((w, h): (f32, f32)) -> f32 {
-    (h * 0.085).min(w * 0.065).min(MAX_RADIUS)
+fn max_radius((width, height): (f32, f32)) -> f32 {
+    (height * 0.085).min(width * 0.065).min(MAX_RADIUS)
 }
 
 /// The radius that leaves room for `nodes` nodes on a ring of this length.
@@ -287,12 +287,12 @@ pub(super) fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
 }
 
 #[cfg(test)]
-pub(in crate::scene) mod tests {
+pub(crate) mod tests {
     use super::*;
-    use quorumscope_engine::model::membership::Role;
+    use quorumscope_engine::primitives::membership::Role;
     use quorumscope_systems as systems;
 
-    pub(in crate::scene) fn membership(servers: u16, clients: u16) -> Membership {
+    pub(crate) fn membership(servers: u16, clients: u16) -> Membership {
         let roles = systems::first().roles;
         Membership::with_default_counts(roles)
             .with(0, servers)

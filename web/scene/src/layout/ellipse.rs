@@ -8,11 +8,14 @@ use super::dots::{CROWN_HEIGHT, even_turns, on_ring};
 use super::notes::{self, ROW_HEIGHT};
 use super::{Layout, NodePlace};
 use crate::geometry::{Rect, at, rect};
-use crate::run::present::Present;
-use quorumscope_engine::model::stage::Rings;
+use quorumscope_engine::drawing::stage::Rings;
+use quorumscope_session::present::Present;
 
 const MAX_RADIUS: f32 = 33.0;
 const MIN_RADIUS: f32 = 1.5;
+/// Short notes need little width, so their nodes keep this radius on a narrow stage, such as the
+/// half of a phone beside a grid of logs. Larger nodes would leave the notes no room.
+const NARROW_RADIUS: f32 = 18.0;
 /// The room for the text beside the leftmost and the rightmost server.
 const TEXT_ROOM: f32 = 118.0;
 /// The same for short notes, which need no room for cells. On a stage narrower than the second
@@ -78,7 +81,7 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
         let widest = (ry * MAX_ASPECTS[usize::from(is_crowd)]).max(LOW_STAGE_RADIUS);
         (rx.min(widest), ry.min(rx * 1.3))
     };
-    let mut largest = largest_radius(area, present.board.rings.rings_of_inputs());
+    let mut largest = largest_radius(area, present);
     if count > 3 {
         // One server stands above another, and both must fit on a low stage.
         largest = largest.min((area.h * 0.19).max(10.0));
@@ -132,9 +135,14 @@ fn shape_triangle(layout: &mut Layout, area: Rect, is_roomy: bool, present: &Pre
 }
 
 /// Returns the radius of the servers if they are few. Rings with letters need larger nodes.
-fn largest_radius(area: Rect, rings_of_inputs: usize) -> f32 {
-    let usual = (area.h * 0.1).min(area.w * 0.075).clamp(10.0, MAX_RADIUS);
-    match rings_of_inputs {
+fn largest_radius(area: Rect, present: &Present) -> f32 {
+    let rings = &present.board.rings;
+    let mut by_width = area.w * 0.075;
+    if rings.has_headings() {
+        by_width = by_width.max(NARROW_RADIUS);
+    }
+    let usual = (area.h * 0.1).min(by_width).clamp(10.0, MAX_RADIUS);
+    match rings.rings_of_inputs() {
         0 => usual,
         1 => (usual * 1.2).max(28.0),
         _ => (usual * 1.5).max(39.0),

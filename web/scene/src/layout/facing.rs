@@ -6,11 +6,11 @@
 
 use super::notes::{self, NotePlace, ROW_HEIGHT};
 use super::{Layout, NodePlace};
+use crate::Align;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
-use crate::scene::Align;
+use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Flow;
+use quorumscope_session::present::Present;
 
 const MAX_RADIUS: f32 = 33.0;
 /// Smaller nodes are a crowd, for which the ellipse has more room.

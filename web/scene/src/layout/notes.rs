@@ -2,18 +2,19 @@
 //!
 //! A note gets its room once, whatever it says later, so that no text jumps during a run. All
 //! servers get the same number of rows. Where the stage is too crowded for that, they all lose a
-//! row, and finally the whole note.
+//! row, and finally the whole note. Only a traitor's note may move, to make way for its spokes.
 
 use super::dots::CROWN_HEIGHT;
 use super::{Layout, NodePlace};
+use crate::Align;
 use crate::geometry::{Rect, rect};
-use crate::run::board::queue_meters;
-use crate::run::present::Present;
-use crate::scene::Align;
-use quorumscope_engine::model::stage::Rings;
+use crate::token::is_free;
+use quorumscope_engine::drawing::stage::Rings;
+use quorumscope_session::board::queue_meters;
+use quorumscope_session::present::Present;
 
 /// The height of each row of a note.
-pub(in crate::scene) const ROW_HEIGHT: f32 = 19.0;
+pub(crate) const ROW_HEIGHT: f32 = 19.0;
 /// The widths that a note tries in turn.
 const WIDTHS: [f32; 4] = [140.0, 112.0, 96.0, 62.0];
 /// The same for short notes, which have a heading and no cells.
@@ -35,7 +36,7 @@ pub struct NotePlace {
 
 impl NotePlace {
     /// Returns how many rows the note has room for.
-    pub(in crate::scene) fn rows(self) -> usize {
+    pub(crate) fn rows(self) -> usize {
         (self.area.h / ROW_HEIGHT + 0.5) as usize
     }
 }
@@ -75,6 +76,31 @@ pub(super) fn place(layout: &Layout, present: &Present) -> Vec<Option<NotePlace>
     [place_all(servers, server_rows(present)), client_notes].concat()
 }
 
+/// Returns a smaller place beside a node for a note of so many rows, if its own `place` is inside
+/// the ellipse. The neighbours of the top node often leave no room for all rows, but do for a few.
+pub(crate) fn outside_ellipse(
+    place: NotePlace,
+    node: NodePlace,
+    rows: usize,
+    layout: &Layout,
+    taken: &[Rect],
+) -> Option<NotePlace> {
+    let outwards = node.outward.1;
+    if place.align != Align::Middle || (place.area.center().y - node.at.y) * outwards >= 0.0 {
+        return None;
+    }
+    let stage = layout.area().inflate(super::MARGIN - 4.0);
+    let mut obstacles = taken.to_vec();
+    let other_notes = layout.notes.iter().flatten().filter(|note| **note != place);
+    obstacles.extend(other_notes.map(|note| note.area));
+    obstacles.extend(layout.nodes.iter().map(|other| other.bounds()));
+    // The note is moved outwards, past the spokes to the neighbours.
+    let size = (WIDTHS[1], ROW_HEIGHT * rows as f32);
+    let sides = [1.0, -1.0].map(|side| Position::Side(side, outwards * size.1 / 2.0));
+    let mut tries = sides.into_iter().map(|side| side.place(node, size, stage));
+    tries.find(|note| is_free(note.area, layout, &obstacles))
+}
+
 /// Returns how many rows the note of each server should have.
 pub(super) fn server_rows(present: &Present) -> usize {
     if present.membership.servers() > Rings::MAX_SERVERS_WITH_CELLS {
@@ -106,7 +132,7 @@ fn place_group(
     let widths: &[f32] = if is_short { &SHORT_WIDTHS } else { &WIDTHS };
     let mut notes: Vec<NotePlace> = Vec::new();
     for node in nodes {
-        let is_free = |note: &NotePlace| {
+        let has_room = |note: &NotePlace| {
             let area = note.area;
             let placed = notes.iter().map(|other| &other.area);
             area.clamp_to(stage) == area
@@ -130,7 +156,7 @@ fn place_group(
                     sizes.map(move |size| position.place(*node, size, stage))
                 })
         });
-        let found = tries.find(is_free)?;
+        let found = tries.find(has_room)?;
         notes.push(found);
     }
     Some(notes)

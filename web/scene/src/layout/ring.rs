@@ -1,9 +1,10 @@
 //! Cards in a ring: a row at the top, pairs down the sides, a row at the bottom, and the other
 //! tiers beside or above it.
 
-use super::cards::{Candidate, GAP, GROWTH, SizeRequest};
+use super::cards::{Candidate, Fit, GAP, GROWTH};
 use crate::geometry::{Rect, at, rect};
-use quorumscope_engine::model::stage::Flow;
+use quorumscope_engine::drawing::stage::Flow;
+use quorumscope_session::card_sizes::SizeRequest;
 
 /// The maximum horizontal and vertical gap between cards.
 const MAX_GAP: (f32, f32) = (150.0, 120.0);
@@ -50,13 +51,13 @@ pub(super) fn candidates(
             continue;
         }
         let shape = Shape { top, side, bottom };
-        for (aside, scale) in variants() {
+        for (aside, (x_scale, y_scale)) in variants() {
             let mut candidate = Candidate {
                 flow: Flow::Ring,
                 ..Candidate::default()
             };
-            let placed = place_others(&mut candidate, others, (area, aside), scale)
-                .and_then(|area| place_ring(&mut candidate, ring, (shape, area), scale));
+            let placed = place_others(&mut candidate, others, area, aside, x_scale, y_scale)
+                .and_then(|area| place_ring(&mut candidate, ring, shape, area, x_scale, y_scale));
             if placed.is_some() {
                 consider(candidate);
             }
@@ -81,8 +82,10 @@ fn variants() -> impl Iterator<Item = (Aside, (f32, f32))> {
 fn place_others(
     candidate: &mut Candidate,
     requests: &[SizeRequest],
-    (area, aside): (Rect, Aside),
-    (x_scale, y_scale): (f32, f32),
+    area: Rect,
+    aside: Aside,
+    x_scale: f32,
+    y_scale: f32,
 ) -> Option<Rect> {
     if requests.is_empty() {
         return (aside == Aside::Left).then_some(area);
@@ -130,8 +133,10 @@ fn place_others(
 fn place_ring(
     candidate: &mut Candidate,
     requests: &[SizeRequest],
-    (shape, area): (Shape, Rect),
-    (x_scale, y_scale): (f32, f32),
+    shape: Shape,
+    area: Rect,
+    x_scale: f32,
+    y_scale: f32,
 ) -> Option<()> {
     let Shape { top, side, bottom } = shape;
     let levels = (side + usize::from(top > 0) + usize::from(bottom > 0)) as f32;

@@ -3,9 +3,10 @@
 //! The main axis runs from tier to tier, and the cross axis along a tier.
 
 use super::COMPACT;
-use super::cards::{Candidate, GAP, GROWTH, MIN_WIDTH, SizeRequest, Tier};
+use super::cards::{Candidate, Fit, GAP, GROWTH, MIN_WIDTH, Tier};
 use crate::geometry::{Rect, at, rect};
-use quorumscope_engine::model::stage::Flow;
+use quorumscope_engine::drawing::stage::Flow;
+use quorumscope_session::card_sizes::SizeRequest;
 
 /// The padding of a group's frame, and the height of its title.
 const FRAME: f32 = 6.0;
@@ -74,7 +75,7 @@ pub(super) fn candidates(
                     bonus: if flow == preferred { 0.12 } else { 0.0 },
                     cards: Vec::new(),
                 };
-                if place(&mut candidate, tiers, &axes, area, (per_line, scale)).is_some() {
+                if place(&mut candidate, tiers, &axes, area, per_line, scale).is_some() {
                     consider(candidate);
                 }
             }
@@ -88,7 +89,7 @@ fn columns(tier: &Tier<'_>, lines: usize) -> usize {
     groups.map(|group| group.slots.len().div_ceil(lines)).sum()
 }
 
-fn band(tier: &Tier<'_>, axes: &Axes, (per_line, scale): (usize, f32), tallest: f32) -> Band {
+fn band(tier: &Tier<'_>, axes: &Axes, per_line: usize, scale: f32, tallest: f32) -> Band {
     let deepest = tier.groups.iter().map(|group| group.slots.len()).max();
     let deepest = deepest.unwrap_or(1);
     let lines = (1..deepest).find(|lines| columns(tier, *lines) <= per_line);
@@ -118,11 +119,14 @@ fn place(
     tiers: &[Tier<'_>],
     axes: &Axes,
     area: Rect,
-    variant: (usize, f32),
+    per_line: usize,
+    scale: f32,
 ) -> Option<()> {
     let requests = tiers.iter().flat_map(|tier| tier.requests);
     let tallest = requests.map(SizeRequest::full_height).fold(0.0, f32::max);
-    let bands = tiers.iter().map(|tier| band(tier, axes, variant, tallest));
+    let bands = tiers
+        .iter()
+        .map(|tier| band(tier, axes, per_line, scale, tallest));
     let bands: Vec<Band> = bands.collect();
     let length = |band: &Band| band.lines as f32 * (band.depth + GAP) - GAP + band.padding.0;
     let taken: f32 = bands.iter().map(length).sum();

@@ -4,12 +4,13 @@ use super::super::Scene;
 use super::super::card::{CardStyle, Status, draw};
 use super::super::conflict::{Chip, note, unequal};
 use super::{Entry, SIZE, entry};
+use crate::conflict::LookStyle;
 use crate::geometry::{Point, at, rect};
-use crate::run::conflict::{Look, Told};
-use crate::run::present::Present;
+use quorumscope_engine::drawing::stage::Card;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Card;
 use quorumscope_engine::{t, text};
+use quorumscope_session::conflict::{Look, Told};
+use quorumscope_session::present::Present;
 
 /// Each look, with a sample value and its meaning.
 const LOOKS: [(Look, &str, &str); 3] = [

@@ -1,15 +1,15 @@
 //! Legend entries for the rings of votes around a node.
 
 use super::{Entry, entry};
-use crate::run::conflict::Look;
-use crate::run::present::Present;
-use crate::scene::Scene;
-use crate::scene::node::SmallNode;
-use crate::scene::node::voter::Voter;
+use crate::Scene;
+use crate::node::SmallNode;
+use crate::node::voter::Voter;
+use quorumscope_engine::drawing::stage::InputSource::{Counted, Provisional};
+use quorumscope_engine::drawing::stage::{Hue, InputSource, MainValue, Ring, RingInput, Rings};
 use quorumscope_engine::model::protocol::{Kind, Label};
-use quorumscope_engine::model::stage::InputSource::{Counted, Provisional};
-use quorumscope_engine::model::stage::{Hue, Input, InputSource, Principal, Ring, Rings};
 use quorumscope_engine::{t, text};
+use quorumscope_session::conflict::Look;
+use quorumscope_session::present::Present;
 
 /// The radius of a sample node with its rings.
 pub(super) const RADIUS: f32 = 25.0;
@@ -125,7 +125,7 @@ pub(super) fn entries(present: &Present, sample: &SmallNode<'_>) -> Vec<Entry> {
         let mut node = sample.clone();
         if let Some(last) = votes.last() {
             let hue = look.map_or(Hue::BLUE, Look::hue);
-            node.principal = Principal::new("", hue, f32::from(*last == QUORUM));
+            node.main_value = MainValue::new("", hue, f32::from(*last == QUORUM));
         }
         node.voter = Some(Voter {
             rings: Some(&rings),
@@ -156,13 +156,13 @@ fn entries_of_unanimity(kind: &'static Kind, sample: &SmallNode<'_>) -> [Entry; 
         ..Ring::new(kind, Label::default(), QUORUM).with_votes(1, false)
     };
     let aborted = Rings {
-        value: Principal::new("", Hue::RED, 1.0),
+        value: MainValue::new("", Hue::RED, 1.0),
         rounds: vec![broken],
         is_square: true,
         ..Rings::default()
     };
     let waiting = Rings {
-        value: Principal::new("", Hue::SKY, 0.0),
+        value: MainValue::new("", Hue::SKY, 0.0),
         is_in_doubt: true,
         ..Rings::default()
     };
@@ -197,9 +197,9 @@ fn entries_of_inputs(like: &Ring, sample: &SmallNode<'_>) -> Vec<Entry> {
         let inputs = sources.iter().enumerate().map(|(slot, source)| {
             // A quorum that decides is unanimous. In every other sample, one value differs.
             if slot == 1 && !(*is_final && like.has_quorum) {
-                Input::new(letters[1], Hue::ORANGE, *source)
+                RingInput::new(letters[1], Hue::ORANGE, *source)
             } else {
-                Input::new(letters[0], Hue::BLUE, *source)
+                RingInput::new(letters[0], Hue::BLUE, *source)
             }
         });
         let ring = Ring {
@@ -207,7 +207,7 @@ fn entries_of_inputs(like: &Ring, sample: &SmallNode<'_>) -> Vec<Entry> {
             ..like.clone()
         };
         let rings = Rings {
-            value: Principal::new("", Hue::BLUE, f32::from(*is_final)),
+            value: MainValue::new("", Hue::BLUE, f32::from(*is_final)),
             rounds: vec![ring.with_inputs(inputs)],
             is_square: true,
             ..Rings::default()
@@ -219,7 +219,7 @@ fn entries_of_inputs(like: &Ring, sample: &SmallNode<'_>) -> Vec<Entry> {
 
 fn picture(rings: &Rings, sample: &SmallNode<'_>) -> Scene {
     let mut node = sample.clone();
-    node.principal = rings.value.clone();
+    node.main_value = rings.value.clone();
     let rounds = rings.rounds.iter();
     node.voter = Some(Voter {
         rings: Some(rings),

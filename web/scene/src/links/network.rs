@@ -2,13 +2,13 @@
 //! no message is in flight. A crashed node has no links, and a link that is cut has a gap.
 
 use super::{MAX_MESH_NODES, cut_both_ways};
-use crate::run::present::Present;
-use crate::scene::lane::Lane;
-use crate::scene::layout::Layout;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Ink, Scene, Seg};
+use crate::lane::Lane;
+use crate::layout::Layout;
+use crate::stage_view::StageView;
+use crate::{Ink, Scene, Seg};
+use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Flow;
+use quorumscope_session::present::Present;
 
 /// With more clients than this, their links would hide those of the servers.
 const MAX_LINKED_CLIENTS: usize = 2;
@@ -16,12 +16,7 @@ const MAX_LINKED_CLIENTS: usize = 2;
 const MAX_SERVERS_OF_CLIENT: usize = 4;
 
 /// Draws all working links as one path.
-pub(in crate::scene) fn draw(
-    scene: &mut Scene,
-    present: &Present,
-    layout: &Layout,
-    view: &StageView<'_>,
-) {
+pub(crate) fn draw(scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
     let mut links = pairs(present, layout, view);
     let alpha = match links.len() {
         0..=12 => 0.4,

@@ -2,17 +2,17 @@
 
 use super::{MIN_NAMED_RADIUS, SmallNode};
 use crate::geometry::{Rect, rect};
-use crate::run::knowledge::LastReceived;
-use crate::run::present::Present;
-use crate::scene::layout::{Layout, NodePlace};
-use crate::scene::pen::Pen;
-use crate::scene::token::is_free;
-use crate::scene::{Align, Scene};
+use crate::layout::{Layout, NodePlace};
+use crate::pen::Pen;
+use crate::token::is_free;
+use crate::{Align, Scene};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::{t, text};
+use quorumscope_session::knowledge::LastReceived;
+use quorumscope_session::present::Present;
 
 const LINE: f32 = 13.0;
 /// The widths that a label tries in turn.
@@ -34,7 +34,8 @@ pub(super) fn draw(
     let mut groups: Vec<Vec<&SmallNode<'_>>> = Vec::new();
     for node in nodes.iter().filter(|node| node.label() != [None; 2]) {
         let is_alike = |it: &SmallNode<'_>| {
-            (it.role, it.principal.hue, it.label()) == (node.role, node.principal.hue, node.label())
+            (it.role, it.main_value.hue, it.label())
+                == (node.role, node.main_value.hue, node.label())
         };
         match groups.iter().position(|group| is_alike(group[0])) {
             Some(index) => groups[index].push(node),
@@ -127,7 +128,7 @@ fn beside(place: NodePlace, w: f32, h: f32, layout: &Layout, taken: &[Rect]) -> 
 }
 
 /// The last message that the viewpoint node received from `node`, with its value and its age.
-pub(in crate::scene) fn last_received(
+pub(crate) fn last_received(
     node: NodeId,
     present: &Present,
     received: &[Option<LastReceived>],

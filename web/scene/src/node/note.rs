@@ -5,19 +5,20 @@
 
 use super::SmallNode;
 use super::voter::Voter;
+use crate::card::{self, CardStyle};
 use crate::geometry::{Rect, at, rect};
-use crate::run::board::queue_meters;
-use crate::run::conflict::Fact;
-use crate::run::present::{Actor, Present};
-use crate::scene::card::{self, CardStyle};
-use crate::scene::layout::notes::{NotePlace, ROW_HEIGHT};
-use crate::scene::measure::{SMALL, abridged, width};
-use crate::scene::pen::Pen;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Align, Ink, Scene, conflict};
-use quorumscope_engine::model::stage::{Cell, Fill, Hue, Rings, Row, Text};
+use crate::layout::Layout;
+use crate::layout::notes::{NotePlace, ROW_HEIGHT, outside_ellipse};
+use crate::measure::{SMALL, abridged, width};
+use crate::pen::Pen;
+use crate::stage_view::StageView;
+use crate::{Align, Ink, Scene, conflict};
+use quorumscope_engine::drawing::stage::{Cell, Fill, Hue, Rings, Row, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
+use quorumscope_session::board::queue_meters;
+use quorumscope_session::conflict::Fact;
+use quorumscope_session::present::{Actor, Present};
 
 const LINE: Pen = Pen::new(12.0, true, Ink::Ink);
 const CELL_HEIGHT: f32 = 17.0;
@@ -38,14 +39,20 @@ impl<'a> SmallNode<'a> {
     pub(super) fn draw_note(
         &self,
         scene: &mut Scene,
-        place: NotePlace,
+        layout: &Layout,
         actor: &Actor,
         present: &Present,
         view: &StageView<'_>,
         taken: &mut Vec<Rect>,
     ) {
-        let Some(voter) = &self.voter else { return };
+        let (Some(voter), Some(mut place)) = (&self.voter, layout.note(actor.id)) else {
+            return;
+        };
         let mut rows = self.note_rows(voter, actor, present, view);
+        // A traitor's spokes run through the inside of the ellipse.
+        if self.status.byzantine {
+            place = outside_ellipse(place, self.place, rows.len(), layout, taken).unwrap_or(place);
+        }
         while rows.len() > place.rows() {
             let least = (0..rows.len()).min_by_key(|index| rows[*index].0);
             rows.remove(least.unwrap_or(0));
@@ -102,7 +109,7 @@ impl<'a> SmallNode<'a> {
         // The line of a partition shows the sides, and a minority's count of votes says more.
         let side = status
             .side
-            .map(|side| t!("side {side}", side = crate::scene::cut::letter(side)));
+            .map(|side| t!("side {side}", side = crate::cut::letter(side)));
         let mut faults = status.tags.iter();
         if let Some(fault) = faults.find(|tag| Some(&tag.full) != side.as_ref()) {
             let line = Text {
@@ -163,7 +170,7 @@ impl NoteRow<'_> {
         match self {
             Self::Line(pen, text) => {
                 let shortened = || {
-                    let name = abridged(style.status.name?, (pen.size, pen.bold), room.area.w)?;
+                    let name = abridged(style.status.name?, pen.size, pen.bold, room.area.w)?;
                     (Some(&*text.full) == style.status.name).then(|| pen.measure(&text, &name))
                 };
                 let fitted = pen.shrink(&text, room.area.w).or_else(shortened)?;

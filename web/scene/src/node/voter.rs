@@ -5,21 +5,21 @@
 
 use super::{SmallNode, last_received};
 use crate::geometry::{Point, Rect, rect};
-use crate::run::conflict::Look;
-use crate::run::present::Present;
-use crate::scene::layout::NodePlace;
-use crate::scene::ring::inputs::MIN_LETTERED_WIDTH;
-use crate::scene::ring::{self, Track};
-use crate::scene::shapes::on_circle;
-use crate::scene::signs::Symbol;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Ink, Scene, Seg};
-use quorumscope_engine::check::condition::Condition;
+use crate::layout::NodePlace;
+use crate::ring::inputs::MIN_LETTERED_WIDTH;
+use crate::ring::{self, Track};
+use crate::shapes::on_circle;
+use crate::signs::Symbol;
+use crate::stage_view::StageView;
+use crate::{Ink, Scene, Seg};
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::stage::{Hue, MainValue, Ring, Rings, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Principal, Ring, Rings, Text};
+use quorumscope_session::conflict::Look;
+use quorumscope_session::present::Present;
 
 /// A smaller node is a dot in the colour of its value, without rings.
-pub(in crate::scene) const MIN_RINGED_RADIUS: f32 = 4.5;
+pub(crate) const MIN_RINGED_RADIUS: f32 = 4.5;
 /// How strong the colour of a tentative value is.
 const TINT: f32 = 0.24;
 /// The room that a ring with letters takes with the gap inside it, relative to its width.
@@ -31,18 +31,18 @@ const WAITING_DOTS: u8 = 12;
 
 /// What a node that counts votes adds to a small node.
 #[derive(Clone, Default)]
-pub(in crate::scene) struct Voter<'a> {
+pub(crate) struct Voter<'a> {
     /// The node's votes, or `None` if the viewer cannot know them.
-    pub(in crate::scene) rings: Option<&'a Rings>,
+    pub(crate) rings: Option<&'a Rings>,
     /// The node's side while two values conflict.
-    pub(in crate::scene) look: Option<Look>,
+    pub(crate) look: Option<Look>,
     /// In another node's view: the last message that the other node has received from this one.
-    pub(in crate::scene) heard: Text,
+    pub(crate) heard: Text,
     /// Whether it is the only client, which has a picture of a laptop in place of its name.
-    pub(in crate::scene) is_laptop: bool,
+    pub(crate) is_laptop: bool,
     /// How many rings of the stage's nodes show the values in their slots. All nodes leave room for
     /// that many, so that their bodies have one size.
-    pub(in crate::scene) rings_of_inputs: usize,
+    pub(crate) rings_of_inputs: usize,
 }
 
 impl Voter<'_> {
@@ -66,12 +66,7 @@ fn lettered_width(place: NodePlace, count: usize) -> Option<f32> {
 }
 
 /// Returns the circle of one of a node's rings, which is wide if its slots show letters.
-pub(in crate::scene) fn track_of(
-    place: NodePlace,
-    is_client: bool,
-    rounds: &[Ring],
-    index: usize,
-) -> Track {
+pub(crate) fn track_of(place: NodePlace, is_client: bool, rounds: &[Ring], index: usize) -> Track {
     let has_inputs = !rounds[index].inputs.is_empty();
     // A single ring that a vote can break is the subject of its stage, and the break needs room.
     if rounds.len() == 1 && !has_inputs && !rounds[0].other_kinds.is_empty() {
@@ -105,12 +100,7 @@ fn body_radius(place: NodePlace, is_client: bool) -> f32 {
 }
 
 /// Returns the circle of the ring with this index, among `count` rings.
-pub(in crate::scene) fn track(
-    place: NodePlace,
-    is_client: bool,
-    index: usize,
-    count: usize,
-) -> Track {
+pub(crate) fn track(place: NodePlace, is_client: bool, index: usize, count: usize) -> Track {
     let body = body_radius(place, is_client);
     // A single ring of a server has the size of the inner one of two.
     let lanes = if is_client { 1 } else { count.max(2) };
@@ -125,12 +115,12 @@ pub(in crate::scene) fn track(
 
 /// Returns the server that stands for all in a crowd: the messages to it are drawn in full, and it
 /// alone has a line of text. The rightmost correct server has the most room for that.
-pub(in crate::scene) fn followed_server(present: &Present, view: &StageView<'_>) -> Option<NodeId> {
+pub(crate) fn followed_server(present: &Present, view: &StageView<'_>) -> Option<NodeId> {
     let servers = &present.actors[..present.servers()];
     let chosen = view.viewer().or(view.focus.node);
     let (before, after) = servers.split_at(servers.len() / 4);
     let mut candidates = after.iter().chain(before);
-    let correct = candidates.find(|actor| Condition::runs_program(&actor.status));
+    let correct = candidates.find(|actor| NodeCondition::runs_program(&actor.status));
     let chosen = chosen.filter(|node| node.index() < servers.len());
     chosen.or(correct.map(|actor| actor.id))
 }
@@ -159,25 +149,25 @@ impl<'a> SmallNode<'a> {
         }
         voter.rings = Some(rings);
         // A node without a note shares a label with its like, which only stored values are worth.
-        let stored = std::mem::take(&mut self.principal.text);
-        self.principal = Principal::default();
+        let stored = std::mem::take(&mut self.main_value.text);
+        self.main_value = MainValue::default();
         if !self.status.down && !self.status.byzantine {
-            self.principal.hue = rings.value.hue;
-            self.principal.level = rings.value.level;
+            self.main_value.hue = rings.value.hue;
+            self.main_value.level = rings.value.level;
             if rings.has_stored_values {
-                self.principal.text = stored;
+                self.main_value.text = stored;
             }
         }
         if let Some(conflict) = self
             .status
             .conflict
-            .filter(|_| self.principal.hue.is_some())
+            .filter(|_| self.main_value.hue.is_some())
         {
             let own = conflict.look_named(&rings.value.text.full);
             let look = self.status.fact.map(|fact| fact.look).or(own);
             let look = look.unwrap_or(Look::Other);
             voter.look = Some(look);
-            self.principal.hue = Some(look.hue());
+            self.main_value.hue = Some(look.hue());
         }
         self.voter = Some(voter);
     }
@@ -222,7 +212,7 @@ impl<'a> SmallNode<'a> {
         let ink = self.draw_body(scene, voter);
         for (index, round) in rings.rounds.iter().enumerate() {
             if round.inputs.is_empty() {
-                let hue = round.hue.or(self.principal.hue).unwrap_or(Hue::SLATE);
+                let hue = round.hue.or(self.main_value.hue).unwrap_or(Hue::SLATE);
                 let is_dotted = voter.look == Some(Look::Second) && round.hue.is_none();
                 ring::draw(scene, round, track_at(index), hue, is_dotted);
             } else {
@@ -260,7 +250,7 @@ impl<'a> SmallNode<'a> {
             }
         };
         let line = (radius / 8.0).clamp(0.75, 1.25);
-        let Some(hue) = self.principal.hue else {
+        let Some(hue) = self.main_value.hue else {
             shape(scene, Ink::Node, Some((Ink::Edge, line)), 1.0);
             return Ink::Ink;
         };
@@ -274,7 +264,7 @@ impl<'a> SmallNode<'a> {
             },
             line * 0.8,
         ));
-        if self.principal.level >= 1.0 {
+        if self.main_value.level >= 1.0 {
             shape(scene, Ink::Kind(hue.0), edge, 1.0);
             return Ink::OnKind(hue.0);
         }

@@ -1,4 +1,4 @@
-//! Draws a [`Chain`] below or beside the nodes: a column for each view, with forks in a lower row.
+//! Draws a [`ChainDiagram`] below or beside the nodes: a column for each view, with forks in a lower row.
 
 mod block;
 mod columns;
@@ -6,16 +6,16 @@ mod columns;
 use super::marks::{Palette, STRONG, TITLE, background, centred, write};
 use super::{Content, PAD, Place, ROOMY_WIDTH};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
-use crate::scene::layout::Layout;
-use crate::scene::legend::Entry;
-use crate::scene::pen::{Pen, ink_of};
-use crate::scene::stage_view::StageView;
-use crate::scene::{Align, Ink, Scene, Seg};
+use crate::layout::Layout;
+use crate::legend::Entry;
+use crate::pen::{Pen, ink_of};
+use crate::stage_view::StageView;
+use crate::{Align, Ink, Scene, Seg};
 use columns::{Column, Sizes};
-use quorumscope_engine::model::illustration::{Annotation, BlockState, Chain};
-use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::drawing::illustration::{BlockRemark, BlockState, ChainDiagram};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
+use quorumscope_session::present::Present;
 
 /// The height of the panel.
 const HEIGHT: f32 = 108.0;
@@ -25,19 +25,14 @@ const ANNOTATION_Y: f32 = 28.0;
 const ROWS_Y: [f32; 2] = [39.0, 59.0];
 const VIEWS_Y: f32 = 98.0;
 
-impl Content for Chain {
+impl Content for ChainDiagram {
     fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<Place> {
         let beside = Place::beside(size, top, servers, HEIGHT);
         Place::below(size, top, servers, HEIGHT)
             .or(beside.filter(|_| self.is_pipelined || size.0 >= ROOMY_WIDTH))
     }
 
-    fn draw(
-        &self,
-        scene: &mut Scene,
-        present: &Present,
-        (layout, view): (&Layout, &StageView<'_>),
-    ) {
+    fn draw(&self, scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
         let Some(outer) = layout.node_panel else {
             return;
         };
@@ -79,7 +74,7 @@ impl Content for Chain {
 /// A chain being drawn.
 struct Drawing<'a> {
     scene: &'a mut Scene,
-    chain: &'a Chain,
+    chain: &'a ChainDiagram,
     area: Rect,
     sizes: Sizes,
     /// The box of each block that is shown.
@@ -89,7 +84,7 @@ struct Drawing<'a> {
 impl Drawing<'_> {
     /// Writes the title, and the note in the room that its short form leaves.
     fn header(&mut self, observes: bool) {
-        let Chain { title, note, .. } = self.chain;
+        let ChainDiagram { title, note, .. } = self.chain;
         let area = self.area;
         let y = area.y + TITLE_Y;
         let mut room = area.w;
@@ -99,17 +94,12 @@ impl Drawing<'_> {
                 self.scene,
                 Pen::NOTE,
                 note,
-                (at(area.right(), y), Align::End),
+                at(area.right(), y),
+                Align::End,
                 rest,
             ) + PAD;
         }
-        write(
-            self.scene,
-            TITLE,
-            title,
-            (at(area.x, y), Align::Start),
-            room,
-        );
+        write(self.scene, TITLE, title, at(area.x, y), Align::Start, room);
     }
 
     /// Labels a column, and places its blocks or marks it as empty.
@@ -216,8 +206,8 @@ impl Drawing<'_> {
     /// Draws the bracket or the arrow above the blocks.
     fn annotation(&mut self) -> Option<()> {
         let ([older, newer], text, is_arrow) = match self.chain.annotation.as_ref()? {
-            Annotation::Bracket(ends, text) => (*ends, text, false),
-            Annotation::Arrow(ends, text) => (*ends, text, true),
+            BlockRemark::Bracket(ends, text) => (*ends, text, false),
+            BlockRemark::Arrow(ends, text) => (*ends, text, true),
             _ => return None,
         };
         let older = self.boxes[older];

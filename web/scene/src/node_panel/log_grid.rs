@@ -8,21 +8,21 @@ mod tests;
 
 use super::marks::{PLAIN, STRONG, TITLE, background, centred, write};
 use super::{Content, MARGIN, MIN_NODES, PAD, Place, ROOMY_WIDTH};
+use crate::card::Status;
+use crate::chart::logs::{self, Columns};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
-use crate::scene::card::Status;
-use crate::scene::chart::logs::{self, Columns};
-use crate::scene::layout::Layout;
-use crate::scene::legend::{Entry, SIZE, entry};
-use crate::scene::measure::{SMALL, abridged, width};
-use crate::scene::node::crown;
-use crate::scene::pen::Pen;
-use crate::scene::shapes::star;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Align, Ink, Scene};
-use quorumscope_engine::model::illustration::{LogGrid, LogRow, Record};
-use quorumscope_engine::model::stage::Text;
+use crate::layout::Layout;
+use crate::legend::{Entry, SIZE, entry};
+use crate::measure::{SMALL, abridged, width};
+use crate::node::crown;
+use crate::pen::Pen;
+use crate::shapes::star;
+use crate::stage_view::StageView;
+use crate::{Align, Ink, Scene};
+use quorumscope_engine::drawing::illustration::{LogGrid, LogRow, Record};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
+use quorumscope_session::present::Present;
 
 /// The heights of the line of indexes, and of the title above it.
 const HEADER: f32 = 19.0;
@@ -75,12 +75,7 @@ impl Content for LogGrid {
         })
     }
 
-    fn draw(
-        &self,
-        scene: &mut Scene,
-        present: &Present,
-        (layout, view): (&Layout, &StageView<'_>),
-    ) {
+    fn draw(&self, scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
         let Some(outer) = layout.node_panel else {
             return;
         };
@@ -217,9 +212,9 @@ impl<'a> Table<'a> {
         }
         draw_sign(scene, at(self.area.x + 5.5, y), status);
         let name = present.names().short(row.node);
-        let name = abridged(&name, (SMALL, true), self.name_width).unwrap_or_default();
-        let anchor = (at(self.area.x + SIGN_WIDTH, y), Align::Start);
-        write(scene, STRONG, &name.into(), anchor, f32::MAX);
+        let name = abridged(&name, SMALL, true, self.name_width).unwrap_or_default();
+        let anchor = at(self.area.x + SIGN_WIDTH, y);
+        write(scene, STRONG, &name.into(), anchor, Align::Start, f32::MAX);
         let round = row.round.to_string().into();
         centred(scene, PLAIN, &round, at(self.round_x, y), f32::MAX);
         let start = at(columns.left + 1.0, y);
@@ -227,7 +222,7 @@ impl<'a> Table<'a> {
         if (1..columns.first).contains(&row.last_index) {
             let index = row.last_index;
             let text = Text::from(t!("ends at index {index}", index)).or(format!("≤ {index}"));
-            write(scene, Pen::NOTE, &text, (start, Align::Start), length);
+            write(scene, Pen::NOTE, &text, start, Align::Start, length);
             return;
         }
         scene.line(start, start.offset(length, 0.0), Ink::Line, 1.0);
@@ -254,10 +249,24 @@ impl<'a> Table<'a> {
         };
         let area = self.area;
         let y = area.y + TITLE_HEIGHT / 2.0 + 3.0;
-        let start = (at(area.x, y), Align::Start);
-        let used = write(scene, TITLE, &t!("Logs").into(), start, area.w);
-        let end = (at(area.right(), y), Align::End);
-        write(scene, Pen::NOTE, &note, end, area.w - used - 4.0);
+        let start = at(area.x, y);
+        let used = write(
+            scene,
+            TITLE,
+            &t!("Logs").into(),
+            start,
+            Align::Start,
+            area.w,
+        );
+        let end = at(area.right(), y);
+        write(
+            scene,
+            Pen::NOTE,
+            &note,
+            end,
+            Align::End,
+            area.w - used - 4.0,
+        );
     }
 }
 

@@ -3,13 +3,13 @@
 use super::super::marks::{Palette, STRONG, centred, padlock};
 use super::columns::{CERTIFICATE, Sizes};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::scene::legend::{Entry, SIZE, entry};
-use crate::scene::pen::Pen;
-use crate::scene::signs::Symbol;
-use crate::scene::{Ink, Scene, Seg};
-use quorumscope_engine::model::illustration::{BlockState, Certificate, ChainBlock, NamedValue};
+use crate::legend::{Entry, SIZE, entry};
+use crate::pen::Pen;
+use crate::signs::Symbol;
+use crate::{Ink, Scene, Seg};
+use quorumscope_engine::drawing::illustration::{BlockState, Certificate, ChainBlock, NamedValue};
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::{t, text};
 use std::f32::consts::TAU;
 
