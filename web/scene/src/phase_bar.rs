@@ -6,11 +6,11 @@ use super::ring::{self, Track};
 use super::shapes::{shape, style};
 use super::{Ink, Scene, Seg};
 use crate::geometry::{Point, at, rect};
-use crate::run::present::Present;
+use quorumscope_engine::drawing::stage::{Hue, Ring};
 use quorumscope_engine::model::protocol::Label;
-use quorumscope_engine::model::stage::{Hue, Ring};
 use quorumscope_engine::t;
 use quorumscope_explain::phases::{PhaseState, Progress};
+use quorumscope_session::present::Present;
 use std::rc::Rc;
 
 const ROW: f32 = 26.0;
@@ -52,7 +52,7 @@ impl PhaseBar {
         let start = corner.offset(PADDING, GAP);
         let mut room = full_width - 2.0 * PADDING;
         if let Some((text, ink)) = &self.verdict {
-            let text = abridged(text, (SMALL, true), room - 2.0 * PADDING).unwrap_or_default();
+            let text = abridged(text, SMALL, true, room - 2.0 * PADDING).unwrap_or_default();
             let w = (width(&text, SMALL, true) * VERDICT_ROOM + 2.0 * PADDING).min(room);
             let mut chip = rect(start.x + (room - w) / 2.0, start.y, w, CHIP);
             if has_two_rows {

@@ -10,12 +10,12 @@ use super::legend::{Entry, Key};
 use super::schematic::{self, Canvas};
 use crate::geometry::Rect;
 use crate::hooks;
-use crate::run::board::Board;
-use crate::run::conflict::Told;
-use crate::run::present::Present;
-use crate::run::schematic::Sizes;
+use quorumscope_engine::drawing::stage::Arrangement;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Arrangement;
+use quorumscope_session::board::Board;
+use quorumscope_session::conflict::Told;
+use quorumscope_session::present::Present;
+use quorumscope_session::schematic::Sizes;
 
 /// A picture either places and draws the nodes, or adds to those of the stage.
 pub(crate) trait Picture {

@@ -23,77 +23,64 @@ use super::picture::Picture;
 use super::{Ink, Scene};
 use crate::geometry::{Point, Rect, at};
 use crate::hooks;
-use crate::run::present::Present;
-use crate::run::schematic::Subject;
-use quorumscope_engine::model::schematic::{Arrows, Caches, Job, Queues, Quorums, Schematic};
-use quorumscope_engine::model::stage::{Flow, Slot};
-use quorumscope_engine::network::latency::Latency;
-use quorumscope_engine::world::World;
+use quorumscope_engine::drawing::schematic::{
+    Arrows, Caches, Job, QuorumOperation, Schematic, ServiceQueues,
+};
+use quorumscope_engine::drawing::stage::{Flow, Slot};
+use quorumscope_session::board::Board;
+use quorumscope_session::present::Present;
+use quorumscope_session::schematic::{BUILDERS, Builder, KINDS, Sizes, Subject, index};
 use std::any::Any;
-use std::rc::Rc;
 
-/// The entry points of one kind of schematic.
-pub struct Kind {
-    pub(crate) build: fn(&dyn World, &Present) -> Option<Subject>,
-    read: fn(&dyn Any) -> Option<&dyn Picture>,
-}
+/// Finds the picture in a schematic's data, if the data is of the reader's kind.
+pub(crate) type Reader = fn(&dyn Any) -> Option<&dyn Picture>;
 
-macro_rules! kind {
-    ($name:ident) => {
-        &Kind {
-            build: |world, present| match suitable(world)? {
-                Schematic::$name(build) => build(world, &present.flights).map(|data| Subject {
-                    sizes: data.sizes(),
-                    data: Rc::new(data),
-                }),
-                _ => None,
-            },
-            read: |data| Some(data.downcast_ref::<$name>()?),
-        }
-    };
-}
-
-/// All kinds, by [`index`].
-pub(crate) const KINDS: [&Kind; 5] = [
-    kind!(Queues),
-    kind!(Caches),
-    kind!(Job),
-    kind!(Quorums),
-    kind!(Arrows),
+/// The reader of each kind of schematic, in the order of [`index`].
+pub(crate) const READERS: [Reader; KINDS] = [
+    downcast::<Queues>,
+    downcast::<Caches>,
+    downcast::<Job>,
+    downcast::<Quorums>,
+    downcast::<Arrows>,
 ];
 
-pub(crate) const fn index(declared: Schematic) -> usize {
-    match declared {
-        Schematic::Queues(_) => 0,
-        Schematic::Caches(_) => 1,
-        Schematic::Job(_) => 2,
-        Schematic::Quorums(_) => 3,
-        _ => 4,
-    }
+fn downcast<T: Picture + 'static>(data: &dyn Any) -> Option<&dyn Picture> {
+    Some(data.downcast_ref::<T>()?)
+}
+
+/// The entry points of one kind of schematic, which a system's part installs as hooks.
+#[derive(Clone, Copy)]
+pub struct Kind {
+    pub(crate) index: usize,
+    pub(crate) build: Builder,
+    pub(crate) read: Reader,
 }
 
 impl Kind {
-    /// That of a system's declaration.
+    /// The kind of the schematic that a system declares, if it declares one.
     #[must_use]
-    pub const fn of(declared: Option<Schematic>) -> Option<&'static Self> {
-        match declared {
-            Some(declared) => Some(KINDS[index(declared)]),
-            None => None,
-        }
+    pub const fn of(declared: Option<Schematic>) -> Option<Self> {
+        let Some(declared) = declared else {
+            return None;
+        };
+        let index = index(declared);
+        Some(Self {
+            index,
+            build: BUILDERS[index],
+            read: READERS[index],
+        })
     }
 }
 
-/// A system's schematic. Only that of caches shows regions, so the others yield to the world map.
-fn suitable(world: &dyn World) -> Option<Schematic> {
-    let scenario = world.scenario();
-    let has_regions = matches!(scenario.latency, Latency::Regions(_));
-    (scenario.spec.schematic)
-        .filter(|declared| !has_regions || matches!(declared, Schematic::Caches(_)))
+/// The picture that a schematic's data draws, if it is of the kind that the run's system declares.
+pub(super) fn read<'a>(present: &Present, subject: &'a Subject) -> Option<&'a dyn Picture> {
+    hooks::schematic_reader(index(present.spec.schematic?))?(&*subject.data)
 }
 
-/// The picture that a schematic's data draws.
-pub(super) fn read<'a>(present: &Present, subject: &'a Subject) -> Option<&'a dyn Picture> {
-    (hooks::schematic(present.spec.schematic?)?.read)(&*subject.data)
+/// What the places of the nodes in a board's schematic depend on, if it has one.
+pub(crate) fn sizes(board: &Board) -> Option<Sizes> {
+    let subject = board.schematic.as_ref()?;
+    Some(hooks::schematic_reader(subject.kind)?(&*subject.data)?.sizes())
 }
 
 /// Fills an empty layout, given the box and the tier of each slot.

@@ -4,9 +4,9 @@
 //! polygon of about unit radius around (0, 0), with a letter at its centre.
 
 use crate::geometry::sin_cos;
-use crate::run::conflict::Look;
-use quorumscope_engine::model::shape::CROSS;
+use quorumscope_engine::drawing::shape::CROSS;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_session::conflict::Look;
 use std::f32::consts::TAU;
 
 /// How many different shapes there are.

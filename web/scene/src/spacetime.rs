@@ -3,7 +3,7 @@
 //! Only the visible window is read, and dense windows are sampled, so the cost of drawing is
 //! bounded.
 
-pub(crate) mod aligned;
+pub mod aligned;
 
 mod arrows;
 
@@ -24,7 +24,7 @@ mod notes;
 
 mod markers;
 
-pub(crate) mod plain;
+pub mod plain;
 
 mod playhead;
 
@@ -38,25 +38,25 @@ use super::measure::{SMALL, abridged, width, with_estimates};
 use super::overlay::Overlay;
 use super::{Align, Ink, Mark, Scene};
 use crate::geometry::{Point, at, rect};
-use crate::run::focus::Focus;
-use crate::run::marks::Marks;
-use crate::run::present::{Actor, Present};
-use crate::run::spotlight::Spotlight;
-use crate::run::time_scale::TimeScale;
-use crate::ui::Target;
-use crate::visibility::{Fact, Visibility};
+pub use exhibits::Exhibit;
 pub use fit::Extent;
 use labels::{LINE, Labels};
 pub(super) use markers::marker_style;
-use quorumscope_course::lesson::Exhibit;
 use quorumscope_engine::analysis::logical_time::LogicalTime;
 use quorumscope_engine::analysis::space_time;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_session::focus::Focus;
+use quorumscope_session::marks::Marks;
+use quorumscope_session::present::{Actor, Present};
+use quorumscope_session::spotlight::Spotlight;
+use quorumscope_session::target::Target;
+use quorumscope_session::time_scale::TimeScale;
+use quorumscope_session::visibility::{Fact, Visibility};
 use sketch::Sketch;
 use timestamps::Detail;
 
@@ -79,12 +79,12 @@ pub struct Window {
     /// Whether it scrolls with the playhead.
     pub follow: bool,
     /// The default width while the window auto-fits the events; `None` once the user zooms.
-    pub(crate) default_span: Option<f64>,
+    pub default_span: Option<f64>,
 }
 
 impl Window {
     /// The playhead's position in a following window, as a fraction of its width.
-    pub(crate) const PLAYHEAD: f64 = 0.72;
+    pub const PLAYHEAD: f64 = 0.72;
 
     /// A window of `span` microseconds from time 0 that follows the playhead.
     #[must_use]
@@ -120,7 +120,7 @@ impl Window {
 
     /// Zooms by a factor around a fraction of its width.
     #[must_use]
-    pub(crate) fn zoomed(self, factor: f64, around: f64) -> Self {
+    pub fn zoomed(self, factor: f64, around: f64) -> Self {
         let span = (self.span * factor).clamp(SPAN_LIMITS.0, SPAN_LIMITS.1);
         let from = (self.from + (self.span - span) * around).max(0.0);
         Self {
@@ -133,7 +133,7 @@ impl Window {
 
     /// Pans by a fraction of the width, and stops following.
     #[must_use]
-    pub(crate) fn panned(self, fraction: f64) -> Self {
+    pub fn panned(self, fraction: f64) -> Self {
         Self {
             from: (self.from + self.span * fraction).max(0.0),
             follow: false,
@@ -155,7 +155,7 @@ impl Window {
     }
 
     /// A window that stands still over an interval, with a little room after it.
-    pub(crate) fn over(from: Time, to: Time, scale: &TimeScale) -> Self {
+    pub fn over(from: Time, to: Time, scale: &TimeScale) -> Self {
         let first = scale.position(from.0 as f64);
         Self {
             from: first,
@@ -166,7 +166,7 @@ impl Window {
     }
 
     /// The window on `scale` that shows what this one shows at true scale.
-    pub(crate) fn on(self, scale: &TimeScale) -> Self {
+    pub fn on(self, scale: &TimeScale) -> Self {
         let from = scale.position(self.from);
         let span = scale.position(self.from + self.span) - from;
         Self { from, span, ..self }
@@ -197,16 +197,18 @@ pub struct Sources<'a> {
     /// What may be shown.
     pub visibility: Visibility,
     /// The messages, events and intervals that a lesson highlights in this run.
-    pub exhibits: &'a [&'a Exhibit],
+    pub exhibits: &'a [Exhibit<'a>],
     /// What a figure's sentence is about. Arrows other than its messages are quiet.
     pub spotlight: Option<&'a Spotlight>,
 }
 
 impl<'a> Sources<'a> {
     /// A run with nothing selected, hidden or added.
-    pub(crate) fn plain(
-        (scenario, present): (&'a Scenario, &'a Present),
-        (event_log, marks): (&'a EventLog, &'a Marks),
+    pub fn plain(
+        scenario: &'a Scenario,
+        present: &'a Present,
+        event_log: &'a EventLog,
+        marks: &'a Marks,
         now: Time,
     ) -> Self {
         Self {
@@ -322,7 +324,7 @@ pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Sce
 }
 
 /// Draws the window, with what a feature highlights.
-pub(crate) fn spacetime_with(
+pub fn spacetime_with(
     sources: &Sources<'_>,
     overlay: Option<&dyn Overlay>,
     window: Window,
@@ -378,7 +380,7 @@ pub(crate) fn spacetime_with(
         if detail != Detail::Crowded {
             markers::reserve(&mut labels, &sketch);
         }
-        timestamps::draw(&mut scene, &mut labels, (sources, &grid), detail);
+        timestamps::draw(&mut scene, &mut labels, sources, &grid, detail);
     }
     markers::label_stages(&mut scene, &mut labels, &sketch);
     markers::label_events(&mut scene, &mut labels, &sketch);
@@ -451,7 +453,7 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
             let room = grid.left() - margin;
             let given = sources.present.membership.given_name(node);
             let name = given
-                .and_then(|name| abridged(name, (size, false), room - 2.0))
+                .and_then(|name| abridged(name, size, false, room - 2.0))
                 .unwrap_or(name);
             scene.text(at(room, y), name, size, Ink::Ink, Align::End);
             labels.reserve(rect(0.0, y - LINE / 2.0, room, LINE));

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::text::language::numeral;
 pub use quorumscope_engine::text::template::capital;
 use quorumscope_engine::text::times;
@@ -22,7 +22,7 @@ pub fn hundredths(value: f32) -> String {
 }
 
 /// A measured value with its unit, to about three digits.
-pub(crate) fn quantity(unit: Unit, value: f64) -> String {
+pub fn quantity(unit: Unit, value: f64) -> String {
     if unit == Unit::Ms {
         return duration(Span((value * 1000.0) as u64));
     }

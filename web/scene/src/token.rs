@@ -15,13 +15,13 @@ use super::traffic::crowd::{Crowd, Style};
 use super::traffic::{flight_hue, is_visible, progress};
 use super::{Ink, Scene};
 use crate::geometry::{Point, Rect, rect};
-use crate::run::conflict::{Conflict, Look};
-use crate::run::present::{Present, is_drawn};
-use crate::ui::Target;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::stage::MessageLabel;
 use quorumscope_engine::model::protocol::About;
-use quorumscope_engine::model::stage::MessageLabel;
 use quorumscope_engine::world::InFlight;
+use quorumscope_session::conflict::{Conflict, Look};
+use quorumscope_session::present::{Present, is_drawn};
+use quorumscope_session::target::Target;
 
 /// An in-flight message and its position.
 struct Token<'a> {
@@ -116,7 +116,7 @@ impl<'a> Token<'a> {
         let lane = Lane::between(layout, transit.from, transit.to)?;
         Some(Self {
             flight,
-            fraction: progress(flight, &lane, (present, layout), view),
+            fraction: progress(flight, &lane, present, layout, view),
             lane,
             hue,
             shape: style(present.spec, transit.kind).1,

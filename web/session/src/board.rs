@@ -1,25 +1,25 @@
 //! The data of the stage at one instant: cards, labels of messages, and headline figures.
 
+use crate::card_sizes::Partner;
+use crate::colours;
+use crate::conflict::{Conflict, Told};
 use crate::hooks;
-use crate::run::card_sizes::Partner;
-use crate::run::colours;
-use crate::run::conflict::{Conflict, Told};
-use crate::run::names::Names;
-use crate::run::node_panel::{Chosen, Panel};
-use crate::run::present::{Actor, Present};
-use crate::run::rings::AllRings;
-use crate::run::schematic::Subject;
-use crate::run::staging::Staging;
-use crate::run::tally::Tally;
-use crate::ui::Target;
+use crate::names::Names;
+use crate::node_panel::{Chosen, Panel};
+use crate::present::{Actor, Present};
+use crate::rings::AllRings;
+use crate::schematic::Subject;
+use crate::staging::Staging;
+use crate::tally::Tally;
+use crate::target::Target;
 use quorumscope_engine::analysis::situation;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Callouts;
-use quorumscope_engine::model::illustration::{Illustration, Placement};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Flow, Headline, Hue, MessageLabel, Principal, Row, Text, Tone, Visuals,
+use quorumscope_engine::drawing::illustration::{Illustration, Placement};
+use quorumscope_engine::drawing::stage::{
+    Arrangement, Card, Cell, Flow, Headline, Hue, MainValue, MessageLabel, Row, Text, Tone, Visuals,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::LinkFaultKind;
 use quorumscope_engine::network::latency::{Latency, Regions};
 use quorumscope_engine::t;
@@ -70,7 +70,7 @@ impl ActiveNodes {
 
     /// The same nodes, in the view of this one.
     #[must_use]
-    pub(crate) const fn seen_through(self, viewpoint: Option<NodeId>) -> Self {
+    pub const fn seen_through(self, viewpoint: Option<NodeId>) -> Self {
         Self { viewpoint, ..self }
     }
 
@@ -100,8 +100,8 @@ pub struct Board {
     pub headline: Headline,
     /// One card for each `Slot` (card position) of the arrangement; empty if there are too many.
     pub cards: Vec<Card>,
-    /// The principal value of each node; empty if the system has its own picture.
-    pub principals: Vec<Principal>,
+    /// The main value of each node; empty if the system has its own picture.
+    pub main_values: Vec<MainValue>,
     /// The votes that each node counts, if the system draws them as rings.
     pub rings: AllRings,
     /// The lies that each Byzantine node has told during the latest request, other than proposals
@@ -239,10 +239,10 @@ impl Board {
     /// Adds what each node shows without a card: its value, its rings, and its lies.
     fn add_node_values(&mut self, world: &dyn World, visuals: &dyn Visuals, present: &Present) {
         self.rings = AllRings::new(visuals, present, self.conflict.as_ref());
-        self.principals = Vec::from_iter(present.actors.iter().map(|actor| {
+        self.main_values = Vec::from_iter(present.actors.iter().map(|actor| {
             match self.rings.nodes.get(actor.id.index()) {
                 Some(rings) if !rings.has_stored_values => rings.value.clone(),
-                _ => visuals.principal(actor.id),
+                _ => visuals.main_value(actor.id),
             }
         }));
         if let Some(find) = hooks::installed().find_false_messages
@@ -282,9 +282,14 @@ impl Board {
     }
 
     fn add_colours_and_log_end(&mut self, world: &dyn World, present: &Present, is_local: bool) {
-        let run = (world.scenario(), world.event_log());
         let conflict = self.conflict_for(is_local);
-        self.hues = colours::of_flights(run, conflict, present, is_local);
+        self.hues = colours::of_flights(
+            world.scenario(),
+            world.event_log(),
+            conflict,
+            present,
+            is_local,
+        );
         let cards = self.arrangement.slots().zip(&self.cards);
         let correct = cards.filter(|card| present.actors[card.0.nodes[0].index()].status.honest);
         let ends = correct
@@ -301,14 +306,14 @@ impl Board {
     /// The conflict, for the global view or a single node's. The latter gets it only if the looks
     /// of values reveal nothing, and must use no more than those.
     #[must_use]
-    pub(crate) fn conflict_for(&self, is_local: bool) -> Option<&Conflict> {
+    pub fn conflict_for(&self, is_local: bool) -> Option<&Conflict> {
         self.conflict
             .as_ref()
             .filter(|conflict| conflict.is_fixed || !is_local)
     }
 
     /// The run with which it shares the kind of its layout.
-    pub(crate) fn layout_partner(&self) -> Option<&Rc<Partner>> {
+    pub fn layout_partner(&self) -> Option<&Rc<Partner>> {
         match &self.staging {
             Staging::Like(largest) => Some(&largest.partner),
             _ => self.partner.as_ref(),
@@ -316,7 +321,7 @@ impl Board {
     }
 
     /// Whether the table of votes takes the place of the nodes.
-    pub(crate) const fn is_vote_table(&self) -> bool {
+    pub const fn is_vote_table(&self) -> bool {
         matches!(self.staging, Staging::Votes)
     }
 
@@ -342,7 +347,7 @@ impl Board {
         if let Some((_, card, _)) = &mut self.expanded {
             card.conceal();
         }
-        self.principals.iter_mut().for_each(Principal::conceal);
+        self.main_values.iter_mut().for_each(MainValue::conceal);
         self.rings.conceal();
         (self.is_concealed, self.schematic) = (true, None);
         self.headline.alert = None;
@@ -423,7 +428,7 @@ fn with_buffers(mut card: Card, actor: &Actor) -> Card {
 }
 
 /// Returns a meter for each queue of a node that is bounded or has a cost.
-pub(crate) fn queue_meters(actor: &Actor) -> Vec<Row> {
+pub fn queue_meters(actor: &Actor) -> Vec<Row> {
     device_meters(actor).chain(buffer_meters(actor)).collect()
 }
 
@@ -495,7 +500,7 @@ impl Present {
 
     /// A number that rises with each event and with the time between events, in which clocks and
     /// rates change too.
-    pub(crate) const fn progress(&self) -> u64 {
+    pub const fn progress(&self) -> u64 {
         self.events.wrapping_add(self.now.0)
     }
 

@@ -1,20 +1,26 @@
 //! The room that the cards of a run ask for. The layout measures it.
 
-use crate::run::schematic::Subject;
-use quorumscope_engine::model::stage::Arrangement;
+use crate::schematic::{Sizes, Subject};
+use quorumscope_engine::drawing::stage::Arrangement;
 
 /// The preferred size of a card.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct SizeRequest {
-    pub(crate) width: f32,
+pub struct SizeRequest {
+    /// The width that the card asks for.
+    pub width: f32,
     /// Its possible heights, ascending.
-    pub(crate) heights: Vec<f32>,
+    pub heights: Vec<f32>,
 }
 
 /// What a layout must know of the run beside its own.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Partner {
-    pub(crate) arrangement: Arrangement,
-    pub(crate) schematic: Option<Subject>,
-    pub(crate) requests: Vec<SizeRequest>,
+    /// The other run's tiers and groups of nodes.
+    pub arrangement: Arrangement,
+    /// The other run's schematic, which must fit too if this run is to show its own.
+    pub schematic: Option<Subject>,
+    /// What the places in that schematic depend on, so that a layout is renewed when they change.
+    pub schematic_sizes: Option<Sizes>,
+    /// The preferred size of each of the other run's cards.
+    pub requests: Vec<SizeRequest>,
 }

@@ -1,17 +1,18 @@
 //! The colours of messages, and of the requests that a text names. Each thing has one at an instant.
 
-use crate::run::conflict::{Conflict, Look};
-use crate::run::present::{Present, is_drawn};
+use crate::conflict::{Conflict, Look};
+use crate::present::{Present, is_drawn};
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::trace::event_log::EventLog;
 use std::ops::Range;
 
 /// The colour of a message: that of its value where colours stand for values, or else of its kind.
-pub(crate) fn of_message(
-    (scenario, log): (&Scenario, &EventLog),
+pub fn of_message(
+    scenario: &Scenario,
+    log: &EventLog,
     conflict: Option<&Conflict>,
     transit: &Transit,
 ) -> Hue {
@@ -34,7 +35,8 @@ pub(crate) fn of_message(
 /// looking up their values.
 #[must_use]
 pub(crate) fn of_flights(
-    run: (&Scenario, &EventLog),
+    scenario: &Scenario,
+    log: &EventLog,
     conflict: Option<&Conflict>,
     present: &Present,
     is_local: bool,
@@ -47,7 +49,7 @@ pub(crate) fn of_flights(
     let flights = present.flights.iter();
     Vec::from_iter(flights.map(|flight| {
         if is_drawn(&flight.transit, stride) {
-            of_message(run, conflict, &flight.transit)
+            of_message(scenario, log, conflict, &flight.transit)
         } else {
             Hue::SLATE
         }
@@ -78,7 +80,7 @@ pub fn requests_in(text: &str, present: &Present, is_local: bool) -> Vec<(Range<
 }
 
 /// The request that a text begins with, and its colour while no values conflict.
-pub(crate) fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a str, Hue)> {
+pub fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a str, Hue)> {
     let is_end = |rest: &str| !rest.starts_with(char::is_alphanumeric);
     let given = present.membership.shown_request_names();
     let given = given.filter(|(_, name)| text.strip_prefix(name.as_str()).is_some_and(is_end));
@@ -102,9 +104,9 @@ fn own_colour(name: &str) -> Option<Hue> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
+    use crate::session::Session;
     use quorumscope_engine::base::time::{Span, Time};
-    use quorumscope_engine::model::stage::Row;
+    use quorumscope_engine::drawing::stage::Row;
     use quorumscope_systems as systems;
 
     #[test]

@@ -6,18 +6,18 @@ pub(crate) mod facts;
 pub(crate) mod false_messages;
 mod statements;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
 use quorumscope_engine::declarations::account::Callouts;
 
 use crate::hooks;
-use crate::run::present::Present;
+use crate::present::Present;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::Witness;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::drawing::stage::{Hue, NodeDecision, Row, Text, Values};
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Hue, NodeDecision, Row, Text, Values};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::trace::event_log::EventLog;
@@ -97,7 +97,7 @@ impl Told {
 }
 
 /// The names of ascending nodes, with consecutive ones as a range.
-pub(crate) fn ranges(nodes: &[NodeId], membership: &Membership) -> String {
+pub fn ranges(nodes: &[NodeId], membership: &Membership) -> String {
     let mut parts = Vec::new();
     for run in nodes.chunk_by(|a, b| a.0 + 1 == b.0) {
         let name = |node: &NodeId| membership.short(*node);
@@ -401,14 +401,14 @@ impl Conflict {
 
     /// The look of the conflicting value with this name, in its full or its short form.
     #[must_use]
-    pub(crate) fn look_named(&self, name: &str) -> Option<Look> {
+    pub fn look_named(&self, name: &str) -> Option<Look> {
         let mut all = self.pairs.iter().filter(|_| !name.is_empty());
         let found = all.find(|(_, it)| it.full == name || it.short == name)?;
         Some(self.look(found.0))
     }
 
     /// The name of one of the two values in conflict.
-    pub(crate) fn name_of(&self, look: Look) -> Option<&Text> {
+    pub fn name_of(&self, look: Look) -> Option<&Text> {
         Some(&self.pairs.get(..2)?.get(look as usize)?.1)
     }
 

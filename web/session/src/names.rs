@@ -14,14 +14,14 @@
 
 mod mentions;
 
-use crate::run::present::Present;
-use crate::run::regions;
-use quorumscope_engine::model::membership::Membership;
+use crate::present::Present;
+use crate::regions;
+use quorumscope_engine::drawing::schematic::Schematic;
+use quorumscope_engine::drawing::stage::{Arrangement, Card, Headline, Row, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Arrangement, Card, Headline, Row, Text};
 use quorumscope_engine::network::latency::{Latency, Regions};
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
@@ -75,7 +75,7 @@ impl<'a> Names<'a> {
     }
 
     /// The nodes that it names.
-    pub(crate) const fn membership(&self) -> &'a Membership {
+    pub const fn membership(&self) -> &'a Membership {
         self.membership
     }
 
@@ -157,7 +157,7 @@ impl<'a> Names<'a> {
     }
 
     /// Renames the nodes that a headline mentions.
-    pub(crate) fn rename_headline(&self, headline: &mut Headline) {
+    pub fn rename_headline(&self, headline: &mut Headline) {
         for figure in &mut headline.figures {
             self.rename(&mut figure.value);
         }

@@ -4,9 +4,9 @@
 //! download.
 
 use crate::hooks;
-use crate::run::present::{Actor, Present};
-use quorumscope_engine::check::condition::Condition;
-use quorumscope_engine::model::illustration::{LogGrid, NodePanel};
+use crate::present::{Actor, Present};
+use quorumscope_engine::check::condition::NodeCondition;
+use quorumscope_engine::drawing::illustration::{LogGrid, NodePanel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use std::any::Any;
@@ -23,7 +23,7 @@ pub struct Panel {
     /// What it shows, in sentences.
     pub description: Vec<String>,
     /// The vote table, the chain or the grid of logs. Only the code that draws it knows its type.
-    pub(crate) data: Rc<dyn Any>,
+    pub data: Rc<dyn Any>,
 }
 
 /// The nodes that the user has chosen.
@@ -143,7 +143,7 @@ fn candidates(present: &Present, chosen: Chosen) -> Vec<NodeId> {
     if let Some(node) = chosen.server(present) {
         return vec![node];
     }
-    let is_sound = |actor: &Actor| Condition::runs_program(&actor.status);
+    let is_sound = |actor: &Actor| NodeCondition::runs_program(&actor.status);
     let has_none = !servers.iter().any(is_sound);
     let sound = servers
         .iter()

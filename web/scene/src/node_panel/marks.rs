@@ -1,15 +1,15 @@
 //! What both kinds of panel draw: their background, values and padlocks.
 
 use crate::geometry::{Point, Rect};
-use crate::run::conflict::{Conflict, Look};
-use crate::run::present::Present;
-use crate::scene::measure::SMALL;
-use crate::scene::pen::Pen;
-use crate::scene::shapes::colour;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Align, Ink, Scene, Seg, conflict};
-use quorumscope_engine::model::illustration::NamedValue;
-use quorumscope_engine::model::stage::Text;
+use crate::measure::SMALL;
+use crate::pen::Pen;
+use crate::shapes::colour;
+use crate::stage_view::StageView;
+use crate::{Align, Ink, Scene, Seg, conflict};
+use quorumscope_engine::drawing::illustration::NamedValue;
+use quorumscope_engine::drawing::stage::Text;
+use quorumscope_session::conflict::{Conflict, Look};
+use quorumscope_session::present::Present;
 use std::f32::consts::{PI, TAU};
 
 /// The pen of a panel's title.
@@ -64,7 +64,8 @@ pub(super) fn write(
     scene: &mut Scene,
     pen: Pen,
     text: &Text,
-    (anchor, align): (Point, Align),
+    anchor: Point,
+    align: Align,
     room: f32,
 ) -> f32 {
     pen.fit(text, room).map_or(0.0, |fitted| {
@@ -76,12 +77,12 @@ pub(super) fn write(
 
 /// Writes a text around a point.
 pub(super) fn centred(scene: &mut Scene, pen: Pen, text: &Text, middle: Point, room: f32) {
-    write(scene, pen, text, (middle, Align::Middle), room);
+    write(scene, pen, text, middle, Align::Middle, room);
 }
 
 /// Draws a padlock, 11 px wide and 14 high, in the colour of the locked value.
 pub(super) fn padlock(scene: &mut Scene, middle: Point, hue: u8) {
-    scene.sign(middle, crate::scene::signs::Symbol::Padlock);
+    scene.sign(middle, crate::signs::Symbol::Padlock);
     let bend = middle.offset(0.0, -3.0);
     let body = middle.offset(0.0, 3.0);
     let shackle = vec![

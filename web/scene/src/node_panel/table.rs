@@ -8,20 +8,21 @@ mod tests;
 
 use super::marks::{centred, write};
 use super::{MARGIN, TablePainter};
+use crate::conflict::LookStyle;
 use crate::geometry::{Rect, at, rect};
-use crate::run::conflict::{Look, ranges};
-use crate::run::present::Present;
-use crate::run::tally::{Row, Tally};
-use crate::scene::layout::{CardPlace, Layout, NodePlace};
-use crate::scene::measure::{SMALL, width};
-use crate::scene::pen::Pen;
-use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Scene, Seg};
-use crate::ui::Target;
-use quorumscope_engine::declarations::overview::Subject;
+use crate::layout::{CardPlace, Layout, NodePlace};
+use crate::measure::{SMALL, width};
+use crate::pen::Pen;
+use crate::shapes::colour;
+use crate::{Align, Ink, Scene, Seg};
+use quorumscope_engine::declarations::overview::VoteSubject;
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text};
 use quorumscope_engine::t;
+use quorumscope_session::conflict::{Look, ranges};
+use quorumscope_session::present::Present;
+use quorumscope_session::tally::{Row, Tally};
+use quorumscope_session::target::Target;
 
 /// The heights of the title, and of the notes above the names.
 const TITLE: f32 = 22.0;
@@ -69,25 +70,36 @@ struct Grid {
 }
 
 impl Grid {
-    fn of(tally: &Tally, (w, h): (f32, f32)) -> Self {
-        let side = (w * 0.16).clamp(54.0, 110.0);
+    fn of(tally: &Tally, picture_size: (f32, f32)) -> Self {
+        let (picture_width, picture_height) = picture_size;
+        let side = (picture_width * 0.16).clamp(54.0, 110.0);
         let columns = tally.voters.len().max(1) as f32;
-        let pitch = ((w - 2.0 * side - MARGIN) / columns).clamp(0.5, MAX_PITCH);
-        let above = NOTES + if h < MIN_TITLED { 0.0 } else { TITLE };
-        let room = h - above - MARGIN;
+        let pitch = ((picture_width - 2.0 * side - MARGIN) / columns).clamp(0.5, MAX_PITCH);
+        let above = NOTES
+            + if picture_height < MIN_TITLED {
+                0.0
+            } else {
+                TITLE
+            };
+        let room = picture_height - above - MARGIN;
         let most = ((room / ROW_HEIGHTS.0) as usize).max(2) - 1;
         let rows = tally.rows.len().max(2).min(most);
         let lines = (rows + 1) as f32;
         let tallest = (pitch * 0.75).clamp(32.0, ROW_HEIGHTS.1);
         let height = (room / lines).clamp(ROW_HEIGHTS.0, tallest).floor();
-        let top = ((h + above - height * lines) / 2.0).floor();
+        let top = ((picture_height + above - height * lines) / 2.0).floor();
         Self {
-            head: rect((w - pitch * columns) / 2.0, top, pitch * columns, height),
+            head: rect(
+                (picture_width - pitch * columns) / 2.0,
+                top,
+                pitch * columns,
+                height,
+            ),
             pitch,
-            side: (w - pitch * columns) / 2.0 - MARGIN,
+            side: (picture_width - pitch * columns) / 2.0 - MARGIN,
             caption: 0.0,
             rows,
-            text_size: if w < 480.0 { 12.0 } else { 15.0 },
+            text_size: if picture_width < 480.0 { 12.0 } else { 15.0 },
         }
     }
 
@@ -102,8 +114,8 @@ impl Grid {
 }
 
 /// A picture without its margins.
-fn within((w, h): (f32, f32)) -> Rect {
-    rect(0.0, 0.0, w, h).inflate(-MARGIN)
+fn within((width, height): (f32, f32)) -> Rect {
+    rect(0.0, 0.0, width, height).inflate(-MARGIN)
 }
 
 impl TablePainter for Table {
@@ -242,7 +254,7 @@ fn draw_head(scene: &mut Scene, name: &str, standing: Standing, area: Rect, size
 
 /// The colour that the sentence gives a value too. Rivals are blue and orange.
 fn hue_of(row: &Row, index: usize, tally: &Tally, present: &Present) -> Hue {
-    if !matches!(tally.voting.subject, Subject::Value) {
+    if !matches!(tally.voting.subject, VoteSubject::Value) {
         return row.hue;
     }
     let conflict = present.board.conflict.as_ref();
@@ -298,8 +310,8 @@ fn draw_row(scene: &mut Scene, row: &Row, hue: Hue, tally: &Tally, grid: &Grid, 
         Pen::new(grid.text_size, false, Ink::Muted)
     };
     let count = Text::from(row.against(tally.quorum)).or(format!("{}/{}", row.votes, tally.quorum));
-    let start = (at(grid.head.right() + 5.0, y), Align::Start);
-    write(scene, pen, &count, start, grid.side + 2.0);
+    let start = at(grid.head.right() + 5.0, y);
+    write(scene, pen, &count, start, Align::Start, grid.side + 2.0);
 }
 
 /// The place of a vote that was not cast.

@@ -3,21 +3,23 @@
 mod tally;
 
 use super::*;
-use crate::narration::stage::describe;
-use crate::run::board::ActiveNodes;
-use crate::run::exercise::Concealment;
-use crate::run::session::Session;
-use crate::scene::lane::Lane;
-use crate::scene::shapes::style;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage::legibility::{STAGES, covered, problems, render, seek, texts};
-use crate::scene::{Ink, Mark};
-use crate::ui::Target;
+use crate::description::describe;
+use crate::lane::Lane;
+use crate::shapes::style;
+use crate::stage::draw_stage;
+use crate::stage::legibility::{STAGES, covered, problems, render};
+use crate::testing::texts;
+use crate::{Ink, Mark};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::illustration::NodePanel;
+use quorumscope_engine::drawing::illustration::NodePanel;
+use quorumscope_engine::drawing::stage::Row;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::Row;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::session::Session;
+use quorumscope_session::target::Target;
+use quorumscope_session::testing::seek;
 use quorumscope_systems::{self as systems, presets};
 use std::collections::BTreeMap;
 
@@ -260,7 +262,7 @@ fn conflicting_values_have_their_colours_in_the_panel() {
             let mut scene = Scene::default();
             let layout = Layout::of(STAGES[0], &present);
             let view = StageView::still(end.now);
-            panel.draw(&mut scene, &present, (&layout, &view));
+            panel.draw(&mut scene, &present, &layout, &view);
             let own = Ink::OnKind(fact.look.hue().0);
             let is_own = |mark: &Mark| matches!(mark, Mark::Text { text, ink, .. } if fact.text.short.contains(text) && *ink == own);
             assert!(scene.marks.iter().any(is_own), "{}: {fact:?}", spec.name);

@@ -6,17 +6,17 @@ mod tally;
 use super::marks::{PLAIN, Palette, STRONG, TITLE, background, centred, padlock, write};
 use super::{Content, MARGIN, PAD, Place};
 use crate::geometry::{Rect, at, rect};
-use crate::run::present::Present;
-use crate::scene::layout::Layout;
-use crate::scene::legend::Entry;
-use crate::scene::measure::{SMALL, abridged, width};
-use crate::scene::pen::Pen;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Align, Ink, Scene};
-use crate::ui::Target;
-use quorumscope_engine::model::illustration::{Tally, VoteRound, VoteTable};
+use crate::layout::Layout;
+use crate::legend::Entry;
+use crate::measure::{SMALL, abridged, width};
+use crate::pen::Pen;
+use crate::stage_view::StageView;
+use crate::{Align, Ink, Scene};
+use quorumscope_engine::drawing::illustration::{VoteRound, VoteTable, VoteTally};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Text;
+use quorumscope_session::present::Present;
+use quorumscope_session::target::Target;
 use tally::Line;
 
 /// Up to this radius of a node, its padlock would cover its neighbour.
@@ -39,30 +39,26 @@ const MAX_VOTERS: usize = 7;
 const STRIP: f32 = 100.0;
 
 impl Content for VoteTable {
-    fn place(&self, (w, h): (f32, f32), top: f32, servers: usize) -> Option<Place> {
+    fn place(&self, stage_size: (f32, f32), top: f32, servers: usize) -> Option<Place> {
+        let (stage_width, stage_height) = stage_size;
         if servers > MAX_VOTERS {
             return None;
         }
-        if w < MIN_STAGE.0 || h - top < MIN_STAGE.1 {
-            return Place::below((w, h), top, servers, STRIP);
+        if stage_width < MIN_STAGE.0 || stage_height - top < MIN_STAGE.1 {
+            return Place::below((stage_width, stage_height), top, servers, STRIP);
         }
-        let spare = (w - RING_WIDTH).max(WIDTHS.0);
+        let spare = (stage_width - RING_WIDTH).max(WIDTHS.0);
         let width = spare.min(WIDTHS.1).floor();
-        let left = w - width - MARGIN;
-        let room = h - top - 2.0 * MARGIN;
+        let left = stage_width - width - MARGIN;
+        let room = stage_height - top - 2.0 * MARGIN;
         let height = room.min(HEAD + MAX_ROW * servers as f32 + FOOT);
         Some(Place {
-            nodes: (left, h),
+            nodes: (left, stage_height),
             panel: rect(left, top + MARGIN + (room - height) / 2.0, width, height),
         })
     }
 
-    fn draw(
-        &self,
-        scene: &mut Scene,
-        present: &Present,
-        (layout, view): (&Layout, &StageView<'_>),
-    ) {
+    fn draw(&self, scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
         let mut drawing = Drawing {
             scene,
             table: self,
@@ -120,8 +116,15 @@ impl Drawing<'_> {
 
     /// Draws the rounds that fit side by side.
     fn table(&mut self, area: Rect) {
-        let title = (at(area.x, area.y + 14.0), Align::Start);
-        write(self.scene, TITLE, &self.table.title, title, area.w);
+        let title = at(area.x, area.y + 14.0);
+        write(
+            self.scene,
+            TITLE,
+            &self.table.title,
+            title,
+            Align::Start,
+            area.w,
+        );
         let room = area.w - NAMES;
         let rounds = chosen_rounds(&self.table.rounds, (room / ROUND_WIDTHS.0) as usize);
         let each = (room / rounds.len().max(1) as f32).min(ROUND_WIDTHS.1);
@@ -179,13 +182,23 @@ impl Drawing<'_> {
             return;
         };
         let y = area.y + 12.0;
-        let corner = (at(area.right(), y), Align::End);
-        let rest = area.w - write(self.scene, STRONG, &round.title, corner, area.w / 2.0) - PAD;
+        let corner = at(area.right(), y);
+        let rest = area.w
+            - write(
+                self.scene,
+                STRONG,
+                &round.title,
+                corner,
+                Align::End,
+                area.w / 2.0,
+            )
+            - PAD;
         write(
             self.scene,
             TITLE,
             &self.table.title,
-            (at(area.x, y), Align::Start),
+            at(area.x, y),
+            Align::Start,
             rest,
         );
         let names = rect(area.x + LABELS, area.y + 22.0, area.w - LABELS - BARS, 16.0);
@@ -196,8 +209,15 @@ impl Drawing<'_> {
             let top = names.bottom() + 2.0 + ROW * index as f32;
             let cells = rect(names.x, top, names.w, ROW - 6.0);
             let y = cells.center().y;
-            let label = (at(area.x, y), Align::Start);
-            write(self.scene, Pen::NOTE, &tally.title, label, LABELS - 4.0);
+            let label = at(area.x, y);
+            write(
+                self.scene,
+                Pen::NOTE,
+                &tally.title,
+                label,
+                Align::Start,
+                LABELS - 4.0,
+            );
             let bar = rect(right, y - 3.5, 48.0, 7.0);
             let frame = rect(cells.x - 2.0, top - 2.5, cells.w + 62.0, ROW - 1.0);
             self.tally(tally, self.line(cells, false), [bar, frame]);
@@ -207,7 +227,8 @@ impl Drawing<'_> {
                 self.scene,
                 note_pen(tally),
                 &tally.note,
-                (note, Align::Start),
+                note,
+                Align::Start,
                 room,
             );
         }
@@ -218,8 +239,15 @@ impl Drawing<'_> {
                 ..last
             })
             .map_or(0.0, |lock| lock + PAD);
-        let start = (at(last.x + lock, last.center().y + 1.0), Align::Start);
-        write(self.scene, PLAIN, &self.table.note, start, last.w - lock);
+        let start = at(last.x + lock, last.center().y + 1.0);
+        write(
+            self.scene,
+            PLAIN,
+            &self.table.note,
+            start,
+            Align::Start,
+            last.w - lock,
+        );
     }
 
     fn line(&self, area: Rect, is_vertical: bool) -> Line {
@@ -231,13 +259,19 @@ impl Drawing<'_> {
     }
 
     /// Draws the votes, their bar, and the frame of a quorum.
-    fn tally(&mut self, tally: &Tally, line: Line, [bar, frame]: [Rect; 2]) {
+    fn tally(&mut self, tally: &VoteTally, line: Line, [bar, frame]: [Rect; 2]) {
         if tally.is_framed {
             tally::frame(self.scene, frame);
         }
         tally::votes(self.scene, self.palette, tally, line, self.table.node);
-        let scale = (self.table.quorum, line.voters);
-        tally::bar(self.scene, self.palette, tally, bar, scale);
+        tally::bar(
+            self.scene,
+            self.palette,
+            tally,
+            bar,
+            self.table.quorum,
+            line.voters,
+        );
     }
 
     /// Names each voter, or the first and the last of many. A click on a name selects its node.
@@ -253,7 +287,7 @@ impl Drawing<'_> {
             let is_own = node == self.table.node;
             let pen = if is_own { STRONG } else { Pen::NOTE };
             let name = self.present.membership.short(node);
-            let name = abridged(&name, (SMALL, is_own), area.w).unwrap_or_default();
+            let name = abridged(&name, SMALL, is_own, area.w).unwrap_or_default();
             let name = Text::from(name).or(node.to_string());
             centred(self.scene, pen, &name, area.center(), area.w);
             self.scene.hit_rect(area, Target::Node(node));
@@ -283,8 +317,17 @@ impl Drawing<'_> {
         let (value, words) = self.table.lock.as_ref()?;
         let middle = at(line.x + 6.0, line.center().y);
         padlock(self.scene, middle, self.palette.hue(value));
-        let start = (middle.offset(11.0, 1.0), Align::Start);
-        Some(17.0 + write(self.scene, STRONG, words, start, line.w - 17.0))
+        let start = middle.offset(11.0, 1.0);
+        Some(
+            17.0 + write(
+                self.scene,
+                STRONG,
+                words,
+                start,
+                Align::Start,
+                line.w - 17.0,
+            ),
+        )
     }
 
     /// Writes the note on one or two lines.
@@ -298,8 +341,8 @@ impl Drawing<'_> {
             if fits(second) {
                 for (line, y) in [(first, 6.0), (second.trim_start(), 20.0)] {
                     let text = Text::from(line).toned(note.tone);
-                    let start = (at(area.x, area.y + y), Align::Start);
-                    write(self.scene, PLAIN, &text, start, area.w);
+                    let start = at(area.x, area.y + y);
+                    write(self.scene, PLAIN, &text, start, Align::Start, area.w);
                 }
                 return;
             }
@@ -307,6 +350,6 @@ impl Drawing<'_> {
     }
 }
 
-const fn note_pen(tally: &Tally) -> Pen {
+const fn note_pen(tally: &VoteTally) -> Pen {
     if tally.is_framed { STRONG } else { Pen::NOTE }
 }

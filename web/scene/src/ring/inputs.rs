@@ -3,13 +3,13 @@
 
 use super::{MIN_DETAILED_WIDTH, Track, slot_count};
 use crate::geometry::Point;
-use crate::scene::measure::SMALL;
-use crate::scene::{Ink, Scene, Seg};
-use quorumscope_engine::model::stage::{Hue, Input, InputSource, Ring};
+use crate::measure::SMALL;
+use crate::{Ink, Scene, Seg};
+use quorumscope_engine::drawing::stage::{Hue, InputSource, Ring, RingInput};
 use std::f32::consts::TAU;
 
 /// A narrower ring has no room for letters.
-pub(in crate::scene) const MIN_LETTERED_WIDTH: f32 = 11.0;
+pub(crate) const MIN_LETTERED_WIDTH: f32 = 11.0;
 /// A segment that is shorter than this has no room for a letter either.
 const MIN_LETTERED_LENGTH: f32 = 10.0;
 /// How strong the colour of a value is while the node does not count it.
@@ -19,7 +19,7 @@ const STEP: f32 = 1.0 / 60.0;
 
 /// The part of a ring that one input takes, between two angles in turns.
 struct Segment {
-    input: Input,
+    input: RingInput,
     from: f32,
     to: f32,
 }
@@ -38,7 +38,7 @@ fn segments(ring: &Ring) -> impl Iterator<Item = Segment> {
 }
 
 /// Draws the segments without their letters.
-pub(in crate::scene) fn draw(scene: &mut Scene, ring: &Ring, track: Track) {
+pub(crate) fn draw(scene: &mut Scene, ring: &Ring, track: Track) {
     let inset = if ring.is_closed {
         0.0
     } else {
@@ -72,7 +72,7 @@ pub(in crate::scene) fn draw(scene: &mut Scene, ring: &Ring, track: Track) {
 
 /// Writes the letter of each value on its segment. Without room for letters, the second of two
 /// values gets a dot, as in a ring of matching votes.
-pub(in crate::scene) fn write_letters(scene: &mut Scene, ring: &Ring, track: Track) {
+pub(crate) fn write_letters(scene: &mut Scene, ring: &Ring, track: Track) {
     let filled = segments(ring).filter(|segment| segment.input.source != InputSource::Awaited);
     for Segment { input, from, to } in filled {
         let middle = track.point(from.midpoint(to));

@@ -4,13 +4,14 @@
 //! cannot be taken for a message that is still in flight.
 
 use super::{Picture, sample};
-use crate::run::conflict::{Look, Told};
-use crate::run::present::Present;
-use crate::scene::legend::Entry;
+use crate::conflict::LookStyle;
+use crate::legend::Entry;
+use quorumscope_engine::drawing::schematic::Arrows;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Arrows;
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
+use quorumscope_session::conflict::{Look, Told};
+use quorumscope_session::present::Present;
 
 impl Picture for Arrows {
     fn told_by(&self, present: &Present, sender: NodeId) -> Option<Vec<Told>> {

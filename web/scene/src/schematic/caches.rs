@@ -6,23 +6,23 @@ use super::canvas::{Canvas, LINE, Node, glyph, kind_keys};
 use super::chip::{self, Chip};
 use super::{Picture, arrange, at_most, column, sample};
 use crate::geometry::{Rect, rect};
-use crate::run::present::Present;
-use crate::run::regions;
-use crate::run::schematic::Sizes;
-use crate::scene::layout::Layout;
-use crate::scene::legend::{Entry, Key};
-use crate::scene::measure::SMALL;
-use crate::scene::pen::Pen;
-use crate::scene::{Align, Ink, Scene};
+use crate::layout::Layout;
+use crate::legend::{Entry, Key};
+use crate::measure::SMALL;
+use crate::pen::Pen;
+use crate::{Align, Ink, Scene};
 use plan::{MIN_ROW, ORIGIN, Plan, home_rows, readers};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::{Caches, Read};
-use quorumscope_engine::model::shape::{CROSS, DIAMOND, DOT};
-use quorumscope_engine::model::stage::{
+use quorumscope_engine::drawing::schematic::{Caches, Read};
+use quorumscope_engine::drawing::shape::{CROSS, DIAMOND, DOT};
+use quorumscope_engine::drawing::stage::{
     Arrangement, Cell, Fill, Flow, Hue, Row, Text, Tone, duration,
 };
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
+use quorumscope_session::present::Present;
+use quorumscope_session::regions;
+use quorumscope_session::schematic::Sizes;
 
 /// The height of the line of a reader's last reads, and the width of each.
 const HISTORY: f32 = 14.0;
@@ -71,14 +71,14 @@ impl Picture for Caches {
         let grey = Ink::Kind(Hue::SLATE.0);
         let mut keys = vec![
             Key::new(t!("request"), &|scene, middle| {
-                glyph(scene, (DOT, grey), middle, 6.0);
+                glyph(scene, DOT, grey, middle, 6.0);
             }),
             Key::new(t!("response"), &|scene, middle| {
                 let bounds = Rect::from_center(middle, (16.0, 11.0));
                 Chip::version(Hue::BLUE).draw(scene, bounds, &[]);
             }),
         ];
-        let form = |kind: u8| crate::scene::shapes::style(present.spec, kind).1;
+        let form = |kind: u8| crate::shapes::style(present.spec, kind).1;
         keys.extend(kind_keys(present, &|kind| {
             !matches!(form(kind), DOT | DIAMOND)
         }));
@@ -207,7 +207,7 @@ fn draw_read(scene: &mut Scene, read: &Read, room: Rect) {
     match read.version {
         Some(version) => Chip::version(version).draw(scene, bounds, &[]),
         None => {
-            glyph(scene, (CROSS, Ink::Bad), bounds.center(), 4.5);
+            glyph(scene, CROSS, Ink::Bad, bounds.center(), 4.5);
         }
     }
     if read.is_stale {

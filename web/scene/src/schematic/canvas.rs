@@ -2,26 +2,26 @@
 
 use super::chip::Chip;
 use super::row;
+use crate::card::{self, Status};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
-use crate::scene::card::{self, Status};
-use crate::scene::lane::Lane;
-use crate::scene::layout::Layout;
-use crate::scene::legend::Key;
-use crate::scene::measure::{SMALL, abridged, width};
-use crate::scene::pen::{FittedText, Pen};
-use crate::scene::shapes::{colour, shape, star, style};
-use crate::scene::signs::Symbol;
-use crate::scene::stage_view::StageView;
-use crate::scene::token::is_free;
-use crate::scene::traffic::{flight_hue, progress};
-use crate::scene::{Align, Ink, Mark, Scene, queue};
-use crate::ui::Target;
+use crate::lane::Lane;
+use crate::layout::Layout;
+use crate::legend::Key;
+use crate::measure::{SMALL, abridged, width};
+use crate::pen::{FittedText, Pen};
+use crate::shapes::{colour, shape, star, style};
+use crate::signs::Symbol;
+use crate::stage_view::StageView;
+use crate::token::is_free;
+use crate::traffic::{flight_hue, progress};
+use crate::{Align, Ink, Mark, Scene, queue};
+use quorumscope_engine::drawing::shape::DIAMOND;
+use quorumscope_engine::drawing::stage::{Card, Hue, MessageLabel, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::shape::DIAMOND;
-use quorumscope_engine::model::stage::{Card, Hue, MessageLabel, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::world::InFlight;
+use quorumscope_session::present::Present;
+use quorumscope_session::target::Target;
 
 /// The height of a line of text.
 pub(super) const LINE: f32 = 14.0;
@@ -73,7 +73,7 @@ impl Message<'_> {
 /// The key to the messages that are [plain](Message::plain) glyphs of this shape.
 pub(super) fn plain_key(name: &'static str, shape: u8) -> Key {
     Key::new(name, &|scene, middle| {
-        glyph(scene, (shape, Ink::Muted), middle, 5.5);
+        glyph(scene, shape, Ink::Muted, middle, 5.5);
     })
 }
 
@@ -244,7 +244,7 @@ impl<'a> Canvas<'a> {
             .enumerate();
         Vec::from_iter(all.filter_map(|(index, (flight, label))| {
             let lane = Lane::between(layout, flight.transit.from, flight.transit.to)?;
-            let fraction = progress(flight, &lane, (present, layout), view);
+            let fraction = progress(flight, &lane, present, layout, view);
             let shape = style(present.spec, flight.transit.kind).1;
             let of_kind = || Ink::Kind(flight_hue(present, index));
             Some(Message {
@@ -296,7 +296,7 @@ impl<'a> Canvas<'a> {
             radius
         };
         self.mark(message, middle, radius);
-        glyph(self.messages, (message.shape, own), middle, radius).faded(if message.is_faint {
+        glyph(self.messages, message.shape, own, middle, radius).faded(if message.is_faint {
             0.5
         } else {
             1.0
@@ -386,7 +386,7 @@ pub(super) fn kind_keys(present: &Present, is_glyph: &dyn Fn(u8) -> bool) -> Vec
     Vec::from_iter(drawn.map(|(index, (kind, _))| {
         let (hue, form) = style(present.spec, index);
         Key::new(t(kind.title), &|scene, middle| {
-            glyph(scene, (form, Ink::Kind(hue)), middle, 6.0);
+            glyph(scene, form, Ink::Kind(hue), middle, 6.0);
         })
     }))
 }
@@ -397,7 +397,7 @@ fn fitted(pen: Pen, name: &Text, room: f32) -> Option<FittedText> {
         let first = name.short.split(' ').next().filter(|word| !word.is_empty());
         Some(pen.measure(
             name,
-            &abridged(first.unwrap_or(&name.full), (pen.size, pen.bold), room)?,
+            &abridged(first.unwrap_or(&name.full), pen.size, pen.bold, room)?,
         ))
     })
 }
@@ -405,7 +405,8 @@ fn fitted(pen: Pen, name: &Text, room: f32) -> Option<FittedText> {
 /// Draws a shape of a message. A response is hollow, so that the requests stand out.
 pub(super) fn glyph(
     scene: &mut Scene,
-    (form, ink): (u8, Ink),
+    form: u8,
+    ink: Ink,
     middle: Point,
     radius: f32,
 ) -> &mut Mark {

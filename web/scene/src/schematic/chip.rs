@@ -2,13 +2,13 @@
 
 use super::canvas::ink;
 use super::{at_most, column, row};
+use crate::card::bar;
 use crate::geometry::{Rect, at, rect};
-use crate::scene::card::bar;
-use crate::scene::measure::{SMALL, width};
-use crate::scene::pen::observer_icon;
-use crate::scene::shapes::colour;
-use crate::scene::{Ink, Scene};
-use quorumscope_engine::model::stage::{Cell, Fill, Hue};
+use crate::measure::{SMALL, width};
+use crate::pen::observer_icon;
+use crate::shapes::colour;
+use crate::{Ink, Scene};
+use quorumscope_engine::drawing::stage::{Cell, Fill, Hue};
 
 /// The usual height of a chip, and the least that has room for a text.
 pub(super) const HEIGHT: f32 = 20.0;

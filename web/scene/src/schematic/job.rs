@@ -9,22 +9,22 @@ use super::arrow;
 use super::canvas::{Canvas, Node, glyph, plain_key};
 use super::chip::Chip;
 use super::{Picture, arrange, at_most, sample};
+use crate::card::bar;
 use crate::geometry::{Rect, at, rect};
-use crate::run::present::Present;
-use crate::run::schematic::Sizes;
-use crate::scene::card::bar;
-use crate::scene::lane::Lane;
-use crate::scene::layout::Layout;
-use crate::scene::legend::{Entry, Key};
-use crate::scene::pen::{Pen, observer_icon};
-use crate::scene::{Align, Ink, Scene};
-use crate::ui::Target;
+use crate::lane::Lane;
+use crate::layout::Layout;
+use crate::legend::{Entry, Key};
+use crate::pen::{Pen, observer_icon};
+use crate::{Align, Ink, Scene};
 use plan::{Grid, Place, Plan};
+use quorumscope_engine::drawing::schematic::{Job, TaskAttempt, TaskState};
+use quorumscope_engine::drawing::shape::{CROSS, DOT};
+use quorumscope_engine::drawing::stage::{Arrangement, Flow, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::{Job, Task, TaskState};
-use quorumscope_engine::model::shape::{CROSS, DOT};
-use quorumscope_engine::model::stage::{Arrangement, Flow, Text, Tone};
 use quorumscope_engine::{t, text};
+use quorumscope_session::present::Present;
+use quorumscope_session::schematic::Sizes;
+use quorumscope_session::target::Target;
 
 /// The words and counts of the stripes in a key. A block has none before the job begins.
 const SAMPLE: &[(usize, u32)] = &[(0, 3), (1, 2), (2, 1)];
@@ -295,7 +295,7 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job) {
     }
 }
 
-fn draw_task(scene: &mut Scene, job: &Job, task: &Task, place: Place) {
+fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place: Place) {
     let bounds = place.bounds;
     if task.state == TaskState::Lost {
         return draw_lost(scene, &task.name, at_most(bounds, bounds.w, 24.0));
@@ -323,7 +323,7 @@ fn draw_lost(scene: &mut Scene, name: &str, place: Rect) {
         name.as_ref().map_or(0.0, |name| -name.width / 2.0 - 2.0),
         0.0,
     );
-    glyph(scene, (CROSS, Ink::Bad), cross, (place.h * 0.4).min(5.0));
+    glyph(scene, CROSS, Ink::Bad, cross, (place.h * 0.4).min(5.0));
     if let Some(name) = name {
         name.draw(scene, cross.offset(9.0, 0.0), Align::Start);
     }

@@ -9,21 +9,23 @@ mod strips;
 use super::canvas::{Canvas, LINE, Message, Node, glyph, ink};
 use super::{Picture, arrange, column, row, sample};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
-use crate::run::schematic::Sizes;
-use crate::scene::layout::Layout;
-use crate::scene::legend::{Entry, Key};
-use crate::scene::measure::{SMALL, bounds};
-use crate::scene::queue::Queue;
-use crate::scene::token::is_free;
-use crate::scene::{Align, Ink, Scene, Seg, links};
+use crate::layout::Layout;
+use crate::legend::{Entry, Key};
+use crate::measure::{SMALL, bounds};
+use crate::queue::Queue;
+use crate::token::is_free;
+use crate::{Align, Ink, Scene, Seg, links};
 use plan::{Part, Plan};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::drawing::schematic::{
+    RequestEnding, ServiceMachine, ServiceQueues, Uptime,
+};
+use quorumscope_engine::drawing::shape::{CROSS, DIAMOND, DOT, TRIANGLE_DOWN};
+use quorumscope_engine::drawing::stage::{Arrangement, Flow, Hue};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::{Ending, Machine, Queues, Uptime};
-use quorumscope_engine::model::shape::{CROSS, DIAMOND, DOT, TRIANGLE_DOWN};
-use quorumscope_engine::model::stage::{Arrangement, Flow, Hue};
 use quorumscope_engine::{t, text};
+use quorumscope_session::present::Present;
+use quorumscope_session::schematic::Sizes;
 use std::f32::consts::TAU;
 
 /// The shapes and the colours of a request, a response and a rejection.
@@ -33,7 +35,7 @@ const MESSAGES: [(u8, Hue); 3] = [
     (TRIANGLE_DOWN, Hue::PURPLE),
 ];
 
-impl Picture for Queues {
+impl Picture for ServiceQueues {
     fn sizes(&self) -> Sizes {
         let machines = || self.machines.iter();
         [
@@ -85,7 +87,7 @@ impl Picture for Queues {
         for lane in self
             .avoided
             .iter()
-            .filter_map(|ends| links::line(layout, *ends))
+            .filter_map(|ends| links::line(layout, ends.0, ends.1))
         {
             barrier(canvas.below, lane.at(0.7));
         }
@@ -119,7 +121,7 @@ impl Picture for Queues {
         let all = latest.len();
         let failed = latest
             .iter()
-            .filter(|ending| **ending == Ending::Failed)
+            .filter(|ending| **ending == RequestEnding::Failed)
             .count();
         Vec::from_iter(
             (all > 1).then(|| t!("Of the last {all} requests, {failed} failed.", all, failed)),
@@ -140,7 +142,7 @@ impl Picture for Queues {
                 t!("a request, a response and a rejection"),
                 &|scene, middle| {
                     for (place, (form, hue)) in three(middle).zip(MESSAGES) {
-                        glyph(scene, (form, ink(hue)), place, 8.0);
+                        glyph(scene, form, ink(hue), place, 8.0);
                     }
                 },
             ),
@@ -198,19 +200,19 @@ impl Picture for Queues {
 }
 
 /// The strips of a run about availability, if they fit.
-fn strips_in(service: &Queues, area: Rect) -> Option<(&Uptime, strips::Plan)> {
+fn strips_in(service: &ServiceQueues, area: Rect) -> Option<(&Uptime, strips::Plan)> {
     let uptime = service.uptime.as_ref()?;
     Some((uptime, strips::Plan::of(uptime, area)?))
 }
 
-fn is_full(machine: &Machine) -> bool {
+fn is_full(machine: &ServiceMachine) -> bool {
     machine
         .capacity
         .is_some_and(|places| machine.length >= places)
         && machine.cores.iter().all(Option::is_some)
 }
 
-fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &Machine, part: &Part) {
+fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &ServiceMachine, part: &Part) {
     let body = part.body();
     let cores = part.cores();
     canvas.frame(node, body);
@@ -231,7 +233,8 @@ fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &Machine, par
         if cores.w > 0.0 {
             glyph(
                 canvas.above,
-                (CROSS, Ink::Bad),
+                CROSS,
+                Ink::Bad,
                 cores.center(),
                 part.core * 0.4,
             );
@@ -255,7 +258,7 @@ fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &Machine, par
     }
 }
 
-fn draw_queue(canvas: &mut Canvas<'_>, machine: &Machine, part: &Part) {
+fn draw_queue(canvas: &mut Canvas<'_>, machine: &ServiceMachine, part: &Part) {
     let queue = part.queue();
     let is_full = is_full(machine);
     // A longer queue gives its last places to the number of the entries that are not drawn.
@@ -335,7 +338,7 @@ fn barrier(scene: &mut Scene, middle: Point) {
 }
 
 /// The machine at one end of a message's way, with its place.
-type End<'a> = Option<(&'a Machine, &'a Part)>;
+type End<'a> = Option<(&'a ServiceMachine, &'a Part)>;
 
 /// Where a message is. A request goes on to the first free place, a response leaves along the queue,
 /// and a rejection bounces off its mouth.

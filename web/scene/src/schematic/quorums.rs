@@ -5,19 +5,19 @@ use super::canvas::{Canvas, LINE, Message, Node, ink, plain_key};
 use super::chip::{self, Chip};
 use super::{Picture, arrange, at_most, column, sample};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
-use crate::run::schematic::Sizes;
-use crate::scene::lane::Lane;
-use crate::scene::layout::Layout;
-use crate::scene::legend::{Entry, Key};
-use crate::scene::measure::{SMALL, width};
-use crate::scene::token::is_free;
-use crate::scene::{Ink, Scene};
+use crate::lane::Lane;
+use crate::layout::Layout;
+use crate::legend::{Entry, Key};
+use crate::measure::{SMALL, width};
+use crate::token::is_free;
+use crate::{Ink, Scene};
+use quorumscope_engine::drawing::schematic::QuorumOperation;
+use quorumscope_engine::drawing::shape::{DIAMOND, DOT};
+use quorumscope_engine::drawing::stage::{Arrangement, Flow, Hue, Row, Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Quorums;
-use quorumscope_engine::model::shape::{DIAMOND, DOT};
-use quorumscope_engine::model::stage::{Arrangement, Flow, Hue, Row, Text, Tone};
 use quorumscope_engine::t;
+use quorumscope_session::present::Present;
+use quorumscope_session::schematic::Sizes;
 
 /// The least room for a replica and for a client.
 const MIN_REPLICA: f32 = 36.0;
@@ -28,7 +28,7 @@ const MAX_CLIENT: f32 = 128.0;
 const FAR: f32 = 13.0;
 const NEAR: f32 = 6.0;
 
-impl Picture for Quorums {
+impl Picture for QuorumOperation {
     fn sizes(&self) -> Sizes {
         [usize::from(has_one_key(self)), 0, 0]
     }
@@ -43,10 +43,8 @@ impl Picture for Quorums {
         let area = layout.area();
         let replicas = self.replicas.len();
         let clients = present.board.cards.len() - replicas;
-        let (area, h) = (
-            at_most(area, area.w, 340.0),
-            (area.h * 0.21).clamp(38.0, 62.0),
-        );
+        let h = (area.h * 0.21).clamp(38.0, 62.0);
+        let area = at_most(area, area.w, 340.0);
         let top = at_most(
             Rect {
                 y: area.y + LINE + FAR,
@@ -166,12 +164,12 @@ impl Picture for Quorums {
     }
 }
 
-fn has_one_key(quorums: &Quorums) -> bool {
+fn has_one_key(quorums: &QuorumOperation) -> bool {
     quorums.replicas.iter().all(|cells| cells.len() <= 1)
 }
 
 /// The most room that a replica can use, with the gap to its neighbours.
-fn replica_room(quorums: &Quorums) -> f32 {
+fn replica_room(quorums: &QuorumOperation) -> f32 {
     if has_one_key(quorums) { 140.0 } else { 190.0 }
 }
 
@@ -199,7 +197,7 @@ fn clear_of(names: &[Rect], message: &Message<'_>) -> f32 {
     near.find(is_clear).unwrap_or(message.fraction)
 }
 
-fn common(quorums: &Quorums) -> Vec<NodeId> {
+fn common(quorums: &QuorumOperation) -> Vec<NodeId> {
     quorums
         .read
         .iter()
@@ -208,13 +206,13 @@ fn common(quorums: &Quorums) -> Vec<NodeId> {
         .collect()
 }
 
-fn are_disjoint(quorums: &Quorums) -> bool {
+fn are_disjoint(quorums: &QuorumOperation) -> bool {
     !quorums.read.is_empty() && !quorums.written.is_empty() && common(quorums).is_empty()
 }
 
 /// Draws a client's operation in the colour of its version, and the responses that it still lacks.
 fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, header: Rect, body: Rect) {
-    let own = &canvas.present.board.principals[node.ids[0].index()];
+    let own = &canvas.present.board.main_values[node.ids[0].index()];
     let none = Text::default();
     let note = node.card.rows.iter().find_map(|row| match row {
         Row::Value(_, warning) if !warning.is_empty() => Some(warning),
@@ -247,7 +245,7 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, header: Rect, body: Rec
 }
 
 /// Keeps the replies to the last read, because the replicas may have changed since.
-fn draw_replies(canvas: &mut Canvas<'_>, quorums: &Quorums) {
+fn draw_replies(canvas: &mut Canvas<'_>, quorums: &QuorumOperation) {
     let layout = canvas.layout;
     let reader = quorums.reader;
     for (from, reply) in quorums
@@ -288,7 +286,7 @@ fn runs(nodes: &[NodeId], layout: &Layout) -> Vec<Rect> {
 }
 
 /// If a member has another version by now, the outline must not pass for the quorum of that one.
-fn write_name(quorums: &Quorums) -> &'static str {
+fn write_name(quorums: &QuorumOperation) -> &'static str {
     let has_version = |node: &NodeId| {
         quorums.replicas[node.index()]
             .iter()
@@ -301,7 +299,7 @@ fn write_name(quorums: &Quorums) -> &'static str {
     }
 }
 
-fn draw_quorums(canvas: &mut Canvas<'_>, quorums: &Quorums) {
+fn draw_quorums(canvas: &mut Canvas<'_>, quorums: &QuorumOperation) {
     let layout = canvas.layout;
     let line = layout.nodes[0].bounds();
     let side = layout.nodes[0].bounds().w * 0.06 + 1.0;

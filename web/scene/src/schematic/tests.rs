@@ -4,20 +4,20 @@ mod topics;
 mod words;
 
 use super::*;
-use crate::narration::stage::describe;
-use crate::run::exercise::Concealment;
-use crate::run::session::Session;
-use crate::scene::stage::legibility::{
-    NARROW_FRAME, STAGES, covered, problems, render, seek, texts,
-};
-use crate::scene::{Ink, Mark, Seg};
-use crate::ui::Target;
+use crate::description::describe;
+use crate::stage::legibility::{NARROW_FRAME, STAGES, covered, problems, render};
+use crate::testing::texts;
+use crate::{Ink, Mark, Seg};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::demo;
+use quorumscope_engine::drawing::schematic::TaskState;
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::TaskState;
-use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::session::Session;
+use quorumscope_session::target::Target;
+use quorumscope_session::testing::seek;
 use quorumscope_systems::{LISTED, presets};
 use serde_json::{Value, json};
 
@@ -74,7 +74,10 @@ fn strokes(present: &Present, wanted: Ink) -> usize {
 
 #[test]
 fn every_demo_is_legible_and_breakable_over_the_range_of_its_sliders() {
-    for demo in LISTED.iter().flat_map(|system| demo::all(system.name)) {
+    for demo in LISTED
+        .iter()
+        .flat_map(|system| registry::system(system.name).demos())
+    {
         let opening = presets::find(demo.name).unwrap().scenario();
         let (first, others) = demo.sliders.split_first().unwrap();
         let mut runs = Vec::from_iter(
@@ -132,7 +135,7 @@ fn an_overloaded_queue_is_full_and_each_failure_is_a_cross() {
 fn each_core_shows_the_progress_of_its_own_request() {
     // Requests of 200 ms arrive every 71 ms, from 100 ms on.
     let present = run("scaling", &json!({ "settings": { "cores": 4 } }), 250);
-    let cores = data::<Queues>(&present).machines[1].cores.iter();
+    let cores = data::<ServiceQueues>(&present).machines[1].cores.iter();
     let done =
         Vec::from_iter(cores.map(|core| core.map(|(_, done)| (done * 200.0).round() as u32)));
     assert_eq!(done, [Some(150), Some(79), Some(7), None]);
@@ -163,7 +166,7 @@ fn a_cache_shortens_the_latency_and_keeps_an_old_version() {
 #[test]
 fn the_drawn_sums_are_what_the_client_reads() {
     let mut jobs = 0;
-    for preset in quorumscope_systems::presets_of("hadoop") {
+    for preset in registry::system("hadoop").presets() {
         let mut session = Session::open(&preset.scenario());
         if session.present(Span::ZERO).board.schematic.is_none() {
             continue;
@@ -266,7 +269,7 @@ fn a_map_output_is_lost_with_its_node_until_all_reduces_have_it() {
 #[test]
 fn a_finished_map_has_a_source_which_may_be_remote() {
     let mut remote = 0;
-    for preset in quorumscope_systems::presets_of("hadoop") {
+    for preset in registry::system("hadoop").presets() {
         let present = run(preset.name, &json!({}), 20_000);
         let tasks = present
             .board

@@ -4,13 +4,13 @@ use super::labels::LINE;
 use super::sketch::Sketch;
 use super::{FOOTER, Grid, Sources, Window, arrows, lifeline, marker_style, time_axis};
 use crate::geometry::at;
-use crate::run::time_scale::TimeScale;
-use crate::scene::measure::{SMALL, abridged, width};
-use crate::scene::{Align, Ink, Scene};
-use quorumscope_engine::analysis::space_time::{self, Kind};
+use crate::measure::{SMALL, abridged, width};
+use crate::{Align, Ink, Scene};
+use quorumscope_engine::analysis::space_time::{self, MarkerKind};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
+use quorumscope_session::time_scale::TimeScale;
 
 /// From this width on, a run's title and figures stand beside its diagram, and not above it.
 const WIDE: f32 = 560.0;
@@ -21,21 +21,21 @@ const MARGIN: f32 = 12.0;
 
 /// What is shown of one run.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Strip {
-    pub(crate) title: String,
+pub struct Strip {
+    pub title: String,
     /// Its figures, the most important first.
-    pub(crate) figures: Vec<String>,
+    pub figures: Vec<String>,
     /// The interval in which its messages are sent.
-    pub(crate) interval: (Time, Time),
+    pub interval: (Time, Time),
 }
 
 /// The picture that the strips share.
 #[derive(Clone, Copy)]
-pub(crate) struct Sheet {
-    pub(crate) size: (f32, f32),
-    pub(crate) strips: usize,
+pub struct Sheet {
+    pub size: (f32, f32),
+    pub strips: usize,
     /// The time across the picture.
-    pub(crate) span: Span,
+    pub span: Span,
 }
 
 impl Sheet {
@@ -77,17 +77,12 @@ impl Sheet {
     }
 
     /// Draws the time axis, which begins at `from`.
-    pub(crate) fn draw_axis(self, scene: &mut Scene, from: Time, membership: Membership) {
+    pub fn draw_axis(self, scene: &mut Scene, from: Time, membership: Membership) {
         time_axis::draw(scene, &self.grid(0, from, membership));
     }
 
     /// Draws the strip at an index.
-    pub(crate) fn draw(
-        self,
-        scene: &mut Scene,
-        (index, strip): (usize, &Strip),
-        sources: &Sources<'_>,
-    ) {
+    pub fn draw(self, scene: &mut Scene, index: usize, strip: &Strip, sources: &Sources<'_>) {
         let top = self.strip_height() * index as f32;
         scene.line(at(0.0, top), at(self.size.0, top), Ink::Line, 1.0);
         self.draw_title(scene, top, strip);
@@ -107,8 +102,11 @@ impl Sheet {
             let marker = &item.marker;
             let (corners, radius, ink) = marker_style(item.marker.kind);
             let radius = match marker.kind {
-                Kind::Reached(_) | Kind::Final(_) | Kind::Noted | Kind::Entered(_) => continue,
-                Kind::Answered | Kind::Violated | Kind::Action => radius,
+                MarkerKind::Reached(_)
+                | MarkerKind::Final(_)
+                | MarkerKind::Noted
+                | MarkerKind::Entered(_) => continue,
+                MarkerKind::Answered | MarkerKind::Violated | MarkerKind::Action => radius,
                 _ => radius.min(grid.lane_height() * 0.4),
             };
             let y = marker
@@ -142,12 +140,12 @@ impl Sheet {
 
     /// Writes the title, and as many of the figures as fit.
     fn draw_title(self, scene: &mut Scene, top: f32, strip: &Strip) {
-        const FONT: (f32, bool) = (12.0, true);
+        const TITLE_SIZE: f32 = 12.0;
         let right = if self.is_wide() { TITLES } else { self.size.0 };
-        let title = abridged(&strip.title, FONT, right - MARGIN).unwrap_or_default();
+        let title = abridged(&strip.title, TITLE_SIZE, true, right - MARGIN).unwrap_or_default();
         let mut anchor = at(MARGIN, top + 11.0);
-        let mut last = width(&title, FONT.0, FONT.1);
-        scene.bold(anchor.offset(last / 2.0, 0.0), title, FONT.0, Ink::Ink);
+        let mut last = width(&title, TITLE_SIZE, true);
+        scene.bold(anchor.offset(last / 2.0, 0.0), title, TITLE_SIZE, Ink::Ink);
         for text in &strip.figures {
             let next = if self.is_wide() {
                 anchor.offset(0.0, 14.0)
@@ -172,7 +170,7 @@ fn draw_lanes(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     for actor in lanes.filter_map(|node| present.actors.get(node.index())) {
         lifeline(scene, sources, grid, actor);
         let y = grid.y(actor.id);
-        let name = abridged(&present.short(actor), (SMALL, false), NAMES);
+        let name = abridged(&present.short(actor), SMALL, false, NAMES);
         if let Some(name) = name.filter(|_| y >= free) {
             scene.text(
                 at(grid.left() - 4.0, y),

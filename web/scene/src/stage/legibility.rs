@@ -2,41 +2,36 @@
 //! show their data.
 
 use super::*;
+use crate::Ink;
+use crate::Seg;
 use crate::geometry::{at, rect};
-use crate::run::board::ActiveNodes;
-use crate::run::exercise::Concealment;
-use crate::run::marks::Marks;
-use crate::run::session::Session;
-use crate::scene::Ink;
-use crate::scene::Seg;
-use crate::scene::lane::Lane;
-use crate::scene::layout::SizeRequest;
-use crate::scene::measure::SMALL;
-use crate::scene::spacetime::{Extent, Sources, Window, spacetime};
-use crate::ui::{StepDirection, StepUnit, Target};
+use crate::lane::Lane;
+use crate::layout::size_requests;
+use crate::spacetime::{Extent, Sources, Window, spacetime};
+use crate::testing::{TOLERANCE, inside, text_problems, texts};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::preset;
-use quorumscope_engine::model::illustration::Placement;
+use quorumscope_engine::drawing::illustration::Placement;
+use quorumscope_engine::drawing::stage::{Card, Row, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Row, Text};
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::marks::Marks;
+use quorumscope_session::session::Session;
+use quorumscope_session::step::{StepDirection, StepUnit};
+use quorumscope_session::target::Target;
+use quorumscope_session::testing::seek;
 use quorumscope_systems::LISTED;
 use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
 
 /// Stage sizes on a desktop (before zoom), in an iframe and on a phone.
-pub(in crate::scene) const STAGES: [(f32, f32); 3] =
-    [(781.0, 352.0), (640.0, 290.0), (390.0, 400.0)];
+pub(crate) const STAGES: [(f32, f32); 3] = [(781.0, 352.0), (640.0, 290.0), (390.0, 400.0)];
 
 /// The stage of a frame of 358 by 400 pixels with its main settings.
-pub(in crate::scene) const NARROW_FRAME: (f32, f32) = (358.0, 238.0);
-
-pub(in crate::scene) fn seek(session: &mut Session, at: Time) -> Present {
-    session.seek(at);
-    session.continue_move(&mut || true);
-    session.present(Span::ZERO)
-}
+pub(crate) const NARROW_FRAME: (f32, f32) = (358.0, 238.0);
 
 /// Diagram sizes on a desktop, in an iframe and on a phone.
 const DIAGRAMS: [(f32, f32); 3] = [(940.0, 165.0), (640.0, 120.0), (390.0, 200.0)];
@@ -67,7 +62,7 @@ fn sample_states(scenario: &Scenario) -> ([Present; 6], Vec<String>) {
 }
 
 /// The diagram of a paused run, in the window that the page fits to it.
-pub(in crate::scene) fn diagram(
+pub(crate) fn diagram(
     session: &Session,
     marks: &Marks,
     present: &Present,
@@ -81,53 +76,19 @@ pub(in crate::scene) fn diagram(
     let now = Time(marks.scale.position(present.now.0 as f64) as u64);
     let window = Window::initial(scenario, delay).fitted(&[extent], now, true);
     session.reader().event_log(|event_log| {
-        let sources = Sources::plain((scenario, present), (event_log, marks), present.now);
+        let sources = Sources::plain(scenario, present, event_log, marks, present.now);
         spacetime(&sources, window, size)
     })
 }
 
-pub(in crate::scene) fn render(present: &Present, size: (f32, f32)) -> (Layout, Scene) {
+pub(crate) fn render(present: &Present, size: (f32, f32)) -> (Layout, Scene) {
     let layout = Layout::of(size, present);
     let scene = draw_stage(present, &layout, &StageView::still(present.now));
     (layout, scene)
 }
 
-pub(in crate::scene) fn texts(scene: &Scene) -> Vec<(&str, f32, Rect)> {
-    let texts = scene.marks.iter().filter_map(|mark| match mark {
-        Mark::Text { text, size, .. } => Some((text.as_str(), *size, mark.text_bounds()?)),
-        _ => None,
-    });
-    texts.collect()
-}
-
-/// Allows for rounding errors.
-const TOLERANCE: f32 = 0.3;
-
-fn inside(inner: Rect, outer: Rect) -> bool {
-    inner.clamp_to(outer.inflate(TOLERANCE)) == inner
-}
-
-/// Lists the texts of any picture that are too small, cut off or overlapping.
-pub(crate) fn text_problems(scene: &Scene, size: (f32, f32)) -> Vec<String> {
-    let picture = rect(0.0, 0.0, size.0, size.1);
-    let mut texts = texts(scene);
-    texts.retain(|text| !text.0.is_empty());
-    let mut problems = Vec::new();
-    for (index, (text, size, place)) in texts.iter().enumerate() {
-        if text.ends_with('…') || !inside(*place, picture) {
-            problems.push(format!("`{text}` is cut off"));
-        }
-        problems.extend((*size < SMALL).then(|| format!("`{text}` has {size} px")));
-        let under = texts[..index]
-            .iter()
-            .filter(|other| other.2.gap(*place) < -TOLERANCE);
-        problems.extend(under.map(|other| format!("`{text}` overlaps `{}`", other.0)));
-    }
-    problems
-}
-
 /// Lists the texts outside cards on which a later shape lies, such as a message or its label.
-pub(in crate::scene) fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
+pub(crate) fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
     let mut earlier = Vec::<(&str, Rect)>::new();
     let mut problems = Vec::new();
     for mark in &scene.marks {
@@ -201,7 +162,7 @@ fn mixed_names(present: &Present, layout: &Layout, scene: &Scene) -> Vec<String>
 }
 
 /// Lists the problems of a stage's texts, and overlapping cards.
-pub(in crate::scene) fn problems(layout: &Layout, scene: &Scene) -> Vec<String> {
+pub(crate) fn problems(layout: &Layout, scene: &Scene) -> Vec<String> {
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
     let mut problems = text_problems(scene, layout.extent());
     for (text, _, place) in texts(scene) {
@@ -262,8 +223,8 @@ fn no_text_overlaps_is_clipped_or_is_small_and_no_card_moves() {
                 preset.name
             );
             assert_eq!(
-                SizeRequest::of(&later.board),
-                SizeRequest::of(&first.board),
+                size_requests(&later.board),
+                size_requests(&first.board),
                 "{}",
                 preset.name
             );
@@ -340,7 +301,7 @@ fn foremost<'a>(present: &'a Present, node: NodeId, card: &'a Card) -> Vec<&'a T
 #[test]
 fn opening_runs_show_card_data_and_metrics() {
     for listed in LISTED {
-        let opening = Opening::of(listed.name);
+        let opening = registry::system(listed.name).opening();
         let preset = opening.preset.map(|name| presets::find(name).unwrap());
         let scenario = preset.map_or_else(Scenario::default, preset::Preset::scenario);
         assert_eq!(scenario.spec.name, listed.name);
@@ -420,10 +381,10 @@ fn observer_state_is_hidden_in_exercises_and_local_views() {
     let mut with_icons = 0;
     for preset in LISTED
         .iter()
-        .filter_map(|listed| Opening::of(listed.name).preset)
+        .filter_map(|listed| registry::system(listed.name).opening().preset)
     {
         let scenario = presets::find(preset).unwrap().scenario();
-        let at = Time(Opening::of(scenario.spec.name).thumbnail_ms * 1_000);
+        let at = Time(registry::system(scenario.spec.name).opening().thumbnail_ms * 1_000);
         let mut session = Session::open(&scenario);
         let present = seek(&mut session, at);
         let (layout, scene) = render(&present, STAGES[0]);

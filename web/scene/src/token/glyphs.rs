@@ -7,20 +7,20 @@
 
 use super::{Token, is_free, label_of, sample, spread, token_hue};
 use crate::geometry::{Point, Rect, at};
-use crate::run::conflict::Look;
-use crate::run::present::{Present, is_drawn};
-use crate::scene::layout::Layout;
-use crate::scene::measure::{SMALL, width};
-use crate::scene::node::voter::{MIN_RINGED_RADIUS, followed_server, track_of};
-use crate::scene::ring::slot_count;
-use crate::scene::stage_view::StageView;
-use crate::scene::traffic::crowd::Crowd;
-use crate::scene::{Align, Ink, Mark, Scene, Seg, conflict};
-use crate::ui::Target;
+use crate::layout::Layout;
+use crate::measure::{SMALL, width};
+use crate::node::voter::{MIN_RINGED_RADIUS, followed_server, track_of};
+use crate::ring::slot_count;
+use crate::stage_view::StageView;
+use crate::traffic::crowd::Crowd;
+use crate::{Align, Ink, Mark, Scene, Seg, conflict};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::stage::{InputSource, Rings};
+use quorumscope_engine::drawing::stage::{InputSource, Rings};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
+use quorumscope_session::conflict::Look;
+use quorumscope_session::present::{Present, is_drawn};
+use quorumscope_session::target::Target;
 
 /// More messages than this are a crowd, unless they are no more than one broadcast.
 const MAX_GLYPHS: usize = 24;
@@ -43,17 +43,17 @@ const TURN: f32 = 0.8;
 const TAIL: f32 = 5.5;
 
 /// The layers of the stage that messages are drawn on.
-pub(in crate::scene) struct Layers<'a> {
+pub(crate) struct Layers<'a> {
     /// Below the other messages: tails and dots.
-    pub(in crate::scene) below: &'a mut Scene,
+    pub(crate) below: &'a mut Scene,
     /// Below the nodes: glyphs and names.
-    pub(in crate::scene) messages: &'a mut Scene,
+    pub(crate) messages: &'a mut Scene,
     /// Above the nodes: the votes that are landing on a ring.
-    pub(in crate::scene) front: &'a mut Scene,
+    pub(crate) front: &'a mut Scene,
 }
 
 /// Draws all messages in flight. Their names avoid `taken`, and are added to it.
-pub(in crate::scene) fn draw(
+pub(crate) fn draw(
     layers: &mut Layers<'_>,
     present: &Present,
     layout: &Layout,

@@ -1,15 +1,17 @@
 //! Traffic recedes as it grows, stays below the nodes, and shows its pattern.
 
 use super::*;
-use crate::run::present::MAX_DRAWN;
-use crate::run::session::Session;
-use crate::scene::stage::legibility::{STAGES, render, seek, texts};
-use crate::scene::{Mark, Seg, links, token};
-use crate::ui::{StepDirection, StepUnit};
+use crate::stage::legibility::{STAGES, render};
+use crate::testing::texts;
+use crate::{Mark, Seg, links, token};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Flow;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::present::MAX_DRAWN;
+use quorumscope_session::session::Session;
+use quorumscope_session::step::{StepDirection, StepUnit};
+use quorumscope_session::testing::seek;
 use quorumscope_systems as systems;
 
 /// The first instant of each system with a message in flight.
@@ -114,7 +116,7 @@ fn a_large_idle_mesh_is_not_drawn_but_can_be_selected() {
         let layout = Layout::of(STAGES[0], &present);
         let mut scene = Scene::default();
         let view = StageView::still(present.now);
-        links::draw(&mut scene, &present, (&layout, &view), &mut Vec::new());
+        links::draw(&mut scene, &present, &layout, &view, &mut Vec::new());
         if it.links.is_none() {
             let is_small = present.actors.len() <= 5 && scene.marks.len() <= 10;
             assert!(
@@ -183,7 +185,7 @@ fn no_message_passes_the_line_of_a_partition() {
         for ms in [79, 119, 159] {
             let present = seek(&mut session, Time(ms * 1000));
             let layout = Layout::of(STAGES[0], &present);
-            let border = crate::scene::partition::Border::of(&present, &layout).unwrap();
+            let border = crate::partition::Border::of(&present, &layout).unwrap();
             let view = StageView::still(present.now);
             for flight in present
                 .flights
@@ -191,7 +193,7 @@ fn no_message_passes_the_line_of_a_partition() {
                 .filter(|flight| flight.lost.is_some())
             {
                 let lane = lane(&layout, &flight.transit).unwrap();
-                let end = progress(flight, &lane, (&present, &layout), &view);
+                let end = progress(flight, &lane, &present, &layout, &view);
                 let gap = |fraction| {
                     let gaps = border
                         .pieces

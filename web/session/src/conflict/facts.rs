@@ -1,16 +1,16 @@
 //! Chooses the violation that the stage shows, and gets its facts from its system.
 
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
 use super::{Conflict, Fact, Look};
-use crate::run::present::{FlashKind, Present};
+use crate::present::{FlashKind, Present};
 use quorumscope_engine::check::property::{ClaimFilter, Witness};
 use quorumscope_engine::declarations::facts::Violation;
-use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::drawing::stage::Text;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
-use quorumscope_systems::declared;
 
 /// Whether a witness says that two nodes have different values.
 fn is_disagreement(witness: &Witness) -> bool {
@@ -52,7 +52,7 @@ impl Conflict {
         let (property, index) = chosen(present)?;
         let violation = Violation::new(world, property, index)?;
         self.at = violation.witness.at;
-        let Some(facts) = declared::facts(present.spec.name)(&violation) else {
+        let Some(facts) = registry::system(present.spec.name).facts()(&violation) else {
             let hears = present.properties[property].promise.claims;
             return self.add_values(&violation, hears == [ClaimFilter::Applied]);
         };

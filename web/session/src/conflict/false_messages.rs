@@ -4,9 +4,9 @@
 //! knows who was told what. Any other lie would be visible only while its message is in flight.
 
 use super::{Look, Told};
-use crate::run::present::Present;
+use crate::present::Present;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventKind, Transit, event_index};
 use quorumscope_engine::world::World;

@@ -1,10 +1,10 @@
 //! Reads the proposals and votes of a run from a bounded window of its event log.
 
-use crate::run::present::Present;
+use crate::present::Present;
 use quorumscope_engine::analysis::forecast;
 use quorumscope_engine::check::property::Witness;
+use quorumscope_engine::drawing::stage::Values;
 use quorumscope_engine::model::protocol::{Label, NodeId};
-use quorumscope_engine::model::stage::Values;
 use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
 use quorumscope_engine::trace::{Event, EventKind, Recipients, event_index};
 use quorumscope_engine::world::{World, issued_requests};

@@ -6,8 +6,8 @@
 //! case or gender gives these names without articles.
 
 use super::{Identity, Names};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{capital, list};
 use quorumscope_engine::text::times::with_rounded_times;
@@ -68,7 +68,7 @@ impl Names<'_> {
     }
 
     /// A line of narration in those words.
-    pub(crate) fn line(&self, line: &Line) -> Line {
+    pub fn line(&self, line: &Line) -> Line {
         Line {
             text: self.sentence(&line.text),
             why: line.why.as_ref().map(|why| self.sentence(why)),
@@ -77,7 +77,7 @@ impl Names<'_> {
     }
 
     /// The same without the rounding of times.
-    pub(crate) fn line_with_exact_times(&self, line: &Line) -> Line {
+    pub fn line_with_exact_times(&self, line: &Line) -> Line {
         Line {
             text: self.sentence_with_exact_times(&line.text),
             why: (line.why.as_ref()).map(|why| self.sentence_with_exact_times(why)),

@@ -6,15 +6,15 @@ mod tests;
 use super::super::marks::{centred, write};
 use super::{Grid, NOTES, ROW_HEIGHTS, TITLE, draw_blank, draw_names};
 use crate::geometry::{Rect, at, rect};
-use crate::run::present::Present;
-use crate::run::tally::Tally;
-use crate::run::tally::handover::{Entry, Fill, Line};
-use crate::scene::measure::SMALL;
-use crate::scene::pen::Pen;
-use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Scene};
-use quorumscope_engine::model::stage::Text;
+use crate::measure::SMALL;
+use crate::pen::Pen;
+use crate::shapes::colour;
+use crate::{Align, Ink, Scene};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
+use quorumscope_session::present::Present;
+use quorumscope_session::tally::Tally;
+use quorumscope_session::tally::handover::{Entry, Fill, Line};
 
 /// The names of the voters, and three rows.
 const LINES: f32 = 4.0;
@@ -62,7 +62,7 @@ pub(super) fn grid(tally: &Tally, area: Rect) -> Option<Grid> {
 }
 
 /// Draws the tally of a change of view. `None` for any other, and if the area is too small.
-pub(in crate::scene::node_panel) fn draw(
+pub(in crate::node_panel) fn draw(
     scene: &mut Scene,
     tally: &Tally,
     area: Rect,
@@ -171,14 +171,18 @@ fn draw_count(
     let count = line.against(quorum);
     let right = grid.head.right();
     if grid.caption > 0.0 {
-        let end = (at(right - 2.0, caption_y(grid, row)), Align::End);
-        return write(scene, pen, &count, end, grid.head.w / 3.0);
+        let end = at(right - 2.0, caption_y(grid, row));
+        return write(scene, pen, &count, end, Align::End, grid.head.w / 3.0);
     }
-    let start = (
-        at(right + 4.0, grid.cell(row, 0, 1).center().y),
+    let start = at(right + 4.0, grid.cell(row, 0, 1).center().y);
+    write(
+        scene,
+        pen,
+        &count,
+        start,
         Align::Start,
-    );
-    write(scene, pen, &count, start, area.right() - right - 2.0)
+        area.right() - right - 2.0,
+    )
 }
 
 /// Writes a row's name. Above the row, its count has `taken` some of the width.

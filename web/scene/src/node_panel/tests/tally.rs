@@ -1,15 +1,17 @@
 //! The tally agrees with the phase bar, and hides what it must.
 
-use crate::run::board::ActiveNodes;
-use crate::run::exercise::Concealment;
-use crate::run::marks::Marks;
-use crate::run::session::Session;
-use crate::run::tally::Tally;
-use crate::scene::stage::legibility::{problems, render, seek};
+use crate::stage::legibility::{problems, render};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::illustration::NodePanel;
+use quorumscope_engine::drawing::illustration::NodePanel;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::marks::Marks;
+use quorumscope_session::session::Session;
+use quorumscope_session::tally::Tally;
+use quorumscope_session::testing::seek;
 use quorumscope_systems::{self as systems, presets};
 use serde_json::json;
 
@@ -17,7 +19,7 @@ const FRAMES: [(f32, f32); 2] = [(640.0, 250.0), (358.0, 200.0)];
 
 fn voting_systems() -> impl Iterator<Item = &'static Spec> {
     let all = systems::known().into_iter();
-    all.filter(|it| !systems::votings(it.name).is_empty())
+    all.filter(|it| !registry::system(it.name).votings().is_empty())
 }
 
 fn open(spec: &'static Spec, voters: u16) -> Session {
@@ -112,7 +114,7 @@ fn a_system_with_a_panel_shows_its_blocks_or_its_votes_in_both_frames() {
 #[test]
 fn a_system_says_whether_it_has_votings() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
-        let has_votings = !systems::votings(spec.name).is_empty();
+        let has_votings = !registry::system(spec.name).votings().is_empty();
         assert_eq!(spec.has_votings, has_votings, "{}", spec.name);
     }
 }
@@ -120,7 +122,7 @@ fn a_system_says_whether_it_has_votings() {
 #[test]
 fn the_value_that_missed_its_quorum_keeps_its_row() {
     let document = json!({ "nodes": 7, "latency": { "model": "constant", "ms": 40 } });
-    let attacked = crate::edit::setup::with_traitors(
+    let attacked = quorumscope_systems::attack::with_traitors(
         &Scenario::from_value(&document).unwrap(),
         2,
         "two-faced",

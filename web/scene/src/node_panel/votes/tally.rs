@@ -2,12 +2,12 @@
 
 use super::super::marks::{Palette, padlock};
 use crate::geometry::{Rect, at, rect};
-use crate::scene::legend::{Entry, SIZE, entry};
-use crate::scene::measure::{SMALL, width};
-use crate::scene::{Ink, Scene, Seg};
-use quorumscope_engine::model::illustration::{NamedValue, Tally};
+use crate::legend::{Entry, SIZE, entry};
+use crate::measure::{SMALL, width};
+use crate::{Ink, Scene, Seg};
+use quorumscope_engine::drawing::illustration::{NamedValue, VoteTally};
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::t;
 
 /// The least width and height that a voter needs for a cell with a name.
@@ -60,7 +60,7 @@ pub(super) fn frame(scene: &mut Scene, area: Rect) {
 pub(super) fn votes(
     scene: &mut Scene,
     palette: Palette<'_>,
-    tally: &Tally,
+    tally: &VoteTally,
     line: Line,
     own: NodeId,
 ) {
@@ -144,7 +144,7 @@ pub(super) fn cell(
 
 /// Draws the votes of many voters as one shape for each value. The values lie side by side, so that
 /// their places tell them apart, and a double vote shows as two.
-fn stripes(scene: &mut Scene, palette: Palette<'_>, tally: &Tally, line: Line) {
+fn stripes(scene: &mut Scene, palette: Palette<'_>, tally: &VoteTally, line: Line) {
     const MAX_VALUES: usize = 3;
     scene.rounded_rect(line.area, 0.0, None, Some((Ink::Line, 1.0)));
     let lanes = tally.votes.len().min(MAX_VALUES);
@@ -174,9 +174,10 @@ fn ink(palette: Palette<'_>, value: Option<&NamedValue>) -> Ink {
 pub(super) fn bar(
     scene: &mut Scene,
     palette: Palette<'_>,
-    tally: &Tally,
+    tally: &VoteTally,
     area: Rect,
-    (quorum, voters): (u32, usize),
+    quorum: u32,
+    voters: usize,
 ) {
     scene.rounded_rect(area, 1.0, Some(Ink::Line), None);
     let each = area.w / voters as f32;
@@ -214,7 +215,7 @@ pub(super) fn legend() -> Vec<Entry> {
     };
     let mut quorum = Scene::default();
     let mut lock = Scene::default();
-    let mut tally = Tally::default();
+    let mut tally = VoteTally::default();
     tally.votes = vec![(Some(first.clone()), (0..3).map(NodeId).collect())];
     frame(&mut quorum, Rect::from_center(middle, (64.0, 26.0)));
     bar(
@@ -222,7 +223,8 @@ pub(super) fn legend() -> Vec<Entry> {
         palette,
         &tally,
         Rect::from_center(middle, (52.0, 7.0)),
-        (3, 4),
+        3,
+        4,
     );
     padlock(&mut lock, middle, first.hue.0);
     vec![

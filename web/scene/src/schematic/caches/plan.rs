@@ -4,10 +4,10 @@
 //! to the origin, so no reader moves when one is added, and the rest of that way is drawn too short.
 
 use crate::geometry::{Point, Rect, at};
-use crate::run::present::Present;
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
+use quorumscope_engine::drawing::schematic::Caches;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Caches;
+use quorumscope_session::present::Present;
 
 pub(super) const ORIGIN: NodeId = NodeId(0);
 /// The least height of a row.

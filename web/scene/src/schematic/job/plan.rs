@@ -2,10 +2,10 @@
 
 use super::words;
 use crate::geometry::{Rect, at, rect};
-use crate::scene::schematic::chip::{HEIGHT, MIN_HEIGHT};
-use crate::scene::schematic::{at_most, column, row};
+use crate::schematic::chip::{HEIGHT, MIN_HEIGHT};
+use crate::schematic::{at_most, column, row};
+use quorumscope_engine::drawing::schematic::{Job, TaskAttempt};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::{Job, Task};
 
 /// Indices into [`Plan::columns`].
 pub(super) const STORE: usize = 0;
@@ -195,7 +195,7 @@ impl Plan {
     pub(super) fn tasks(&self, job: &Job) -> Vec<Place> {
         Vec::from_iter(job.tasks.iter().enumerate().map(|(index, task)| {
             let is_beside =
-                |other: &&Task| (other.node, other.is_reduce) == (task.node, task.is_reduce);
+                |other: &&TaskAttempt| (other.node, other.is_reduce) == (task.node, task.is_reduce);
             let (column, all) = if task.is_reduce {
                 (REDUCE, job.reduces)
             } else {

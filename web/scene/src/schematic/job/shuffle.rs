@@ -3,12 +3,12 @@
 use super::plan::Place;
 use super::words;
 use crate::geometry::{Point, Rect, at};
-use crate::scene::schematic::canvas::{Canvas, ink};
-use crate::scene::schematic::chip::Chip;
-use crate::scene::schematic::row;
-use crate::scene::{Scene, Seg};
-use quorumscope_engine::model::schematic::{Job, TaskState};
-use quorumscope_engine::model::shape::DOT;
+use crate::schematic::canvas::{Canvas, ink};
+use crate::schematic::chip::Chip;
+use crate::schematic::row;
+use crate::{Scene, Seg};
+use quorumscope_engine::drawing::schematic::{Job, TaskState};
+use quorumscope_engine::drawing::shape::DOT;
 
 /// With more paths, they are hairlines, and the words on them are dots.
 const MAX_BOLD: usize = 24;
@@ -55,7 +55,8 @@ fn exit(job: &Job, places: &[Place], task: usize, word: usize) -> Point {
 }
 
 /// The path of a word from the edge of a map task to that of a reduce task.
-fn path(job: &Job, places: &[Place], (map, reduce): (usize, usize), word: usize) -> Curve {
+fn path(job: &Job, places: &[Place], ends: (usize, usize), word: usize) -> Curve {
+    let (map, reduce) = ends;
     Curve(
         at(places[map].bounds.right(), exit(job, places, map, word).y),
         at(places[reduce].bounds.x, exit(job, places, reduce, word).y),

@@ -2,12 +2,12 @@
 
 use super::plan::{Grid, Place};
 use crate::geometry::{Rect, at, rect};
-use crate::scene::measure::{SMALL, abridged, width};
-use crate::scene::schematic::canvas::ink;
-use crate::scene::schematic::chip::{Chip, MIN_HEIGHT};
-use crate::scene::schematic::column;
-use crate::scene::{Ink, Scene};
-use quorumscope_engine::model::schematic::{Job, Task, TaskState};
+use crate::measure::{SMALL, abridged, width};
+use crate::schematic::canvas::ink;
+use crate::schematic::chip::{Chip, MIN_HEIGHT};
+use crate::schematic::column;
+use crate::{Ink, Scene};
+use quorumscope_engine::drawing::schematic::{Job, TaskAttempt, TaskState};
 
 /// The width of a chip with a word and its count, and the least of stripes beside a name.
 pub(super) const WIDTH: f32 = 56.0;
@@ -26,7 +26,7 @@ pub(super) fn grid(area: Rect, count: usize) -> Grid {
 }
 
 /// The places of a task's words, unless one has no room, and so all are stripes.
-pub(super) fn listed(job: &Job, task: &Task, place: Rect) -> Option<Grid> {
+pub(super) fn listed(job: &Job, task: &TaskAttempt, place: Rect) -> Option<Grid> {
     let grid = grid(place, task.counts.len());
     let has_room =
         |&(word, count): &(usize, u32)| label(job, word, Some(count), grid.chip(0).w).is_some();
@@ -34,7 +34,7 @@ pub(super) fn listed(job: &Job, task: &Task, place: Rect) -> Option<Grid> {
 }
 
 /// The rows that a task takes of this room.
-pub(super) fn rows(job: &Job, task: &Task, room: Rect) -> usize {
+pub(super) fn rows(job: &Job, task: &TaskAttempt, room: Rect) -> usize {
     listed(job, task, room).map_or(1, |grid| grid.rows)
 }
 
@@ -44,7 +44,7 @@ pub(super) fn label(job: &Job, word: usize, count: Option<u32>, w: f32) -> Optio
     let suffix = count.map_or(String::new(), |count| format!(" {count}"));
     let room = w - width(&suffix, SMALL, true) - PADDING;
     let whole = job.words[word];
-    let short = abridged(whole, (SMALL, true), room)?;
+    let short = abridged(whole, SMALL, true, room)?;
     (short == whole || w >= MIN_ABRIDGED).then(|| short + &suffix)
 }
 
@@ -94,7 +94,7 @@ fn spelled(job: &Job, text: &[usize], room: f32) -> Option<Vec<(String, f32)>> {
     let mut all = Vec::new();
     for word in words {
         let most = longest.min(spare) - PADDING - 1.0;
-        let form = abridged(word, (SMALL, true), most + 0.01)?;
+        let form = abridged(word, SMALL, true, most + 0.01)?;
         let own = needed(&form);
         spare -= own;
         all.push((form, own));
@@ -214,7 +214,7 @@ pub(super) fn draw_count(
 }
 
 /// Draws the words of a task. A reduce task also shows the counts that it adds, where they fit.
-pub(super) fn draw_task(scene: &mut Scene, job: &Job, task: &Task, place: Place) {
+pub(super) fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place: Place) {
     let is_done = task.state == TaskState::Done;
     let Some(grid) = place.words else {
         // A bare number would read as a count, and a name must leave room for the stripes.

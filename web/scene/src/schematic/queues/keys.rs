@@ -1,22 +1,22 @@
 //! The keys to the marks of a service. One that is unusual appears once the run has drawn it.
 
 use super::{barrier, results, strips};
-use crate::run::present::Present;
-use crate::scene::legend::Key;
-use crate::scene::schematic::canvas::{glyph, ink, kind_keys};
-use crate::scene::shapes::{colour, style};
-use quorumscope_engine::model::schematic::{Ending, Queues};
-use quorumscope_engine::model::shape::{DIAMOND, DOT};
-use quorumscope_engine::model::stage::Hue;
+use crate::legend::Key;
+use crate::schematic::canvas::{glyph, ink, kind_keys};
+use crate::shapes::{colour, style};
+use quorumscope_engine::drawing::schematic::{RequestEnding, ServiceQueues};
+use quorumscope_engine::drawing::shape::{DIAMOND, DOT};
+use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::{t, text};
+use quorumscope_session::present::Present;
 
-pub(super) fn of(service: &Queues, present: &Present) -> Vec<Key> {
+pub(super) fn of(service: &ServiceQueues, present: &Present) -> Vec<Key> {
     let message = |name, form, hue| {
         Key::new(name, &|scene, middle| {
-            glyph(scene, (form, ink(hue)), middle, 6.0);
+            glyph(scene, form, ink(hue), middle, 6.0);
         })
     };
-    let has_ended = |ending: Ending| {
+    let has_ended = |ending: RequestEnding| {
         let mut latest = service.clients.iter().flat_map(|client| &client.latest);
         latest.any(|(_, own)| *own == ending)
     };
@@ -43,7 +43,7 @@ pub(super) fn of(service: &Queues, present: &Present) -> Vec<Key> {
     if !has_strips && !service.avoided.is_empty() {
         keys.push(Key::new(t!("not used"), &barrier));
     }
-    if has_ended(Ending::Fallback) {
+    if has_ended(RequestEnding::Fallback) {
         keys.push(message(t!("fallback response"), DIAMOND, Hue::YELLOW));
     }
     // A request and its response keep their look from hop to hop.

@@ -2,9 +2,9 @@
 
 use super::plan::Plan;
 use crate::geometry::{Rect, rect};
-use crate::scene::schematic::at_most;
-use quorumscope_engine::model::schematic::Queues;
-use quorumscope_engine::model::stage::Arrangement;
+use crate::schematic::at_most;
+use quorumscope_engine::drawing::schematic::ServiceQueues;
+use quorumscope_engine::drawing::stage::Arrangement;
 use quorumscope_engine::t;
 
 /// The room of a frame above its machines, which holds its title, and at most on its other sides.
@@ -15,7 +15,7 @@ const MAX_ROW: f32 = 50.0;
 const MIN_WIDTH: f32 = 92.0;
 
 /// The area for the nodes that leaves room for the frames, if the service has a provider.
-pub(super) fn inner(service: &Queues, area: Rect) -> Option<Rect> {
+pub(super) fn inner(service: &ServiceQueues, area: Rect) -> Option<Rect> {
     let has_provider = service.machines.iter().any(|machine| machine.is_external);
     let size = (area.w - 1.5 * PADDING, area.h - TITLE - PADDING);
     let room = rect(area.x, area.y + TITLE, size.0, size.1);
@@ -26,7 +26,7 @@ pub(super) fn inner(service: &Queues, area: Rect) -> Option<Rect> {
 
 /// The frames with their titles.
 pub(super) fn frames(
-    service: &Queues,
+    service: &ServiceQueues,
     arrangement: &Arrangement,
     plan: &Plan,
 ) -> Option<[(Rect, String); 2]> {

@@ -1,10 +1,10 @@
 //! Sizes the tiers of a service: all measures follow the largest dot with which they fit.
 
 use crate::geometry::{Rect, at, rect};
-use crate::scene::queue::Queue;
-use crate::scene::schematic::{at_most, row};
-use quorumscope_engine::model::schematic::{Machine, Queues};
-use quorumscope_engine::model::stage::{Arrangement, Slot};
+use crate::queue::Queue;
+use crate::schematic::{at_most, row};
+use quorumscope_engine::drawing::schematic::{ServiceMachine, ServiceQueues};
+use quorumscope_engine::drawing::stage::{Arrangement, Slot};
 
 /// The distances between the places of a queue that are tried.
 const PITCHES: [f32; 9] = [28.0, 24.0, 21.0, 18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
@@ -42,7 +42,7 @@ pub(super) struct Part {
 }
 
 /// How many places of a machine's queue are drawn.
-pub(super) fn places(machine: &Machine) -> usize {
+pub(super) fn places(machine: &ServiceMachine) -> usize {
     usize::from(machine.has_queue)
         * machine
             .capacity
@@ -50,7 +50,11 @@ pub(super) fn places(machine: &Machine) -> usize {
 }
 
 impl Plan {
-    pub(super) fn of(service: &Queues, arrangement: &Arrangement, area: Rect) -> Option<Self> {
+    pub(super) fn of(
+        service: &ServiceQueues,
+        arrangement: &Arrangement,
+        area: Rect,
+    ) -> Option<Self> {
         let within = |area: Rect| {
             let share = area.w / arrangement.tiers.len() as f32;
             // Whole names come before large dots.
@@ -59,7 +63,7 @@ impl Plan {
                 .filter(|pitch| *pitch >= MIN_NAMED_PITCH);
             let named = named.map(|pitch| (pitch, share.max(NAMED_SHARE)));
             let mut tries = named.chain(PITCHES.map(|pitch| (pitch, share)));
-            tries.find_map(|measures| Self::with(measures, service, arrangement, area))
+            tries.find_map(|(pitch, naming)| Self::with(pitch, naming, service, arrangement, area))
         };
         match super::owners::inner(service, area).and_then(within) {
             Some(plan) => Some(Self {
@@ -77,8 +81,9 @@ impl Plan {
 
     /// The plan with a pitch, and with names as wide as on a stage of `naming` pixels for each tier.
     fn with(
-        (pitch, naming): (f32, f32),
-        service: &Queues,
+        pitch: f32,
+        naming: f32,
+        service: &ServiceQueues,
         arrangement: &Arrangement,
         area: Rect,
     ) -> Option<Self> {
@@ -121,7 +126,7 @@ impl Plan {
 
 impl Part {
     /// A machine in a row of this height, on a stage that has this width for each tier.
-    fn machine(machine: &Machine, pitch: f32, share: f32, height: f32) -> Self {
+    fn machine(machine: &ServiceMachine, pitch: f32, share: f32, height: f32) -> Self {
         let count = machine.cores.len();
         let core = pitch * 1.1;
         let places = places(machine);
@@ -152,7 +157,7 @@ impl Part {
         }
     }
 
-    fn clients(service: &Queues, slot: &Slot, share: f32, height: f32) -> Self {
+    fn clients(service: &ServiceQueues, slot: &Slot, share: f32, height: f32) -> Self {
         let pitch = (share / 11.0).clamp(9.5, 20.0);
         let results = (service.kept * slot.nodes.len()).clamp(2 * COLUMNS, MAX_RESULTS);
         let rows = results

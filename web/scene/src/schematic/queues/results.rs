@@ -2,23 +2,27 @@
 
 use super::plan::HEADER;
 use crate::geometry::{Point, Rect, rect};
-use crate::scene::schematic::canvas::{Canvas, Node};
-use crate::scene::schematic::{at_most, column, row};
-use crate::scene::{Ink, Scene, Seg};
+use crate::schematic::canvas::{Canvas, Node};
+use crate::schematic::{at_most, column, row};
+use crate::{Ink, Scene, Seg};
 use quorumscope_engine::base::sorted::few_ascending;
+use quorumscope_engine::drawing::schematic::{RequestEnding, ServiceQueues};
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::{Ending, Queues};
-use quorumscope_engine::model::stage::Text;
 
-pub(super) const ENDINGS: [Ending; 3] = [Ending::Served, Ending::Fallback, Ending::Failed];
+pub(super) const ENDINGS: [RequestEnding; 3] = [
+    RequestEnding::Served,
+    RequestEnding::Fallback,
+    RequestEnding::Failed,
+];
 
 /// The results of these clients that a grid shows, oldest first.
 pub(super) fn latest(
-    service: &Queues,
+    service: &ServiceQueues,
     clients: &[NodeId],
     columns: usize,
     rows: usize,
-) -> Vec<Ending> {
+) -> Vec<RequestEnding> {
     let own = || {
         clients
             .iter()
@@ -43,9 +47,10 @@ pub(super) fn latest(
 pub(super) fn draw(
     canvas: &mut Canvas<'_>,
     node: &Node<'_>,
-    service: &Queues,
-    (columns, rows): (usize, usize),
+    service: &ServiceQueues,
+    grid_size: (usize, usize),
 ) {
+    let (columns, rows) = grid_size;
     let endings = latest(service, node.ids, columns, rows);
     let pitch = (node.bounds.h - HEADER - 4.0) / rows.max(1) as f32;
     // The box grows with its results. It keeps a row for the first.
@@ -74,18 +79,18 @@ pub(super) fn draw(
 }
 
 /// Draws a tick for each response, a wave for each fallback, and a cross for each failure.
-pub(super) fn marks(scene: &mut Scene, all: &[(Point, Ending)], radius: f32) {
+pub(super) fn marks(scene: &mut Scene, all: &[(Point, RequestEnding)], radius: f32) {
     for (ending, ink) in ENDINGS.into_iter().zip([Ink::Good, Ink::Warn, Ink::Bad]) {
         let mut path = Vec::new();
         for (middle, _) in all.iter().filter(|(_, own)| *own == ending) {
             let to = |x: f32, y: f32| middle.offset(x * radius, y * radius);
             match ending {
-                Ending::Served => path.extend([
+                RequestEnding::Served => path.extend([
                     Seg::Move(to(-1.0, 0.1)),
                     Seg::Line(to(-0.3, 0.8)),
                     Seg::Line(to(1.0, -0.8)),
                 ]),
-                Ending::Fallback => path.extend([
+                RequestEnding::Fallback => path.extend([
                     Seg::Move(to(-1.1, 0.2)),
                     Seg::Quad(to(-0.5, -1.0), *middle),
                     Seg::Quad(to(0.5, 1.0), to(1.1, -0.2)),

@@ -4,18 +4,18 @@
 //! hides and what a late health check costs.
 
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
-use crate::scene::legend::{Entry, Key};
-use crate::scene::pen::Pen;
-use crate::scene::schematic::canvas::Canvas;
-use crate::scene::schematic::{at_most, row, sample};
-use crate::scene::{Align, Ink, Scene, Seg};
+use crate::legend::{Entry, Key};
+use crate::pen::Pen;
+use crate::schematic::canvas::Canvas;
+use crate::schematic::{at_most, row, sample};
+use crate::{Align, Ink, Scene, Seg};
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::drawing::schematic::Uptime;
+use quorumscope_engine::drawing::stage::{Slot, Text, Tone, duration};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Uptime;
-use quorumscope_engine::model::stage::{Slot, Text, Tone, duration};
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::{t, text};
+use quorumscope_session::present::Present;
 
 /// The line of the note above the strips, and that of the time axis below them.
 const MARGIN: f32 = 16.0;
@@ -171,7 +171,8 @@ fn beside(canvas: &mut Canvas<'_>, plan: &Plan, strip: Rect, pen: Pen, text: &Te
 }
 
 /// The part of a strip that a period covers.
-fn part(strip: Rect, until: Time, (from, to): Period) -> Rect {
+fn part(strip: Rect, until: Time, period: Period) -> Rect {
+    let (from, to) = period;
     let x = |time: Time| strip.w * (time.0 as f32 / until.0.max(1) as f32).min(1.0);
     Rect {
         x: strip.x + x(from),

@@ -1,12 +1,13 @@
 //! Tests that all systems draw a fault with the same marks, and that no card has an idle row.
 
-use crate::run::present::{Actor, Present};
-use crate::run::session::Session;
-use crate::scene::stage::legibility::{STAGES, render, seek};
-use crate::scene::{Ink, Mark, Scene, Seg};
+use crate::stage::legibility::{STAGES, render};
+use crate::{Ink, Mark, Scene, Seg};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::stage::{Row, Text};
+use quorumscope_engine::drawing::stage::{Row, Text};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::present::{Actor, Present};
+use quorumscope_session::session::Session;
+use quorumscope_session::testing::seek;
 use quorumscope_systems as systems;
 
 /// Returns the first instant of each system's default scenario.

@@ -1,19 +1,21 @@
 //! During a change of view, the table shows what the run holds, and is legible at every size.
 
-use crate::run::board::ActiveNodes;
-use crate::run::exercise::Concealment;
-use crate::run::present::Present;
-use crate::run::session::Session;
-use crate::run::staging::Staging;
-use crate::scene::Scene;
-use crate::scene::node_panel::view_change_picture;
-use crate::scene::stage::legibility::{render, seek, text_problems, texts};
+use crate::Scene;
+use crate::node_panel::view_change_picture;
+use crate::stage::legibility::render;
+use crate::testing::{text_problems, texts};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::Source;
+use quorumscope_engine::declarations::account::PointSource;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::account::{self, Focus};
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
+use quorumscope_session::staging::Staging;
+use quorumscope_session::testing::seek;
 use quorumscope_systems::attack::with_servers;
 use quorumscope_systems::presets;
 
@@ -32,7 +34,7 @@ fn table(scenario: &Scenario) -> Session {
 /// The instants of a run's written steps, with that of the point last.
 fn steps(scenario: &Scenario) -> Vec<Time> {
     let told = finish(account::of(scenario, Focus::default()));
-    assert_eq!(told.source, Source::System);
+    assert_eq!(told.source, PointSource::System);
     let steps = told.lead.iter().chain([&told.point]);
     Vec::from_iter(steps.map(|step| step.clearest.unwrap_or(step.at)))
 }
