@@ -1,15 +1,15 @@
 //! The state of a run at one instant, and a read-only handle to the run.
 
-use crate::run::board::Board;
-use crate::run::marks::stride;
+use crate::board::Board;
+use crate::marks::stride;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Kind, NodeDetails, NodeId, NodeSummary, Votes};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::Impairment;
+use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_engine::trace::stats::Stats;
@@ -29,10 +29,10 @@ const LARGE_CLUSTER: usize = 24;
 const MAX_FLIGHTS: usize = 12_000;
 
 /// The stage draws about this many of them at most.
-pub(crate) const MAX_DRAWN: usize = 400;
+pub const MAX_DRAWN: usize = 400;
 
 /// Whether a message is in a sample of one in `stride`, a power of two. It stays so during its flight.
-pub(crate) fn is_drawn(transit: &Transit, stride: usize) -> bool {
+pub fn is_drawn(transit: &Transit, stride: usize) -> bool {
     mix(transit.message.0 << 16 | u64::from(transit.to.0)) & (stride as u64 - 1) == 0
 }
 
@@ -76,7 +76,7 @@ impl Actor {
 impl Actor {
     /// The name, the length and the capacity of its receive buffer and its router's queue, where they
     /// are bounded.
-    pub(crate) fn buffers(&self) -> impl Iterator<Item = (&'static str, (u64, u64))> + use<> {
+    pub fn buffers(&self) -> impl Iterator<Item = (&'static str, (u64, u64))> + use<> {
         let buffer = self.status.arriving.map(|queue| (t!("buffer"), queue));
         buffer
             .into_iter()
@@ -181,7 +181,8 @@ impl Present {
         if !actor.summary.leads || actor.status.honest || self.spec.quorums.is_none() {
             return actor.summary.leads;
         }
-        let is_correct = |other: &&Actor| !other.client && Condition::runs_program(&other.status);
+        let is_correct =
+            |other: &&Actor| !other.client && NodeCondition::runs_program(&other.status);
         let mut correct = self.actors.iter().filter(is_correct).peekable();
         correct.peek().is_none() || correct.any(|other| other.summary.leader == Some(actor.id))
     }
@@ -199,13 +200,13 @@ impl Present {
 
     /// How many of [`Self::flights`] each message on the observer's stage stands for.
     #[must_use]
-    pub(crate) fn drawing_stride(&self) -> usize {
+    pub fn drawing_stride(&self) -> usize {
         stride(self.flights.len(), MAX_DRAWN)
     }
 
     /// Whether too many messages are in flight to follow what happens to each.
     #[must_use]
-    pub(crate) fn is_dense(&self) -> bool {
+    pub fn is_dense(&self) -> bool {
         let nodes = self.actors.len();
         let flights = self.flights.len();
         flights > DENSE_THRESHOLD || nodes > LARGE_CLUSTER && flights > 2 * nodes
@@ -247,7 +248,7 @@ impl Present {
     ///
     /// If many nodes lag by one slot, they are merely about to execute it.
     #[must_use]
-    pub(crate) fn stragglers(&self) -> Vec<(NodeId, u64)> {
+    pub fn stragglers(&self) -> Vec<(NodeId, u64)> {
         let lags = self.lags();
         let behind = lags.iter().filter(|lag| **lag > 0).count();
         let min_lag = if behind * 10 <= lags.len() { 1 } else { 2 };
@@ -270,7 +271,7 @@ impl Present {
 
     /// The number of requests issued and of responses accepted.
     #[must_use]
-    pub(crate) fn request_and_response_counts(&self) -> (u64, u64) {
+    pub fn request_and_response_counts(&self) -> (u64, u64) {
         let clients = self.actors.iter().filter(|actor| actor.client);
         let clients = clients.take(self.membership.clients().into());
         clients.fold((0, 0), |(requests, responses), actor| {

@@ -6,12 +6,12 @@
 //! but steps are chosen after the instant is built, so the rings of the requests whose messages are
 //! in flight are kept ready too.
 
-use crate::run::conflict::Conflict;
-use crate::run::present::Present;
-use crate::run::spotlight::Spotlight;
+use crate::conflict::Conflict;
+use crate::present::Present;
+use crate::spotlight::Spotlight;
 use quorumscope_engine::declarations::overview::Phase;
+use quorumscope_engine::drawing::stage::{InputSource, RingInput, Rings, Visuals};
 use quorumscope_engine::model::protocol::About;
-use quorumscope_engine::model::stage::{Input, InputSource, Rings, Visuals};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 
@@ -37,13 +37,13 @@ impl AllRings {
     }
 
     /// Returns whether the servers have a heading. Their notes are then short, and have no cells.
-    pub(crate) fn has_headings(&self) -> bool {
+    pub fn has_headings(&self) -> bool {
         let first = self.nodes.first();
         first.is_some_and(|rings| !rings.heading.is_empty())
     }
 
     /// Returns the greatest number of rings around one node whose slots show their own values.
-    pub(crate) fn rings_of_inputs(&self) -> usize {
+    pub fn rings_of_inputs(&self) -> usize {
         let count = |rings: &Rings| {
             let rounds = rings.rounds.iter();
             rounds.filter(|ring| !ring.inputs.is_empty()).count()
@@ -90,7 +90,7 @@ impl AllRings {
     }
 
     /// Returns the rings of each node for the request that a sentence is about.
-    pub(crate) fn about(&self, sentence: Option<&Spotlight>, present: &Present) -> &[Rings] {
+    pub fn about(&self, sentence: Option<&Spotlight>, present: &Present) -> &[Rings] {
         let named = sentence.map_or(&[][..], |sentence| &sentence.messages);
         let transits = present.flights.iter().map(|flight| &flight.transit);
         let oldest = transits
@@ -102,7 +102,7 @@ impl AllRings {
     }
 
     /// Removes what no node can know, for an exercise.
-    pub(super) fn conceal(&mut self) {
+    pub fn conceal(&mut self) {
         let others = self.by_slot.iter_mut().flat_map(|(_, rings)| rings);
         for rings in self.nodes.iter_mut().chain(others) {
             rings.note.conceal();
@@ -114,7 +114,7 @@ impl AllRings {
 
     /// Returns how many phases of the run's first request have closed a ring at some node. The
     /// first client's ring of replies counts as the last phase.
-    pub(crate) fn closed_for_first_request(&self, servers: usize) -> usize {
+    pub fn closed_for_first_request(&self, servers: usize) -> usize {
         let closed = |rings: &Rings| {
             let closed = rings.rounds.iter().filter(|ring| ring.is_closed);
             if rings.slot == 1 { closed.count() } else { 0 }
@@ -147,7 +147,7 @@ pub fn describe(rings: &Rings) -> Vec<String> {
     parts
 }
 
-fn describe_input(input: &Input) -> Option<String> {
+fn describe_input(input: &RingInput) -> Option<String> {
     let mut value = input.letter.to_string();
     if input.count > 1 {
         value = format!("{} × {value}", input.count);

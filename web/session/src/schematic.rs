@@ -1,7 +1,12 @@
 //! The data of a system's schematic at one instant.
+//!
+//! The type of the data is erased, and each kind is built through a hook, so that the code of a kind
+//! is downloaded only with the systems that have it.
 
 use crate::hooks;
-use crate::run::present::Present;
+use crate::present::Present;
+use quorumscope_engine::drawing::schematic::Schematic;
+use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::world::World;
 use std::any::Any;
 use std::rc::Rc;
@@ -9,26 +14,72 @@ use std::rc::Rc;
 /// What the places of a schematic's nodes depend on, besides their arrangement.
 pub type Sizes = [usize; 3];
 
-/// A schematic of any kind.
-#[derive(Clone, Debug)]
-pub struct Subject {
-    /// While these stay the same, no node moves.
-    pub sizes: Sizes,
-    /// Only the code that draws it knows its type.
-    pub(crate) data: Rc<dyn Any>,
+/// Reads the data of one kind of schematic from a run, if that kind suits the run.
+pub type Builder = fn(&dyn World, &Present) -> Option<Rc<dyn Any>>;
+
+macro_rules! builder {
+    ($name:ident) => {
+        |world, present| match suitable(world)? {
+            Schematic::$name(build) => Some(Rc::new(build(world, &present.flights)?)),
+            _ => None,
+        }
+    };
 }
 
-impl Subject {
-    /// That of `present`, if its system has one that suits the run.
-    pub(super) fn of(world: &dyn World, present: &Present) -> Option<Self> {
-        let kind = hooks::schematic(present.spec.schematic?)?;
-        (kind.build)(world, present)
+/// The number of kinds of schematic.
+pub const KINDS: usize = 5;
+
+/// The builder of each kind, in the order of [`index`]. Read it only in a constant, since any other
+/// use links all kinds into the caller's part.
+pub const BUILDERS: [Builder; KINDS] = [
+    builder!(Queues),
+    builder!(Caches),
+    builder!(Job),
+    builder!(Quorums),
+    builder!(Arrows),
+];
+
+/// The position of a kind in the tables that have an entry for each.
+#[must_use]
+pub const fn index(declared: Schematic) -> usize {
+    match declared {
+        Schematic::Queues(_) => 0,
+        Schematic::Caches(_) => 1,
+        Schematic::Job(_) => 2,
+        Schematic::Quorums(_) => 3,
+        _ => 4,
     }
 }
 
-/// The cards of a board hold the rest of what it shows.
+/// A system's schematic. Only that of caches shows regions, so the others yield to the world map.
+fn suitable(world: &dyn World) -> Option<Schematic> {
+    let scenario = world.scenario();
+    let has_regions = matches!(scenario.latency, Latency::Regions(_));
+    (scenario.spec.schematic)
+        .filter(|declared| !has_regions || matches!(declared, Schematic::Caches(_)))
+}
+
+/// A schematic of any kind.
+#[derive(Clone, Debug)]
+pub struct Subject {
+    /// The [`index`] of its kind.
+    pub kind: usize,
+    /// The data, whose type only the code that draws it knows.
+    pub data: Rc<dyn Any>,
+}
+
+impl Subject {
+    /// The schematic of `present`, if its system has one that suits the run.
+    pub(super) fn of(world: &dyn World, present: &Present) -> Option<Self> {
+        let kind = index(present.spec.schematic?);
+        let data = hooks::schematic_builder(kind)?(world, present)?;
+        Some(Self { kind, data })
+    }
+}
+
+/// Only the kinds are compared, since the cards of a board hold the rest of what it shows.
 impl PartialEq for Subject {
     fn eq(&self, other: &Self) -> bool {
-        self.sizes == other.sizes
+        self.kind == other.kind
     }
 }

@@ -4,33 +4,33 @@
 //! with the old one. The old run is kept as a branch: undo restores it, and it can be overlaid on
 //! the current run as the "ghost" run.
 
-pub(crate) mod background;
+pub mod background;
 mod branch;
-pub(crate) mod hops;
-pub(crate) mod point;
+pub mod hops;
+pub mod point;
 mod present;
-pub(crate) mod sending;
+pub mod sending;
 mod steps;
-pub(crate) mod trial;
+pub mod trial;
 mod undo;
 
-use crate::run::exercise::Concealment;
-use crate::run::focus::Focus;
-use crate::run::marks::ViolationMark;
-use crate::run::memory;
-use crate::run::message_details::MessageDetails;
-use crate::run::present::{Actor, Flash, FlashKind, Present, RunReader};
-use crate::run::staging::Staging;
-use crate::ui::{StepDirection, StepUnit};
+use crate::exercise::Concealment;
+use crate::focus::Focus;
+use crate::marks::ViolationMark;
+use crate::memory;
+use crate::message_details::MessageDetails;
+use crate::present::{Actor, Flash, FlashKind, Present, RunReader};
+use crate::staging::Staging;
+use crate::step::{StepDirection, StepUnit};
 use branch::{Branch, SeekTarget};
 use quorumscope_engine::analysis::budget::Budget;
 use quorumscope_engine::analysis::forecast::{Forecast, forecast};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Callouts;
+use quorumscope_engine::drawing::stage::Arrangement;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Arrangement;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{EventId, EventKind, Transit};
 use quorumscope_engine::world::{InFlight, World, open};
@@ -70,11 +70,11 @@ pub struct Session {
 
 /// The change that has led to the current run.
 #[derive(Clone, Copy)]
-pub(crate) struct LastChange {
+pub struct LastChange {
     /// How many changes there were, with this one.
-    pub(crate) depth: usize,
+    pub depth: usize,
     /// Whether it opened another run, and did not edit the previous one.
-    pub(crate) is_unrelated: bool,
+    pub is_unrelated: bool,
 }
 
 /// An unfinished seek or step.
@@ -117,25 +117,25 @@ impl Session {
     }
 
     /// Chooses the violation that its snapshots mark.
-    pub(crate) fn set_callouts(&mut self, callouts: Callouts) {
+    pub fn set_callouts(&mut self, callouts: Callouts) {
         self.version += u64::from(self.callouts != callouts);
         self.callouts = callouts;
     }
 
     /// Chooses how its snapshots are drawn.
-    pub(crate) fn set_staging(&mut self, staging: Staging) {
+    pub fn set_staging(&mut self, staging: Staging) {
         self.staging = staging;
         self.version += 1;
     }
 
     /// Takes the kind of drawing of another run.
-    pub(crate) fn stage_like(&mut self, other: &Self) {
+    pub fn stage_like(&mut self, other: &Self) {
         if self.staging != other.staging {
             self.set_staging(other.staging.clone());
         }
     }
 
-    pub(crate) const fn concealment(&self) -> Concealment {
+    pub const fn concealment(&self) -> Concealment {
         self.concealment
     }
 
@@ -168,19 +168,19 @@ impl Session {
     }
 
     /// Shows or hides the overlay of the run that the last edit replaced.
-    pub(crate) fn show_ghost(&mut self, shown: bool) {
+    pub fn show_ghost(&mut self, shown: bool) {
         self.shows_ghost = shown;
         self.version += 1;
     }
 
     /// The run that the last edit replaced, if it is overlaid on the current run.
-    pub(crate) fn shown_ghost(&self) -> Option<RunReader> {
+    pub fn shown_ghost(&self) -> Option<RunReader> {
         self.ghost().filter(|_| self.shows_ghost)
     }
 
     /// Until when both this branch and the previous one have been simulated.
     #[must_use]
-    pub(crate) fn common_horizon(&self) -> Time {
+    pub fn common_horizon(&self) -> Time {
         self.other_branch().map_or(Time::ZERO, |previous| {
             previous
                 .simulated_until()
@@ -190,7 +190,7 @@ impl Session {
 
     /// When this branch and the previous one diverge.
     #[must_use]
-    pub(crate) fn diverged_at(&self) -> Time {
+    pub fn diverged_at(&self) -> Time {
         let Some(previous) = self.other_branch() else {
             return Time::ZERO;
         };
@@ -211,11 +211,11 @@ impl Session {
 
     /// Whether undo and redo are available.
     #[must_use]
-    pub(crate) fn can_undo_redo(&self) -> (bool, bool) {
+    pub fn can_undo_redo(&self) -> (bool, bool) {
         (!self.undo.is_empty(), !self.redo.is_empty())
     }
 
-    pub(crate) const fn last_change(&self) -> LastChange {
+    pub const fn last_change(&self) -> LastChange {
         LastChange {
             depth: self.depth,
             is_unrelated: self.branch.unrelated,
@@ -223,7 +223,7 @@ impl Session {
     }
 
     /// Frees what a replay can recompute, while another session is on the stage.
-    pub(crate) fn shrink(&mut self) {
+    pub fn shrink(&mut self) {
         if self.branch.bytes() > MAX_GHOST_BYTES {
             let now = self.destination();
             let unrelated = self.branch.unrelated;
@@ -253,7 +253,7 @@ impl Session {
     }
 
     /// The instant that a seek is on its way to, or else the present one.
-    pub(crate) fn destination(&self) -> Time {
+    pub fn destination(&self) -> Time {
         match self.pending_move {
             Some(PendingMove::Seek(SeekTarget::Time(at) | SeekTarget::Within(at, _))) => at,
             _ => self.now(),
@@ -261,14 +261,14 @@ impl Session {
     }
 
     /// Lets the clock run until an instant even after the last event, so that a note there is reached.
-    pub(crate) fn set_min_end(&mut self, until: Time) {
+    pub fn set_min_end(&mut self, until: Time) {
         self.version += u64::from(self.min_end != until);
         self.min_end = until;
     }
 
     /// The earliest time at which the run may end.
     #[must_use]
-    pub(crate) const fn min_end(&self) -> Time {
+    pub const fn min_end(&self) -> Time {
         self.min_end
     }
 
@@ -280,7 +280,7 @@ impl Session {
 
     /// Whether any message is in flight and not held indefinitely.
     #[must_use]
-    pub(crate) fn has_moving_messages(&self) -> bool {
+    pub fn has_moving_messages(&self) -> bool {
         let mut has_moving_messages = false;
         let world = self.branch.world.borrow();
         world.in_flight(&mut |flight| has_moving_messages |= flight.arrives_at < Time::NEVER);
@@ -294,7 +294,7 @@ impl Session {
     }
 
     /// Whether the run has been simulated to its end.
-    pub(crate) const fn is_end_known(&self) -> bool {
+    pub const fn is_end_known(&self) -> bool {
         self.branch.complete
     }
 
@@ -312,7 +312,7 @@ impl Session {
 
     /// Whether the run stopped at the memory limit.
     #[must_use]
-    pub(crate) fn is_out_of_memory(&self) -> bool {
+    pub fn is_out_of_memory(&self) -> bool {
         self.branch.out_of_memory
     }
 
@@ -350,12 +350,12 @@ impl Session {
     }
 
     /// Whether [`Self::precompute`] ran out of time, and should be called again.
-    pub(crate) const fn is_precomputing(&self) -> bool {
+    pub const fn is_precomputing(&self) -> bool {
         self.branch.is_looking_ahead()
     }
 
     /// The violations that the checkers report at the run's end, once that is known.
-    pub(crate) fn final_violations(&self) -> &[ViolationMark] {
+    pub fn final_violations(&self) -> &[ViolationMark] {
         &self.branch.final_violations
     }
 
@@ -371,7 +371,7 @@ impl Session {
     }
 
     /// Drops the event log and the undo history, to free memory.
-    pub(crate) fn free_memory(&mut self) {
+    pub fn free_memory(&mut self) {
         self.version += 1;
         self.undo.clear();
         self.redo.clear();
@@ -380,7 +380,7 @@ impl Session {
 
     /// Whether no more memory can be freed.
     #[must_use]
-    pub(crate) fn is_low_memory(&self) -> bool {
+    pub fn is_low_memory(&self) -> bool {
         self.branch.low_memory
     }
 
@@ -404,7 +404,7 @@ impl Session {
     }
 
     /// The number of events so far, if the present instant has more.
-    pub(crate) fn position_within(&self) -> Option<u64> {
+    pub fn position_within(&self) -> Option<u64> {
         if let Some(PendingMove::Seek(SeekTarget::Within(_, events))) = self.pending_move {
             return Some(events);
         }
@@ -413,7 +413,7 @@ impl Session {
     }
 
     /// Goes to such a position. The instant decides, since another version may count other events.
-    pub(crate) fn seek_within(&mut self, at: Time, events: u64) {
+    pub fn seek_within(&mut self, at: Time, events: u64) {
         match at.0.checked_sub(1) {
             Some(before) => self.branch.restore_near_time(Time(before)),
             None => self.branch.restore_near_event(0),
@@ -422,7 +422,7 @@ impl Session {
     }
 
     /// Goes to an instant, or to a [position within](Self::position_within) it.
-    pub(crate) fn seek_to(&mut self, at: Time, within: Option<u64>) {
+    pub fn seek_to(&mut self, at: Time, within: Option<u64>) {
         match within {
             Some(events) => self.seek_within(at, events),
             None => self.seek(at),
@@ -441,7 +441,7 @@ impl Session {
     }
 
     /// Advances to the next instant at which `find` finds something, and returns that.
-    pub(crate) fn advance_until<T>(&mut self, find: impl Fn(&dyn World) -> Option<T>) -> Option<T> {
+    pub fn advance_until<T>(&mut self, find: impl Fn(&dyn World) -> Option<T>) -> Option<T> {
         const MAX_INSTANTS: usize = 20_000;
         for _ in 0..MAX_INSTANTS {
             if let Some(found) = self.reader().with_world(&find) {
@@ -475,7 +475,7 @@ impl Session {
     }
 
     /// Marks the run as unrelated to the previous one, so that they are not compared.
-    pub(crate) fn mark_unrelated(&mut self) {
+    pub fn mark_unrelated(&mut self) {
         self.branch.unrelated = true;
     }
 
@@ -489,7 +489,7 @@ impl Session {
     /// Replaces the last change's scenario, so that both edits are one undo step.
     ///
     /// The undo step is dropped if the edits cancel out.
-    pub(crate) fn amend(&mut self, scenario: &Scenario) {
+    pub fn amend(&mut self, scenario: &Scenario) {
         self.version += 1;
         self.pending_move = None;
         self.target = Time::ZERO;
@@ -503,7 +503,7 @@ impl Session {
     }
 
     /// Makes the last two changes one undo step.
-    pub(crate) fn join_changes(&mut self) {
+    pub fn join_changes(&mut self) {
         if self.undo.len() > 1
             && let Some(between) = self.undo.pop()
         {
@@ -537,7 +537,7 @@ impl Session {
 
     /// Switches to a validated scenario at an instant, as one undoable change. If it only adds later
     /// actions, the past is not replayed.
-    pub(crate) fn continue_with(&mut self, scenario: &Scenario, at: Time) {
+    pub fn continue_with(&mut self, scenario: &Scenario, at: Time) {
         let current = self.scenario();
         let added = scenario.script.strip_prefix(current.script.as_slice());
         // A fork keeps the time limit of its parent.
@@ -551,7 +551,7 @@ impl Session {
 }
 
 /// Where the stage puts the nodes of a run.
-pub(crate) fn arrangement(run: &Scenario) -> Arrangement {
+pub fn arrangement(run: &Scenario) -> Arrangement {
     open(run).visuals().arrangement()
 }
 

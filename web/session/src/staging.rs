@@ -2,7 +2,7 @@
 
 use super::board::Board;
 use super::card_sizes::Partner;
-use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::primitives::membership::Membership;
 use std::rc::Rc;
 
 /// The kind of drawing of a run.
@@ -29,8 +29,8 @@ impl Staging {
 /// The start of the run at the top of a slider's range.
 #[derive(Debug, PartialEq)]
 pub struct Largest {
-    pub(crate) membership: Membership,
-    pub(crate) board: Board,
+    pub membership: Membership,
+    pub board: Board,
     /// The room that its cards ask for.
-    pub(crate) partner: Rc<Partner>,
+    pub partner: Rc<Partner>,
 }

@@ -2,7 +2,7 @@
 //!
 //! A feature installs its builder, which so stays out of the first download.
 
-pub(crate) mod handover;
+pub mod handover;
 mod index;
 mod table;
 
@@ -12,33 +12,34 @@ use super::present::Present;
 use index::{Key, MAX_OPEN, Slot};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::overview::{Subject, VoteCount, Voting};
+use quorumscope_engine::declarations::overview::{VoteCount, VoteSubject, Voting};
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::model::protocol::{Label, NodeId};
-use quorumscope_engine::model::stage::{Hue, Text};
+use quorumscope_engine::registry;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use quorumscope_explain::phases::Phases;
 use quorumscope_explain::votes::named;
-use quorumscope_systems as systems;
 use std::rc::Rc;
 
 /// The votes for one value.
 #[derive(Debug)]
-pub(crate) struct Row {
-    pub(crate) name: String,
+pub struct Row {
+    pub name: String,
     /// Its colour, unless values conflict.
-    pub(crate) hue: Hue,
-    pub(crate) votes: usize,
+    pub hue: Hue,
+    pub votes: usize,
     /// How many of them the viewer knows to be traitors'.
-    pub(crate) traitors: usize,
+    pub traitors: usize,
     /// Who has cast them, in ascending order.
-    pub(crate) voters: Vec<NodeId>,
+    pub voters: Vec<NodeId>,
 }
 
 impl Row {
     fn of(
-        (name, hue): (String, Hue),
+        name: String,
+        hue: Hue,
         mut voters: Vec<NodeId>,
         is_traitor: impl Fn(&&NodeId) -> bool,
     ) -> Self {
@@ -53,7 +54,7 @@ impl Row {
     }
 
     /// Its count against the quorum.
-    pub(crate) fn against(&self, quorum: usize) -> String {
+    pub fn against(&self, quorum: usize) -> String {
         let count = self.votes;
         if count <= quorum {
             t!("{some} of {all}", some = count, all = quorum)
@@ -63,7 +64,7 @@ impl Row {
     }
 
     /// Its count in words.
-    pub(crate) fn text(&self, tally: &Tally) -> Text {
+    pub fn text(&self, tally: &Tally) -> Text {
         let count = self.votes;
         let traitors = self.traitors;
         let correct = self.votes - self.traitors;
@@ -85,17 +86,17 @@ impl Row {
 /// The tally of one instant.
 #[derive(Debug)]
 pub struct Tally {
-    pub(crate) voting: &'static Voting,
-    pub(crate) title: Text,
+    pub voting: &'static Voting,
+    pub title: Text,
     /// Which vote a table shows, such as `number 1 in view 0`. It stays on one while others follow.
-    pub(crate) slot: Option<String>,
-    pub(crate) rows: Vec<Row>,
-    pub(crate) voters: Vec<NodeId>,
-    pub(crate) quorum: usize,
+    pub slot: Option<String>,
+    pub rows: Vec<Row>,
+    pub voters: Vec<NodeId>,
+    pub quorum: usize,
     /// During a change of view, the rows that take the place of the others where they fit.
-    pub(crate) handover: Option<handover::Rows>,
+    pub handover: Option<handover::Rows>,
     /// What it shows, for screen readers.
-    pub(crate) description: String,
+    pub description: String,
 }
 
 impl PartialEq for Tally {
@@ -115,7 +116,7 @@ impl Present {
     }
 
     /// The tally. A single node's view has none, because no node sees all votes that are cast.
-    pub(crate) fn tally(&self) -> Option<&Tally> {
+    pub fn tally(&self) -> Option<&Tally> {
         self.board.tally.as_deref()
     }
 }
@@ -125,7 +126,8 @@ pub(crate) fn build(
     present: &Present,
     conflict: Option<&Conflict>,
 ) -> Option<Rc<Tally>> {
-    let votings = Some(systems::votings(present.spec.name)).filter(|it| !it.is_empty())?;
+    let votings =
+        Some(registry::system(present.spec.name).votings()).filter(|it| !it.is_empty())?;
     let is_table = present.board.is_vote_table();
     let mut handover = None;
     let (key, mut count) = index::read(world, votings, |phases, slots| {
@@ -163,20 +165,21 @@ pub(crate) fn build(
                 .unwrap_or_default(),
         )
     });
-    let (step, slot) = key.unwrap_or_default();
+    let (step, (round, slot)) = key.unwrap_or_default();
     let voting = &votings[step];
     let (voters, quorum) = electorate(world, voting, &mut count)?;
     // An exercise has removed the faults from `present`.
     let is_traitor = |it: &&NodeId| !present.actors[it.index()].status.honest;
-    let rows = values(world, present, (voting, slot), count).into_iter();
-    let mut rows = Vec::from_iter(rows.map(|(value, voters)| Row::of(value, voters, is_traitor)));
+    let rows = values(world, present, voting, round, slot, count).into_iter();
+    let mut rows =
+        Vec::from_iter(rows.map(|((name, hue), voters)| Row::of(name, hue, voters, is_traitor)));
     if let Some(conflict) = conflict {
         add_loser(conflict, &mut rows);
     }
     let mut tally = Tally {
         voting,
         title: title(present, voting),
-        slot: slot_name(present, voting, slot).filter(|_| is_table),
+        slot: slot_name(present, voting, round, slot).filter(|_| is_table),
         rows,
         voters,
         quorum,
@@ -250,7 +253,7 @@ fn electorate(
 /// The label of the line. Where kinds of message are the values, it need not be the system's quorum.
 fn threshold(voting: &Voting, quorum: usize, n: usize) -> String {
     match voting.subject {
-        Subject::Kind(..) => t!("needs {quorum} of {n}", quorum, n),
+        VoteSubject::Kind(..) => t!("needs {quorum} of {n}", quorum, n),
         _ => t!("quorum {quorum} of {n}", quorum, n),
     }
 }
@@ -290,17 +293,19 @@ fn count(world: &dyn World, voting: &Voting, key: Key, slots: &[Slot]) -> VoteCo
 fn values(
     world: &dyn World,
     present: &Present,
-    (voting, (view, sequence)): (&Voting, (u32, u64)),
+    voting: &Voting,
+    view: u32,
+    sequence: u64,
     mut count: VoteCount,
 ) -> Vec<((String, Hue), Vec<NodeId>)> {
-    if let Subject::Value = voting.subject {
+    if let VoteSubject::Value = voting.subject {
         return Vec::from_iter(named(world, count).into_iter().map(|it| {
             let hue = request_at(&it.name, present).map_or(Hue::SLATE, |it| it.1);
             ((it.name, hue), it.voters)
         }));
     }
     let look = |digest: u64| match voting.subject {
-        Subject::Named(_, name) => name(
+        VoteSubject::Named(_, name) => name(
             world,
             Label {
                 view,
@@ -308,7 +313,7 @@ fn values(
                 digest,
             },
         ),
-        Subject::Kind(_, names) => {
+        VoteSubject::Kind(_, names) => {
             let kind = present
                 .spec
                 .mask_of(&[voting.votes[digest as usize]])
@@ -318,15 +323,15 @@ fn values(
                 present.spec.kind_hue(kind as u8),
             )
         }
-        Subject::Value | Subject::View => (t!("view {view}", view), Hue::SLATE),
+        VoteSubject::Value | VoteSubject::View => (t!("view {view}", view), Hue::SLATE),
     };
     insertion_sort_by_key(&mut count.0, |it| it.0);
     Vec::from_iter(count.0.into_iter().map(|it| (look(it.0), it.1)))
 }
 
 /// The position in the log that the votes are about, in the system's words, if they have one.
-fn slot_name(present: &Present, voting: &Voting, (round, slot): (u32, u64)) -> Option<String> {
-    let has_position = matches!(voting.subject, Subject::Value) && slot > 0;
+fn slot_name(present: &Present, voting: &Voting, round: u32, slot: u64) -> Option<String> {
+    let has_position = matches!(voting.subject, VoteSubject::Value) && slot > 0;
     let fields = Fields::new(&present.membership)
         .number("slot", slot)
         .number("round", round);
@@ -337,7 +342,7 @@ fn title(present: &Present, voting: &Voting) -> Text {
     const VOTES: &str = text!("Votes");
     let name = voting.votes[0];
     let (key, is_noun) = match voting.subject {
-        Subject::Kind(title, _) | Subject::Named(title, _) => (title, true),
+        VoteSubject::Kind(title, _) | VoteSubject::Named(title, _) => (title, true),
         // Not a system: a kind of message.
         _ if name == "vote" => (VOTES, true),
         _ => {
@@ -351,7 +356,7 @@ fn title(present: &Present, voting: &Voting) -> Text {
         t!("{kind} votes cast", kind)
     } else if key == VOTES {
         t!("Votes cast").into()
-    } else if matches!(voting.subject, Subject::Value) {
+    } else if matches!(voting.subject, VoteSubject::Value) {
         t!("{kind}s cast", kind)
     } else {
         t!("{kind} so far", kind)

@@ -1,69 +1,60 @@
-//! Lazy loading of systems. Each has two parts (wasm chunks): `raft` is the protocol with its
-//! `Spec`, and `whole_raft` adds its presets, metrics and
-//! [deferred declarations](systems::deferred). Only start-up loads the first part alone, so the player
-//! never meets a system without the second.
+//! Downloads systems. Each has two parts (wasm chunks): `raft` is the protocol with its `Spec`, and
+//! `whole_raft` completes it with the fields that only viewers need (see [`Part`]). Only start-up
+//! loads a first part alone, so the player never meets a system whose declarations are missing.
 //!
-//! The default system's protocol code is in the main chunk, so it is always loaded. The auditor,
-//! with the statements and offences of all systems, is one more part.
+//! The default system's protocol is in the main chunk, so it can always run. The auditor, with the
+//! statements and offences of all systems, is one more part.
 
 use crate::browser::tasks::TaskGuard;
 use crate::browser::{language, sandbox};
 use quorumscope_course::lesson::Step;
-use quorumscope_engine::model::illustration::NodePanel;
-use quorumscope_engine::model::schematic::Schematic;
-use quorumscope_model::scene::schematic::Kind;
-use quorumscope_systems::{self as systems, Absent, System};
+use quorumscope_engine::drawing::illustration::NodePanel;
+use quorumscope_engine::drawing::schematic::Schematic;
+use quorumscope_engine::registry::{self, Entry, LoadState, Part};
+use quorumscope_scene::schematic::Kind;
+use quorumscope_systems::{self as systems, Absent};
 
 /// Registers a system, after what it needs. The conditions are constant, so that each call is linked
 /// only into the parts that need it.
 macro_rules! register {
     ($system:ident, $value:expr) => {
-        const SYSTEM: System = $value;
+        const PART: &Part = &$value;
         const PANEL: Option<NodePanel> = systems::$system::SPEC.node_panel;
         if const { systems::$system::SPEC.is_programmable() } {
             quorumscope_browser_sandbox::install();
         }
         if const { systems::$system::SPEC.illustration.is_some() } {
-            quorumscope_model::hooks::install_illustrations();
+            quorumscope_scene::hooks::install_illustrations();
         }
         const SCHEMATIC: Option<Schematic> = systems::$system::SPEC.schematic;
         if const { SCHEMATIC.is_some() } {
-            quorumscope_model::hooks::install_schematic(SCHEMATIC, const { Kind::of(SCHEMATIC) });
+            quorumscope_scene::hooks::install_schematic(const { Kind::of(SCHEMATIC) });
         }
         if const { matches!(PANEL, Some(NodePanel::Votes(_))) } {
-            quorumscope_model::hooks::install_votes();
+            quorumscope_scene::hooks::install_votes();
         }
         if const { matches!(PANEL, Some(NodePanel::Chain(_))) } {
-            quorumscope_model::hooks::install_chain();
+            quorumscope_scene::hooks::install_chain();
         }
         if const { matches!(PANEL, Some(NodePanel::Logs(_))) } {
-            quorumscope_model::hooks::install_logs();
+            quorumscope_scene::hooks::install_logs();
         }
-        systems::add(SYSTEM);
+        registry::load(PART);
     };
-}
-
-/// What a system's second part registers. The default system's declarations are linked.
-const fn second_part(system: &System) -> System {
-    if is_default(system.spec.name) {
-        system.gallery()
-    } else {
-        system.deferred()
-    }
 }
 
 /// Declares the split point that registers a system; without `split`, a plain function.
 macro_rules! part {
-    ($part:ident, $name:ident, $system:expr) => {
+    ($part:ident, $name:ident, $value:expr) => {
         #[cfg(feature = "split")]
         #[wasm_split_helpers::wasm_split($part, fallible)]
         fn $part() -> Result<(), wasm_split_helpers::SplitLoaderError> {
-            register!($name, $system);
+            register!($name, $value);
             Ok(())
         }
         #[cfg(not(feature = "split"))]
         async fn $part() -> Result<(), ()> {
-            register!($name, $system);
+            register!($name, $value);
             Ok(())
         }
     };
@@ -74,10 +65,8 @@ macro_rules! system_parts {
     ($($system:ident,)*) => {
         pastey::paste! {
             $(
-                part!($system, $system, System::bare(systems::$system::SPEC));
-                part!([<whole_ $system>], $system, second_part(&systems::$system::SYSTEM));
-                // The presets tell the two parts apart.
-                const _: () = assert!(!systems::$system::SYSTEM.presets.is_empty());
+                part!($system, $system, Part::first(systems::$system::SPEC));
+                part!([<whole_ $system>], $system, systems::second_part(&systems::$system::SYSTEM));
             )*
 
             fn register_auditor() {
@@ -104,7 +93,7 @@ macro_rules! system_parts {
                 }
                 // Texts whose translation does not load are shown in English. Those of the default
                 // system are in the main catalogue.
-                if !is_default(name) {
+                if name != systems::first().name {
                     language::load(&format!("-{name}")).await;
                 }
                 match absent {
@@ -139,12 +128,6 @@ async fn auditor() -> Result<(), ()> {
     Ok(())
 }
 
-/// Whether this is the name of the system that is always loaded. A constant cannot use `==` on text.
-const fn is_default(name: &str) -> bool {
-    name.as_bytes()
-        .eq_ignore_ascii_case(const { systems::first().name }.as_bytes())
-}
-
 /// Fetches what start-up needs to play a run, in order; false as soon as a part does not load.
 pub(crate) async fn fetch_to_play(missing: Vec<Absent>) -> bool {
     for absent in missing {
@@ -157,9 +140,11 @@ pub(crate) async fn fetch_to_play(missing: Vec<Absent>) -> bool {
 
 /// Fetches the rest of each system that [`fetch_to_play`] has loaded; false if that fails.
 pub(crate) async fn complete_systems() -> bool {
-    let names = systems::known().into_iter().map(|spec| spec.name);
-    let others = names.filter(|name| !is_default(name));
-    fetch_to_play(others.filter_map(systems::unseen).collect()).await
+    let known = registry::known()
+        .into_iter()
+        .map(|spec| registry::system(spec.name));
+    let begun = known.filter(|system| system.state() == LoadState::Runnable);
+    fetch_to_play(begun.filter_map(Entry::missing_to_show).collect()).await
 }
 
 /// Fetches what is absent, and of a system always the whole; false if it does not load.

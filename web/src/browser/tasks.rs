@@ -1,7 +1,7 @@
 //! Counts the downloads and short asynchronous tasks that keep the page from being idle.
 
 use js_sys::Promise;
-use quorumscope_explain::outcome::slices::{Sliced, advance};
+use quorumscope_engine::replay::slices::{Sliced, advance};
 use std::cell::Cell;
 use std::task::Poll;
 use wasm_bindgen::JsValue;

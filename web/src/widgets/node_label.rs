@@ -1,12 +1,12 @@
 //! What a screen reader is told of a node on the stage.
 
-use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
-use quorumscope_model::run::present::Actor;
-use quorumscope_model::run::{regions, rings};
-use quorumscope_model::scene::cut;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_scene::cut;
+use quorumscope_session::present::Actor;
+use quorumscope_session::visibility::Fact;
+use quorumscope_session::{regions, rings};
 
 /// A node's accessible name: its card, its faults, and its rings.
 pub(crate) fn node_label(view: &View, actor: &Actor, lag: u64) -> String {
@@ -50,18 +50,18 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
     parts.extend(states(view, actor, lag));
     let round = words.round.map(t);
     parts.extend(round.map(|round| format!("{round} {}", summary.round)));
-    let principal = view
+    let main_value = view
         .present
         .board
-        .principals
+        .main_values
         .get(actor.id.index())
-        .map(|principal| &principal.text);
+        .map(|main_value| &main_value.text);
     let is_known =
         |text: &&Text| !text.is_empty() && (!text.observed || view.ui.allows(Fact::GlobalState));
     parts.extend(
-        principal
+        main_value
             .filter(is_known)
-            .map(|principal| principal.full.clone()),
+            .map(|main_value| main_value.full.clone()),
     );
     parts.push(t(summary.phase).into());
     parts.push(format!("{}: {}", t(words.done), summary.done));

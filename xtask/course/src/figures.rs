@@ -1,20 +1,23 @@
 //! The steps of the figures that need no replay in the page: every preset's, and the primer's.
 
 use anyhow::{Result, anyhow};
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::registry;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_model::address;
 use quorumscope_model::bound_map::{Survey, for_figure};
 use quorumscope_model::state::features::figure::prebuilt;
 use quorumscope_model::state::snippet::Snippet;
 use quorumscope_model::ui::TableKind;
-use quorumscope_systems::{LISTED, presets_of};
+use quorumscope_systems::LISTED;
 use serde_json::Map;
 use std::fs;
 use std::path::Path;
 
 /// Writes one file for each system, in the current language.
 pub(crate) fn write(folder: &Path, language: &str) -> Result<()> {
-    let presets = LISTED.iter().flat_map(|system| presets_of(system.name));
+    let presets = LISTED
+        .iter()
+        .flat_map(|system| registry::system(system.name).presets());
     let links = presets.map(|preset| format!("?preset={}", preset.name));
     let mut files = vec![Map::new(); LISTED.len()];
     for link in links.chain(crate::primer::links().map(String::from)) {

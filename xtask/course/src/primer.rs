@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, anyhow};
 use quorumscope_course::search::primer::{self, Section};
-use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::replay::slices::finish;
 use quorumscope_model::address;
 use quorumscope_model::state::snippet::{Drawn, Snippet};
 use serde_json::json;

@@ -1,22 +1,22 @@
 //! Replays a run to the point that corresponds to an instant of another run.
 
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, issued_requests, open};
 use quorumscope_explain::outcome::story;
-use quorumscope_explain::outcome::trials::Trials;
 
 /// How far both runs are measured.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Point {
+pub enum Point {
     FirstResponse,
     Instant(Time),
     End,
 }
 
 impl Point {
-    pub(crate) fn of(world: &dyn World) -> Self {
+    pub fn of(world: &dyn World) -> Self {
         if world.ended() {
             Self::End
         } else if first_response(world) == Some(world.now()) {
@@ -28,16 +28,16 @@ impl Point {
 
     /// That of a figure which rests `at` an instant, and its time. Runs without faults differ in how
     /// long their work takes, so they are compared by their first request.
-    pub(crate) async fn of_figure(run: &Scenario, at: Time) -> Option<(Self, Time)> {
+    pub async fn of_figure(run: &Scenario, at: Time) -> Option<(Self, Time)> {
         let world = Self::Instant(at).replay(run).await?;
-        let is_plain = !story::is_possible(run) && Violation::leading(&*world).is_none();
+        let is_plain = !story::is_possible(run) && FirstViolation::leading(&*world).is_none();
         Some(match first_response(&*world).filter(|_| is_plain) {
             Some(first) => (Self::FirstResponse, first),
             None => (Self::of(&*world), at),
         })
     }
 
-    pub(crate) async fn replay(self, scenario: &Scenario) -> Option<Box<dyn World>> {
+    pub async fn replay(self, scenario: &Scenario) -> Option<Box<dyn World>> {
         let trials = Trials::default();
         let end = match self {
             Self::End => Time::NEVER,
@@ -57,7 +57,7 @@ impl Point {
 
 /// A run at an instant, unless that takes more than `max_steps`. It goes on from an `earlier`
 /// replay of the same scenario, if that has not passed the instant.
-pub(crate) fn replayed_to(
+pub fn replayed_to(
     scenario: &Scenario,
     earlier: Option<Box<dyn World>>,
     at: Time,

@@ -3,18 +3,18 @@
 
 use super::index::{Key, Slot};
 use super::{count, table};
-use crate::run::colours::request_at;
-use crate::run::conflict::{Conflict, Look, ranges};
-use crate::run::present::Present;
-use quorumscope_engine::declarations::overview::{Mention, Reports, Subject, Voting};
+use crate::colours::request_at;
+use crate::conflict::{Conflict, Look, ranges};
+use crate::present::Present;
+use quorumscope_engine::declarations::overview::{Mention, Reports, VoteSubject, Voting};
+use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
 /// How an entry looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Fill {
+pub enum Fill {
     /// No message has arrived.
     Missing,
     /// It has no value.
@@ -26,9 +26,9 @@ pub(crate) enum Fill {
 
 /// One box.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Entry {
-    pub(crate) text: Text,
-    pub(crate) fill: Fill,
+pub struct Entry {
+    pub text: Text,
+    pub fill: Fill,
 }
 
 impl Entry {
@@ -44,11 +44,11 @@ impl Entry {
 
 /// A row with an entry for each server.
 #[derive(Debug)]
-pub(crate) struct Line {
-    pub(crate) name: Text,
-    pub(crate) entries: Vec<Entry>,
+pub struct Line {
+    pub name: Text,
+    pub entries: Vec<Entry>,
     /// How many of them count towards a quorum.
-    pub(crate) count: usize,
+    pub count: usize,
 }
 
 /// What one change of view does with the last slot that was prepared before it.
@@ -237,7 +237,7 @@ impl Source<'_> {
             Some(Mention::Value(value)) => worded(value, &|value| {
                 t!("number {slot} stays {value}", slot, value)
             }),
-            Some(Mention::Nothing) => match self.proposed((view, slot)) {
+            Some(Mention::Nothing) => match self.proposed(view, slot) {
                 Some(value) => worded(value, &|value| {
                     t!("number {slot} is free · {value} takes it", slot, value)
                 }),
@@ -264,18 +264,18 @@ impl Source<'_> {
     }
 
     /// The first value with a vote in a slot.
-    fn proposed(&self, slot: (u32, u64)) -> Option<u64> {
-        let is_for_values = |voting: &Voting| matches!(voting.subject, Subject::Value);
+    fn proposed(&self, view: u32, slot: u64) -> Option<u64> {
+        let is_for_values = |voting: &Voting| matches!(voting.subject, VoteSubject::Value);
         let step = self.votings.iter().position(is_for_values)?;
         let voting = &self.votings[step];
-        let votes = count(self.world, voting, (step, slot), self.slots);
+        let votes = count(self.world, voting, (step, (view, slot)), self.slots);
         Some(votes.0.first()?.0)
     }
 }
 
 impl Line {
     /// Its count against the quorum.
-    pub(crate) fn against(&self, quorum: usize) -> Text {
+    pub fn against(&self, quorum: usize) -> Text {
         let count = self.count;
         if count <= quorum {
             Text::from(t!("{some} of {all}", some = count, all = quorum))

@@ -2,14 +2,15 @@
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{Family, Fault};
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::Transit;
 use quorumscope_model::edit::forms::{Draft, labels};
-use quorumscope_model::run::intercepted::Awaited;
 use quorumscope_model::view::View;
+use quorumscope_session::intercepted::Awaited;
 
 /// The maximum number of options in a dropdown.
 const MAX_OPTIONS: usize = 200;

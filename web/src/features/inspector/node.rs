@@ -2,18 +2,18 @@
 
 use super::{json, target_button};
 use crate::widgets::PageContext;
-use quorumscope_engine::model::protocol::{Cell, NodeDetails, NodeId};
+use quorumscope_engine::drawing::stage::Row;
+use quorumscope_engine::model::protocol::{LogSlot, NodeDetails, NodeId};
 use quorumscope_engine::model::spec::Words;
-use quorumscope_engine::model::stage::Row;
 use quorumscope_engine::text::language::numeral;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 use quorumscope_explain::narrator::ms;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::narration::narrator::cells::{self, Terms};
-use quorumscope_model::text::capital;
-use quorumscope_model::ui::Target;
-use quorumscope_model::visibility::Fact;
+use quorumscope_scene::text::capital;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// The template for the last message that the viewpoint node received from another.
@@ -268,7 +268,7 @@ fn node_status(context: &PageContext, node: NodeId) -> String {
     labels.collect::<Vec<_>>().join(", ")
 }
 
-fn cell_line(context: &PageContext, node: NodeId, cell: &Cell) -> Html {
+fn cell_line(context: &PageContext, node: NodeId, cell: &LogSlot) -> Html {
     let action = Action::Ui(UiAction::Select(Some(Target::Cell(node, cell.slot))));
     let value = cell.value.as_deref().map_or("—", t);
     let spec = context.view.present.spec;

@@ -1,12 +1,12 @@
 //! Intervals of time, with a line at the deadline that they overrun.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::figure::{Bar, Timeline};
+use quorumscope_explain::outcome::figure::{Bar, DeadlineBars};
 use yew::prelude::*;
 
-pub(super) fn timeline(timeline: &Timeline) -> Html {
+pub(super) fn timeline(timeline: &DeadlineBars) -> Html {
     let bars = &timeline.bars;
     let deadline = timeline.deadline;
     let start = bars.iter().map(|bar| bar.from).fold(deadline, Time::min);

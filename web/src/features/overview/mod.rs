@@ -12,7 +12,7 @@ use crate::widgets::fields::main_setting::{input, timeout_mark, timeout_warning}
 use crate::widgets::fields::parameters::{ParameterGroup, free_text};
 use crate::widgets::stepper::list;
 use quorumscope_engine::declarations::overview::Bound;
-use quorumscope_engine::model::schematic::Job;
+use quorumscope_engine::drawing::schematic::Job;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Change, commands};

@@ -2,7 +2,7 @@
 //! hidden.
 
 use crate::widgets::PageContext;
-use quorumscope_engine::model::stage::{Figure, Headline, Tone};
+use quorumscope_engine::drawing::stage::{Headline, HeadlineMetric, Tone};
 use quorumscope_model::ui::Part;
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ pub(crate) fn headline(context: &PageContext) -> Html {
         return html! { <div hidden=true></div> };
     }
     let headline = view.headline();
-    let figure = |Figure { label, value, .. }: &Figure| {
+    let figure = |HeadlineMetric { label, value, .. }: &HeadlineMetric| {
         let bad = (value.tone == Tone::Bad).then_some("bad");
         html! { <div class={classes!(bad)}><dt>{ label }</dt><dd>{ &value.full }</dd></div> }
     };

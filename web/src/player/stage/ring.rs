@@ -2,15 +2,15 @@
 
 use crate::widgets::PageContext;
 use crate::widgets::node_label::node_label;
+use quorumscope_engine::drawing::stage::Card;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Card;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Pointer, UiAction};
-use quorumscope_model::narration::stage::headline;
-use quorumscope_model::run::present::Actor;
-use quorumscope_model::text::hundredths;
-use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
+use quorumscope_scene::description::headline;
+use quorumscope_scene::text::hundredths;
+use quorumscope_session::present::Actor;
+use quorumscope_session::target::Target;
 use yew::prelude::*;
 
 /// The maximum number of node buttons; larger clusters use the inspector's list.

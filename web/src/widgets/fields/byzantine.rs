@@ -2,8 +2,8 @@
 
 use super::moving;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Edit, UiAction};
@@ -76,7 +76,9 @@ pub(crate) fn switches(
     toggle: Rc<ToggleNode>,
 ) -> Html {
     let switch = move |node: &NodeId| {
-        let (node, name, toggle) = (*node, context.view.short_name(*node), Rc::clone(&toggle));
+        let node = *node;
+        let name = context.view.short_name(node);
+        let toggle = Rc::clone(&toggle);
         let edit = Action::Edit(Edit::standalone(move |scenario| toggle(scenario, node)));
         html! { <button key={name.clone()} type="button" class="button" aria-pressed={chosen.contains(&node).to_string()} onclick={context.on(edit)}>{ name }</button> }
     };

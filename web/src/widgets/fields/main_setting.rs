@@ -7,8 +7,9 @@ use crate::widgets::{NumberProps, PageContext};
 use quorumscope_engine::base::json;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::overview::Bound;
-use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
@@ -190,7 +191,7 @@ fn mean_latency(context: &PageContext) -> NumberProps {
 
 /// The mean latency above which a timeout can expire in a run without faults.
 pub(crate) fn timeout_mark(scenario: &Scenario) -> Option<Span> {
-    let headroom = headroom(scenario, systems::declared::timeouts(scenario.spec.name))?;
+    let headroom = headroom(scenario, registry::system(scenario.spec.name).timeouts())?;
     Some(Span(
         latency::mean(&scenario.latency).times(headroom).0 / 1000,
     ))

@@ -17,7 +17,7 @@ use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::limits::{MAX_SPAN_MS, scale};
 use quorumscope_model::edit::setup::{Field, can_run, with_quorum};
 use quorumscope_model::edit::stops::stops;
-use quorumscope_model::text::capital;
+use quorumscope_scene::text::capital;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -53,7 +53,9 @@ impl Setting {
         id: &'static str,
         label: &'static str,
         value: f64,
-        (min, max, reach): (f64, f64, f64),
+        min: f64,
+        max: f64,
+        reach: f64,
         set: impl Fn(&mut Scenario, f64) + 'static,
     ) -> Self {
         Self {
@@ -73,13 +75,15 @@ impl Setting {
         id: &'static str,
         label: &'static str,
         value: f64,
-        (min, max, reach): (f64, f64, f64),
+        min: f64,
+        max: f64,
+        reach: f64,
         set: impl Fn(&mut Scenario, f64) + 'static,
     ) -> Self {
         Self {
             unit: "ms",
             bounds: (min, max, reach, 0.001),
-            ..Self::integer(id, label, value, (min, max, reach), set)
+            ..Self::integer(id, label, value, min, max, reach, set)
         }
     }
 
@@ -238,7 +242,9 @@ fn seed_and_end_settings(s: &Scenario) -> [Setting; 2] {
             "seed",
             t!("Random seed"),
             s.seed as f64,
-            (0.0, MAX_SEED as f64, 0.0),
+            0.0,
+            MAX_SEED as f64,
+            0.0,
             |s, v| s.seed = v as u64,
         )
         .hint(t!("Same seed, same run.")),
@@ -246,7 +252,9 @@ fn seed_and_end_settings(s: &Scenario) -> [Setting; 2] {
             "until",
             t!("The run ends at"),
             s.until.ms(),
-            (1.0, 1e9, 0.0),
+            1.0,
+            1e9,
+            0.0,
             |s, v| s.until = Time::ZERO + ms(v),
         )
         .at("until_ms".into()),
@@ -514,11 +522,19 @@ fn number_setting(
         max if follows && !name.ends_with("percent") => max.min(scenario.servers().into()) as f64,
         max => max as f64,
     };
-    let bounds = [min as f64, max as f64, reach].map(|bound| bound / parts);
+    let [lowest, highest, reach] = [min as f64, max as f64, reach].map(|bound| bound / parts);
     let change = move |s: &mut Scenario, v: f64| {
         of.set(s, name, Some(Value::Number((v * parts).round() as i64)));
     };
-    let setting = Setting::integer(name, t(parameter.title), value, bounds.into(), change);
+    let setting = Setting::integer(
+        name,
+        t(parameter.title),
+        value,
+        lowest,
+        highest,
+        reach,
+        change,
+    );
     let (min, max, reach, _) = setting.bounds;
     let setting = Setting {
         unit,
@@ -544,10 +560,17 @@ fn duration_setting(
         Some(Value::Span(span)) => span.ms(),
         _ => f64::NAN,
     };
-    let bounds = (min, MAX_SPAN_MS, 0.0);
-    let setting = Setting::span(name, t(parameter.title), value, bounds, move |s, v| {
-        of.set(s, name, Some(Value::Span(ms(v))));
-    });
+    let setting = Setting::span(
+        name,
+        t(parameter.title),
+        value,
+        min,
+        MAX_SPAN_MS,
+        0.0,
+        move |s, v| {
+            of.set(s, name, Some(Value::Span(ms(v))));
+        },
+    );
     setting.at(of.path(name)).hint(t(parameter.description))
 }
 
@@ -585,7 +608,9 @@ fn quorum_setting(context: &PageContext, parameter: &'static Parameter) -> Optio
         parameter.name,
         t(parameter.title),
         value,
-        (1.0, all, all.min(64.0)),
+        1.0,
+        all,
+        all.min(64.0),
         change,
     );
     Some(setting.at(parameter.name.into()).hint(t!(
