@@ -33,7 +33,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
-      - run: cargo xtask test tools wasm browser weight browser-gate
+      - run: cargo xtask test tools weight wasm browser browser-gate
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -122,7 +122,10 @@ pub fn node(shell: &Shell) -> Cmd<'_> {
     with_browsers(cmd!(shell, "node"))
 }
 
-/// Lets a command find the project's downloaded browsers.
+/// Lets a command find the project's downloaded browsers. The compile cache saves each test file
+/// from parsing Playwright again.
 fn with_browsers(command: Cmd<'_>) -> Cmd<'_> {
-    command.env("PLAYWRIGHT_BROWSERS_PATH", project::root().join(BROWSERS))
+    command
+        .env("PLAYWRIGHT_BROWSERS_PATH", project::root().join(BROWSERS))
+        .env("NODE_COMPILE_CACHE", project::target().join("node-cache"))
 }

@@ -3,11 +3,11 @@
 use crate::draft;
 use anyhow::Result;
 use std::fmt::Display;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use xshell::cmd;
 use xtask::browser::{self, CHROMIUM, Selection, node};
 use xtask::module::{self, Profile};
-use xtask::project;
+use xtask::{project, stamp};
 
 /// The test files of the quick tier.
 const QUICK: [&str; 4] = [
@@ -43,8 +43,28 @@ pub(crate) const SLOW_ONLY: [&str; 21] = [
 /// The test file that `trunk::test` runs.
 pub(crate) const TRUNK: &str = "trunk.test.mjs";
 
-/// Runs the browser tests of the quick tier, on the development build.
+/// Returns the folder of the page that the quick tier tests.
+///
+/// If the shipped page has been built from the present sources, as in `.ci/run`, the tests use it,
+/// which saves compiling everything for wasm a second time. Otherwise this builds the development
+/// page.
+pub(crate) fn page_for_quick_tier() -> Result<PathBuf> {
+    if stamp::shipped_page_is_current() {
+        println!("the tests use the shipped page, which is up to date");
+        return Ok(project::dist());
+    }
+    draft::build_if_stale()?;
+    Ok(draft::folder())
+}
+
+/// Runs the browser tests of the quick tier.
 pub(crate) fn quick_tests() -> Result<()> {
+    CHROMIUM.ensure_installed()?;
+    run(&QUICK, &page_for_quick_tier()?)
+}
+
+/// Runs the browser tests of the quick tier on the development page, even if the shipped page exists.
+pub(crate) fn quick_tests_on_draft() -> Result<()> {
     on_draft(&QUICK)
 }
 

@@ -56,6 +56,21 @@ impl Stamp {
     }
 }
 
+/// The stamp of the page in `dist/` that is ready to publish.
+pub fn published() -> Stamp {
+    Stamp::new("dist", &project::dist())
+}
+
+/// The stamp of the page in `dist/` that the gate builds, whose worker is not optimized.
+pub fn for_gate() -> Stamp {
+    Stamp::new("dist-of-gate", &project::dist())
+}
+
+/// Returns whether `dist/` holds either build of the shipped page, made from the present sources.
+pub fn shipped_page_is_current() -> bool {
+    published().is_current() || for_gate().is_current()
+}
+
 /// When a source of the page last changed.
 pub fn last_change() -> Option<SystemTime> {
     newest(&SOURCES.map(|name| project::root().join(name)))

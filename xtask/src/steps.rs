@@ -1,8 +1,6 @@
 //! `cargo xtask test`: the steps of all tiers, their order, and the table at the end.
 
-use crate::{
-    browser_tests, changed, draft, gate, new_system, packaging, subjects, trunk, unit_tests,
-};
+use crate::{browser_tests, changed, gate, new_system, packaging, subjects, trunk, unit_tests};
 use anyhow::{Context, Result, ensure};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
@@ -31,7 +29,7 @@ pub(crate) const GATE: [&str; 7] = [
     "browser-gate",
 ];
 /// The slow tier, for a release and once a week. It includes every check of [`GATE`].
-pub(crate) const SLOW: [&str; 10] = [
+pub(crate) const SLOW: [&str; 11] = [
     "js",
     "clippy",
     "package",
@@ -40,6 +38,7 @@ pub(crate) const SLOW: [&str; 10] = [
     "unit",
     "rust-slow",
     "browser-slow",
+    "draft",
     "trunk",
     "new-system",
 ];
@@ -71,8 +70,8 @@ const STEPS: &[Step] = &[
     },
     Step {
         name: "wasm",
-        description: "the development build of the page",
-        run: draft::build_if_stale,
+        description: "the development build of the page, unless the shipped page is up to date",
+        run: || browser_tests::page_for_quick_tier().map(drop),
         help: "run `cargo xtask serve`",
     },
     Step {
@@ -140,6 +139,12 @@ const STEPS: &[Step] = &[
         description: "all browser tests on the shipped page, in Chromium, Firefox and WebKitGTK",
         run: browser_tests::slow_tests,
         help: BROWSER_HELP,
+    },
+    Step {
+        name: "draft",
+        description: "the quick tier's browser tests on the development page",
+        run: browser_tests::quick_tests_on_draft,
+        help: "run `cargo xtask serve`",
     },
     Step {
         name: "trunk",

@@ -8,7 +8,7 @@ use std::time::SystemTime;
 use xshell::cmd;
 use xtask::module::{self, Glue, Profile, Variant};
 use xtask::primer::gallery;
-use xtask::stamp::Stamp;
+use xtask::stamp::{self, Stamp};
 use xtask::{binaryen, lab, project, site, tools, words};
 
 /// What a build is for. Both have the same page.
@@ -97,9 +97,8 @@ pub(crate) fn fresh(purpose: Purpose) -> Result<()> {
 }
 
 fn stamp(purpose: Purpose) -> Stamp {
-    let name = match purpose {
-        Purpose::Publishing => "dist",
-        Purpose::Gate => "dist-of-gate",
-    };
-    Stamp::new(name, &project::dist())
+    match purpose {
+        Purpose::Publishing => stamp::published(),
+        Purpose::Gate => stamp::for_gate(),
+    }
 }
