@@ -21,7 +21,6 @@ pub use declaration::{Accountability, Offence, Pattern, Statement, StatementKind
 pub use servers::Servers;
 pub use transcripts::Statements;
 
-use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::check::monitor::Monitor;
 use crate::model::parameter::{
@@ -30,7 +29,6 @@ use crate::model::parameter::{
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::primitives::membership::Membership;
-use crate::registry;
 use crate::scenario::Scenario;
 use crate::t;
 use crate::trace::EventId;
@@ -79,20 +77,6 @@ pub fn check(settings: &Args, membership: &Membership) -> Result<(), ValidationE
         count = membership.servers()
     );
     Err(ValidationError::new(SETTING.name, message))
-}
-
-/// Rejects an audited scenario until the auditor is loaded, so that no run goes unaudited.
-///
-/// # Errors
-/// Names the part to load.
-pub fn require_auditor(scenario: &Scenario) -> Result<(), Problem> {
-    match registry::absent_auditor().filter(|_| is_on(&scenario.settings)) {
-        None => Ok(()),
-        absent => {
-            let message = t!("is a system that is not loaded yet");
-            Err(Problem::new("protocol", message).lacking(absent))
-        }
-    }
 }
 
 /// The same scenario with the audit, for a system that [offers](is_offered) it.

@@ -1,81 +1,68 @@
-//! The registry of systems: which exist, which are loaded, and what each one brings.
+//! The registry of systems: which systems exist, how much of each is loaded, and what each declares.
+//!
+//! Generic code reads a system in one way. [`system()`] takes its name and returns its [`Entry`],
+//! which has a method for each field of a [`System`]:
+//!
+//! ```text
+//! let charts = registry::system("raft").charts();
+//! ```
+//!
+//! The registry hands out single fields, and never a whole `System`, because of the web page. The
+//! page is split into downloads by what each entry point can reach, through data as well as through
+//! calls. Code that held a reference to a `System` would reach all of its fields, so visitors would
+//! download Raft's charts and game cases in order to see its title.
+//!
+//! - `system.rs` is the table of fields. It is the only file to edit for a new field.
+//! - `generate.rs` turns that table into the struct, its columns and the methods of `Entry`.
+//! - `entry.rs` finds a field's value, and answers the questions that need more than one lookup.
+//! - `loading.rs` keeps the systems that arrive at run time, each with its [`LoadState`].
+//! - `linked.rs` connects the engine to the program's list of systems.
 
 #[forbid(unsafe_code)]
-pub mod deferred;
+mod entry;
+#[forbid(unsafe_code)]
+mod generate;
 pub mod linked;
+#[forbid(unsafe_code)]
+mod loading;
 #[forbid(unsafe_code)]
 pub mod presets;
 #[forbid(unsafe_code)]
 mod system;
 
-use crate::audit::{self, Accountability};
-use crate::base::problem::Absent;
-use crate::base::table;
-use crate::declarations::chart::Chart;
-use crate::declarations::lesson::Reason;
-use crate::declarations::metric::{self, Metric};
-use crate::declarations::preset::Preset;
 use crate::model::spec::Spec;
-use crate::scenario::Scenario;
+pub use entry::Entry;
 use linked::registry;
-use std::sync::{PoisonError, RwLock};
-pub use system::System;
+pub(crate) use loading::accountability_of;
+pub use loading::{
+    AUDITOR, LoadState, Part, absent_auditor, add, add_accountability, load, require_auditor,
+};
+pub use system::{Columns, System};
 
-/// The systems registered at run time.
-static ADDED: RwLock<Vec<&System>> = RwLock::new(Vec::new());
-
-/// Registers a system and its presets, unless it is already loaded with at least as many presets.
-pub fn add(system: System) {
-    let knows = |known: &System| known.spec.name == system.spec.name;
-    let mut added = ADDED.write().unwrap_or_else(PoisonError::into_inner);
-    let is_complete = |known: &&System| knows(known) && known.presets.len() >= system.presets.len();
-    if !registry()
-        .built_in
-        .iter()
-        .chain(added.iter().copied())
-        .any(|known| is_complete(&known))
-    {
-        added.push(Box::leak(Box::new(system)));
-    }
-}
-
-/// The name under which the auditor is [`Absent`].
-pub const AUDITOR: &str = "auditor";
-
-/// The declarations for the audit that were registered at run time.
-static AUDITED: RwLock<Vec<(&str, &Accountability)>> = RwLock::new(Vec::new());
-
-/// Registers the statements and offences of a system, in a program that loads it on demand.
-pub fn add_accountability(system: &'static str, declared: &'static Accountability) {
-    let mut audited = AUDITED.write().unwrap_or_else(PoisonError::into_inner);
-    audited.push((system, declared));
-}
-
-/// The statements and offences of a scenario's system, if it is audited and they are loaded.
-pub(crate) fn accountability_of(scenario: &Scenario) -> Option<&'static Accountability> {
-    if !audit::is_on(&scenario.settings) {
-        return None;
-    }
-    let name = scenario.spec.name;
-    let audited = AUDITED.read().unwrap_or_else(PoisonError::into_inner);
-    let added = audited.iter().find(|(system, _)| *system == name);
-    let built_in = || table::lookup(registry().accountability, name).flatten();
-    added.map(|(_, declared)| *declared).or_else(built_in)
-}
-
-/// The auditor, if it is not loaded. The page loads it like a system, with all declarations.
+/// Returns the entry of the system with this name.
+///
+/// Any name has an entry. If no system has the name, each field has its default value.
 #[must_use]
-pub fn absent_auditor() -> Option<Absent> {
-    let audited = AUDITED.read().unwrap_or_else(PoisonError::into_inner);
-    let is_absent = registry().accountability.is_empty() && audited.is_empty();
-    is_absent.then_some(Absent::System(AUDITOR))
+pub const fn system(name: &str) -> Entry<'_> {
+    Entry { name }
 }
 
-/// The loaded systems, in the order in which they were registered.
+/// Returns the specification of the system with this name, if that system can run.
+#[must_use]
+pub fn find(name: &str) -> Option<&'static Spec> {
+    known().into_iter().find(|spec| spec.name == name)
+}
+
+/// Returns the default system, which a scenario runs if it names none.
+pub fn first() -> &'static Spec {
+    registry().built_in[0].spec
+}
+
+/// Returns the systems that can run, in the order in which they were registered.
 #[must_use]
 pub fn known() -> Vec<&'static Spec> {
     let mut known: Vec<&'static Spec> = Vec::new();
-    each(|system| {
+    loading::for_each_registration(|system| {
         if !known.iter().any(|spec| spec.name == system.spec.name) {
             known.push(system.spec);
         }
@@ -83,81 +70,20 @@ pub fn known() -> Vec<&'static Spec> {
     known
 }
 
-/// The names of all loaded or listed systems, in menu order.
+/// Returns the names in the program's list of systems, loaded or not, in menu order.
+#[must_use]
+pub fn listed_names() -> &'static [&'static str] {
+    registry().names
+}
+
+/// Returns the listed names, followed by those of the other systems that the program has added.
 #[must_use]
 pub fn names() -> Vec<&'static str> {
-    let mut names: Vec<_> = listed().collect();
-    each(|system| {
+    let mut names = listed_names().to_vec();
+    loading::for_each_registration(|system| {
         if !names.contains(&system.spec.name) {
             names.push(system.spec.name);
         }
     });
     names
-}
-
-/// What must be loaded to run a system, if it is listed but not loaded.
-#[must_use]
-pub fn absent(name: &str) -> Option<Absent> {
-    let listed = listed().find(|listed| *listed == name)?;
-    find(name).is_none().then_some(Absent::System(listed))
-}
-
-/// The names of the listed systems, loaded or not, in menu order.
-fn listed() -> impl Iterator<Item = &'static str> {
-    registry().names.iter().copied()
-}
-
-/// The latest registration of a system, which is the most complete one.
-fn latest(name: &str) -> Option<&'static System> {
-    let mut latest = None;
-    each(|system| {
-        if system.spec.name == name {
-            latest = Some(system);
-        }
-    });
-    latest
-}
-
-/// The loaded presets of a system, in gallery order.
-#[must_use]
-pub fn presets_of(name: &str) -> &'static [&'static Preset] {
-    latest(name).map_or(&[], |system| system.presets)
-}
-
-/// The explanations of a system's phases; empty if it has none.
-#[must_use]
-pub fn reasons_of(name: &str) -> &'static [Reason] {
-    latest(name).map_or(&[], |system| system.vocabulary.reasons)
-}
-
-/// The metrics of a system, in report order.
-#[must_use]
-pub fn metrics_of(name: &str) -> &'static [&'static Metric] {
-    latest(name).map_or(metric::DEFAULTS, |system| system.metrics)
-}
-
-/// The charts of a system, in tab order.
-#[must_use]
-pub fn charts_of(name: &str) -> &'static [&'static Chart] {
-    latest(name).map_or(&[], |system| system.charts)
-}
-
-fn each(mut visit: impl FnMut(&'static System)) {
-    let added = ADDED.read().unwrap_or_else(PoisonError::into_inner);
-    registry()
-        .built_in
-        .iter()
-        .chain(added.iter().copied())
-        .for_each(&mut visit);
-}
-
-/// The loaded system with this name.
-#[must_use]
-pub fn find(name: &str) -> Option<&'static Spec> {
-    known().into_iter().find(|spec| spec.name == name)
-}
-
-/// The default system, used by a scenario that names none.
-pub fn first() -> &'static Spec {
-    registry().built_in[0].spec
 }

@@ -4,6 +4,7 @@ use super::{Run, Step, Task};
 use quorumscope_engine::audit::{self, Servers};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
@@ -147,7 +148,7 @@ impl Accusation {
     ) -> Result<Option<Ruling>, SourceError> {
         let scenario = world.scenario();
         let case = self.cases.get(self.case_of(scenario.seed)?);
-        let (Some(case), Some(audit)) = (case, audit::of(world)) else {
+        let (Some(case), Some(audit)) = (case, audit::run_audit(world)) else {
             return Ok(None);
         };
         let correct = audit.correct();
@@ -228,7 +229,7 @@ impl Case {
                 count = servers
             ))
         })?;
-        audit::require_auditor(&audited).map_err(|problem| self.run.at.with(problem))?;
+        registry::require_auditor(&audited).map_err(|problem| self.run.at.with(problem))?;
         Ok(audited)
     }
 

@@ -2,8 +2,8 @@
 
 use crate::base::interning::interned;
 use crate::base::setters::setters;
+use crate::mark_text as text;
 use crate::primitives::node::NodeId;
-use crate::text;
 use std::ops::Range;
 
 /// The most roles that a system may have.

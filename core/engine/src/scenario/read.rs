@@ -7,7 +7,6 @@ use super::{
     Commentary, Scenario, TOP_LEVEL_FIELDS, VERSION, code, costs, latency, names, removed_rule,
     seed,
 };
-use crate::audit;
 use crate::base::json::{Field, MAX_WHOLE, Object, quoted};
 use crate::base::problem::Problem;
 use crate::base::time::Time;
@@ -62,7 +61,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     scenario.set_fifo(from.or("fifo", scenario.is_fifo(), |f| f.flag())?);
     scenario.commentary = Commentary::read(&from)?;
     (spec.check_scenario)(&scenario)?;
-    audit::require_auditor(&scenario)?;
+    registry::require_auditor(&scenario)?;
     Ok(scenario)
 }
 

@@ -60,7 +60,7 @@ const WORKER: &Spec = &Spec {
         cores: 2,
         speed_per_mille: 500,
     },
-    start: quorumscope_engine::simulation::start::<Worker>(),
+    start: Spec::bare::<Worker>("worker").start,
     ..*super::TICKER
 };
 

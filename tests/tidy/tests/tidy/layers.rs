@@ -17,36 +17,126 @@ const CORE: [&str; 8] = [
     "core/course/src",
 ];
 
-/// The engine's modules, lowest first. Those of the second row refer to each other, because a
-/// `Spec` holds functions of its scenarios and runs. The registry is in no row: it holds the types
-/// of all, and all look systems up in it. Any module may use the macros for translation.
+/// The crates of the page that need no browser, lowest first.
+const WITHOUT_BROWSER: [&str; 3] = ["web/session", "web/scene", "web/model"];
+
+/// The engine's modules, lowest first.
+///
+/// The modules of the one long row import each other: a scenario names its system's `Spec`, and a
+/// `Spec` holds functions that read scenarios and runs, such as faults, checkers and drawings. The
+/// registry is in no row, because it holds the types of all rows, and most rows look systems up in
+/// it. Any module may use the macros for translation.
 const ENGINE: &[&[&str]] = &[
     &["base"],
-    &[
-        "audit",
-        "check",
-        "fault",
-        "model",
-        "network",
-        "scenario",
-        "simulation",
-        "text",
-        "trace",
-        "world",
-    ],
-    &["shared"],
+    &["primitives"],
+    &["network", "text"],
+    &["trace"],
+    &["check", "drawing", "fault", "model", "scenario", "world"],
+    &["audit"],
+    &["shared", "simulation"],
     &["analysis"],
     &["declarations"],
+    &["replay"],
     &["outcome"],
 ];
 
-/// The same for the page's model, whose registry is `hooks`.
+/// The session's modules, whose registry is `hooks`. Those of the third row import each other: a
+/// `Present` holds the parts of its board, and each part is built from the rest of the `Present`.
+const SESSION: &[&[&str]] = &[
+    &[
+        "intercepted",
+        "link_faults",
+        "memory",
+        "notes",
+        "regions",
+        "snapshots",
+        "spotlight",
+        "step",
+        "target",
+        "time_scale",
+        "trail",
+    ],
+    &["focus", "idle", "timeline"],
+    &[
+        "board",
+        "card_sizes",
+        "colours",
+        "conflict",
+        "marks",
+        "names",
+        "node_panel",
+        "present",
+        "rings",
+        "schematic",
+        "staging",
+        "tally",
+    ],
+    &[
+        "exercise",
+        "knowledge",
+        "message_details",
+        "request",
+        "sides",
+    ],
+    &["session", "visibility"],
+    &["challenge", "key_moment", "playback", "verdict"],
+    &["instant", "testing"],
+];
+
+/// The scene's modules, whose registry is `hooks`. Those of the fifth row import each other: the
+/// layout measures each thing on the stage, and each thing is drawn where the layout puts it.
+const SCENE: &[&[&str]] = &[
+    &["geometry", "look", "recent", "text", "theme"],
+    &["measure", "queue", "shapes", "signs"],
+    &[
+        "lettering",
+        "pen",
+        "ring",
+        "sentence_band",
+        "timer",
+        "twins",
+    ],
+    &["phase_bar"],
+    &[
+        "atlas",
+        "card",
+        "chart",
+        "conflict",
+        "cut",
+        "figure",
+        "headline",
+        "lane",
+        "layout",
+        "legend",
+        "links",
+        "node",
+        "node_panel",
+        "overlay",
+        "partition",
+        "picture",
+        "schematic",
+        "spacetime",
+        "stage",
+        "stage_view",
+        "svg",
+        "token",
+        "traffic",
+    ],
+    &[
+        "critical_path",
+        "description",
+        "illustration",
+        "node_button",
+        "quiet",
+        "testing",
+    ],
+];
+
+/// The same for the page's model.
 const MODEL: &[&[&str]] = &[
-    &["geometry", "gesture", "study", "text", "ui"],
-    &["place", "run"],
-    &["playback"],
-    &["visibility"],
-    &["scene", "edit"],
+    &["gesture", "study", "ui"],
+    &["place", "plain"],
+    &["edit"],
     &["narration", "evidence", "failure_table", "bound_map"],
     &["view"],
     &["address", "embed"],
@@ -101,6 +191,12 @@ fn module<'a>(source: &'a Source, folder: &str) -> &'a str {
     parts.next().unwrap_or_default()
 }
 
+/// The path of `super`s that leads from a file up to the module of `folder`.
+fn path_to(folder: &str, source: &Source) -> String {
+    let slashes = source.path[folder.len()..].matches('/').count();
+    vec!["super"; slashes - usize::from(source.name() == "mod")].join("::")
+}
+
 #[test]
 fn imports_are_found_in_paths_and_groups() {
     let text = "use crate::{a, b::{c, d}, e}; crate::f::g(); other::h";
@@ -111,7 +207,9 @@ fn imports_are_found_in_paths_and_groups() {
 fn modules_import_downwards() {
     // Only in one row of each may modules import each other.
     for (folder, rows, mutual) in [
-        ("core/engine/src", ENGINE, 1),
+        ("core/engine/src", ENGINE, 4),
+        ("web/session/src", SESSION, 2),
+        ("web/scene/src", SCENE, 4),
         ("web/model/src", MODEL, 0),
         ("web/src", WEB, 1),
     ] {
@@ -125,7 +223,10 @@ fn modules_import_downwards() {
                 );
                 continue;
             };
-            for to in imports(&code(&source), "crate") {
+            let code = code(&source);
+            let mut imported = imports(&code, "crate");
+            imported.extend(imports(&code, &path_to(folder, &source)));
+            for to in imported {
                 let allowed = to == own || own_level == mutual && level(to) == Some(mutual);
                 let lower = level(to).is_none_or(|level| level < own_level);
                 assert!(allowed || lower, "{} imports {to}", source.path);
@@ -143,10 +244,8 @@ fn no_feature_imports_another() {
     assert!(features.contains("share"), "{features:?}");
     for source in &all {
         let code = code(source);
-        let depth =
-            source.path[folder.len()..].matches('/').count() - usize::from(source.name() == "mod");
         let mut imported = imports(&code, "features");
-        imported.extend(imports(&code, &vec!["super"; depth].join("::")));
+        imported.extend(imports(&code, &path_to(folder, source)));
         imported.remove(module(source, folder));
         assert_eq!(
             imported.intersection(&features).next(),
@@ -218,25 +317,10 @@ fn a_reason_is_measured_compared_and_worded_in_that_order() {
 }
 
 #[test]
-fn the_network_knows_nothing_of_the_run() {
-    let run = [
-        "crate::simulation",
-        "crate::world",
-        "crate::scenario",
-        "crate::trace",
-    ];
-    forbid(
-        &["core/engine/src/network", "core/engine/src/network.rs"],
-        &[],
-        &run,
-    );
-}
-
-#[test]
 fn only_the_session_moves_a_world_and_components_see_neither() {
     forbid(
-        &["web/model", "web/src"],
-        &["run/session"],
+        &["web/session", "web/scene", "web/model", "web/src"],
+        &["session/src/session"],
         &["borrow_mut", "world::open", "run_until"],
     );
     forbid(
@@ -258,10 +342,10 @@ fn only_the_visibility_decides_what_is_hidden() {
     ];
     let owners = [
         "src/visibility.rs",
-        "src/run/knowledge.rs",
+        "src/knowledge.rs",
         "src/view/interface.rs",
     ];
-    for source in sources(&["web/model", "web/src", "cli/src"]) {
+    for source in sources(&[&WITHOUT_BROWSER[..], &["web/src", "cli/src"]].concat()) {
         if owners.iter().any(|owner| source.path.contains(owner)) {
             continue;
         }
@@ -285,16 +369,28 @@ fn components_read_a_run_only_through_the_view() {
 
 #[test]
 fn what_needs_no_browser_uses_none() {
-    let manifest = read("web/model/Cargo.toml");
-    for name in ["yew", "web-sys", "gloo"] {
-        assert!(!manifest.contains(name), "{name}");
+    for folder in WITHOUT_BROWSER {
+        let manifest = read(&format!("{folder}/Cargo.toml"));
+        for name in ["yew", "web-sys", "gloo"] {
+            assert!(!manifest.contains(name), "{folder}: {name}");
+        }
     }
-    forbid(&["web/model"], &["src/geometry.rs"], &["js_sys"]);
+    forbid(&WITHOUT_BROWSER, &["src/geometry.rs"], &["js_sys"]);
     forbid(
         &["web/src"],
         &["browser/canvas.rs", "browser/film.rs", "browser/picture.rs"],
         &["CanvasRenderingContext2d"],
     );
+}
+
+#[test]
+fn a_scene_knows_nothing_of_the_course_or_the_page() {
+    for folder in ["web/session", "web/scene"] {
+        let manifest = read(&format!("{folder}/Cargo.toml"));
+        for name in ["quorumscope-course", "quorumscope-model"] {
+            assert!(!manifest.contains(name), "{folder}: {name}");
+        }
+    }
 }
 
 #[test]
@@ -305,6 +401,8 @@ fn only_one_module_knows_the_placeholders() {
         "core/exploration",
         "core/systems",
         "core/export",
+        "web/session",
+        "web/scene",
         "web/model",
         "web/src",
     ];
