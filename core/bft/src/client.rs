@@ -1,19 +1,20 @@
 //! The client of a protocol whose leader rotates: it sends each request to all servers, again at
 //! each timeout, and accepts f + 1 matching replies.
 
+use crate::node::{Node, Server, ServiceClient};
 use crate::request::request_label;
 use crate::session::Session;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, Claim, DiskState, Input, NodeContext, NodeDetails, NodeSummary, Op, Out,
-    Protocol, Rule,
+    Rule,
 };
 use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::shared::identities::{Identity, Sequential};
 
 /// The messages, timer and rules through which a [`Client`] takes part in a protocol.
-pub trait Replicated: Protocol {
+pub trait Replicated: Server {
     /// The timer for a reply.
     const RETRY: Self::Timer;
     /// The rule that sends a request.
@@ -22,6 +23,9 @@ pub trait Replicated: Protocol {
     const RESEND_REQUEST: &'static Rule;
     /// The rule that accepts a result.
     const ACCEPT_REPLY: &'static Rule;
+
+    /// Returns how long a client waits before it sends a request again.
+    fn client_timeout(settings: &Self::Settings) -> Span;
 
     /// The message that carries a request.
     fn request(op: Op) -> Self::Msg;
@@ -40,40 +44,29 @@ pub struct Client {
 }
 
 impl Client {
-    /// A client that sends a request again after `timeout`.
-    #[must_use]
-    pub fn new<S>(context: &NodeContext<S>, timeout: Span) -> Self {
-        Self {
-            membership: context.membership,
-            quorums: context.quorums,
-            timeout,
-            session: Session::new(context),
-        }
-    }
-
-    /// Its requests and replies.
+    /// Returns the client's requests and replies.
     #[must_use]
     pub const fn session(&self) -> &Session {
         &self.session
     }
 
-    fn send_next<P: Replicated>(&mut self, out: &mut Out<P>) {
+    fn send_next<S: Replicated>(&mut self, out: &mut Out<Node<S>>) {
         if let Some(op) = self.session.begin_next() {
-            self.send(op, P::SEND_REQUEST, out);
+            self.send(op, S::SEND_REQUEST, out);
         }
     }
 
-    fn send<P: Replicated>(&self, op: Op, rule: &'static Rule, out: &mut Out<P>) {
+    fn send<S: Replicated>(&self, op: Op, rule: &'static Rule, out: &mut Out<Node<S>>) {
         out.record_rule(rule, request_label(op));
-        out.multicast(P::request(op));
-        out.set_timer(P::RETRY, self.timeout);
+        out.multicast(S::request(op));
+        out.set_timer(S::RETRY, self.timeout);
     }
 
-    fn on_reply<P: Replicated>(
+    fn on_reply<S: Replicated>(
         &mut self,
         from: AuthenticatedSender,
         result: u64,
-        out: &mut Out<P>,
+        out: &mut Out<Node<S>>,
     ) {
         if u32::from(from.sender().0) >= self.quorums.n {
             return;
@@ -82,8 +75,8 @@ impl Client {
         if by >= self.quorums.weak()
             && let Some(op) = self.session.finish(result)
         {
-            out.record_rule(P::ACCEPT_REPLY, request_label(op));
-            out.cancel_timer(P::RETRY);
+            out.record_rule(S::ACCEPT_REPLY, request_label(op));
+            out.cancel_timer(S::RETRY);
             out.claim(Claim::Answered {
                 op,
                 result,
@@ -93,39 +86,52 @@ impl Client {
             self.send_next(out);
         }
     }
+}
 
-    /// The client after a restart.
-    #[must_use]
-    pub fn rebooted(&self, kept: DiskState) -> Self {
+impl<S: Replicated> ServiceClient<S> for Client {
+    fn new(context: NodeContext<S::Settings>) -> Self {
+        Self {
+            membership: context.membership,
+            quorums: context.quorums,
+            timeout: S::client_timeout(&context.settings),
+            session: Session::new(&context),
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
         Self {
             session: self.session.rebooted(kept),
             ..*self
         }
     }
+
+    fn session(&self) -> &Session {
+        &self.session
+    }
 }
 
-impl<P: Replicated> Sequential<P> for Client {
-    const TIMER: P::Timer = P::RETRY;
+impl<S: Replicated> Sequential<Node<S>> for Client {
+    const TIMER: S::Timer = S::RETRY;
 
-    fn answered_by(msg: &P::Msg) -> Option<Op> {
-        Some(P::reply_in(msg)?.0)
+    fn answered_by(msg: &S::Msg) -> Option<Op> {
+        Some(S::reply_in(msg)?.0)
     }
 
     #[inline]
-    fn handle(&mut self, input: Input<'_, P>, out: &mut Out<P>) {
+    fn handle(&mut self, input: Input<'_, Node<S>>, out: &mut Out<Node<S>>) {
         match input {
             Input::Request(op) => {
                 self.session.submit(op);
                 self.send_next(out);
             }
-            Input::Message { from, msg } => match P::reply_in(msg) {
+            Input::Message { from, msg } => match S::reply_in(msg) {
                 Some((op, result)) if self.session.awaits(op) => self.on_reply(from, result, out),
                 _ => {}
             },
             Input::Start if self.session.has_sent() => {}
             Input::Start | Input::Timer(_) => {
                 if let Some(op) = self.session.retry() {
-                    self.send(op, P::RESEND_REQUEST, out);
+                    self.send(op, S::RESEND_REQUEST, out);
                 }
             }
             _ => {}

@@ -1,5 +1,6 @@
 //! What the protocols for Byzantine state machine replication share: requests, the replicated
-//! service, the client, and the parts of their pictures and explanations that are about these.
+//! service, the client, the node that is a server or a client, and the parts of their pictures and
+//! explanations that are about these.
 //!
 //! The protocols differ in how they order requests. Their properties are the engine's
 //! `check::common_properties`.
@@ -8,6 +9,7 @@
 
 pub mod audit;
 pub mod client;
+pub mod node;
 pub mod outcome;
 pub mod overview;
 pub mod request;

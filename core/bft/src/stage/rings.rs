@@ -1,8 +1,9 @@
 //! The parts of the rings of votes that are the same in every protocol: the client's ring of
 //! replies, the value of a server, and the values that a run stores.
 
-use super::stored::{self, Holder};
+use super::stored;
 use super::{batch_hue, batch_name};
+use crate::node::{Node, Server};
 use crate::session::Session;
 use quorumscope_engine::drawing::stage::{Card, Cell, MainValue, Observer, Ring, Rings, Row, Text};
 use quorumscope_engine::model::protocol::{Kind, Label, NodeId, Op};
@@ -70,8 +71,8 @@ pub fn of_client(world: &dyn World, session: &Session, reply: &'static Kind, nee
 /// Adds the cells beside a node. In a run that stores keys, these are a server's values or a
 /// client's tally of replies. Otherwise they are the last entries of the row that `log` returns.
 #[must_use]
-pub fn with_cells<P: Holder>(
-    run: &Observer<'_, P>,
+pub fn with_cells<S: Server>(
+    run: &Observer<'_, Node<S>>,
     node: NodeId,
     mut rings: Rings,
     log: &dyn Fn() -> Option<Row>,

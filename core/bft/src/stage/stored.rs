@@ -3,6 +3,7 @@
 //! Each function adds to what the protocol shows, and leaves any other run as it is.
 
 use super::{forged, request_hue};
+use crate::node::{Node, Server};
 use crate::service::Service;
 use crate::session::{Replies, Session, Tally};
 use crate::store::Entry;
@@ -25,17 +26,9 @@ use std::cmp::Reverse;
 /// The name of the replies in all three protocols, as a kind of message.
 const REPLY: &str = "reply";
 
-/// A node of a protocol: a server or a client.
-pub trait Holder {
-    /// A server's copy of the service.
-    fn service(&self) -> Option<&Service>;
-    /// The session that a client's card is about.
-    fn session(&self) -> Option<&Session>;
-}
-
 /// A server's card with its values first, or a client's with its replies by value.
 #[must_use]
-pub fn card<P: Holder>(run: &Observer<'_, P>, node: NodeId, mut card: Card) -> Card {
+pub fn card<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut card: Card) -> Card {
     if !run.world.scenario().stores_keys() {
         return card;
     }
@@ -56,7 +49,10 @@ pub fn card<P: Holder>(run: &Observer<'_, P>, node: NodeId, mut card: Card) -> C
 
 /// A server's first value, or the result that leads at a client.
 #[must_use]
-pub fn main_value<P: Holder>(run: &Observer<'_, P>, node: NodeId) -> Option<MainValue> {
+pub(crate) fn main_value<S: Server>(
+    run: &Observer<'_, Node<S>>,
+    node: NodeId,
+) -> Option<MainValue> {
     if !run.world.scenario().stores_keys() {
         return None;
     }
@@ -81,7 +77,7 @@ pub fn label(world: &dyn World, transit: &Transit) -> Option<MessageLabel> {
 
 /// A server's state in reports, with its `values`.
 #[must_use]
-pub fn state<P: Holder>(run: &Observer<'_, P>, node: NodeId, mut state: Value) -> Value {
+pub fn state<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut state: Value) -> Value {
     let service = run.node(node).service();
     if let Some(service) = service.filter(|_| run.world.scenario().stores_keys()) {
         let names = Operations::of(run.world);
@@ -122,7 +118,7 @@ pub(super) fn result_cell(names: Operations<'_>, op: Op, result: u64) -> Cell {
     Cell::new(text.clone(), hue, Fill::Solid, text)
 }
 
-fn values_row<P: Holder>(run: &Observer<'_, P>, node: NodeId, service: &Service) -> Row {
+fn values_row<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, service: &Service) -> Row {
     let names = Operations::of(run.world);
     let cell = |entry: &Entry| {
         let value = result_cell(names, Op::plain(node, 0, true), entry.write);
@@ -148,7 +144,11 @@ fn values_row<P: Holder>(run: &Observer<'_, P>, node: NodeId, service: &Service)
 }
 
 /// What a traitor has answered to a client's latest read, unless that is the value which it holds.
-fn false_claim<P: Holder>(run: &Observer<'_, P>, node: NodeId, service: &Service) -> Option<u64> {
+fn false_claim<S: Server>(
+    run: &Observer<'_, Node<S>>,
+    node: NodeId,
+    service: &Service,
+) -> Option<u64> {
     if run.world.node_status(node).honest {
         return None;
     }

@@ -6,32 +6,20 @@ use crate::spec::SPEC;
 use crate::spec::settings::{self, Settings};
 use crate::{node_view, rules, stage};
 use quorumscope_bft::client::{Client, Replicated};
+use quorumscope_bft::node::Server;
 use quorumscope_bft::service::Service;
-use quorumscope_bft::session::Session;
 use quorumscope_bft::spec::OLD_VALUE;
-use quorumscope_bft::stage::stored::{self, Holder};
-use quorumscope_engine::base::copy_on_write::make_mut;
+use quorumscope_engine::base::time::Span;
 use quorumscope_engine::drawing::stage::{MainValue, Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
-    DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
-    Rule,
+    DiskState, Input, NodeContext, NodeDetails, NodeId, NodeSummary, Op, Out, Rule,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::primitives::membership::Membership;
-use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
-use std::rc::Rc;
 
 /// A node of HotStuff: a replica, or a client of the service.
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub enum Node {
-    /// Orders and executes requests.
-    Replica(Rc<Replica>),
-    /// Submits requests, and accepts f + 1 matching replies.
-    Client(Rc<Identities<Client>>),
-}
+pub type Node = quorumscope_bft::node::Node<Replica>;
 
 /// The timers of HotStuff.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,21 +31,15 @@ pub enum Timer {
     Retry,
 }
 
-impl Node {
-    /// Its state, if it is a replica.
-    pub(crate) fn replica(&self) -> Option<&Replica> {
-        match self {
-            Self::Replica(replica) => Some(replica),
-            Self::Client(_) => None,
-        }
-    }
-}
-
-impl Replicated for Node {
+impl Replicated for Replica {
     const RETRY: Timer = Timer::Retry;
     const SEND_REQUEST: &'static Rule = rules::SEND_REQUEST;
     const RESEND_REQUEST: &'static Rule = rules::RESEND_REQUEST;
     const ACCEPT_REPLY: &'static Rule = rules::ACCEPT_REPLY;
+
+    fn client_timeout(settings: &Settings) -> Span {
+        settings.client_timeout
+    }
 
     fn request(op: Op) -> Msg {
         Msg::Request(op)
@@ -71,84 +53,48 @@ impl Replicated for Node {
     }
 }
 
-impl Holder for Node {
-    fn service(&self) -> Option<&Service> {
-        match self {
-            Self::Replica(replica) => Some(&replica.service),
-            Self::Client(_) => None,
-        }
-    }
-
-    fn session(&self) -> Option<&Session> {
-        match self {
-            Self::Replica(_) => None,
-            Self::Client(client) => Some(client.oldest().session()),
-        }
-    }
-}
-
-impl Protocol for Node {
+impl Server for Replica {
     type Msg = Msg;
     type Timer = Timer;
     type Settings = Settings;
+    type Client = Client;
     const SPEC: &'static Spec = SPEC;
-    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
-        |run, node| stored::main_value(run, node).or_else(|| Some(stage::main_value(run, node)));
-    const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
-    const STAGING: Staging<Self> = stage::STAGING;
+    const STAGING: Staging<Node> = stage::STAGING;
+    const RINGS: RingSource<Node> = stage::RINGS;
+    const MAIN_VALUE: fn(&Observer<'_, Node>, NodeId) -> MainValue = stage::main_value;
+    const TIMERS_ARE_DEADLINES: bool = true;
 
-    fn settings(args: &Args, _: &Membership) -> Settings {
+    fn settings(args: &Args) -> Settings {
         settings::read(args)
     }
 
     fn new(context: NodeContext<Settings>) -> Self {
-        if context.serves() {
-            Self::Replica(Rc::new(Replica::new(context)))
-        } else {
-            let timeout = context.settings.client_timeout;
-            let client = Client::new(&context, timeout);
-            Self::Client(Rc::new(Identities::new(context.concurrency(), client)))
-        }
+        Self::new(context)
     }
 
     #[inline(always)]
-    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
-        match self {
-            Self::Replica(replica) => make_mut(replica).step(input, out),
-            Self::Client(client) => make_mut(client).step(input, moment, out),
-        }
-    }
-
-    fn is_deadline(&self, _: Timer) -> bool {
-        true
+    fn step(&mut self, input: Input<'_, Node>, out: &mut Out<Node>) {
+        self.step(input, out);
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {
-        match self {
-            Self::Replica(replica) => Self::Replica(Rc::new(replica.rebooted(kept))),
-            Self::Client(client) => Self::Client(Rc::new(client.rebooted(|it| it.rebooted(kept)))),
-        }
+        self.rebooted(kept)
+    }
+
+    fn service(&self) -> &Service {
+        &self.service
     }
 
     fn sketch(&self) -> NodeSummary {
-        match self {
-            Self::Replica(replica) => node_view::summary(replica),
-            Self::Client(client) => client.summary(),
-        }
+        node_view::summary(self)
     }
 
     fn details(&self) -> NodeDetails {
-        match self {
-            Self::Replica(replica) => node_view::details(replica),
-            Self::Client(client) => client.details(),
-        }
+        node_view::details(self)
     }
 
     fn bytes(&self) -> usize {
-        match self {
-            Self::Replica(server) => server.bytes(),
-            Self::Client(client) => client.bytes(),
-        }
+        self.bytes()
     }
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -159,19 +105,22 @@ impl Protocol for Node {
     }
 
     fn adopt_strategy(&mut self, behaviour: &str, args: &Args) {
-        if let Self::Replica(replica) = self {
-            make_mut(replica).adopt(behaviour, args);
-        }
+        self.adopt(behaviour, args);
     }
 
-    fn strategy_has_deviated(&self) -> bool {
-        self.replica().is_some_and(|it| it.attack.has_deviated)
+    fn strategy_has_deviated(node: &Node) -> bool {
+        node.replica()
+            .is_some_and(|replica| replica.attack.has_deviated)
     }
 
-    fn false_messages(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
-        let old = (lie == OLD_VALUE).then(|| self.alternative(lie, msg, &[]));
+    fn false_messages(node: &Node, lie: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
+        let old = (lie == OLD_VALUE).then(|| Self::alternative(node, lie, msg));
         old.flatten()
             .map_or_else(|| attacks::lie(lie, msg, bits), |reply| vec![reply])
+    }
+
+    fn alternative(node: &Node, choice: &str, msg: &Msg) -> Option<Msg> {
+        attacks::alternative(node.replica()?, choice, msg)
     }
 
     fn is_proposal(msg: &Msg) -> bool {
@@ -187,14 +136,7 @@ impl Protocol for Node {
         }
     }
 
-    fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
-        attacks::alternative(self.replica()?, choice, msg)
-    }
-
-    fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
-        if let Self::Replica(replica) = self {
-            make_mut(replica).attack.is_second_twin = true;
-        }
-        self.step(input, moment, out);
+    fn before_twin_step(&mut self, _: &Input<'_, Node>, _: &mut Out<Node>) {
+        self.attack.is_second_twin = true;
     }
 }

@@ -5,8 +5,9 @@
 //! request. All that is called tentative or read-only belongs to the optimizations of section 5.1.
 
 use super::message::Msg;
-use super::replica::primary;
+use super::replica::{Replica, primary};
 use super::{NodeContext, Pbft, Timer, flaw, rules};
+use quorumscope_bft::node::ServiceClient;
 use quorumscope_bft::request::request_label;
 use quorumscope_bft::session::Session;
 use quorumscope_engine::base::sorted::few_ascending;
@@ -41,22 +42,6 @@ struct TentativeReplies {
 }
 
 impl Client {
-    pub(super) fn new(context: NodeContext) -> Self {
-        Self {
-            session: Session::new(&context),
-            context,
-            view: 0,
-            reported_views: Vec::new(),
-            is_read_only: false,
-            tentative: Vec::new(),
-        }
-    }
-
-    /// Its requests and replies.
-    pub(super) const fn session(&self) -> &Session {
-        &self.session
-    }
-
     /// The number of replicas.
     pub(super) const fn replicas(&self) -> u32 {
         self.context.quorums.n
@@ -73,7 +58,7 @@ impl Client {
             return;
         };
         self.is_read_only = op.read && self.context.settings.read_only;
-        out.because(rules::SEND_REQUEST, request_label(op));
+        out.record_rule(rules::SEND_REQUEST, request_label(op));
         if self.is_read_only {
             out.multicast(Msg::Read(op));
         } else if self.context.settings.without_pre_prepare {
@@ -92,7 +77,7 @@ impl Client {
         };
         // The replies to a read may differ because of concurrent writes, so it is now ordered.
         self.is_read_only = false;
-        out.because(rules::BROADCAST_REQUEST, request_label(op));
+        out.record_rule(rules::BROADCAST_REQUEST, request_label(op));
         out.multicast(Msg::Request(op));
         out.set_timer(Timer::Retry, self.context.settings.client_timeout);
     }
@@ -213,7 +198,7 @@ impl Client {
             return;
         };
         self.learn_view();
-        out.because(rules::ACCEPT_REPLY, request_label(op));
+        out.record_rule(rules::ACCEPT_REPLY, request_label(op));
         out.cancel_timer(Timer::Retry);
         // The checkers must know if a result can be accepted before its request has committed.
         let may_be_tentative = self.context.settings.tentative || self.context.settings.read_only;
@@ -242,13 +227,30 @@ impl Client {
             self.view = self.view.max(confirmed as u32);
         }
     }
+}
+
+impl ServiceClient<Replica> for Client {
+    fn new(context: NodeContext) -> Self {
+        Self {
+            session: Session::new(&context),
+            context,
+            view: 0,
+            reported_views: Vec::new(),
+            is_read_only: false,
+            tentative: Vec::new(),
+        }
+    }
 
     /// The client after a restart, which has forgotten the view.
-    pub(super) fn rebooted(&self, kept: DiskState) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         Self {
             session: self.session.rebooted(kept),
             ..Self::new(self.context.clone())
         }
+    }
+
+    fn session(&self) -> &Session {
+        &self.session
     }
 }
 

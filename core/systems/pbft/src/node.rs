@@ -5,33 +5,21 @@ use crate::message::Msg;
 use crate::replica::{self, Replica};
 use crate::spec::{self, SPEC, Settings};
 use crate::{node_view, stage};
+use quorumscope_bft::node::{Node, Server};
 use quorumscope_bft::service::Service;
-use quorumscope_bft::session::Session;
-use quorumscope_bft::stage::stored::{self, Holder};
-use quorumscope_engine::base::copy_on_write::make_mut;
 use quorumscope_engine::drawing::stage::{MainValue, Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
-    Absorb, AuthenticatedSender, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out,
-    Protocol,
+    AuthenticatedSender, DiskState, Input, NodeDetails, NodeId, NodeSummary, Out,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::primitives::membership::Membership;
-use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
-use std::rc::Rc;
 
 /// A node's identity, membership and settings.
 pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<Settings>;
 
 /// A node of pBFT: a replica, or a client of the service.
-#[derive(Clone, Debug)]
-pub enum Pbft {
-    /// Orders and executes requests.
-    Replica(Rc<Replica>),
-    /// Submits requests, and accepts f + 1 matching replies.
-    Client(Rc<Identities<Client>>),
-}
+pub type Pbft = Node<Replica>;
 
 /// The timers of pBFT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,98 +36,54 @@ pub enum Timer {
     Status,
 }
 
-/// The fast path for PREPARE and COMMIT; returns whether it handled the message. It is skipped
-/// while a simulation snapshot shares the replica's state.
-#[inline(always)]
-fn absorb(node: &mut Pbft, from: AuthenticatedSender, msg: &Msg) -> bool {
-    if let Pbft::Replica(replica) = node
-        && let Some(replica) = Rc::get_mut(replica)
-    {
-        return replica.absorb(from, msg);
-    }
-    false
-}
-
-impl Holder for Pbft {
-    fn service(&self) -> Option<&Service> {
-        match self {
-            Self::Replica(replica) => Some(&replica.service),
-            Self::Client(_) => None,
-        }
-    }
-
-    fn session(&self) -> Option<&Session> {
-        match self {
-            Self::Replica(_) => None,
-            Self::Client(client) => Some(client.oldest().session()),
-        }
-    }
-}
-
-impl Protocol for Pbft {
+impl Server for Replica {
     type Msg = Msg;
     type Timer = Timer;
     type Settings = Settings;
+    type Client = Client;
     const SPEC: &'static Spec = SPEC;
-    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
-        |run, node| stored::main_value(run, node).or_else(|| Some(stage::main_value(run, node)));
-    const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
-    const STAGING: Staging<Self> = stage::STAGING;
-    const FAST_PATH: Option<Absorb<Self>> = Some(absorb);
+    const STAGING: Staging<Pbft> = stage::STAGING;
+    const RINGS: RingSource<Pbft> = stage::RINGS;
+    const MAIN_VALUE: fn(&Observer<'_, Pbft>, NodeId) -> MainValue = stage::main_value;
+    const HAS_FAST_PATH: bool = true;
+    const DISRUPTIVE_TIMER: Option<Timer> = Some(Timer::View);
 
-    fn settings(args: &Args, _: &Membership) -> Settings {
+    fn settings(args: &Args) -> Settings {
         spec::settings(args)
     }
 
     fn new(context: NodeContext) -> Self {
-        if context.serves() {
-            Self::Replica(Rc::new(Replica::new(context)))
-        } else {
-            Self::Client(Rc::new(Identities::new(
-                context.concurrency(),
-                Client::new(context),
-            )))
-        }
+        Self::new(context)
     }
 
     #[inline(always)]
-    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
-        match self {
-            Self::Replica(replica) => make_mut(replica).step(input, out),
-            Self::Client(client) => make_mut(client).step(input, moment, out),
-        }
+    fn step(&mut self, input: Input<'_, Pbft>, out: &mut Out<Pbft>) {
+        self.step(input, out);
+    }
+
+    #[inline(always)]
+    fn absorb(&mut self, from: AuthenticatedSender, msg: &Msg) -> bool {
+        self.absorb(from, msg)
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {
-        match self {
-            Self::Replica(replica) => {
-                Self::Replica(Rc::new(replica::disk::rebooted(replica, kept)))
-            }
-            Self::Client(client) => {
-                Self::Client(Rc::new(client.rebooted(|identity| identity.rebooted(kept))))
-            }
-        }
+        replica::disk::rebooted(self, kept)
+    }
+
+    fn service(&self) -> &Service {
+        &self.service
     }
 
     fn sketch(&self) -> NodeSummary {
-        match self {
-            Self::Replica(replica) => node_view::summary(replica),
-            Self::Client(client) => client.summary(),
-        }
+        node_view::summary(self)
     }
 
     fn details(&self) -> NodeDetails {
-        match self {
-            Self::Replica(replica) => node_view::details(replica),
-            Self::Client(client) => client.details(),
-        }
+        node_view::details(self)
     }
 
     fn bytes(&self) -> usize {
-        match self {
-            Self::Replica(replica) => replica.bytes(),
-            Self::Client(client) => client.bytes(),
-        }
+        self.bytes()
     }
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -153,24 +97,21 @@ impl Protocol for Pbft {
     }
 
     fn adopt_strategy(&mut self, _: &str, args: &Args) {
-        if let Self::Replica(replica) = self {
-            let has_several_clients = replica.context.membership.clients() > 1;
-            make_mut(replica).splits_clients =
-                has_several_clients && args.flag(spec::SPLIT_CLIENTS);
+        let has_several_clients = self.context.membership.clients() > 1;
+        self.splits_clients = has_several_clients && args.flag(spec::SPLIT_CLIENTS);
+    }
+
+    fn false_messages(node: &Pbft, lie: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
+        match node {
+            Pbft::Replica(replica) => replica::lies::lie(replica, lie, msg, bits),
+            Pbft::Client(client) => replica::lies::client_lie(client.oldest(), lie, msg, bits),
         }
     }
 
-    fn false_messages(
-        &self,
-        lie: &str,
-        msg: &Msg,
-        _to: NodeId,
-        bits: u64,
-        _: &[&Self],
-    ) -> Vec<Msg> {
-        match self {
-            Self::Replica(replica) => replica::lies::lie(replica, lie, msg, bits),
-            Self::Client(client) => replica::lies::client_lie(client.oldest(), lie, msg, bits),
+    fn alternative(node: &Pbft, choice: &str, msg: &Msg) -> Option<Msg> {
+        match node {
+            Pbft::Replica(replica) => replica::lies::alternative(replica, choice, msg),
+            Pbft::Client(client) => replica::lies::another_request(client.oldest(), choice, msg),
         }
     }
 
@@ -186,21 +127,7 @@ impl Protocol for Pbft {
         }
     }
 
-    fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
-        match self {
-            Self::Replica(replica) => replica::lies::alternative(replica, choice, msg),
-            Self::Client(client) => replica::lies::another_request(client.oldest(), choice, msg),
-        }
-    }
-
-    fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
-        if let Self::Replica(replica) = self {
-            replica::lies::equivocate_as_twin(make_mut(replica), &input, out);
-        }
-        self.step(input, moment, out);
-    }
-
-    fn disruptive_timer() -> Option<Timer> {
-        Some(Timer::View)
+    fn before_twin_step(&mut self, input: &Input<'_, Pbft>, out: &mut Out<Pbft>) {
+        replica::lies::equivocate_as_twin(self, input, out);
     }
 }

@@ -47,10 +47,7 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
 
 fn correct_replicas(world: &dyn World) -> impl Iterator<Item = &Replica> {
     let nodes = world.node_states::<Pbft>().unwrap_or_default().iter();
-    let replicas = nodes.filter_map(|node| match node {
-        Pbft::Replica(replica) => Some(&**replica),
-        Pbft::Client(_) => None,
-    });
+    let replicas = nodes.filter_map(Pbft::replica);
     replicas.filter(|replica| NodeCondition::of(world, replica.context.id()).is_correct())
 }
 

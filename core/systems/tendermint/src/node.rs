@@ -6,31 +6,20 @@ use crate::spec::settings::{self, Settings};
 use crate::validator::Validator;
 use crate::{node_view, rules, stage};
 use quorumscope_bft::client::{Client, Replicated};
+use quorumscope_bft::node::Server;
 use quorumscope_bft::service::Service;
-use quorumscope_bft::session::Session;
-use quorumscope_bft::stage::stored::{self, Holder};
-use quorumscope_engine::base::copy_on_write::make_mut;
+use quorumscope_engine::base::time::Span;
 use quorumscope_engine::drawing::stage::{MainValue, Observer, RingSource, Staging};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
-    Absorb, AuthenticatedSender, DiskState, Input, Moment, NodeContext, NodeDetails, NodeId,
-    NodeSummary, Op, Out, Protocol, Rule,
+    AuthenticatedSender, DiskState, Input, NodeContext, NodeDetails, NodeId, NodeSummary, Op, Out,
+    Rule,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::primitives::membership::Membership;
-use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
-use std::rc::Rc;
 
-/// A node of Tendermint.
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub enum Node {
-    /// Decides and executes requests.
-    Validator(Rc<Validator>),
-    /// Submits requests, and accepts f + 1 matching replies.
-    Client(Rc<Identities<Client>>),
-}
+/// A node of Tendermint. Its replicas are called validators.
+pub type Node = quorumscope_bft::node::Node<Validator>;
 
 /// The timers of Tendermint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,33 +37,15 @@ pub enum Timer {
     Retry,
 }
 
-impl Node {
-    /// The validator, unless it is a client.
-    pub(crate) fn validator(&self) -> Option<&Validator> {
-        match self {
-            Self::Validator(validator) => Some(validator),
-            Self::Client(_) => None,
-        }
-    }
-}
-
-/// The fast path for votes; returns whether it handled the message. It is skipped while a snapshot
-/// shares the validator's state.
-#[inline(always)]
-fn absorb(node: &mut Node, from: AuthenticatedSender, msg: &Msg) -> bool {
-    if let (Node::Validator(validator), Msg::Vote(kind, label)) = (node, msg)
-        && let Some(validator) = Rc::get_mut(validator)
-    {
-        return validator.is_peer(from) && validator.absorb(from, *kind, *label);
-    }
-    false
-}
-
-impl Replicated for Node {
+impl Replicated for Validator {
     const RETRY: Timer = Timer::Retry;
     const SEND_REQUEST: &'static Rule = rules::SEND_REQUEST;
     const RESEND_REQUEST: &'static Rule = rules::RESEND_REQUEST;
     const ACCEPT_REPLY: &'static Rule = rules::ACCEPT_REPLY;
+
+    fn client_timeout(settings: &Settings) -> Span {
+        settings.client_timeout
+    }
 
     fn request(op: Op) -> Msg {
         Msg::Request(op)
@@ -88,80 +59,56 @@ impl Replicated for Node {
     }
 }
 
-impl Holder for Node {
-    fn service(&self) -> Option<&Service> {
-        match self {
-            Self::Validator(validator) => Some(&validator.service),
-            Self::Client(_) => None,
-        }
-    }
-
-    fn session(&self) -> Option<&Session> {
-        match self {
-            Self::Validator(_) => None,
-            Self::Client(client) => Some(client.oldest().session()),
-        }
-    }
-}
-
-impl Protocol for Node {
+impl Server for Validator {
     type Msg = Msg;
     type Timer = Timer;
     type Settings = Settings;
+    type Client = Client;
     const SPEC: &'static Spec = SPEC;
-    const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> =
-        |run, node| stored::main_value(run, node).or_else(|| Some(stage::main_value(run, node)));
-    const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
-    const STAGING: Staging<Self> = stage::STAGING;
-    const FAST_PATH: Option<Absorb<Self>> = Some(absorb);
+    const STAGING: Staging<Node> = stage::STAGING;
+    const RINGS: RingSource<Node> = stage::RINGS;
+    const MAIN_VALUE: fn(&Observer<'_, Node>, NodeId) -> MainValue = stage::main_value;
+    const HAS_FAST_PATH: bool = true;
 
-    fn settings(args: &Args, _: &Membership) -> Settings {
+    fn settings(args: &Args) -> Settings {
         settings::read(args)
     }
 
     fn new(context: NodeContext<Settings>) -> Self {
-        if context.serves() {
-            Self::Validator(Rc::new(Validator::new(context)))
-        } else {
-            let client = Client::new(&context, context.settings.client_timeout);
-            Self::Client(Rc::new(Identities::new(context.concurrency(), client)))
-        }
+        Self::new(context)
     }
 
     #[inline(always)]
-    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
-        match self {
-            Self::Validator(validator) => make_mut(validator).step(input, out),
-            Self::Client(client) => make_mut(client).step(input, moment, out),
-        }
+    fn step(&mut self, input: Input<'_, Node>, out: &mut Out<Node>) {
+        self.step(input, out);
+    }
+
+    #[inline(always)]
+    fn absorb(&mut self, from: AuthenticatedSender, msg: &Msg) -> bool {
+        let Msg::Vote(kind, label) = msg else {
+            return false;
+        };
+        self.is_peer(from) && self.absorb(from, *kind, *label)
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {
-        match self {
-            Self::Validator(validator) => Self::Validator(Rc::new(validator.rebooted(kept))),
-            Self::Client(client) => Self::Client(Rc::new(client.rebooted(|it| it.rebooted(kept)))),
-        }
+        self.rebooted(kept)
+    }
+
+    fn service(&self) -> &Service {
+        &self.service
     }
 
     fn sketch(&self) -> NodeSummary {
-        match self {
-            Self::Validator(validator) => node_view::summary(validator),
-            Self::Client(client) => client.summary(),
-        }
+        node_view::summary(self)
     }
 
     fn details(&self) -> NodeDetails {
-        match self {
-            Self::Validator(validator) => node_view::details(validator),
-            Self::Client(client) => client.details(),
-        }
+        node_view::details(self)
     }
 
     fn bytes(&self) -> usize {
-        match self {
-            Self::Validator(server) => server.bytes(),
-            Self::Client(client) => client.bytes(),
-        }
+        self.bytes()
     }
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -175,18 +122,23 @@ impl Protocol for Node {
     }
 
     fn adopt_strategy(&mut self, behaviour: &str, args: &Args) {
-        if let Self::Validator(validator) = self {
-            make_mut(validator).adopt_strategy(behaviour, args);
+        self.adopt_strategy(behaviour, args);
+    }
+
+    fn strategy_has_deviated(node: &Node) -> bool {
+        node.replica()
+            .is_some_and(|validator| validator.strategy.has_deviated)
+    }
+
+    fn false_messages(node: &Node, lie: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
+        match node.replica() {
+            Some(validator) => validator.lie(lie, msg, bits),
+            None => vec![msg.clone()],
         }
     }
 
-    fn strategy_has_deviated(&self) -> bool {
-        self.validator().is_some_and(|it| it.strategy.has_deviated)
-    }
-
-    fn false_messages(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
-        self.validator()
-            .map_or_else(|| vec![msg.clone()], |it| it.lie(lie, msg, bits))
+    fn alternative(node: &Node, choice: &str, msg: &Msg) -> Option<Msg> {
+        node.replica()?.alternative(choice, msg)
     }
 
     fn is_proposal(msg: &Msg) -> bool {
@@ -202,14 +154,7 @@ impl Protocol for Node {
         }
     }
 
-    fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
-        self.validator()?.alternative(choice, msg)
-    }
-
-    fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
-        if let Self::Validator(validator) = self {
-            make_mut(validator).act_as_twin();
-        }
-        self.step(input, moment, out);
+    fn before_twin_step(&mut self, _: &Input<'_, Node>, _: &mut Out<Node>) {
+        self.act_as_twin();
     }
 }

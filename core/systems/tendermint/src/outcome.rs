@@ -52,7 +52,7 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
 
 fn validators(world: &dyn World) -> impl Iterator<Item = &Validator> + Clone {
     let nodes = world.node_states::<Node>().unwrap_or_default();
-    nodes.iter().filter_map(Node::validator)
+    nodes.iter().filter_map(Node::replica)
 }
 
 /// Each of the three timeouts is a step towards the next round. A proposer is replaced only once a

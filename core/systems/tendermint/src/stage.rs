@@ -77,7 +77,7 @@ pub(crate) fn why_nil(world: &dyn World, why: &WhyNil) -> Text {
 }
 
 fn state(run: &Run<'_>, node: NodeId) -> Json {
-    let Some(validator) = run.node(node).validator() else {
+    let Some(validator) = run.node(node).replica() else {
         return object!({ "answered": run.world.summary(node).done });
     };
     let round = |polka: &Option<Polka>| reported(polka.as_ref().map(|polka| polka.round));
@@ -118,7 +118,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
 
 /// What a validator still holds of the round of a vote.
 fn round_at<'a>(run: &Run<'a>, node: NodeId, vote: Label) -> Option<&'a Round> {
-    let validator = run.node(node).validator()?;
+    let validator = run.node(node).replica()?;
     match validator.height.checked_sub(vote.sequence)? {
         0 => validator.log.get(vote.view),
         1 => validator.previous.as_ref()?.log.get(vote.view),

@@ -247,7 +247,7 @@ fn a_test_of_all_systems_names_none() {
 fn all_systems_have_one_layout() {
     let homes = [
         ("lib.rs", "pub const SYSTEM:"),
-        ("node.rs", "impl Protocol for"),
+        ("node.rs", "type Msg = "),
         ("message.rs", " Message for "),
         ("spec.rs", "pub const SPEC:"),
         ("spec/settings.rs", "struct Settings"),

@@ -5,7 +5,7 @@ use crate::message::{NewView, ViewChange};
 use crate::replica::{Replica, primary};
 use crate::{Pbft, kinds, rules};
 use quorumscope_engine::declarations::overview::{
-    Handover, Mention, Reports, Subject, Vote, Voting,
+    Handover, Mention, Reports, Vote, VoteSubject, Voting,
 };
 use quorumscope_engine::model::protocol::Signed;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -21,7 +21,7 @@ pub(crate) const ALL: &[Voting] = &[
     PREPARE,
     Voting::new(&[kinds::COMMIT.name], &[]),
     Voting {
-        subject: Subject::View,
+        subject: VoteSubject::View,
         handover: Some(Handover {
             prepared: rules::PREPARED.name,
             opening: kinds::NEW_VIEW.name,
@@ -45,12 +45,9 @@ fn with_new_view(world: &dyn World, event: &Event, vote: Option<Vote>) -> Option
 }
 
 /// What the VIEW-CHANGEs at a view's primary, and its NEW-VIEW at the backups, say about a number.
-fn reports(world: &dyn World, (view, sequence): (u32, u64)) -> Option<Reports> {
+fn reports(world: &dyn World, view: u32, sequence: u64) -> Option<Reports> {
     let nodes = world.node_states::<Pbft>()?.iter();
-    let replicas = Vec::from_iter(nodes.filter_map(|node| match node {
-        Pbft::Replica(replica) => Some(&**replica),
-        Pbft::Client(_) => None,
-    }));
+    let replicas = Vec::from_iter(nodes.filter_map(Pbft::replica));
     let leader = primary(view, replicas.len() as u32);
     let own: &Replica = replicas[leader.index()];
     let backups = || replicas.iter().filter(|replica| replica.id() != leader);

@@ -7,6 +7,7 @@ use crate::message::view_label;
 use crate::replica::Replica;
 use crate::replica::log::{Slot, Witnessed};
 use crate::{Pbft, kinds};
+use quorumscope_bft::node::ServiceClient;
 use quorumscope_bft::stage::rings::{
     executed_earlier, having_executed, of_client, with_cells, working_on,
 };

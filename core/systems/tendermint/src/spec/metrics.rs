@@ -45,7 +45,7 @@ pub(crate) fn highest_round(world: &dyn World) -> Option<u32> {
     let validators = world
         .node_states::<Node>()?
         .iter()
-        .filter_map(Node::validator);
+        .filter_map(Node::replica);
     let correct = validators.filter(|validator| world.node_status(validator.context.id()).honest);
     correct.map(|it| it.highest_round).max()
 }

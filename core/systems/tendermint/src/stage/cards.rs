@@ -17,7 +17,7 @@ use quorumscope_engine::t;
 const BEHIND: usize = 10;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
-    let Some(validator) = run.node(node).validator() else {
+    let Some(validator) = run.node(node).replica() else {
         return client_card(run.world, node);
     };
     let up = run.world.node_status(node).up;
@@ -136,7 +136,7 @@ fn cell(run: &Run<'_>, height: u64, value: &Value, fill: Fill, status: &str) -> 
 /// differs. Both are marked, since neither is authoritative.
 fn conflict(run: &Run<'_>, node: NodeId, own: &Proposal) -> Option<String> {
     let is_correct = |node| run.world.node_status(node).honest;
-    let mut validators = run.nodes.iter().filter_map(Node::validator);
+    let mut validators = run.nodes.iter().filter_map(Node::replica);
     validators.find_map(|other| {
         let value = &other
             .decisions
@@ -156,7 +156,7 @@ fn conflict(run: &Run<'_>, node: NodeId, own: &Proposal) -> Option<String> {
 /// The value of a validator's height, or else of its last: empty once proposed, half full once
 /// locked, and full once decided.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
-    let Some(validator) = run.node(node).validator() else {
+    let Some(validator) = run.node(node).replica() else {
         return client_main_value(run.world, node);
     };
     let round = validator.current();

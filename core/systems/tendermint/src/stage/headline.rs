@@ -34,7 +34,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
 
 /// A correct, running validator in the round that more than half of them have reached.
 fn typical<'a>(run: &Run<'a>) -> Option<&'a Validator> {
-    let all = run.nodes.iter().filter_map(Node::validator);
+    let all = run.nodes.iter().filter_map(Node::replica);
     let is_followed = followed(run.world);
     let all = all.filter(|it| is_followed(it.context.id()));
     let mut running = Vec::from_iter(

@@ -19,13 +19,13 @@ pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<Vot
     let nodes = world.node_states::<Node>()?;
     let mut all = candidates
         .iter()
-        .filter_map(|candidate| nodes.get(candidate.index())?.validator());
+        .filter_map(|candidate| nodes.get(candidate.index())?.replica());
     let refuses = |validator: &&Validator| last_refusal(Height::shown(validator).log).is_some();
     let validator = all.clone().find(refuses).or_else(|| all.next())?;
     let mut table = VoteTable::default();
     let id = validator.context.id();
     let membership = &world.scenario().membership;
-    let reader = Reader { world, validator };
+    let reader = ValidatorDescriber { world, validator };
     table.title = Text::from(t!("Votes held by {node}", node = membership.name(id)))
         .or(t!("Votes held by {node}", node = membership.short(id)));
     (table.node, table.quorum) = (id, validator.quorum());
@@ -66,7 +66,7 @@ pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<Vot
     };
     table.locks = nodes
         .iter()
-        .filter_map(|node| lock(node.validator()?))
+        .filter_map(|node| lock(node.replica()?))
         .collect();
     Some(table)
 }
@@ -143,12 +143,12 @@ fn rounds(validator: &Validator) -> Vec<(Height<'_>, u32, bool)> {
 }
 
 /// Puts the state of a validator into words.
-struct Reader<'a> {
+struct ValidatorDescriber<'a> {
     world: &'a dyn World,
     validator: &'a Validator,
 }
 
-impl Reader<'_> {
+impl ValidatorDescriber<'_> {
     fn proposer(&self, height: u64, round: u32) -> String {
         let node = proposer(height, round, self.validator.context.quorums.n);
         self.world.scenario().membership.short(node)

@@ -22,7 +22,7 @@ pub(crate) const RINGS: RingSource<Node> = RingSource {
 
 fn of_node(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Rings {
     match run.node(node) {
-        Node::Validator(validator) => {
+        Node::Replica(validator) => {
             let earlier = slot.filter(|height| *height < validator.height);
             let rings = match earlier {
                 Some(height) => of_decision(run, validator, height),

@@ -41,7 +41,7 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
 
 /// The quorum of votes behind a decision, while the validator still holds it.
 fn quorum_behind(world: &dyn World, node: NodeId, executed: &Executed) -> Option<Row> {
-    let validator = world.node_states::<Node>()?[node.index()].validator()?;
+    let validator = world.node_states::<Node>()?[node.index()].replica()?;
     let decided = validator.decisions.get(executed.sequence as usize - 1)?;
     let kind = decided.kind.index();
     let needed = validator.quorum();

@@ -7,6 +7,7 @@ use crate::tests::{
     batch, change, context, expire, image, label, new_view, op, prepared, propose, receive,
     replica, replica_with, sender, short_checkpoints, state_reply_with,
 };
+use quorumscope_bft::node::ServiceClient;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Message, NodeId};
 
 fn proposal() -> Msg {

@@ -22,7 +22,7 @@ fn validator() -> Driver<Node> {
 }
 
 fn state(driver: &Driver<Node>) -> &Validator {
-    driver.node.validator().expect("a validator")
+    driver.node.replica().expect("a validator")
 }
 
 fn value() -> Value {
