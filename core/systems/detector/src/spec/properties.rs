@@ -45,7 +45,13 @@ declare!(
             }
         })
         .claims(&[ClaimFilter::Suspects])
-        .checker(|scenario| Box::new(Completeness(Tracker::new(scenario))))
+        .checker(|scenario| {
+            Box::new(EventualChecker {
+                tracker: Tracker::new(scenario),
+                evaluate: evaluate_completeness,
+                why_unchecked: why_completeness_is_unchecked,
+            })
+        })
         .violation(text!("Undetected crash"));
 
     pub(crate) const ACCURACY: &Property = Property::builder(text!("accuracy"))
@@ -68,7 +74,13 @@ declare!(
         .severity(6)
         .guarantee(eventual_accuracy_guarantee)
         .claims(&[ClaimFilter::Suspects])
-        .checker(|scenario| Box::new(EventualAccuracy(Tracker::new(scenario))));
+        .checker(|scenario| {
+            Box::new(EventualChecker {
+                tracker: Tracker::new(scenario),
+                evaluate: evaluate_eventual_accuracy,
+                why_unchecked: why_eventual_accuracy_is_unchecked,
+            })
+        });
 );
 
 /// Allows for the part of the delay that all heartbeats of a link share, which opens no gap.
@@ -329,10 +341,16 @@ impl Tracker {
     }
 }
 
+/// Checks a property that must hold eventually. The checker only keeps its tracker up to date, and
+/// leaves the judgement to the property's two functions.
 #[derive(Clone, Debug)]
-struct Completeness(Tracker);
+struct EventualChecker {
+    tracker: Tracker,
+    evaluate: fn(&Tracker, &EvaluationContext<'_>) -> Evaluation,
+    why_unchecked: fn(&Tracker) -> String,
+}
 
-impl Checker for Completeness {
+impl Checker for EventualChecker {
     fn excuses_silence(&self) -> bool {
         true
     }
@@ -342,173 +360,150 @@ impl Checker for Completeness {
     }
 
     fn restarted(&mut self, node: NodeId) {
-        self.0.restarted(node);
+        self.tracker.restarted(node);
     }
 
     fn corrupted(&mut self, node: NodeId) {
-        self.0.honest[node.index()] = false;
+        self.tracker.honest[node.index()] = false;
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        self.0.changed(change);
+        self.tracker.changed(change);
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        self.0.on_claim(claim, context);
+        self.tracker.on_claim(claim, context);
     }
 
     fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
-        let tracker = &self.0;
-        let bound = tracker.max_detection_time();
-        let long = |since: Time| bound.is_some_and(|bound| present.now > since + bound);
-        let mut violations = Vec::new();
-        let mut detected = true;
-        for (index, since) in tracker.down.iter().enumerate() {
-            let Some(since) = *since else {
-                continue;
-            };
-            let unaware = || {
-                tracker
-                    .observers()
-                    .filter(|who| tracker.suspected_by[index][*who].is_none())
-            };
-            detected &= unaware().next().is_none();
-            let unaware = unaware().find(|who| long(since) && long(tracker.up[*who]));
-            let Some(unaware) = unaware else {
-                continue;
-            };
-            let node = NodeId(index as u16);
-            let who = NodeId(unaware as u16);
-            let fields = Fields::new(&present.membership)
-                .node("node", node)
-                .node("who", who)
-                .text("ago", present.now.since(since).to_string());
-            let says = say(
-                "{node} crashed {ago} ago, and {who} has not detected it",
-                &fields,
-            );
-            violations.push(Witness {
-                at: present.now,
-                nodes: vec![node, who],
-                sequence: 0,
-                values: Vec::new(),
-                says: says.text,
-            });
-        }
-        let applies =
-            tracker.down.iter().any(Option::is_some) && tracker.observers().next().is_some();
-        Some(Evaluation {
-            checked: applies && detected || !violations.is_empty(),
-            violations,
-        })
+        Some((self.evaluate)(&self.tracker, present))
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        let why = if self.0.down.iter().all(Option::is_none) {
-            t!("No node is down, so there is no crash to detect.")
-        } else if self.0.observers().next().is_none() {
-            self.0.why_unobserved()
-        } else {
-            t!("A crash has not been detected by every live node yet, but still may be.")
-        };
-        Some(why.into())
+        Some((self.why_unchecked)(&self.tracker))
     }
+}
+
+/// Checks that every observer detects each crash within the detector's longest detection time.
+fn evaluate_completeness(tracker: &Tracker, present: &EvaluationContext<'_>) -> Evaluation {
+    let bound = tracker.max_detection_time();
+    let long = |since: Time| bound.is_some_and(|bound| present.now > since + bound);
+    let mut violations = Vec::new();
+    let mut detected = true;
+    for (index, since) in tracker.down.iter().enumerate() {
+        let Some(since) = *since else {
+            continue;
+        };
+        let unaware = || {
+            tracker
+                .observers()
+                .filter(|who| tracker.suspected_by[index][*who].is_none())
+        };
+        detected &= unaware().next().is_none();
+        let unaware = unaware().find(|who| long(since) && long(tracker.up[*who]));
+        let Some(unaware) = unaware else {
+            continue;
+        };
+        let node = NodeId(index as u16);
+        let who = NodeId(unaware as u16);
+        let fields = Fields::new(&present.membership)
+            .node("node", node)
+            .node("who", who)
+            .text("ago", present.now.since(since).to_string());
+        let says = say(
+            "{node} crashed {ago} ago, and {who} has not detected it",
+            &fields,
+        );
+        violations.push(Witness {
+            at: present.now,
+            nodes: vec![node, who],
+            sequence: 0,
+            values: Vec::new(),
+            says: says.text,
+        });
+    }
+    let applies = tracker.down.iter().any(Option::is_some) && tracker.observers().next().is_some();
+    Evaluation {
+        checked: applies && detected || !violations.is_empty(),
+        violations,
+    }
+}
+
+fn why_completeness_is_unchecked(tracker: &Tracker) -> String {
+    let why = if tracker.down.iter().all(Option::is_none) {
+        t!("No node is down, so there is no crash to detect.")
+    } else if tracker.observers().next().is_none() {
+        tracker.why_unobserved()
+    } else {
+        t!("A crash has not been detected by every live node yet, but still may be.")
+    };
+    why.into()
 }
 
 /// Checks that no live node stays suspected by a live node.
-#[derive(Clone, Debug)]
-struct EventualAccuracy(Tracker);
-
-impl Checker for EventualAccuracy {
-    fn excuses_silence(&self) -> bool {
-        true
+fn evaluate_eventual_accuracy(tracker: &Tracker, present: &EvaluationContext<'_>) -> Evaluation {
+    let limit = tracker
+        .max_false_positive_duration()
+        .zip(tracker.stable_since);
+    let up = |node: usize| tracker.down[node].is_none().then(|| tracker.up[node]);
+    let mut violations = Vec::new();
+    for (index, suspected_by) in tracker.suspected_by.iter().enumerate() {
+        let mut wrong = suspected_by.iter().enumerate().filter_map(|(who, since)| {
+            let (bound, stable_since) = limit?;
+            let since = since
+                .as_ref()?
+                .max(&stable_since)
+                .max(&up(index)?)
+                .max(&up(who)?)
+                .0;
+            (present.now > Time(since) + bound).then_some(who)
+        });
+        let Some(who) = wrong.next() else {
+            continue;
+        };
+        let node = NodeId(index as u16);
+        let who = NodeId(who as u16);
+        let fields = Fields::new(&present.membership)
+            .node("node", node)
+            .node("who", who);
+        violations.push(Witness {
+            at: present.now,
+            nodes: vec![who, node],
+            sequence: 0,
+            values: Vec::new(),
+            says: say("{who} still suspects {node}, which is alive", &fields).text,
+        });
     }
-
-    fn boxed(&self) -> Box<dyn Checker> {
-        Box::new(self.clone())
-    }
-
-    fn restarted(&mut self, node: NodeId) {
-        self.0.restarted(node);
-    }
-
-    fn corrupted(&mut self, node: NodeId) {
-        self.0.honest[node.index()] = false;
-    }
-
-    fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        self.0.changed(change);
-    }
-
-    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        self.0.on_claim(claim, context);
-    }
-
-    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
-        let tracker = &self.0;
-        let limit = tracker
-            .max_false_positive_duration()
-            .zip(tracker.stable_since);
-        let up = |node: usize| tracker.down[node].is_none().then(|| tracker.up[node]);
-        let mut violations = Vec::new();
-        for (index, suspected_by) in tracker.suspected_by.iter().enumerate() {
-            let mut wrong = suspected_by.iter().enumerate().filter_map(|(who, since)| {
-                let (bound, stable_since) = limit?;
-                let since = since
-                    .as_ref()?
-                    .max(&stable_since)
-                    .max(&up(index)?)
-                    .max(&up(who)?)
-                    .0;
-                (present.now > Time(since) + bound).then_some(who)
-            });
-            let Some(who) = wrong.next() else {
-                continue;
-            };
-            let node = NodeId(index as u16);
-            let who = NodeId(who as u16);
-            let fields = Fields::new(&present.membership)
-                .node("node", node)
-                .node("who", who);
-            violations.push(Witness {
-                at: present.now,
-                nodes: vec![who, node],
-                sequence: 0,
-                values: Vec::new(),
-                says: say("{who} still suspects {node}, which is alive", &fields).text,
-            });
-        }
-        let stable_since = tracker.stable_since.unwrap_or(Time::ZERO);
-        let observed = present.now.since(stable_since);
-        let halfway = stable_since + Span(observed.0 / 2);
-        // A shorter observation could not have shown a false positive.
-        let Settings {
-            heartbeat_interval,
-            timeout,
-            ..
-        } = **tracker.settings;
-        let long = observed > heartbeat_interval.times(3) + timeout + tracker.settings.pause;
-        let ceased = tracker.last_false_positive.is_none_or(|at| at <= halfway)
-            && !tracker.has_false_positive();
-        Some(Evaluation {
-            checked: long && ceased && tracker.observers().next().is_some()
-                || !violations.is_empty(),
-            violations,
-        })
-    }
-
-    fn why_unchecked(&self) -> Option<String> {
-        Some(match self.0.last_false_positive {
-            _ if self.0.observers().next().is_none() => self.0.why_unobserved().into(),
-            Some(at) => t!(
-                "The run does not show that false positives cease: the latest began {time} into it.",
-                time = at.since(Time::ZERO)
-            ),
-            None => t!("Too little time has passed since the start or the last fault.").into(),
-        })
+    let stable_since = tracker.stable_since.unwrap_or(Time::ZERO);
+    let observed = present.now.since(stable_since);
+    let halfway = stable_since + Span(observed.0 / 2);
+    // A shorter observation could not have shown a false positive.
+    let Settings {
+        heartbeat_interval,
+        timeout,
+        ..
+    } = **tracker.settings;
+    let long = observed > heartbeat_interval.times(3) + timeout + tracker.settings.pause;
+    let ceased =
+        tracker.last_false_positive.is_none_or(|at| at <= halfway) && !tracker.has_false_positive();
+    Evaluation {
+        checked: long && ceased && tracker.observers().next().is_some() || !violations.is_empty(),
+        violations,
     }
 }
 
+fn why_eventual_accuracy_is_unchecked(tracker: &Tracker) -> String {
+    match tracker.last_false_positive {
+        _ if tracker.observers().next().is_none() => tracker.why_unobserved().into(),
+        Some(at) => t!(
+            "The run does not show that false positives cease: the latest began {time} into it.",
+            time = at.since(Time::ZERO)
+        ),
+        None => t!("Too little time has passed since the start or the last fault.").into(),
+    }
+}
+
+/// Checks each suspicion at the instant at which it begins.
 #[derive(Clone, Debug)]
 struct Accuracy(Tracker);
 
