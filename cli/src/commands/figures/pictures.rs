@@ -4,14 +4,16 @@
 //! and its sentence, by which a note alone tells our sentence from its author's.
 
 use super::files::{self, Note};
-use super::markdown::{Edit, Form, Found};
+use super::markdown::{Edit, Form, RunPicture};
 use crate::commands::runner::Runner;
 use crate::commands::style;
 use percent_encoding::percent_decode_str;
+use quorumscope_engine::base::fnv;
+use quorumscope_engine::registry;
 use quorumscope_export::link;
 use quorumscope_model::address;
-use quorumscope_model::state::snippet::{Drawn, Snippet, StoredPicture, fingerprint};
-use quorumscope_systems::{point_of, presets};
+use quorumscope_model::state::snippet::{Drawn, Snippet, StoredPicture};
+use quorumscope_systems::presets;
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::path::Path;
@@ -66,7 +68,7 @@ impl Pictures {
     pub(super) fn refresh(
         &mut self,
         note: &Note,
-        figure: &Found,
+        figure: &RunPicture,
         place: &str,
         write: Writer<'_>,
     ) -> Result<(Vec<Edit>, Assurance), String> {
@@ -136,7 +138,7 @@ impl Pictures {
     fn compare(
         &mut self,
         note: &Note,
-        figure: &Found,
+        figure: &RunPicture,
         picture: &str,
         drawn: &Drawn,
     ) -> Result<Held, String> {
@@ -173,14 +175,14 @@ impl Pictures {
             Some(stored) if !stored.is_english() => {
                 Held::Unknown("only Share in the page draws a translation")
             }
-            Some(stored) => Held::Wrong(stored.says(&figure.text)),
+            Some(stored) => Held::Wrong(stored.has_sentence(&figure.text)),
         })
     }
 
     /// Whether a text is the sentence of the picture with this name.
     fn has_written(&mut self, name: &str, text: &str) -> bool {
-        let point =
-            presets::find(name).and_then(|preset| point_of(preset.scenario().spec.name, name));
+        let point = presets::find(name)
+            .and_then(|preset| registry::system(preset.scenario().spec.name).point(name));
         match point {
             Some(point) => self
                 .draw(&point.link(), &|_| ())
@@ -199,13 +201,13 @@ fn language(link: &str) -> &'static str {
 
 /// The part of a file's name that stands for its sentence.
 fn mark_of(sentence: &str) -> String {
-    format!("-{:06x}", fingerprint(sentence) >> 8)
+    format!("-{:06x}", fnv::hash32(sentence.bytes()) >> 8)
 }
 
 /// Writes a picture unless it is there, and returns its path from the note.
 fn save(note: &Note, drawn: &Drawn, write: Writer<'_>) -> Result<String, String> {
     let sentence = mark_of(&drawn.sentence);
-    let contents = fingerprint(&drawn.svg) >> 16;
+    let contents = fnv::hash32(drawn.svg.bytes()) >> 16;
     let stem = format!("{FOLDER}/{}{sentence}{contents:04x}", drawn.run);
     let mut path = format!("{stem}.svg");
     let mut number = 1;

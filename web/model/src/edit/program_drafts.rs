@@ -3,6 +3,7 @@
 //! An edit replaces only the draft that it continues, which it finds by content. So neither a link
 //! nor another tab overwrites a draft.
 
+use quorumscope_engine::base::fnv;
 use serde::{Deserialize, Serialize};
 
 /// The key in local storage.
@@ -13,7 +14,7 @@ pub type Files = Vec<(String, String)>;
 
 /// A program that the user has edited.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Draft {
+pub struct ProgramDraft {
     /// The files of the program.
     pub files: Files,
     /// The fingerprint of the program that it began as.
@@ -30,7 +31,7 @@ pub struct Draft {
     pub owner: Option<String>,
 }
 
-impl Draft {
+impl ProgramDraft {
     /// An unedited program.
     pub fn of(files: &[(String, String)]) -> Self {
         Self {
@@ -55,15 +56,12 @@ pub fn fingerprint(files: &[(String, String)]) -> String {
     sorted.sort_unstable();
     let texts = sorted.into_iter().flat_map(|(name, text)| [name, text]);
     let bytes = texts.flat_map(|text| text.bytes().chain([0xff]));
-    let hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
-        (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-    });
-    format!("{hash:016x}")
+    format!("{:016x}", fnv::hash64(bytes))
 }
 
 /// All drafts, the latest first.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Drafts(pub Vec<Draft>);
+pub struct Drafts(pub Vec<ProgramDraft>);
 
 impl Drafts {
     /// Only those of one student.
@@ -92,23 +90,23 @@ impl Drafts {
     }
 
     /// What the editor shows when this program comes on stage: its latest draft, or else itself.
-    pub fn resume(&self, files: &[(String, String)]) -> Draft {
+    pub fn resume(&self, files: &[(String, String)]) -> ProgramDraft {
         let key = fingerprint(files);
         let mut all = self.0.iter();
         all.find(|it| it.origin == key || it.running == key || fingerprint(&it.files) == key)
             .cloned()
-            .unwrap_or_else(|| Draft::of(files))
+            .unwrap_or_else(|| ProgramDraft::of(files))
     }
 
     /// Adds a draft, in place of the one that it `continues`.
-    pub fn save(&mut self, draft: &Draft, continues: Option<&Draft>) {
+    pub fn save(&mut self, draft: &ProgramDraft, continues: Option<&ProgramDraft>) {
         self.remove(continues.unwrap_or(draft));
         self.remove(draft);
         self.0.insert(0, draft.clone());
     }
 
     /// Deletes a draft.
-    pub fn remove(&mut self, draft: &Draft) {
+    pub fn remove(&mut self, draft: &ProgramDraft) {
         self.0.retain(|it| !it.is_same(draft));
     }
 }
@@ -121,7 +119,7 @@ mod tests {
         vec![("main.js".into(), text.into())]
     }
 
-    fn edit(drafts: &mut Drafts, before: &Draft, text: &str) -> Draft {
+    fn edit(drafts: &mut Drafts, before: &ProgramDraft, text: &str) -> ProgramDraft {
         let mut after = before.clone();
         after.files = program(text);
         drafts.save(&after, Some(before));
@@ -131,7 +129,11 @@ mod tests {
     #[test]
     fn an_edit_replaces_only_the_draft_that_it_continues() {
         let mut drafts = Drafts::default();
-        let shared = edit(&mut drafts, &Draft::of(&program("starter")), "shared");
+        let shared = edit(
+            &mut drafts,
+            &ProgramDraft::of(&program("starter")),
+            "shared",
+        );
         let first_tab = edit(&mut drafts, &shared, "first");
         let second_tab = edit(&mut drafts, &shared, "second");
         let link = drafts.resume(&program("link"));

@@ -18,7 +18,7 @@ use crate::edit::setup::Field;
 use crate::edit::typed_link::millionths;
 use crate::ui::{BottomPanel, TableKind};
 use crate::view::View;
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use crate::view::telling::Request;
 use picture::Still;
 use quorumscope_engine::base::time::Time;
@@ -37,7 +37,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 use twin::NamedTwin;
 
-pub use linked::{Drawn, StoredPicture, fingerprint};
+pub use linked::{Drawn, StoredPicture};
 
 /// The greatest width and the height of a figure, in CSS pixels.
 const SIZE: (u16, u16) = (640, 400);
@@ -74,7 +74,7 @@ pub struct Snippet {
     pub language: Option<&'static str>,
     warnings: Vec<String>,
     /// The steps of a live figure, which then need no replay.
-    told: Option<TellingInstant>,
+    live_steps: Option<KeyInstant>,
 }
 
 impl Snippet {
@@ -139,7 +139,7 @@ impl Snippet {
             caption: figure.caption,
             theme,
             language: shown.language,
-            told: None,
+            live_steps: None,
         })
     }
 
@@ -147,7 +147,7 @@ impl Snippet {
     /// has changed: its twin and its sentence also depend on the author's run.
     #[must_use]
     pub fn as_shown(mut self, view: &View) -> Self {
-        self.told = (view.figure.as_ref()).and_then(|figure| figure.current().cloned());
+        self.live_steps = (view.figure.as_ref()).and_then(|figure| figure.current().cloned());
         if let (Some(twin), Some(second)) = (&mut self.twin, &view.comparison) {
             Rc::make_mut(&mut twin.run).scenario = Scenario::clone(&second.scenario);
         }

@@ -3,10 +3,11 @@
 use super::picture::Still;
 use super::{SIZE, Snippet, split_page};
 use crate::address::share::{Format, encoded, encoded_positions, format_link, linked_picture};
-use crate::scene::sentence_band::sentence_band;
-use crate::scene::svg::themed::{self, FILE_MARK, inert};
 use crate::ui::BottomPanel;
-use quorumscope_systems::point_of;
+use quorumscope_engine::base::fnv;
+use quorumscope_engine::registry;
+use quorumscope_scene::sentence_band::sentence_band;
+use quorumscope_scene::svg::themed::{self, FILE_MARK, inert};
 
 /// The forms of a figure whose still is drawn.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -84,7 +85,9 @@ impl Snippet {
     /// Whether its picture is that of its preset's point.
     fn is_in_gallery(&self) -> bool {
         let system = self.scenario.spec.name;
-        let point = self.preset.and_then(|preset| point_of(system, preset.name));
+        let point = self
+            .preset
+            .and_then(|preset| registry::system(system).point(preset.name));
         let shown = point.and_then(|point| Self::of(&self.scenario, &point.link()).ok());
         shown.is_some_and(|shown| shown.picture_parameters() == self.picture_parameters())
     }
@@ -111,15 +114,8 @@ impl Snippet {
             return run.into();
         }
         let query = link.split_once('?').map_or("", |(_, query)| query);
-        format!("{run}-{:05x}", fingerprint(query) >> 12)
+        format!("{run}-{:05x}", fnv::hash32(query.bytes()) >> 12)
     }
-}
-
-/// The FNV-1a hash of a text. Names of files hold it, so it never changes.
-#[must_use]
-pub fn fingerprint(text: &str) -> u32 {
-    let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    text.bytes().fold(0x811c_9dc5, mix)
 }
 
 /// A picture file that [`Snippet::draw`] has once written.
@@ -143,7 +139,7 @@ impl<'a> StoredPicture<'a> {
 
     /// Whether this is its sentence.
     #[must_use]
-    pub fn says(self, sentence: &str) -> bool {
+    pub fn has_sentence(self, sentence: &str) -> bool {
         self.0
             .contains(&format!("<title>{}</title>", inert(sentence)))
     }
