@@ -156,7 +156,7 @@ import { adoptStyle } from './embed-style.js';
       frame.src = url.href;
       frame.title = this.getAttribute('title') ?? 'A run in Quorumscope';
       if (scenario) frame.name = frameName(scenario);
-      frame.allow = 'clipboard-write; fullscreen';
+      frame.allow = 'clipboard-write';
       // A page that is isolated takes only such frames from hosts that send no headers for it.
       frame.credentialless = globalThis.crossOriginIsolated === true;
       frame.style.cssText = `display:block;width:100%;border:0;height:${parseFloat(height) || 480}px`;

@@ -90,7 +90,7 @@ fn page(preset: &Value, url: Option<&str>) -> String {
     format!(
         "{head}<main>\n<p><a href=\"../\">All scenarios</a></p>\n<h1>{}</h1>\n<p>{}</p>\n<p><b>Watch for:</b> {}</p>\n\
          <p><a href=\"../../?preset={name}\">Open it, step through it, break it</a></p>\n\
-         <iframe src=\"../../?embed=1&amp;preset={name}\" title=\"{}\" allow=\"fullscreen\"></iframe>\n</main>\n</html>\n",
+         <iframe src=\"../../?embed=1&amp;preset={name}\" title=\"{}\"></iframe>\n</main>\n</html>\n",
         escaped(title),
         escaped(story),
         escaped(watch),

@@ -6,18 +6,19 @@ use super::options::options;
 use super::with_query;
 use crate::edit::typed_link::millionths;
 use crate::edit::variation::Variation;
-use crate::scene::svg::themed::inert;
-use crate::ui::{BottomPanel, TableKind, Theme};
+use crate::ui::{BottomPanel, TableKind};
 use crate::view::View;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::point::{Picture, PresetPoint};
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Note, Scenario};
 use quorumscope_engine::{t, text};
 use quorumscope_export::escape;
 use quorumscope_export::link::{decode, find_in, fragment, query_of};
-use quorumscope_systems::{charts_of, point_of};
+use quorumscope_scene::svg::themed::inert;
+use quorumscope_scene::theme::Theme;
 use serde_json::Value;
 
 /// The options of an embedded frame.
@@ -128,7 +129,8 @@ impl FigureOptions {
     /// What an author starts from: the figure that opened the page, or else the preset's point.
     #[must_use]
     pub fn initial(address: &str, scenario: &Scenario, preset: Option<&Preset>) -> Self {
-        let point = preset.and_then(|preset| point_of(scenario.spec.name, preset.name));
+        let point =
+            preset.and_then(|preset| registry::system(scenario.spec.name).point(preset.name));
         Self::handed_over(address, scenario)
             .or(point.map(Self::of_point))
             .unwrap_or_default()
@@ -159,8 +161,8 @@ impl FigureOptions {
         if system != scenario.spec.name {
             return None;
         }
-        let charts = charts_of(system);
-        let chart = match (picture, BottomPanel::of(scenario)) {
+        let charts = registry::system(system).charts();
+        let chart = match (picture, BottomPanel::default_for(scenario)) {
             ("charts", BottomPanel::Chart(index)) => charts.get(usize::from(index)),
             ("charts", _) => charts.first(),
             _ => charts
@@ -265,7 +267,9 @@ pub fn handover(system: &str, query: &[(String, String)]) -> Option<String> {
         // The run alone shows nothing of a table's other runs, so the page opens the table too.
         let view = match (&*picture, given("cost")) {
             ("bound", Some(cost)) => Some(format!("view=bound&cost={}&", encoded(&cost))),
-            ("bound" | "failures", _) => Some(format!("view={picture}&")),
+            _ if TableKind::named(&picture).is_some_and(|kind| kind.panel().is_tab()) => {
+                Some(format!("view={picture}&"))
+            }
             _ => None,
         };
         format!(
@@ -469,7 +473,7 @@ pub fn format_link(
             link
         ),
         Format::WebPage => format!(
-            "<iframe src=\"{}\" width=\"{width}\" height=\"{height}\" title=\"{}\" style=\"border:0;max-width:100%\" allow=\"clipboard-write; fullscreen\"></iframe>",
+            "<iframe src=\"{}\" width=\"{width}\" height=\"{height}\" title=\"{}\" style=\"border:0;max-width:100%\" allow=\"clipboard-write\"></iframe>",
             escape(link),
             inert(title)
         ),

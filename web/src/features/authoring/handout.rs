@@ -13,7 +13,7 @@ use crate::widgets::lesson::copyable::Copyable;
 use quorumscope_course::curriculum::{Bundle, Curriculum};
 use quorumscope_engine::{t, text};
 use quorumscope_export::escape;
-use quorumscope_model::edit::lesson_draft::Terms;
+use quorumscope_model::edit::lesson_draft::HandoutOptions;
 use quorumscope_model::study::OwnLessons;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -26,8 +26,8 @@ pub(crate) struct HandOutProps {
     pub(crate) context: PageContext,
     /// The lesson or course.
     pub(crate) own: Rc<OwnLessons>,
-    pub(crate) terms: Terms,
-    pub(crate) on_change: Callback<Terms>,
+    pub(crate) terms: HandoutOptions,
+    pub(crate) on_change: Callback<HandoutOptions>,
 }
 
 /// Lessons that are ready to be handed out.
@@ -157,7 +157,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                 if prepared.is_withheld {
                     <p class="hint">{ t!("Host only this copy. Your own file holds the answers.") }</p>
                 }
-                <Downloads prepared={Rc::clone(prepared)} kinds={&[Download::Files][..]} />
+                <Downloads prepared={Rc::clone(prepared)} kinds={&[HandoutFile::Files][..]} />
                 <Copyable label={t!("Address of the file beside the page")} text={beside} button={t!("Copy the address")} />
             </section>
             if let Some(home) = &home {
@@ -179,7 +179,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                 if scorm::is_possible() {
                     <p class="hint">{ t!("Upload a SCORM package to your system, such as Moodle. It contains the page and the lesson, \
                         needs no other server, and reports each answer. Its score is the share of steps done.") }</p>
-                    <Downloads prepared={Rc::clone(prepared)} kinds={&[Download::Scorm(&manifest::V1_2), Download::Scorm(&manifest::V2004)][..]} query={further.clone()} />
+                    <Downloads prepared={Rc::clone(prepared)} kinds={&[HandoutFile::Scorm(&manifest::V1_2), HandoutFile::Scorm(&manifest::V2004)][..]} query={further.clone()} />
                 } else {
                     <p class="warning">{ t!("The single-file version of this page cannot make a SCORM package. Open the lesson on a Quorumscope website.") }</p>
                 }
@@ -211,7 +211,7 @@ fn link(home: Option<&str>, query: &str, prepared: &Prepared) -> Html {
 
 fn frame(address: &str, title: &str) -> String {
     format!(
-        "<iframe src=\"{}\" width=\"100%\" height=\"600\" title=\"{}\" style=\"border:0\" allow=\"clipboard-write; fullscreen\"></iframe>",
+        "<iframe src=\"{}\" width=\"100%\" height=\"600\" title=\"{}\" style=\"border:0\" allow=\"clipboard-write\"></iframe>",
         escape(address),
         escape(title)
     )
@@ -219,12 +219,12 @@ fn frame(address: &str, title: &str) -> String {
 
 /// A file that can be made of the lessons.
 #[derive(Clone, Copy, PartialEq)]
-enum Download {
+enum HandoutFile {
     Files,
     Scorm(&'static manifest::Version),
 }
 
-impl Download {
+impl HandoutFile {
     fn label(self, prepared: &Prepared) -> String {
         match self {
             Self::Files if prepared.bundle.files.len() == 1 => t!("Download the file").into(),
@@ -270,7 +270,7 @@ impl Download {
 #[derive(Clone, PartialEq, Properties)]
 struct DownloadsProps {
     prepared: Rc<Prepared>,
-    kinds: &'static [Download],
+    kinds: &'static [HandoutFile],
     /// What a SCORM package adds to the query that opens it.
     #[prop_or_default]
     query: AttrValue,
@@ -281,7 +281,7 @@ struct DownloadsProps {
 fn Downloads(props: &DownloadsProps) -> Html {
     let busy = use_state(|| false);
     let outcome = use_state(|| Ok::<String, String>(String::new()));
-    let button = |kind: &'static Download| {
+    let button = |kind: &'static HandoutFile| {
         let prepared = Rc::clone(&props.prepared);
         let working = busy.clone();
         let outcome = outcome.clone();
