@@ -21,11 +21,6 @@ pub(super) fn identity(path: &Path) -> PathBuf {
     })
 }
 
-/// A hidden name for a temporary file of this process, on the file system of `path`.
-pub(super) fn beside(path: &Path, extension: &str) -> PathBuf {
-    identity(path).with_file_name(format!(".quorumscope-{}.{extension}", std::process::id()))
-}
-
 /// Fails for a read-only file, which a rename would replace nonetheless.
 pub(super) fn check_writable(path: &Path) -> io::Result<()> {
     if fs::metadata(path).is_ok_and(|old| old.permissions().readonly()) {
@@ -39,19 +34,19 @@ pub(super) fn check_writable(path: &Path) -> io::Result<()> {
 pub(super) fn replace(path: &Path, mut contents: impl Read) -> io::Result<()> {
     check_writable(path)?;
     let target = identity(path);
-    target.parent().map(fs::create_dir_all).transpose()?;
-    let partial = beside(&target, "tmp");
-    let mut file = File::create_new(&partial)?;
-    let write = || {
-        if let Ok(old) = fs::metadata(&target) {
-            file.set_permissions(old.permissions())?;
-        }
-        io::copy(&mut contents, &mut file)?;
-        file.sync_all()?;
-        drop(file);
-        fs::rename(&partial, &target)
-    };
-    write().inspect_err(|_| {
-        let _ = fs::remove_file(&partial);
-    })
+    // A rename is atomic only within one file system, so the new file begins beside the old one.
+    let folder = target.parent().ok_or(io::ErrorKind::IsADirectory)?;
+    fs::create_dir_all(folder)?;
+    // By default only its owner could read the file, whereas a new result follows the umask.
+    let mut partial = tempfile::Builder::new()
+        .prefix(".quorumscope-")
+        .suffix(".tmp")
+        .make_in(folder, |name| File::create_new(name))?;
+    let file = partial.as_file_mut();
+    if let Ok(old) = fs::metadata(&target) {
+        file.set_permissions(old.permissions())?;
+    }
+    io::copy(&mut contents, file)?;
+    file.sync_all()?;
+    Ok(partial.into_temp_path().persist(&target)?)
 }

@@ -173,10 +173,10 @@ fn spool_for(path: &Path) -> io::Result<File> {
     if path.is_dir() || path.to_string_lossy().ends_with(path::is_separator) {
         return Err(io::Error::other("is a folder: name a file"));
     }
-    let name = file::beside(path, "spool");
-    if !name.parent().is_some_and(Path::is_dir) {
+    let target = file::identity(path);
+    let Some(folder) = target.parent().filter(|folder| folder.is_dir()) else {
         return Err(io::Error::other("its folder does not exist"));
-    }
+    };
     file::check_writable(path)?;
     // This finds an invalid name, and on Windows a file that a spreadsheet program has locked.
     if let Err(error) = File::options().write(true).open(path)
@@ -184,9 +184,7 @@ fn spool_for(path: &Path) -> io::Result<File> {
     {
         return Err(error);
     }
-    let spool = File::create_new(&name)?;
-    fs::remove_file(&name)?;
-    Ok(spool)
+    tempfile::tempfile_in(folder)
 }
 
 fn failure(path: &Path, cause: &impl Display) -> String {
