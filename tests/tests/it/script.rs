@@ -2,6 +2,7 @@
 
 mod names;
 mod references;
+mod traitors;
 mod values;
 mod warnings;
 

@@ -5,13 +5,14 @@
 
 use crate::base::rng::mix;
 use crate::base::time::Time;
-use crate::declarations::needs::{self, ScenarioInput, Need};
+use crate::declarations::needs::{self, Need, ScenarioInput};
 use crate::fault::{Family, FaultInjection, names};
 use crate::model::parameter::{Args, Value};
-use crate::registry::deferred;
+use crate::registry;
 use crate::scenario::Scenario;
 use crate::t;
 use crate::world::open;
+use litemap::LiteMap;
 
 /// The most faults whose place in the script is examined, and the most steps for each.
 const MAX_REPLAYS: usize = 10;
@@ -30,7 +31,7 @@ pub struct Ignored {
 /// Every input of a scenario that is ignored: the settings, the workload, the sizes, the script.
 #[must_use]
 pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
-    let own = deferred::needs(scenario.spec.name);
+    let own = registry::system(scenario.spec.name).needs();
     let has_subject = |need: &&Need| {
         let mut subjects = need.any.iter().filter_map(|it| it.subject());
         subjects.all(|name| needs::lookup(scenario, name).is_some())
@@ -94,10 +95,11 @@ pub fn has_effect(scenario: &Scenario, setting: &str) -> bool {
     let Some(value) = scenario.settings.0.get(setting) else {
         return true;
     };
-    let needs = deferred::needs(scenario.spec.name);
+    let needs = registry::system(scenario.spec.name).needs();
     let holds = |condition: &needs::Condition| condition.holds(scenario, value);
     let is_met = |need: &Need| {
-        !matches!(need.input, ScenarioInput::Setting(own) if own == setting) || need.any.iter().any(holds)
+        !matches!(need.input, ScenarioInput::Setting(own) if own == setting)
+            || need.any.iter().any(holds)
     };
     needs.iter().all(is_met)
 }
@@ -128,17 +130,19 @@ fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
         action.fault.has_duration || action.fault.family == Family::Byzantine
     };
     let may_send = |action: &FaultInjection| !is_fault(action) && action.fault.name != names::CRASH;
-    // A fault that follows a heal is not meant to be healed, so it is never moved before one.
-    let sender_before = |late: usize| {
-        let earlier = (0..late)
-            .rev()
-            .filter(|it| script[*it].at == script[late].at);
-        let earlier = earlier.take_while(|index| script[*index].fault.name != names::HEAL);
-        earlier.filter(|it| may_send(&script[*it])).last()
-    };
-    let is_tied = |late: &usize| is_fault(&script[*late]) && script[*late].at <= scenario.until;
-    let candidates = (0..script.len()).filter(is_tied);
-    let candidates = candidates.filter_map(|late| Some((sender_before(late)?, late)));
+    // For each instant, the first action so far that may send a message.
+    let mut senders = LiteMap::<Time, usize>::new();
+    let candidates = script.iter().enumerate().filter_map(|(index, action)| {
+        let sender = senders.get(&action.at).copied();
+        // A fault that follows a heal is not meant to be healed, so it is never moved before one.
+        if action.fault.name == names::HEAL {
+            senders.remove(&action.at);
+        } else if sender.is_none() && may_send(action) {
+            senders.insert(action.at, index);
+        }
+        let is_tied = is_fault(action) && action.at <= scenario.until;
+        Some((sender.filter(|_| is_tied)?, index))
+    });
     let missed = |(sender, late): (usize, usize)| {
         let mut moved = scenario.clone();
         moved.script[sender..=late].rotate_right(1);

@@ -5,15 +5,14 @@ use super::lead::{Candidate, Rank};
 use super::recording::Recording;
 use super::showing::about_events;
 use crate::narrator::{LIE, Level, Narrator, Topic, Viewer};
-use crate::outcome::story::{self, Part, Story};
+use crate::outcome::story::{self, BeatRole, Story};
 use crate::phases::Stretch;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::declarations::account::AccountStep;
 use quorumscope_engine::declarations::overview::Brief;
 use quorumscope_engine::fault::{FaultInjection, names};
-use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::registry::deferred;
-use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::registry;
+use quorumscope_engine::scenario::{Scenario, Traitors};
 use quorumscope_engine::trace::{DropReason, Event, EventKind, event_index};
 use quorumscope_engine::world::{World, open};
 
@@ -51,7 +50,8 @@ pub(super) fn candidates(run: &Recording, stories: &[Story], since: Time) -> Vec
     let delay = narrator.scenario.latency.sampled_mean();
     let beats = stories.iter().flat_map(|story| &story.beats);
     let beats = beats.filter(|beat| beat.during.start < run.world.now());
-    let reactions = beats.filter(|beat| matches!(beat.part, Part::Detection | Part::Recovery));
+    let reactions =
+        beats.filter(|beat| matches!(beat.part, BeatRole::Detection | BeatRole::Recovery));
     events.retain(|(rank, step)| {
         let is_told = reactions.clone().any(|beat| {
             let is_its_first = step.nodes.iter().any(|node| beat.nodes.contains(node))
@@ -64,7 +64,7 @@ pub(super) fn candidates(run: &Recording, stories: &[Story], since: Time) -> Vec
 }
 
 /// The phases, or else the declared events, from an instant to the end of the run, the latest first.
-pub(super) fn latest(run: &Recording, since: Time) -> Vec<Step> {
+pub(super) fn latest(run: &Recording, since: Time) -> Vec<AccountStep> {
     if !run.is_whole {
         return Vec::new();
     }
@@ -88,11 +88,11 @@ pub(super) fn latest(run: &Recording, since: Time) -> Vec<Step> {
 }
 
 fn is_request(stretch: &Stretch) -> bool {
-    stretch.brief.says == Brief::REQUEST
+    stretch.brief.caption == Brief::REQUEST
 }
 
 /// The caption of a phase, about its messages.
-fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, Step) {
+fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, AccountStep) {
     let world = &*run.world;
     let narrator = run.narrator();
     let (topic, sentence) = narrator.phase_caption(world, stretch, &Observer);
@@ -111,7 +111,7 @@ fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, Step) {
     let during = events[event_index(events, stretch.event)..].iter();
     let during = during.take_while(|event| event.at < stretch.to);
     let sent = during.filter(|event| stretch.shares_slot(event, kinds));
-    let mut step = about_events(Step::new(stretch.from, sentence), sent, scenario);
+    let mut step = about_events(AccountStep::new(stretch.from, sentence), sent, scenario);
     let length = stretch
         .to
         .since(stretch.from)
@@ -131,7 +131,8 @@ struct Pass {
 }
 
 impl Pass {
-    fn of(stretch: &Stretch, (_, template, _): Topic) -> Option<Self> {
+    fn of(stretch: &Stretch, topic: Topic) -> Option<Self> {
+        let (_, template, _) = topic;
         let names = ["{round", "{value", "{first"]
             .iter()
             .any(|field| template.contains(field));
@@ -151,7 +152,7 @@ impl Pass {
 
 /// The first caption of each phase, and of each way in which one deviates.
 fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
-    let briefs = deferred::briefs(run.world.scenario().spec.name);
+    let briefs = registry::system(run.world.scenario().spec.name).briefs();
     let mut told: Vec<(Topic, Option<Pass>, Candidate)> = Vec::new();
     let phases = run.phases();
     let mut has_rival = false;
@@ -177,7 +178,7 @@ fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
                     && said.sentence != step.sentence
             });
         let is_jump = pass.is_some_and(|own| passes.any(|(_, other, _)| other.jumps_to(own)));
-        let rank = match briefs.iter().any(|brief| brief.says == topic.1) {
+        let rank = match briefs.iter().any(|brief| brief.caption == topic.1) {
             _ if is_rival && !std::mem::replace(&mut has_rival, true) => Rank::Deviation,
             _ if told.iter().any(|(other, ..)| *other == topic) => continue,
             true if is_jump => continue,
@@ -202,9 +203,12 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
     let mut all = Vec::new();
     let mut seen = Vec::new();
     let mut begins_phase = false;
+    let traitors = Traitors::of(narrator.scenario);
     for event in events {
         let Some(topic) = narrator
-            .topic(event, &Observer)
+            .topic_with(event, &Observer, &|| {
+                traitors.includes(event.node, event.at)
+            })
             .filter(|topic| !seen.contains(topic))
         else {
             continue;
@@ -212,7 +216,7 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
         seen.push(topic);
         let is_message = matches!(event.kind, EventKind::Sent { .. });
         // A phase of work is told by the first caption from the rule that begins it on.
-        let mut phases = deferred::phases(scenario.spec.name).iter();
+        let mut phases = registry::system(scenario.spec.name).phases().iter();
         begins_phase |= topic.0 == Brief::RULE && phases.any(|phase| phase.rule == Some(topic.1));
         let rank = match narrator.template(topic) {
             _ if matches!(
@@ -226,7 +230,9 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
             Some(_) if topic == LIE => Rank::Deviation,
             Some(_) if std::mem::take(&mut begins_phase) => Rank::Phase,
             Some(_) => Rank::Brief,
-            None if is_message && deferred::has_message_phases(scenario.spec.name) => continue,
+            None if is_message && registry::system(scenario.spec.name).has_message_phases() => {
+                continue;
+            }
             None if !narrator.is_narrated(event, Level::Summary) => continue,
             None if matches!(topic.0, Brief::RULE | Brief::STAGE) => Rank::Rule,
             None => Rank::Event,
@@ -237,7 +243,7 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
 }
 
 /// The caption of an event, and of the similar ones of its instant.
-fn brief(narrator: Narrator<'_>, event: &Event) -> Option<Step> {
+fn brief(narrator: Narrator<'_>, event: &Event) -> Option<AccountStep> {
     let events = narrator.events();
     let topic = narrator.topic(event, &Observer);
     let moment = events[events.partition_point(|other| other.at < event.at)..].iter();
@@ -254,7 +260,7 @@ fn brief(narrator: Narrator<'_>, event: &Event) -> Option<Step> {
         .by_ref()
         .filter(|other| topic != Some(LIE) || other.node == event.node);
     Some(about_events(
-        Step::new(event.at, line.text),
+        AccountStep::new(event.at, line.text),
         told,
         narrator.scenario,
     ))
@@ -275,15 +281,9 @@ fn new_feature(event: &Event, world: &dyn World, seen: &[Feature]) -> Option<Fea
 }
 
 /// Whether an event is a traitor's rule, which describes the correct program that it pretends to
-/// run. Finding a traitor reads the whole script, so those of earlier events are kept in `traitors`.
-fn is_pretence(event: &Event, scenario: &Scenario, traitors: &mut Vec<NodeId>) -> bool {
-    if !matches!(event.kind, EventKind::RuleApplied(..)) {
-        return false;
-    }
-    if !traitors.contains(&event.node) && scenario.behaviour_of(event.node, event.at).is_some() {
-        traitors.push(event.node);
-    }
-    traitors.contains(&event.node)
+/// run.
+fn is_pretence(event: &Event, traitors: &Traitors) -> bool {
+    matches!(event.kind, EventKind::RuleApplied(..)) && traitors.includes(event.node, event.at)
 }
 
 /// Whether an event is the loss of the one message that an action of the script drops.
@@ -303,17 +303,17 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
     // A story with a detection tells its own mechanism, so it needs only the declared rules.
     let beats = stories.iter().flat_map(|story| &story.beats);
     let mut past = beats.filter(|beat| beat.during.start < world.now());
-    let only_declared = past.any(|beat| beat.part == Part::Detection);
+    let only_declared = past.any(|beat| beat.part == BeatRole::Detection);
     let is_declared = |rule| {
-        let mut all = deferred::briefs(scenario.spec.name).iter();
+        let mut all = registry::system(scenario.spec.name).briefs().iter();
         all.any(|brief| (brief.class, brief.name) == (Brief::RULE, rule))
     };
     let mut seen = usual_features(scenario);
     let mut all = Vec::new();
-    let mut traitors = Vec::new();
+    let traitors = Traitors::of(scenario);
     for event in narrator.events() {
         let own = new_feature(event, world, &seen);
-        let Some(own) = own.filter(|_| !is_pretence(event, scenario, &mut traitors)) else {
+        let Some(own) = own.filter(|_| !is_pretence(event, &traitors)) else {
             continue;
         };
         seen.push(own);
@@ -333,7 +333,8 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
                 .narrate(event, Level::Paper)
                 .filter(|_| !only_declared),
         };
-        let step = step.map(|line| about_events(Step::new(event.at, line.text), [event], scenario));
+        let step =
+            step.map(|line| about_events(AccountStep::new(event.at, line.text), [event], scenario));
         all.extend(step.map(|step| (Rank::Unusual, step)));
     }
     all

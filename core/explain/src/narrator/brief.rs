@@ -10,7 +10,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::{Brief, Speech};
 use quorumscope_engine::fault::{self, Family, first_clause, names};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry;
 use quorumscope_engine::text::template::{Fields, Rendered, list, say};
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 use quorumscope_engine::world::World;
@@ -44,10 +44,21 @@ const SCAN_LIMIT: usize = 60_000;
 impl Narrator<'_> {
     /// What an event is about: its class and its name, as a `Brief` names them.
     pub fn topic(&self, event: &Event, viewer: &dyn Viewer) -> Option<Topic> {
+        self.topic_with(event, viewer, &|| self.is_byzantine_at(event))
+    }
+
+    /// Like [`Self::topic`], for a caller that can tell more quickly whether the event's node is
+    /// Byzantine.
+    pub(crate) fn topic_with(
+        &self,
+        event: &Event,
+        viewer: &dyn Viewer,
+        is_byzantine: &dyn Fn() -> bool,
+    ) -> Option<Topic> {
         let spec = self.scenario.spec;
         let action = |index: u32| Some(self.scenario.script.get(index as usize)?.fault.name);
         Some(match &event.kind {
-            EventKind::Sent { .. } if viewer.knows_traitors() && self.is_byzantine_at(event) => LIE,
+            EventKind::Sent { .. } if viewer.knows_traitors() && is_byzantine() => LIE,
             EventKind::Sent { kind, .. } => (MESSAGE, self.kind(*kind)?.name, 0),
             EventKind::RuleApplied(rule, _) => (Brief::RULE, rule.name, 0),
             EventKind::TimerFired { timer } => ("timer:", timer, 0),
@@ -70,7 +81,7 @@ impl Narrator<'_> {
             }
             EventKind::ActionEnded(index) => ("lifted:", action(*index)?, 0),
             EventKind::Violated { property, .. } => ("violation:", "", u64::from(*property)),
-            EventKind::Claimed(Claim::Reached { .. }) if self.is_byzantine_at(event) => {
+            EventKind::Claimed(Claim::Reached { .. }) if is_byzantine() => {
                 return None;
             }
             EventKind::Claimed(Claim::Reached { stage, .. }) => {
@@ -86,27 +97,28 @@ impl Narrator<'_> {
     }
 
     /// The captions that the system declares for a topic.
-    fn briefs(&self, (class, name, _): Topic) -> impl Iterator<Item = &'static Brief> {
-        let briefs = deferred::briefs(self.scenario.spec.name).iter();
+    fn briefs(&self, topic: Topic) -> impl Iterator<Item = &'static Brief> {
+        let (class, name, _) = topic;
+        let briefs = registry::system(self.scenario.spec.name).briefs().iter();
         briefs.filter(move |brief| (brief.class, brief.name) == (class, name))
     }
 
     /// The one without a condition. An empty one leaves the topic untold.
     fn declared(&self, topic: Topic) -> Option<&'static str> {
         let plain = self.briefs(topic).find(|brief| brief.condition.is_none());
-        Some(plain?.says)
+        Some(plain?.caption)
     }
 
     /// The one whose condition these events meet.
     fn special(&self, topic: Topic, events: &[&Event]) -> Option<&'static str> {
         let log = self.event_log?;
         let applies = |brief: &&Brief| brief.condition.is_some_and(|test| test(log, events));
-        Some(self.briefs(topic).find(applies)?.says)
+        Some(self.briefs(topic).find(applies)?.caption)
     }
 
     /// The declared caption of a step. Where there are phases, messages and rules belong to those.
     pub fn template(&self, topic: Topic) -> Option<&'static str> {
-        let has_phases = deferred::has_message_phases(self.scenario.spec.name);
+        let has_phases = registry::system(self.scenario.spec.name).has_message_phases();
         self.declared(topic)
             .filter(|_| !(has_phases && matches!(topic.0, MESSAGE | Brief::RULE)))
     }
@@ -248,14 +260,14 @@ impl Narrator<'_> {
             viewer.knows_traitors() && self.scenario.byzantine_by(stretch.from).next().is_some();
         let has_false_votes = || stated(world, sent.iter().copied()).len() > 1;
         let template = match (stretch.brief.speech, ballots.len()) {
-            (Speech::Other, _) => self.rule_behind(&sent).unwrap_or(stretch.brief.says),
+            (Speech::Other, _) => self.rule_behind(&sent).unwrap_or(stretch.brief.caption),
             (Speech::Vote | Speech::Confirmation, 0) => text!("the votes are for nil."),
             // Without a proposal that all have seen, correct nodes disagree by themselves.
             (Speech::Vote, 2..) if !is_attack => text!("the votes split between several values."),
             (Speech::Confirmation, _) if !is_attack && self.has_split(world, stretch) => {
                 text!("the votes have split, and {who} {who:confirms|confirm} {first}.")
             }
-            _ if !is_attack => stretch.brief.says,
+            _ if !is_attack => stretch.brief.caption,
             (Speech::Proposal, 2..) if correct.is_empty() => {
                 text!("the traitor offers {first} to some, {second} to others.")
             }
@@ -289,7 +301,7 @@ impl Narrator<'_> {
             (Speech::Confirmation, _) if has_false_votes() => {
                 text!("only {first} has a quorum; false votes do not count.")
             }
-            _ => stretch.brief.says,
+            _ => stretch.brief.caption,
         };
         let fields = self.fields_of(speakers).without("value");
         let fields = fields.maybe("value", self.values(speakers));
@@ -302,7 +314,7 @@ impl Narrator<'_> {
     /// phase's usual course.
     pub fn phase_reason(&self, stretch: &Stretch, topic: Topic) -> Option<&'static str> {
         let brief = stretch.brief;
-        let is_usual = topic == (self.scenario.spec.name, brief.says, 0);
+        let is_usual = topic == (self.scenario.spec.name, brief.caption, 0);
         (is_usual && !brief.reason.is_empty()).then(|| t(brief.reason))
     }
 
@@ -320,7 +332,7 @@ impl Narrator<'_> {
     /// The kinds of message that say one sort of thing, as a bit mask.
     fn kinds_of(&self, speech: Speech) -> u64 {
         let spec = self.scenario.spec;
-        let briefs = deferred::briefs(spec.name).iter();
+        let briefs = registry::system(spec.name).briefs().iter();
         briefs
             .filter(|brief| brief.speech == speech)
             .fold(0, |mask, it| mask | spec.mask_of(&[it.name]))
@@ -358,7 +370,7 @@ impl Narrator<'_> {
     }
 
     fn in_phase(&self, stretch: &Stretch, text: &str) -> String {
-        let phases = deferred::phases(self.scenario.spec.name);
+        let phases = registry::system(self.scenario.spec.name).phases();
         format!("{}: {text}", t(phases[stretch.phase].title))
     }
 

@@ -57,10 +57,19 @@ impl Run {
             down: &down.map(|(node, _)| node).collect::<Vec<_>>(),
             work: Span(work.map(|span| span.0).sum()),
         };
+        // Any other behaviour takes precedence over silence, as in `Scenario::behaviour_of`.
+        let is_mute = |node: NodeId| {
+            let script = &self.scenario.script;
+            let actions = self
+                .corruptions
+                .iter()
+                .map(|index| &script[*index as usize]);
+            let begun = actions.filter(|action| action.at <= *now);
+            let mut behaviours = begun.filter_map(|action| action.corrupts(node));
+            behaviours.next() == Some(SILENT.name) && behaviours.all(|name| name == SILENT.name)
+        };
         let absent = all().take(serving).filter(|(node, state)| {
-            let is_mute = state.byzantine.is_some()
-                && self.scenario.behaviour_of(*node, *now) == Some(SILENT.name);
-            !state.up || network.silent(*node) || is_mute
+            !state.up || network.silent(*node) || (state.byzantine.is_some() && is_mute(*node))
         });
         let absent = Vec::from_iter(absent.map(|(node, _)| node));
         let mut excusing = change;

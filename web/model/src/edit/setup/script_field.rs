@@ -24,8 +24,14 @@ impl ScriptField {
     #[must_use]
     pub fn all(scenario: &Scenario) -> Vec<Self> {
         let mut all = Vec::new();
+        let mut seen = Vec::new();
         for action in &scenario.script {
             let fault = action.fault.name;
+            // Only the first action of each fault has fields.
+            if seen.contains(&fault) {
+                continue;
+            }
+            seen.push(fault);
             let names = action
                 .fault
                 .parameters
