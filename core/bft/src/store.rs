@@ -1,5 +1,6 @@
 //! The key-value map of the service. As in all systems, a value is held as the identity of its write.
 
+use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::check::consistency::write_id;
 use quorumscope_engine::model::protocol::Op;
@@ -15,21 +16,38 @@ pub struct Entry {
     pub overwritten: u64,
 }
 
-/// The written keys, in ascending order.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Store(Vec<Entry>);
+/// The written keys.
+///
+/// A replica copies its store for every batch that it may have to undo, and for every checkpoint.
+/// The copies share their unchanged pages, so their memory does not grow with the number of keys
+/// times the number of batches.
+#[derive(Clone, Debug, Default)]
+pub struct Store(PersistentMap<u32, Entry>);
+
+impl PartialEq for Store {
+    fn eq(&self, other: &Self) -> bool {
+        self.entries().eq(other.entries())
+    }
+}
+
+impl Eq for Store {}
 
 impl Store {
-    /// The written keys.
+    /// The written keys, in ascending order.
+    pub fn entries(&self) -> impl Iterator<Item = &Entry> {
+        self.0.iter().map(|(_, entry)| entry)
+    }
+
+    /// The number of written keys.
     #[must_use]
-    pub fn entries(&self) -> &[Entry] {
-        &self.0
+    pub const fn key_count(&self) -> usize {
+        self.0.len()
     }
 
     /// The state of a key, if it was written.
     #[must_use]
     pub fn entry(&self, key: u32) -> Option<Entry> {
-        Some(self.0[self.position(key).ok()?])
+        self.0.get(key).copied()
     }
 
     /// The last write to a key; 0 if there is none.
@@ -49,22 +67,50 @@ impl Store {
             write: write_id(op.client, op.number),
             overwritten,
         };
-        match self.position(op.key) {
-            Ok(index) => self.0[index] = entry,
-            Err(index) => self.0.insert(index, entry),
-        }
+        self.0.insert(op.key, entry);
         entry.write
     }
 
     /// Extends a digest by all entries. An empty store leaves it as it is.
+    ///
+    /// Each step depends on `start`, so no part of the work can be kept for the next write. A digest
+    /// that could be updated would change the checkpoints in the traces of stored links.
     #[must_use]
     pub fn digest(&self, start: u64) -> u64 {
-        let words =
-            (self.0.iter()).flat_map(|entry| [entry.key.into(), entry.write, entry.overwritten]);
-        words.fold(start, |hash, word| mix(hash.rotate_left(7) ^ word))
+        let extend = |hash: u64, word: u64| mix(hash.rotate_left(7) ^ word);
+        let mut hash = start;
+        for entry in self.entries() {
+            hash = extend(hash, entry.key.into());
+            hash = extend(hash, entry.write);
+            hash = extend(hash, entry.overwritten);
+        }
+        hash
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn written(keys: impl Iterator<Item = u32>) -> Store {
+        let mut store = Store::default();
+        for key in keys {
+            let entry = Entry {
+                key,
+                write: u64::from(key) + 1,
+                overwritten: 0,
+            };
+            store.0.insert(key, entry);
+        }
+        store
     }
 
-    fn position(&self, key: u32) -> Result<usize, usize> {
-        self.0.binary_search_by_key(&key, |entry| entry.key)
+    #[test]
+    fn stores_with_the_same_entries_are_equal_however_their_pages_were_split() {
+        let ascending = written(0..200);
+        let descending = written((0..200).rev());
+        assert_eq!(ascending, descending);
+        assert_eq!(ascending.digest(7), descending.digest(7));
+        assert_ne!(ascending, written(0..199));
     }
 }

@@ -4,7 +4,7 @@ use super::{Msg, NewView, StateReply, ViewChange};
 use quorumscope_engine::model::protocol::{Label, Voters};
 use quorumscope_engine::model::sizes::{DIGEST, RECORD, SIGNATURE, SIGNED, Sizes};
 
-pub(super) fn of(msg: &Msg, sizes: &Sizes) -> u64 {
+pub(super) fn in_bytes(msg: &Msg, sizes: &Sizes) -> u64 {
     match msg {
         Msg::Request(_) | Msg::Read(_) | Msg::Relay(_) => SIGNED + sizes.requests(1),
         Msg::PrePrepare(_, batch) => SIGNED + sizes.requests(batch.len()),
@@ -51,7 +51,7 @@ fn state_reply(reply: &StateReply, sizes: &Sizes) -> u64 {
     let (proof, snapshot) = &reply.stable;
     let mut size = SIGNED + sizes.certificate(proof.voters());
     size += snapshot.as_ref().map_or(0, |snapshot| {
-        RECORD * (snapshot.last_replies.len() + snapshot.store.entries().len()) as u64
+        RECORD * (snapshot.last_replies.len() + snapshot.store.key_count()) as u64
     });
     for committed in &reply.committed {
         size += sizes.certificate(committed.voters());
