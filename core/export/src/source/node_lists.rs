@@ -9,6 +9,9 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::groups::Groups;
 use quorumscope_engine::t;
 
+/// The name of a field that expects one node, and the nodes that are listed in it.
+type NodeList = (&'static str, Vec<Node>);
+
 /// Expands the script of a normalized scenario; returns each action's index in the text.
 pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>, SourceError> {
     let Some(groups) = Groups::of(&root.to_value(), spec) else {
@@ -18,10 +21,23 @@ pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>,
     let Some(Content::List(script)) = root.get_mut("script").map(|it| &mut it.content) else {
         return Ok(Vec::new());
     };
-    let mut origins = Vec::new();
+    // The whole script is measured before any copy is made. The search for further errors expands a
+    // refused script up to forty times, so a refusal must be cheap.
     let mut budget = MAX_TEXT;
-    for (index, action) in std::mem::take(script).into_iter().enumerate() {
-        script.extend(copies(action, spec, &groups, &mut budget)?);
+    let mut planned = Vec::new();
+    for mut action in std::mem::take(script) {
+        let lists = take_lists(&mut action, spec, &groups);
+        budget = remaining(budget, &action, &lists).ok_or_else(|| {
+            action.at.refuse(t!(
+                "the lists of nodes expand to more than {most} bytes",
+                most = MAX_TEXT
+            ))
+        })?;
+        planned.push((action, lists));
+    }
+    let mut origins = Vec::new();
+    for (index, (action, lists)) in planned.into_iter().enumerate() {
+        script.extend(copies(action, &lists, &groups));
         origins.resize(script.len(), index);
     }
     super::outages::expand(script, &mut origins)?;
@@ -37,33 +53,36 @@ pub(super) fn path_in_text(path: &str, origins: &[usize]) -> Option<String> {
     ))
 }
 
-/// Expands an action into one per combination of its listed nodes, subtracting their size in bytes
-/// from `budget`.
-fn copies(
-    mut action: Node,
-    spec: &'static Spec,
-    groups: &Groups,
-    budget: &mut usize,
-) -> Result<Vec<Node>, SourceError> {
-    let lists = take_lists(&mut action, spec, groups);
-    let at = action.at;
+/// What is left of a `budget` in bytes after making the [`copies`] of an action, including those that
+/// are copied again for a further list. Returns `None` if the copies exceed the budget.
+fn remaining(mut budget: usize, action: &Node, lists: &[NodeList]) -> Option<usize> {
+    if lists.is_empty() {
+        return Some(budget);
+    }
+    let size = |node: &Node| node.to_value().to_string().len();
+    let mut count: usize = 1;
+    let mut bytes = size(action);
+    for (_, nodes) in lists {
+        // Each node replaces the empty list that `take_lists` has left, in every copy so far.
+        let around = bytes - count * "[]".len();
+        let inserted = count.checked_mul(nodes.iter().map(size).sum())?;
+        bytes = around.checked_mul(nodes.len())?.checked_add(inserted)?;
+        budget = budget.checked_sub(bytes)?;
+        count *= nodes.len();
+    }
+    Some(budget)
+}
+
+/// Expands an action into one per combination of its listed nodes.
+fn copies(action: Node, lists: &[NodeList], groups: &Groups) -> Vec<Node> {
     let mut copies = vec![action];
-    for (field, nodes) in &lists {
+    for (field, nodes) in lists {
         for original in std::mem::take(&mut copies) {
             for node in nodes {
                 let mut copy = original.clone();
                 if let Some(value) = copy.get_mut(field) {
                     value.clone_from(node);
                 }
-                let too_large = || {
-                    at.refuse(t!(
-                        "the lists of nodes expand to more than {most} bytes",
-                        most = MAX_TEXT
-                    ))
-                };
-                *budget = budget
-                    .checked_sub(copy.to_value().to_string().len())
-                    .ok_or_else(too_large)?;
                 copies.push(copy);
             }
         }
@@ -78,17 +97,13 @@ fn copies(
     if copies.len() > 1 && copies.iter().any(is_link) {
         copies.retain(is_link);
     }
-    Ok(copies)
+    copies
 }
 
 /// Removes and returns the node lists given in action fields that expect a single node.
-fn take_lists(
-    action: &mut Node,
-    spec: &'static Spec,
-    groups: &Groups,
-) -> Vec<(&'static str, Vec<Node>)> {
+fn take_lists(action: &mut Node, spec: &'static Spec, groups: &Groups) -> Vec<NodeList> {
     let name = action.get_mut("do").and_then(|action| action.text());
-    let fault = actions::of(spec).find(|it| Some(it.name) == name);
+    let fault = actions::accepted_by(spec).find(|it| Some(it.name) == name);
     let has_recipients = action.get_mut("recipients").is_some();
     let (Some(fault), Content::Object(entries)) = (fault, &mut action.content) else {
         return Vec::new();
@@ -136,5 +151,34 @@ fn list_members(value: &mut Node, groups: &Groups) {
                 .flatten();
             items.extend(found.unwrap_or_else(|| vec![item]));
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Node, remaining};
+    use crate::source::Position;
+    use serde_json::{Value, json};
+
+    #[test]
+    fn the_budget_pays_for_every_copy_to_the_byte() {
+        let node = |value: Value| Node::of(&value, Position::new(1, 1));
+        let action = node(json!({ "from": [], "to": [] }));
+        let lists = [
+            ("from", vec![node(json!(1)), node(json!("leader"))]),
+            ("to", vec![node(json!(20)), node(json!(300))]),
+        ];
+        let copies = json!([
+            { "from": 1, "to": [] },
+            { "from": "leader", "to": [] },
+            { "from": 1, "to": 20 },
+            { "from": 1, "to": 300 },
+            { "from": "leader", "to": 20 },
+            { "from": "leader", "to": 300 },
+        ]);
+        let sizes = copies.as_array().unwrap().iter();
+        let bytes: usize = sizes.map(|copy| copy.to_string().len()).sum();
+        assert_eq!(remaining(bytes, &action, &lists), Some(0));
+        assert_eq!(remaining(bytes - 1, &action, &lists), None);
     }
 }

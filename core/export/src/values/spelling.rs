@@ -47,7 +47,24 @@ pub(crate) fn folded(text: &str) -> impl Iterator<Item = char> {
 pub(crate) fn same(one: &str, other: &str) -> bool {
     /// Longer texts cannot be names, so comparing them is skipped.
     const MAX_BYTES: usize = 200;
-    one.len().max(other.len()) <= MAX_BYTES && folded(one).eq(folded(other))
+    one.len().max(other.len()) <= MAX_BYTES
+        && (one == other || (!begin_differently(one, other) && folded(one).eq(folded(other))))
+}
+
+/// Whether two texts differ within their leading ASCII letters and digits, which folding keeps.
+///
+/// Each field of each script action is compared with dozens of names, and this test settles most of
+/// these comparisons at their first byte.
+fn begin_differently(one: &str, other: &str) -> bool {
+    for (left, right) in one.bytes().zip(other.bytes()) {
+        if !left.is_ascii_alphanumeric() || !right.is_ascii_alphanumeric() {
+            return false;
+        }
+        if !left.eq_ignore_ascii_case(&right) {
+            return true;
+        }
+    }
+    false
 }
 
 /// The entry of `names` that matches `text`, ignoring case and separators; an exact match wins.
