@@ -3,7 +3,7 @@
 use super::measure::{SMALL, width};
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, at};
-use quorumscope_engine::model::stage::{Text, Tone};
+use quorumscope_engine::drawing::stage::{Text, Tone};
 
 /// The width of the eye icon before observer-only text.
 const ICON_WIDTH: f32 = 15.0;
@@ -70,6 +70,10 @@ impl Pen {
         let clauses = std::iter::successors(Some(text.full.as_str()), |content| {
             Some(content.rsplit_once(" · ")?.0)
         });
+        // A text may have a clause for each of thousands of faults, and measuring all its forms would
+        // take quadratic time. A letter has at most four bytes, and is wider than a tenth of the size.
+        let most_bytes = (40.0 * room / self.size) as usize;
+        let clauses = clauses.skip_while(|content| content.len() > most_bytes);
         let forms = clauses.chain([text.short.as_str()]);
         let forms = forms.filter(|content| !content.is_empty());
         let mut forms = forms.map(|content| self.measure(text, content));

@@ -17,7 +17,7 @@ use quorumscope_engine::drawing::stage::{Cell, Fill, Hue, Rings, Row, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_session::board::queue_meters;
-use quorumscope_session::conflict::Fact;
+use quorumscope_session::conflict::ConflictFact;
 use quorumscope_session::present::{Actor, Present};
 
 const LINE: Pen = Pen::new(12.0, true, Ink::Ink);
@@ -29,7 +29,7 @@ const MAX_METER_WIDTH: f32 = 112.0;
 /// One row of a note.
 enum NoteRow<'a> {
     Line(Pen, Text),
-    Fact(&'a Fact),
+    Fact(&'a ConflictFact),
     Cells(&'a Rings, Vec<Cell>),
     Meter(Row),
 }

@@ -38,7 +38,7 @@ impl Slot {
 
 /// The votes that were cast.
 #[derive(Default)]
-struct Votes {
+struct CastVotes {
     indexed: Range<EventId>,
     /// In the order of their first votes.
     slots: Vec<Slot>,
@@ -51,7 +51,7 @@ struct Index {
     after: EventId,
     repeats: Repeats,
     phases: Phases,
-    votes: Votes,
+    votes: CastVotes,
 }
 
 thread_local! {
@@ -76,7 +76,7 @@ pub(super) fn read<T>(
             after: 0,
             repeats: Repeats::default(),
             phases: Phases::default(),
-            votes: Votes::default(),
+            votes: CastVotes::default(),
         },
     };
     let events = &world.event_log().events;
@@ -100,7 +100,7 @@ pub(super) fn read<T>(
     result
 }
 
-impl Votes {
+impl CastVotes {
     fn update(&mut self, world: &dyn World, votings: &[Voting]) {
         let events = &world.event_log().events;
         let first = events.first().map_or(0, |event| event.id);
@@ -118,19 +118,19 @@ impl Votes {
                 && handover.is_some_and(|handover| handover.prepared == rule.name)
             {
                 let key = (votings.len(), (label.view, label.sequence));
-                self.add(key, (event.id, event.node, label.digest));
+                self.add(key, event.id, event.node, label.digest);
             }
             for (step, voting) in votings.iter().enumerate() {
                 let Some(vote) = voting.cast(world, event) else {
                     continue;
                 };
                 let key = (step, voting.slot(vote.label));
-                self.add(key, (event.id, vote.voter, vote.label.digest));
+                self.add(key, event.id, vote.voter, vote.label.digest);
             }
         }
     }
 
-    fn add(&mut self, key: Key, vote: (EventId, NodeId, u64)) {
+    fn add(&mut self, key: Key, event: EventId, voter: NodeId, digest: u64) {
         if self.slots.len() == MAX_SLOTS {
             self.slots.drain(..MAX_SLOTS / 2);
             self.indexed.start = self.slots[MAX_OPEN].votes[0].0;
@@ -149,9 +149,9 @@ impl Votes {
             });
         }
         if let Some(slot) = self.slots.iter_mut().nth_back(known.unwrap_or(0))
-            && slot.count.add(vote.1, vote.2)
+            && slot.count.add(voter, digest)
         {
-            slot.votes.push(vote);
+            slot.votes.push((event, voter, digest));
         }
     }
 }

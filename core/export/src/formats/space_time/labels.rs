@@ -4,7 +4,7 @@ use super::shapes::{Anchor, Area, Colour, Face, Font, Point, RED, SMALL, Shape};
 use crate::diagram::{Diagram, Mark, MarkKind};
 use crate::writing::text;
 use quorumscope_engine::analysis::logical_time::timeline::NodeEvent;
-use quorumscope_engine::analysis::space_time::Kind;
+use quorumscope_engine::analysis::space_time::MarkerKind;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::EventId;
 use std::collections::BTreeMap;
@@ -57,20 +57,20 @@ impl Label {
     }
 
     /// The area that it takes from a top left corner.
-    pub(super) fn area(&self, (left, top): Point) -> Area {
+    pub(super) fn area(&self, left: f64, top: f64) -> Area {
         [left, top, left + self.size.0, top + self.size.1]
     }
 
     /// Its area above or below a node's line.
     pub(super) fn beside(&self, left: f64, y: f64, is_below: bool) -> Area {
-        self.area((
+        self.area(
             left,
             y + if is_below {
                 CLEAR
             } else {
                 -CLEAR - self.size.1
             },
-        ))
+        )
     }
 
     pub(super) fn draw(&self, shapes: &mut Vec<Shape>, area: Area) {
@@ -86,26 +86,38 @@ impl Label {
 /// The labels of all marks. Those of one node, instant and kind are joined, as on the page.
 pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Label> {
     let group = |mark: &Mark| match mark.kind {
-        MarkKind::Sign(Kind::Reached(_) | Kind::Final(_)) => MarkKind::Sign(Kind::Noted),
+        MarkKind::Sign(MarkerKind::Reached(_) | MarkerKind::Final(_)) => {
+            MarkKind::Sign(MarkerKind::Noted)
+        }
         kind => kind,
     };
-    let mut joined: Vec<(&Mark, String)> = Vec::new();
-    for mark in &diagram.marks {
-        let is_plain = |mark: &Mark| mark.timestamps.is_none() && !mark.label.is_empty();
-        let mut together = joined.iter().rev().take_while(|it| it.0.at == mark.at);
-        let same = together.position(|(it, text)| {
-            let is_alike = (it.node, group(it)) == (mark.node, group(mark));
-            is_alike && is_plain(it) && is_plain(mark) && text.len() < 24
-        });
-        let text = match same {
-            Some(back) => joined.remove(joined.len() - 1 - back).1 + ", " + &mark.label,
+    // A label that is joined with a later mark moves to that mark's place, and leaves a gap.
+    let mut joined: Vec<Option<(&Mark, String)>> = Vec::new();
+    // The indices of the present instant's labels that have room for more. Only these are searched,
+    // because thousands of faults may end at one instant.
+    let mut open: Vec<usize> = Vec::new();
+    let marks = &diagram.marks;
+    for (index, mark) in marks.iter().enumerate() {
+        if index > 0 && marks[index - 1].at != mark.at {
+            open.clear();
+        }
+        let is_plain = mark.timestamps.is_none() && !mark.label.is_empty();
+        let is_alike = |other: &Mark| (other.node, group(other)) == (mark.node, group(mark));
+        let same = open
+            .iter()
+            .position(|earlier| is_plain && is_alike(&marks[*earlier]));
+        let text = match same.and_then(|place| joined[open.remove(place)].take()) {
+            Some((_, earlier)) => earlier + ", " + &mark.label,
             None => mark.label.clone(),
         };
-        joined.push((mark, text));
+        if is_plain && text.len() < 24 {
+            open.push(index);
+        }
+        joined.push(Some((mark, text)));
     }
     let label = |(mark, text): (&Mark, String)| {
         let font = match mark.kind {
-            MarkKind::Sign(Kind::Action | Kind::Violated) => Font::PLAIN.coloured(RED),
+            MarkKind::Sign(MarkerKind::Action | MarkerKind::Violated) => Font::PLAIN.coloured(RED),
             MarkKind::Sign(_) => Font::PLAIN,
             _ => Font::PLAIN.with_face(Face::Italic),
         };
@@ -123,7 +135,7 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
             ..Label::new(Some(mark.event), mark.node, lines)
         })
     };
-    joined.into_iter().filter_map(label).collect()
+    joined.into_iter().flatten().filter_map(label).collect()
 }
 
 /// The labels of all messages that are not routine: one for all copies of a multicast.
