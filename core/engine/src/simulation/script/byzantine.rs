@@ -8,6 +8,8 @@ use crate::network::{ByzantineAct, ByzantineRule};
 use crate::simulation::nodes::{Body, Nodes, TwinId};
 use crate::simulation::run::{NO_GROUP, Run};
 use crate::trace::{DropReason, EventId};
+use serde_json::Value;
+use std::cell::OnceCell;
 
 impl Run {
     /// Sends according to the node's Byzantine plan, taking ownership of the body.
@@ -51,19 +53,24 @@ impl Run {
                 }
             }
         }
+        let genuine = OnceCell::new();
         for to in recipients.into_iter().filter(|to| *to != who.0) {
-            self.send_by_plan(nodes, who, to, body, cause);
+            self.send_by_plan(nodes, who, to, body, &genuine, cause);
         }
         nodes.bodies().discard(body.number);
     }
 
     /// Sends to one recipient: copies of the body, or forgeries.
+    ///
+    /// Writing a message's contents as JSON costs more than sending it. So `genuine` keeps the
+    /// body's contents for all recipients, and only a forgery of the same kind is compared with them.
     fn send_by_plan(
         &mut self,
         nodes: &mut dyn Nodes,
         who: TwinId,
         to: NodeId,
         body: &Body,
+        genuine: &OnceCell<Option<Value>>,
         cause: EventId,
     ) {
         let Some(byzantine) = self.state.nodes[who.0.index()].byzantine.clone() else {
@@ -76,7 +83,7 @@ impl Run {
         let rule = rules.find(|rule| self.applies(rule, who.0, to, body));
         let mut post = |run: &mut Self, extra| {
             let copy = nodes.copy(body);
-            run.send_or_lie(nodes, (who, to), copy, extra, cause);
+            run.send_or_lie(nodes, who, to, copy, extra, cause);
         };
         let act = rule.map(|rule| rule.act);
         let invents = matches!(
@@ -105,13 +112,14 @@ impl Run {
                     _ => self.byzantine_bits(who.0, to),
                 };
                 let colluders = self.byzantine_nodes();
-                let genuine = (body.kind, nodes.contents(body.number));
-                let forgeries = nodes.forgeries(who, (name, bits), body.number, to, &colluders);
+                let forgeries = nodes.forgeries(who, name, bits, body.number, to, &colluders);
                 deviates = forgeries.len() != usize::from(!body.forged);
                 for mut forged in forgeries {
-                    forged.forged = (forged.kind, nodes.contents(forged.number)) != genuine;
+                    forged.forged = forged.kind != body.kind
+                        || nodes.contents(forged.number)
+                            != *genuine.get_or_init(|| nodes.contents(body.number));
                     deviates |= forged.forged || forged.label != body.label;
-                    self.send_or_lie(nodes, (who, to), forged, Span::ZERO, cause);
+                    self.send_or_lie(nodes, who, to, forged, Span::ZERO, cause);
                 }
             }
         }

@@ -14,7 +14,7 @@ use crate::message::{Msg, ViewChange, view_label};
 use crate::{Pbft, Timer, flaw, rules};
 use quorumscope_engine::audit::Suspects;
 use quorumscope_engine::base::quorum::Quorums;
-use quorumscope_engine::model::omission::Fact;
+use quorumscope_engine::model::omission::OmissionDetail;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Out, Signed};
 use quorumscope_engine::skips;
 
@@ -58,7 +58,7 @@ impl Replica {
         } else {
             rules::NEW_VIEW_TIMEOUT
         };
-        out.because(rule, self.label(self.last_executed, 0));
+        out.record_rule(rule, self.label(self.last_executed, 0));
         // For the audit, not for other replicas.
         out.inform(&Suspects {
             node: self.primary(),
@@ -121,7 +121,7 @@ impl Replica {
                     next = self.view,
                     view = label.view,
                     slot = label.sequence,
-                    value = Fact::Digest(label.digest)
+                    value = OmissionDetail::Digest(label.digest)
                 ]
             )
         };
@@ -144,7 +144,7 @@ impl Replica {
             let mut certificates = change.body().prepared.iter();
             let unproved = certificates.find(|certificate| certificate.lacks_votes(quorums));
             if let Some(certificate) = unproved {
-                out.because(rules::REJECT_CHANGE, certificate.label());
+                out.record_rule(rules::REJECT_CHANGE, certificate.label());
             }
             return;
         }
@@ -172,20 +172,20 @@ impl Replica {
     /// Acts on the VIEW-CHANGEs so far. It joins f + 1 replicas in a higher view. With a quorum, the
     /// new primary sends NEW-VIEW (section 4.4), and a backup starts its timer for it (4.5.2).
     fn check_view_change_quorums(&mut self, out: &mut Out<Pbft>) {
-        if let Some(view) = self.view_to_join() {
-            out.because(rules::JOIN, view_label(view));
+        let requested = self.requested_views();
+        if let Some(view) = self.view_to_join(requested) {
+            out.record_rule(rules::JOIN, view_label(view));
             self.start_view_change(view, Trigger::Join, out);
             return;
         }
         if self.active {
             return;
         }
-        let mut for_this_view = 0;
-        let mut for_higher_views = 0;
-        for view in self.requested_views() {
-            for_this_view += u32::from(view == self.view);
-            for_higher_views += u32::from(view > self.view);
-        }
+        let RequestedViews {
+            for_this_view,
+            for_higher_views,
+            ..
+        } = requested;
         if for_this_view >= self.quorum() {
             self.view_with_quorum = Some(self.view);
         }
@@ -202,10 +202,12 @@ impl Replica {
     ///
     /// One of them is correct, so this replica need not wait for its own timer. The faulty ones
     /// alone are too few to force a view change.
-    fn view_to_join(&self) -> Option<u32> {
-        let higher_views = || self.requested_views().filter(|view| *view > self.view);
-        let smallest = higher_views().min()?;
-        let count = higher_views().count() as u32;
+    fn view_to_join(&self, requested: RequestedViews) -> Option<u32> {
+        let count = requested.for_higher_views;
+        if count == 0 {
+            return None;
+        }
+        let smallest = requested.smallest_higher_view;
         let needed = self.context.quorums.weak();
         let joins = count >= needed
             || skips!(
@@ -216,10 +218,33 @@ impl Replica {
         joins.then_some(smallest)
     }
 
-    /// The highest view that each replica has asked for.
-    fn requested_views(&self) -> impl Iterator<Item = u32> {
-        self.view_changes.values().map(|change| change.body().view)
+    /// Counts the highest view that each replica has asked for. Each of a view change's n² messages
+    /// leads here, so all counts come from one pass.
+    fn requested_views(&self) -> RequestedViews {
+        let mut requested = RequestedViews {
+            for_this_view: 0,
+            for_higher_views: 0,
+            smallest_higher_view: u32::MAX,
+        };
+        for change in self.view_changes.values() {
+            let view = change.body().view;
+            requested.for_this_view += u32::from(view == self.view);
+            if view > self.view {
+                requested.for_higher_views += 1;
+                requested.smallest_higher_view = view.min(requested.smallest_higher_view);
+            }
+        }
+        requested
     }
+}
+
+/// How many replicas ask for a replica's own view, and how many for higher views.
+#[derive(Clone, Copy)]
+struct RequestedViews {
+    for_this_view: u32,
+    for_higher_views: u32,
+    /// The smallest of the higher views, or `u32::MAX` if no replica asks for one.
+    smallest_higher_view: u32,
 }
 
 /// Retransmission.
@@ -237,7 +262,7 @@ impl Replica {
             self.backoff_count += 1;
         }
         if !backs_off || self.backoff_count.is_power_of_two() {
-            out.because(rules::REPEAT, self.label(0, 0));
+            out.record_rule(rules::REPEAT, self.label(0, 0));
             if let Some(own) = self.view_changes.get(&self.id()) {
                 out.multicast(Msg::ViewChange(own.clone()));
             }
@@ -278,7 +303,7 @@ impl Replica {
             self.backoff_count += 1;
             return;
         }
-        out.because(rules::RESEND_VIEW, view_label(view));
+        out.record_rule(rules::RESEND_VIEW, view_label(view));
         out.send(to, Msg::NewView(new_view.clone()));
     }
 }
