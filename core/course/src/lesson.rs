@@ -290,11 +290,20 @@ impl Step {
     /// # Errors
     /// Fails as [`Step::scenarios`] does.
     pub fn scenarios_with(&self, seed: Option<u64>) -> Result<Vec<Scenario>, SourceError> {
-        let mut scenarios: Vec<_> = self
-            .runs
-            .iter()
-            .map(Run::scenario)
-            .collect::<Result<_, _>>()?;
+        self.with_seed(self.written_scenarios()?, seed)
+    }
+
+    /// Reads the scenarios of the step's runs as the lesson writes them.
+    pub(crate) fn written_scenarios(&self) -> Result<Vec<Scenario>, SourceError> {
+        self.runs.iter().map(Run::scenario).collect()
+    }
+
+    /// Gives the written scenarios a seed, if any, and deals an accusation's case by that seed.
+    pub(crate) fn with_seed(
+        &self,
+        mut scenarios: Vec<Scenario>,
+        seed: Option<u64>,
+    ) -> Result<Vec<Scenario>, SourceError> {
         if let (Some(accusation), Some(first)) = (self.accusation(), scenarios.first_mut())
             && let Some(case) = accusation.scenario(seed)?
         {

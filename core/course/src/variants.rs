@@ -3,10 +3,11 @@
 use super::assignment::{KEYWORD, Learner};
 use super::curriculum::Entry;
 use super::gradebook::sheets;
-use super::intake::Listed;
+use super::intake::ListedStudent;
 use super::lesson::{Accusation, Evaluation, Number, Step, Task, Tolerance};
 use super::progress::Progress;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_export::source::SourceError;
 use std::collections::BTreeMap;
@@ -24,10 +25,12 @@ pub fn with_parameter(link: &str, name: &str, value: &str) -> String {
         return link.into();
     }
     let (address, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
-    let joint = match address.contains('?') {
-        true if address.ends_with(['?', '&']) => "",
-        true => "&",
-        false => "?",
+    let joint = if !address.contains('?') {
+        "?"
+    } else if address.ends_with(['?', '&']) {
+        ""
+    } else {
+        "&"
     };
     let value = utf8_percent_encode(value, NON_ALPHANUMERIC);
     format!("{address}{joint}{name}={value}{fragment}")
@@ -38,11 +41,9 @@ pub fn with_parameter(link: &str, name: &str, value: &str) -> String {
 pub struct Variants {
     link: String,
     keyword: String,
-    questions: Vec<Rc<Step>>,
-    /// The answers that are the same for everybody, by step.
-    shared: BTreeMap<String, String>,
+    questions: Vec<Question>,
     /// Each student, with the cells of their answers.
-    rows: Vec<(Listed, Vec<String>)>,
+    rows: Vec<(ListedStudent, Vec<String>)>,
 }
 
 impl Variants {
@@ -55,8 +56,7 @@ impl Variants {
         Self {
             link: link.into(),
             keyword: keyword.trim().into(),
-            questions: steps.filter(has_answer).cloned().collect(),
-            shared: BTreeMap::new(),
+            questions: steps.filter(has_answer).map(Question::new).collect(),
             rows: Vec::new(),
         }
     }
@@ -68,7 +68,7 @@ impl Variants {
     }
 
     /// Adds a student and computes their answers. Returns each step that has none, with the cause.
-    pub fn add(&mut self, student: Listed) -> Vec<(String, SourceError)> {
+    pub fn add(&mut self, student: ListedStudent) -> Vec<(String, SourceError)> {
         let progress = Progress {
             who: student.learner.who(),
             course: self.keyword.clone(),
@@ -76,15 +76,10 @@ impl Variants {
         };
         let mut cells = Vec::new();
         let mut failures = Vec::new();
-        for step in &self.questions {
-            let known = self.shared.get(&step.name).cloned();
-            match known.map_or_else(|| answer(step, progress.seed(&step.name)), Ok) {
-                Ok(answer) => {
-                    if !step.has_personal_seed() {
-                        self.shared.insert(step.name.clone(), answer.clone());
-                    }
-                    cells.push(answer);
-                }
+        for question in &mut self.questions {
+            let step = Rc::clone(&question.step);
+            match question.answer_for(progress.seed(&step.name)) {
+                Ok(answer) => cells.push(answer),
                 Err(error) => {
                     failures.push((step.name.clone(), error));
                     cells.push(String::new());
@@ -107,14 +102,14 @@ impl Variants {
             cells.into_iter().flatten().map(String::from).collect()
         };
         let mut head = start("id", "name", "email", "link");
-        for step in &self.questions {
+        for Question { step, .. } in &self.questions {
             head.push(step.name.clone());
             if matches!(step.task, Task::Number(_)) {
                 head.extend(["tolerance", "unit"].map(|it| format!("{} {it}", step.name)));
             }
         }
         let mut rows = vec![head];
-        for (Listed { learner, mail }, answers) in &self.rows {
+        for (ListedStudent { learner, mail }, answers) in &self.rows {
             let mut row = start(&learner.id, &learner.name, mail, &self.link(learner));
             row.extend_from_slice(answers);
             rows.push(row);
@@ -123,9 +118,40 @@ impl Variants {
     }
 }
 
-/// The right answer to a question for the learner with this seed.
-fn answer(step: &Rc<Step>, seed: Option<u64>) -> Result<String, SourceError> {
-    let mut runs = Evaluation::of_learner(step, seed)?;
+/// A column of the answer key, with all that its students have in common.
+#[derive(Clone, Debug)]
+struct Question {
+    step: Rc<Step>,
+    /// The scenarios before they get a student's seed.
+    scenarios: Result<Vec<Scenario>, SourceError>,
+    /// The answers so far, or why there is none, by the seed of their runs. A step without personal
+    /// seeds has only the entry `None`.
+    answers: BTreeMap<Option<u64>, Result<String, SourceError>>,
+}
+
+impl Question {
+    fn new(step: &Rc<Step>) -> Self {
+        Self {
+            step: Rc::clone(step),
+            scenarios: step.written_scenarios(),
+            answers: BTreeMap::new(),
+        }
+    }
+
+    /// The right answer for the student with this seed.
+    fn answer_for(&mut self, seed: Option<u64>) -> Result<String, SourceError> {
+        let seed = seed.filter(|_| self.step.has_personal_seed());
+        let compute = || {
+            let scenarios = self.step.with_seed(self.scenarios.clone()?, seed)?;
+            answer(&self.step, &scenarios)
+        };
+        self.answers.entry(seed).or_insert_with(compute).clone()
+    }
+}
+
+/// The right answer to a question in the runs of these scenarios.
+fn answer(step: &Rc<Step>, scenarios: &[Scenario]) -> Result<String, SourceError> {
+    let mut runs = Evaluation::new(step, scenarios);
     let mut outcome = runs.finish()?;
     let answer = match &step.task {
         Task::Number(number) => outcome.number.map(|value| written(number, value)),
