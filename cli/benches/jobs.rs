@@ -5,7 +5,7 @@
 mod timing;
 
 use serde_json::{Value, json};
-use timing::timed;
+use timing::{attempted, timed};
 
 const RUN: &str = "run -";
 const STILL: &str = "export figure-html - --page /";
@@ -62,13 +62,146 @@ fn growth() {
         ];
         let cells = pairs.map(|pair| {
             let [usual, large] = pair.map(|scenario| best(command, &scenario));
-            format!("{large:.2} | {:.1}", large / usual)
+            ratio_cells(usual, large)
         });
         println!("| `{command}` | {} |", cells.join(" | "));
+    }
+}
+
+/// Replica 1 lies in one PREPARE of each request.
+fn lies(count: u32) -> Value {
+    let lie = |index: u32| {
+        json!({
+            "at_ms": 300 * index, "do": "dictate", "from": 1, "to": 2 + index % 2,
+            "kinds": ["prepare"], "choice": "other-digest",
+        })
+    };
+    json!({
+        "workload": { "requests": count, "gap_ms": 100 },
+        "until_ms": 400 * count + 3000,
+        "script": Value::from_iter((0..count).map(lie)),
+    })
+}
+
+/// pBFT's client writes one new key after another, and reads each back.
+fn keys(count: u32) -> Value {
+    let request = |index: u32| {
+        let mut action = json!({ "at_ms": 1000 + 400 * index, "do": "read", "key": index / 2 });
+        if index.is_multiple_of(2) {
+            action["do"] = "write".into();
+            action["value"] = format!("value-{index:010}").into();
+        }
+        action
+    };
+    json!({
+        "workload": { "requests": 0 },
+        "until_ms": 400 * count + 3000,
+        "script": Value::from_iter((0..count).map(request)),
+    })
+}
+
+/// Raft's servers pause in turn, under steady requests.
+fn pauses(count: u32) -> Value {
+    let pause = |index: u32| {
+        let at = 1000 + 400 * index;
+        json!({ "at_ms": at, "until_ms": at + 200, "do": "pause", "node": index % 5 })
+    };
+    json!({
+        "protocol": "raft",
+        "workload": { "requests": count, "gap_ms": 200 },
+        "until_ms": 400 * count + 3000,
+        "script": Value::from_iter((0..count).map(pause)),
+    })
+}
+
+/// The two generals' messages are duplicated by faults that all overlap.
+fn overlapping_faults(count: u32) -> Value {
+    let fault = |index: u32| {
+        let at = f64::from(500 * index) / f64::from(count);
+        json!({ "at_ms": at, "until_ms": 900, "do": "duplicate" })
+    };
+    let script = Value::from_iter((0..count).map(fault));
+    json!({ "protocol": "armies", "settings": { "acks": 10 }, "script": script })
+}
+
+/// Each action pauses all of 1,024 replicas, so the expanded script is too long and is refused.
+fn too_many_pauses(count: u32) -> Value {
+    let pause = |index: u32| json!({ "at_ms": 10 * index, "until_ms": 10 * index + 5, "do": "pause", "node": "replicas" });
+    json!({ "nodes": 1024, "script": Value::from_iter((0..count).map(pause)) })
+}
+
+/// A table cell with the time for the larger of two inputs, and one with the ratio of both times.
+fn ratio_cells(usual: f64, large: f64) -> String {
+    format!("{large:.2} | {:.1}", large / usual)
+}
+
+fn long_scripts() {
+    println!("\n| Script | Command | 5,000 actions, in s | Against 500 |\n|---|---|--:|--:|");
+    let lengths = [500, 5000];
+    for (name, scenarios) in [
+        ("lies", lengths.map(lies)),
+        ("keys", lengths.map(keys)),
+        ("pauses", lengths.map(pauses)),
+        ("overlapping faults", lengths.map(overlapping_faults)),
+    ] {
+        for command in [RUN, STILL, STRIP, "export stage-svg -"] {
+            let [usual, large] = scenarios.each_ref().map(|scenario| best(command, scenario));
+            println!("| {name} | `{command}` | {} |", ratio_cells(usual, large));
+        }
+    }
+    let [usual, large] = lengths.map(|count| {
+        let (seconds, _, is_refused) = attempted(RUN, &too_many_pauses(count));
+        assert!(is_refused, "the script should exceed the limit");
+        seconds
+    });
+    println!("| refused | `{RUN}` | {} |", ratio_cells(usual, large));
+}
+
+/// The link of a figure that moves its latency three times, and opens at the last position.
+fn further_positions(requests: u32) -> Value {
+    let figure = "figure=latency:10..400&then=latency:20,latency:30,latency:40&present=99";
+    format!("?requests={requests}&until=1000000&{figure}").into()
+}
+
+/// One more replica crashes than pBFT tolerates, so the ending names all of them as its cause.
+fn lost_quorum(tolerated: u32) -> Value {
+    let crash = |node: u32| json!({ "do": "crash", "node": node });
+    json!({ "nodes": 3 * tolerated + 1, "script": Value::from_iter((0..=tolerated).map(crash)) })
+}
+
+fn maps_and_figures() {
+    println!("\n| Job | Large input, in s | Against the usual one |\n|---|--:|--:|");
+    let map = "export bound-csv -";
+    for (name, command, scenarios) in [
+        (
+            "the map, 30 requests against 3",
+            map,
+            [3, 30].map(|count| requests(4, count)),
+        ),
+        (
+            "the map, oral generals against pBFT",
+            map,
+            [json!({}), json!({ "protocol": "generals" })],
+        ),
+        (
+            "`then`, 300 requests against 30",
+            STILL,
+            [30, 300].map(further_positions),
+        ),
+        (
+            "an ending, 41 crashes against 5",
+            STILL,
+            [4, 40].map(lost_quorum),
+        ),
+    ] {
+        let [usual, large] = scenarios.map(|scenario| best(command, &scenario));
+        println!("| {name} | {} |", ratio_cells(usual, large));
     }
 }
 
 fn main() {
     pictures();
     growth();
+    long_scripts();
+    maps_and_figures();
 }
