@@ -58,6 +58,21 @@ test('a paused picture is painted again only for another size or theme', async (
   assert.deepEqual(await calls(page, () => canvas(page, 'diagram').evaluate((it) => { it.style.maxWidth = '500px'; }).then(() => painted(page, 3))), { diagram: 1 });
 });
 
+test('playback repaints only what has changed, and a pause paints the whole picture', async () => {
+  const page = await openPage({ path: '?protocol=raft&t=0.6&autoplay=0' });
+  const toggle = () => page.locator('.transport .play').evaluate((button) => button.click());
+  const pixels = () => canvas(page, 'ring').evaluate((ring) => ring.toDataURL());
+  await toggle();
+  await idle(page);
+  assert.ok((await calls(page, () => painted(page, 10), 'clip')).ring > 0);
+  await toggle();
+  await idle(page);
+  const paused = await pixels();
+  await command(page, 'Dark theme');
+  await command(page, 'Light theme');
+  assert.ok(await pixels() === paused);
+});
+
 test('the tour does not paint the stage that it hides', async () => {
   const page = await openPage({ path: '?tour&step=5' });
   const choose = () => page.locator('.screen').getByRole('button', { name: '7', exact: true }).click();

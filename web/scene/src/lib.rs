@@ -1,91 +1,67 @@
-//! Scenes: pictures as lists of shapes in named colours.
+//! Draws one instant of a run as a [`Scene`]: a list of shapes in named colours.
 //!
-//! A scene is a pure function of the run's state and the time; painting is separate.
+//! A scene is a pure function of a `Present`, of the options of its view, and of the painters that
+//! have loaded ([`hooks`]). Painting is a separate step: the page paints a scene on a canvas, and
+//! [`svg`] and [`figure`] write it to a file. So the page and its exports show the same picture, and
+//! a test can check a picture without a browser.
+//!
+//! The three main pictures are the [`stage`], whose nodes [`layout`] places, the [`spacetime`]
+//! diagram, and a [`chart`]. [`description`] puts the stage into words for screen readers.
+//!
+//! This crate knows nothing of the course, of the page's actions or of its address.
 
 pub mod atlas;
-
-pub mod chart;
-
-pub mod cut;
-
-pub mod figure;
-
-pub mod illustration;
-
-pub mod layout;
-
-pub mod legend;
-
-pub mod look;
-
-pub mod measure;
-
-pub mod node_button;
-
-pub mod node_panel;
-
-pub(crate) mod overlay;
-
-pub mod partition;
-
-pub mod phase_bar;
-
-pub(crate) mod picture;
-
-pub(crate) mod sentence_band;
-
-pub mod plain;
-
-pub mod schematic;
-
-pub mod stage_view;
-
-pub mod stage;
-
-pub mod shapes;
-
-pub mod signs;
-
-pub mod spacetime;
-
-pub mod svg;
-
-pub(crate) mod twins;
-
 mod card;
-
+pub mod chart;
 pub(crate) mod conflict;
-
 mod critical_path;
-
+pub mod cut;
+pub mod damage;
+pub mod description;
+pub mod figure;
+pub mod geometry;
 mod headline;
-
+pub mod hooks;
+pub mod illustration;
 mod lane;
-
+pub mod layout;
+pub mod legend;
 mod lettering;
-
 mod links;
-
+pub mod look;
+pub mod measure;
 mod node;
-
+pub mod node_button;
+pub mod node_panel;
+pub mod overlay;
+pub mod partition;
 mod pen;
-
+pub mod phase_bar;
+pub(crate) mod picture;
 mod queue;
-
 pub(crate) mod quiet;
-
 mod recent;
-
 mod ring;
-
+pub mod schematic;
+pub mod sentence_band;
+pub mod shapes;
+pub mod signs;
+pub mod spacetime;
+pub mod stage;
+pub mod stage_view;
+pub mod svg;
+#[cfg(any(test, feature = "testing"))]
+pub mod testing;
+pub mod text;
+pub mod theme;
 mod timer;
 mod token;
-
 mod traffic;
+pub mod twins;
 
 use crate::geometry::{Point, Rect, at, rect};
-use crate::ui::Target;
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
+use quorumscope_session::target::Target;
 use std::f32::consts::TAU;
 
 /// Semantic colours, which the theme defines.
@@ -295,7 +271,13 @@ impl Scene {
         self.symbols.append(&mut other.symbols);
     }
 
-    fn path(&mut self, segs: Vec<Seg>, fill: Option<Ink>, stroke: Option<(Ink, f32)>) -> &mut Mark {
+    /// Adds a path with an optional fill and outline, and returns it for further styling.
+    pub fn path(
+        &mut self,
+        segs: Vec<Seg>,
+        fill: Option<Ink>,
+        stroke: Option<(Ink, f32)>,
+    ) -> &mut Mark {
         self.marks.push(Mark::Path {
             segs,
             fill,
@@ -317,7 +299,8 @@ impl Scene {
         self.path(vec![Seg::Arc(middle, radius, 0.0, TAU)], fill, stroke)
     }
 
-    pub(crate) fn rounded_rect(
+    /// Adds a rectangle with rounded corners.
+    pub fn rounded_rect(
         &mut self,
         bounds: Rect,
         corner: f32,
@@ -340,7 +323,8 @@ impl Scene {
         self.path(segs, fill, stroke)
     }
 
-    pub(crate) fn line(&mut self, from: Point, to: Point, ink: Ink, width: f32) -> &mut Mark {
+    /// Adds a straight line.
+    pub fn line(&mut self, from: Point, to: Point, ink: Ink, width: f32) -> &mut Mark {
         self.path(
             vec![Seg::Move(from), Seg::Line(to)],
             None,
@@ -379,7 +363,8 @@ impl Scene {
         });
     }
 
-    fn bold(&mut self, at: Point, text: impl Into<String>, size: f32, ink: Ink) {
+    /// Draws centred text in bold.
+    pub fn bold(&mut self, at: Point, text: impl Into<String>, size: f32, ink: Ink) {
         self.plain_text(at, text, size, true, ink);
     }
 
@@ -415,14 +400,16 @@ impl Scene {
 }
 
 impl Mark {
-    pub(crate) fn faded(&mut self, to: f32) -> &mut Self {
+    /// Sets the opacity of a path, from 0 to 1.
+    pub fn faded(&mut self, to: f32) -> &mut Self {
         if let Self::Path { alpha, .. } = self {
             *alpha = to;
         }
         self
     }
 
-    pub(crate) fn dashed(&mut self) -> &mut Self {
+    /// Makes the outline of a path dashed.
+    pub fn dashed(&mut self) -> &mut Self {
         if let Self::Path { dash, .. } = self {
             *dash = true;
         }

@@ -1,9 +1,10 @@
 //! Paints scenes on a canvas: the only place that touches a drawing context.
 
 use crate::browser::theme::Theme;
-use quorumscope_model::geometry::{Point, sin_cos};
-use quorumscope_model::scene::{Align, Ink, Mark, Seg, measure};
-use quorumscope_model::text::hundredths;
+use quorumscope_scene::damage::Damage;
+use quorumscope_scene::geometry::{Point, sin_cos};
+use quorumscope_scene::text::hundredths;
+use quorumscope_scene::{Align, Ink, Mark, Seg, measure};
 use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -122,19 +123,39 @@ impl SceneCanvas {
         )
     }
 
-    /// Replaces the picture. `before` is what the canvas shows, if that has the same size and theme.
-    pub fn paint(&self, marks: &[Mark], before: Option<&[Mark]>, theme: &Theme, scale: f32) {
-        let pairs = marks.iter().zip(before.unwrap_or_default());
-        let unchanged = pairs.take_while(|(new, old)| new == old).count();
-        if unchanged == marks.len() && before.is_some_and(|it| it.len() == unchanged) {
-            return;
-        }
+    /// Replaces the picture, or only its part within `damage`. `before` is what the canvas shows,
+    /// if that has the same size and theme.
+    pub fn paint(
+        &self,
+        marks: &[Mark],
+        before: &[Mark],
+        damage: Option<Damage>,
+        theme: &Theme,
+        scale: f32,
+    ) {
+        let kept = marks
+            .iter()
+            .zip(before)
+            .take_while(|(new, old)| new == old)
+            .enumerate()
+            .filter(|(_, (mark, _))| is_long(mark))
+            .last()
+            .map_or(0, |(last, _)| last + 1);
+        let (backdrop, count) = &self.backdrop;
+        let needs_backdrop = count.replace(kept) != kept && kept > 0;
+        // The backdrop is copied from the canvas, so all of the canvas must be cleared for it.
+        let damage = damage.filter(|_| !needs_backdrop);
         let pixel_ratio = self.resize() * f64::from(scale);
-        let (w, h) = self.size(scale);
+        self.context.save();
+        if let Some(damage) = damage {
+            self.clip(damage, pixel_ratio);
+        }
+        let width = f64::from(self.canvas.width());
+        let height = f64::from(self.canvas.height());
+        self.context.clear_rect(0.0, 0.0, width, height);
         let _: Result<(), JsValue> =
             self.context
                 .set_transform(pixel_ratio, 0.0, 0.0, pixel_ratio, 0.0, 0.0);
-        self.context.clear_rect(0.0, 0.0, w.into(), h.into());
         self.state.reset();
         self.context.set_line_cap("round");
         self.context.set_line_join("round");
@@ -145,16 +166,8 @@ impl SceneCanvas {
             &"textRendering".into(),
             &"geometricPrecision".into(),
         );
-        let kept = marks
-            .iter()
-            .take(unchanged)
-            .rposition(is_long)
-            .map_or(0, |last| last + 1);
-        let (backdrop, count) = &self.backdrop;
-        if count.replace(kept) == kept && kept > 0 {
-            self.draw_layer(backdrop, pixel_ratio);
-        } else if kept > 0 {
-            self.draw(&marks[..kept], theme);
+        if needs_backdrop {
+            self.draw(&marks[..kept], None, theme);
             // Setting the size also clears it.
             backdrop.set_width(self.canvas.width());
             backdrop.set_height(self.canvas.height());
@@ -162,8 +175,22 @@ impl SceneCanvas {
                 let _: Result<(), JsValue> =
                     copy.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0);
             }
+        } else if kept > 0 {
+            self.draw_layer(backdrop, pixel_ratio);
         }
-        self.draw(&marks[kept..], theme);
+        self.draw(&marks[kept..], damage, theme);
+        self.context.restore();
+    }
+
+    /// Limits painting to the whole pixels that hold `damage`. A clip through a pixel would leave a seam.
+    fn clip(&self, damage: Damage, pixel_ratio: f64) {
+        let left = (f64::from(damage.left) * pixel_ratio).floor();
+        let top = (f64::from(damage.top) * pixel_ratio).floor();
+        let right = (f64::from(damage.right) * pixel_ratio).ceil();
+        let bottom = (f64::from(damage.bottom) * pixel_ratio).ceil();
+        self.context.begin_path();
+        self.context.rect(left, top, right - left, bottom - top);
+        self.context.clip();
     }
 
     /// Paints over what the canvas shows, in its own pixels.
@@ -171,24 +198,29 @@ impl SceneCanvas {
         self.context.save();
         self.state.reset();
         self.context.set_text_baseline("alphabetic");
-        self.draw(marks, theme);
+        self.draw(marks, None, theme);
         self.context.restore();
     }
 
-    fn draw(&self, marks: &[Mark], theme: &Theme) {
+    /// Draws all marks, or those that touch `damage`.
+    fn draw(&self, marks: &[Mark], damage: Option<Damage>, theme: &Theme) {
         // Consecutive lines of one style are stroked as one path, which halves the time.
         let mut line: Option<LineStyle> = None;
         for mark in marks {
             let next = LineStyle::of(mark);
             if line != next {
-                self.flush_lines(line, theme);
-                if next.is_some() {
-                    self.context.begin_path();
-                }
+                self.flush_lines(line.take(), theme);
+            }
+            // A skipped mark still ends a run of lines, so that translucent lines blend as before.
+            if damage.is_some_and(|damage| !damage.touches(mark)) {
+                continue;
+            }
+            if line != next {
+                self.context.begin_path();
             }
             line = next;
             match mark {
-                Mark::Path { segs, .. } if line.is_some() => self.add_segments(segs),
+                Mark::Path { segs, .. } if line.is_some() => self.add_line(segs),
                 Mark::Path { .. } => self.draw_shape(mark, theme),
                 Mark::Text { .. } => self.draw_text(mark, theme),
             }
@@ -294,10 +326,23 @@ impl SceneCanvas {
         let _: Result<(), JsValue> = self.context.set_line_dash(&pattern);
     }
 
+    /// Adds a line to the current path, without joining it to the line before.
+    fn add_line(&self, segs: &[Seg]) {
+        if let Some(&Seg::Arc(centre, radius, from, _)) = segs.first() {
+            let (sine, cosine) = sin_cos(from);
+            let radius = radius.max(0.0);
+            let start = centre.offset(radius * cosine, radius * sine);
+            self.context.move_to(start.x.into(), start.y.into());
+        }
+        self.add_segments(segs);
+    }
+
+    /// Adds segments to the current path. A path that is a single arc gets no `moveTo`, which would
+    /// keep the browser from painting it as a plain circle.
     fn add_segments(&self, segs: &[Seg]) {
         let context = &self.context;
         let xy = |point: &Point| (f64::from(point.x), f64::from(point.y));
-        for (index, seg) in segs.iter().enumerate() {
+        for seg in segs {
             match seg {
                 Seg::Move(point) => {
                     let (x, y) = xy(point);
@@ -315,12 +360,6 @@ impl SceneCanvas {
                 Seg::Arc(centre, radius, from, to) => {
                     let (x, y) = xy(centre);
                     let radius = f64::from(radius.max(0.0));
-                    if index == 0 {
-                        let (sine, cosine) = sin_cos(*from);
-                        let cosine = f64::from(cosine);
-                        let sine = f64::from(sine);
-                        context.move_to(x + radius * cosine, y + radius * sine);
-                    }
                     let _: Result<(), JsValue> =
                         context.arc(x, y, radius, f64::from(*from), f64::from(*to));
                 }

@@ -2,14 +2,33 @@
 //!
 //! A canvas shows its present input, or nothing. So a painter calls [`Surface::show`] whenever its
 //! canvas is displayed, and builds an empty scene if it has no input.
+//!
+//! During playback, only the area that has changed is repainted. A browser may smooth the edges of a
+//! clipped shape a little differently, so a picture that stands still is always painted whole: its
+//! pixels then do not depend on the way to it.
 
 use super::canvas::{SceneCanvas, pixel_ratio};
 use super::sight;
 use super::theme::Theme;
-use quorumscope_model::scene::{Scene, measure};
+use quorumscope_scene::damage::Damage;
+use quorumscope_scene::{Scene, measure};
+use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::NodeRef;
+
+/// After so many partial paintings, a canvas is painted whole. That repairs a canvas whose pixels
+/// the browser has discarded, as after a reset of the GPU.
+const MAX_PATCHES: u8 = 60;
+
+thread_local! {
+    static IS_PLAYING: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Says whether the next paintings are frames of playback.
+pub(crate) fn set_playing(is_playing: bool) {
+    IS_PLAYING.set(is_playing);
+}
 
 /// A canvas that may enter and leave the DOM.
 #[derive(Default)]
@@ -19,16 +38,18 @@ pub(crate) struct Surface {
     /// Its element otherwise.
     pub(crate) element: Option<HtmlCanvasElement>,
     canvas: Option<SceneCanvas>,
-    shown: Option<Shown>,
+    shown: Option<CanvasContent>,
 }
 
 /// What a canvas shows.
-struct Shown {
+struct CanvasContent {
     version: u64,
     /// The size in scene units, the CSS pixels in one, and the device pixel ratio.
     format: ((f32, f32), f32, f64),
     theme: Rc<Theme>,
     scene: Rc<Scene>,
+    /// How often a part has been repainted since the canvas was last painted whole.
+    patches: u8,
 }
 
 impl Surface {
@@ -60,17 +81,31 @@ impl Surface {
         // A new, uncovered or resized canvas is painted at once: its position is known a frame later.
         self.shown = shown.filter(|it| it.format == format && Rc::ptr_eq(&it.theme, theme));
         let shown = self.shown.as_ref();
-        if shown.is_some_and(|it| it.version == version || !sight::is_in_view(canvas.element())) {
+        let max_patches = if IS_PLAYING.get() { MAX_PATCHES } else { 0 };
+        let patchable = shown.filter(|shown| shown.patches <= max_patches);
+        if patchable.is_some_and(|shown| shown.version == version)
+            || shown.is_some() && !sight::is_in_view(canvas.element())
+        {
             return None;
         }
         let scene = Rc::new(measure::on_canvas(|| build(format.0)));
-        let before = shown.map(|it| &it.scene.marks[..]);
-        measure::on_canvas(|| canvas.paint(&scene.marks, before, theme, scale));
-        self.shown = Some(Shown {
+        let before = shown.map_or(&[][..], |shown| &shown.scene.marks);
+        let mut patches = shown.map_or(0, |shown| shown.patches);
+        if patchable.is_none() || before != scene.marks {
+            measure::on_canvas(|| {
+                let damage = patchable
+                    .filter(|_| max_patches > 0)
+                    .and_then(|_| Damage::between(before, &scene.marks));
+                canvas.paint(&scene.marks, before, damage, theme, scale);
+                patches = damage.map_or(0, |_| patches + 1);
+            });
+        }
+        self.shown = Some(CanvasContent {
             version,
             format,
             theme: Rc::clone(theme),
             scene: Rc::clone(&scene),
+            patches,
         });
         Some(scene)
     }

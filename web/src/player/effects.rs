@@ -3,7 +3,7 @@
 use super::App;
 use super::loading::load_error;
 use crate::browser::theme::{self, Theme};
-use crate::browser::{app, language, parts, sandbox, tasks, window};
+use crate::browser::{app, language, parts, sandbox, surface, tasks, window};
 use crate::features::loader;
 use quorumscope_engine::t;
 use quorumscope_model::action::{External, UiAction};
@@ -64,6 +64,7 @@ impl App {
         let (Some(theme), state) = (&self.theme, &mut self.state) else {
             return;
         };
+        surface::set_playing(state.playback.is_advancing());
         let version = state.pictures.version;
         let view = state.stage_view();
         if let Some(scene) = self
