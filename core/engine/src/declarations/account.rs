@@ -1,6 +1,6 @@
 //! Accounts: what a run means, in a few steps that an author writes and the run proves.
 //!
-//! A system declares a [`Written`] account, and [`Written::prove`] turns it into the [`Account`] of
+//! A system declares a [`WrittenAccount`] account, and [`Written::prove`] turns it into the [`Account`] of
 //! one run. `quorumscope_explain::account` chooses among them, and infers what nobody has written.
 
 use crate::base::sorted::insertion_sort_by_key;
@@ -18,13 +18,13 @@ use crate::world::World;
 #[non_exhaustive]
 pub struct Account {
     /// The steps that lead to the point, in the order of time.
-    pub lead: Vec<Step>,
+    pub lead: Vec<AccountStep>,
     /// The last step.
-    pub point: Step,
+    pub point: AccountStep,
     /// Whether the point is about the whole run, and so is still true at its end.
     pub concludes: bool,
     /// Where its point comes from.
-    pub source: Source,
+    pub source: PointSource,
     /// The violation that its point tells.
     pub callouts: Callouts,
     /// Whether the run that has proved its written steps violates a property.
@@ -36,7 +36,7 @@ pub struct Account {
 impl Account {
     /// An account that does not conclude, and may tell any violation.
     #[must_use]
-    pub const fn new(lead: Vec<Step>, point: Step, source: Source) -> Self {
+    pub const fn new(lead: Vec<AccountStep>, point: AccountStep, source: PointSource) -> Self {
         Self {
             lead,
             point,
@@ -51,12 +51,12 @@ impl Account {
 
 /// Where the point of an account comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
+pub enum PointSource {
     /// The scenario's notes, whose words stay as they are.
     Notes,
     /// The point of an unchanged preset.
     Preset,
-    /// A [`Written`] account.
+    /// A [`WrittenAccount`] account.
     System,
     /// The votes that the recipient of one lost, late, repeated or forged message has counted.
     Count,
@@ -79,7 +79,7 @@ pub enum Callouts {
 /// One sentence about one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Step {
+pub struct AccountStep {
     /// The instant.
     pub at: Time,
     /// What the run shows there.
@@ -98,9 +98,12 @@ pub struct Step {
     pub clearest: Option<Time>,
     /// When it is over, if that is known.
     pub end: Option<Time>,
+    /// Whether the step says that the run's violations are over. As the point of a written account,
+    /// its picture then marks none of them.
+    pub is_recovery: bool,
 }
 
-impl Step {
+impl AccountStep {
     /// A step about the whole system.
     #[must_use]
     pub fn new(at: Time, sentence: impl Into<String>) -> Self {
@@ -114,6 +117,7 @@ impl Step {
             is_cause: false,
             clearest: None,
             end: None,
+            is_recovery: false,
         }
     }
 
@@ -188,8 +192,8 @@ pub struct Twins {
 impl Twins {
     /// The account that leads to this point.
     #[must_use]
-    pub const fn new(lead: Vec<Step>, point: Step, sides: [Side; 2]) -> Self {
-        let account = Account::new(lead, point, Source::System);
+    pub const fn new(lead: Vec<AccountStep>, point: AccountStep, sides: [Side; 2]) -> Self {
+        let account = Account::new(lead, point, PointSource::System);
         Self { account, sides }
     }
 }
@@ -268,7 +272,7 @@ impl Trigger {
 /// What the claim of a step reads.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
-pub struct Moment<'a> {
+pub struct StepContext<'a> {
     /// The run. It may have gone on, so a claim must not take its state for that of the step.
     pub world: &'a dyn World,
     /// The event that the step has waited for.
@@ -279,16 +283,16 @@ pub struct Moment<'a> {
 
 /// What a step says, if that is true of the run.
 #[derive(Clone, Copy, Debug)]
-enum Wording {
-    Sentence(fn(Moment<'_>) -> Option<String>),
-    Whole(fn(Moment<'_>) -> Option<Step>),
+enum StepWording {
+    Sentence(fn(StepContext<'_>) -> Option<String>),
+    Whole(fn(StepContext<'_>) -> Option<AccountStep>),
 }
 
 /// A step as its author writes it.
 #[derive(Clone, Copy, Debug)]
 pub struct WrittenStep {
     trigger: Trigger,
-    claim: Wording,
+    claim: StepWording,
     speed: Option<u32>,
     is_optional: bool,
 }
@@ -297,17 +301,20 @@ impl WrittenStep {
     /// A step at the first such event after the last required step. Its claim returns the sentence
     /// only if that is true of the run. The sentence must not tell how the run ends.
     #[must_use]
-    pub const fn at(trigger: Trigger, claim: fn(Moment<'_>) -> Option<String>) -> Self {
-        Self::new(trigger, Wording::Sentence(claim))
+    pub const fn at(trigger: Trigger, claim: fn(StepContext<'_>) -> Option<String>) -> Self {
+        Self::new(trigger, StepWording::Sentence(claim))
     }
 
     /// Like [`Self::at`], but its claim also chooses the step's instant, nodes and messages.
     #[must_use]
-    pub const fn showing(trigger: Trigger, claim: fn(Moment<'_>) -> Option<Step>) -> Self {
-        Self::new(trigger, Wording::Whole(claim))
+    pub const fn showing(
+        trigger: Trigger,
+        claim: fn(StepContext<'_>) -> Option<AccountStep>,
+    ) -> Self {
+        Self::new(trigger, StepWording::Whole(claim))
     }
 
-    const fn new(trigger: Trigger, claim: Wording) -> Self {
+    const fn new(trigger: Trigger, claim: StepWording) -> Self {
         Self {
             trigger,
             claim,
@@ -349,16 +356,16 @@ impl WrittenStep {
 
     /// Its sentence at an instant, if its claim holds.
     #[must_use]
-    pub fn says(&self, world: &dyn World, event: &Event, at: Time) -> Option<String> {
-        Some(self.step(Moment { world, event, at })?.sentence)
+    pub fn sentence(&self, world: &dyn World, event: &Event, at: Time) -> Option<String> {
+        Some(self.step(StepContext { world, event, at })?.sentence)
     }
 
-    fn step(&self, moment: Moment<'_>) -> Option<Step> {
+    fn step(&self, moment: StepContext<'_>) -> Option<AccountStep> {
         let mut step = match self.claim {
-            Wording::Sentence(claim) => {
-                Step::about(moment.event, moment.world.scenario(), claim(moment)?)
+            StepWording::Sentence(claim) => {
+                AccountStep::about(moment.event, moment.world.scenario(), claim(moment)?)
             }
-            Wording::Whole(claim) => claim(moment)?,
+            StepWording::Whole(claim) => claim(moment)?,
         };
         step.speed = self.speed.or(step.speed);
         Some(step)
@@ -366,16 +373,16 @@ impl WrittenStep {
 }
 
 /// One way in which an account ends: its point, if that is true of the ended run.
-pub type Ending = fn(&dyn World) -> Option<Step>;
+pub type Ending = fn(&dyn World) -> Option<AccountStep>;
 
 /// The steps that tell one mechanism of a system, such as a null request; none if the run has not
 /// used it so far. They must not tell how the run ends.
-pub type Episode = fn(&dyn World) -> Vec<Step>;
+pub type Episode = fn(&dyn World) -> Vec<AccountStep>;
 
 /// An account as its author writes it. It fits every run in which its claims hold.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
-pub struct Written {
+pub struct WrittenAccount {
     /// The presets that name it. A test checks that it fits them.
     pub presets: &'static [&'static str],
     /// The titles of the experiments that name it, for the opening run. The same test checks them.
@@ -394,7 +401,7 @@ pub struct Written {
     pub episode: Option<Episode>,
 }
 
-impl Written {
+impl WrittenAccount {
     /// An account that these presets name, and whose point is about one instant.
     #[must_use]
     pub const fn new(presets: &'static [&'static str], endings: &'static [Ending]) -> Self {
@@ -470,7 +477,7 @@ impl Written {
     }
 
     /// The account with this point, or `None` if the run lacks a required step before it.
-    fn leading_to(&self, point: Step, world: &dyn World) -> Option<Account> {
+    fn leading_to(&self, point: AccountStep, world: &dyn World) -> Option<Account> {
         let all = &world.event_log().events[..];
         // A log that has lost its beginning cannot tell which event was the first of its kind.
         let is_whole = all.first().is_some_and(|event| event.id == 0);
@@ -481,7 +488,7 @@ impl Written {
             let event = written.event(events, world);
             let step = event.and_then(|event| {
                 let at = event.at;
-                written.step(Moment { world, event, at })
+                written.step(StepContext { world, event, at })
             });
             match event.zip(step) {
                 Some((event, step)) => {
@@ -496,11 +503,17 @@ impl Written {
         }
         // Passages may begin in any order.
         insertion_sort_by_key(&mut lead, |step| step.at);
+        let callouts = if point.is_recovery {
+            Callouts::Off
+        } else {
+            Callouts::Any
+        };
         Some(Account {
+            callouts,
             concludes: self.concludes,
             has_violation: !world.properties().iter().all(PropertyStatus::holds),
             presets: self.presets,
-            ..Account::new(lead, point, Source::System)
+            ..Account::new(lead, point, PointSource::System)
         })
     }
 }

@@ -1,23 +1,23 @@
 //! The figures draw what the prose names, and leave out the marks that say nothing there.
 
-use super::Figure;
-use crate::geometry::Rect;
-use crate::scene::layout::Layout;
-use crate::scene::signs::{Sign, Symbol};
-use crate::scene::stage::draw_stage;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Ink, Mark, Scene, Seg};
+use super::RestingFigure;
+use quorumscope_scene::geometry::Rect;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::signs::{Sign, Symbol};
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::{Ink, Mark, Scene, Seg};
 
 /// The stage below a phase bar, in a column of text and on a phone.
 const STAGES: [(f32, f32); 2] = [(638.0, 258.0), (356.0, 258.0)];
 
-fn signs(figure: &Figure, view: &StageView<'_>, size: (f32, f32)) -> Vec<Sign> {
+fn signs(figure: &RestingFigure, view: &StageView<'_>, size: (f32, f32)) -> Vec<Sign> {
     let present = &figure.view().present;
     let scene = draw_stage(present, &Layout::of(size, present), view);
     scene.signs().map(|(_, sign)| sign).collect()
 }
 
-fn count(figure: &Figure, size: (f32, f32), text: &str) -> usize {
+fn count(figure: &RestingFigure, size: (f32, f32), text: &str) -> usize {
     let all = signs(figure, &figure.stage_view(), size).into_iter();
     all.filter(|sign| *sign == Sign::Text(text.into())).count()
 }
@@ -25,13 +25,13 @@ fn count(figure: &Figure, size: (f32, f32), text: &str) -> usize {
 #[test]
 fn a_figure_lacks_the_marks_that_only_the_full_page_explains() {
     let text = |words: &str| Sign::Text(words.into());
-    let balanced = Figure::at("operating-systems", 1);
+    let balanced = RestingFigure::at("operating-systems", 1);
     for (figure, sign) in [
         (balanced, text("Load balancing: Round robin")),
-        (Figure::of("network-failure"), text("side B")),
-        (Figure::of("reliability"), text("Client 2")),
-        (Figure::of("partition"), text("detection time")),
-        (Figure::of("partition"), Sign::Symbol(Symbol::Timer)),
+        (RestingFigure::of("network-failure"), text("side B")),
+        (RestingFigure::of("reliability"), text("Client 2")),
+        (RestingFigure::of("partition"), text("detection time")),
+        (RestingFigure::of("partition"), Sign::Symbol(Symbol::Timer)),
     ] {
         let own = figure.stage_view();
         let full_page = StageView {
@@ -46,7 +46,7 @@ fn a_figure_lacks_the_marks_that_only_the_full_page_explains() {
 #[test]
 fn a_word_can_be_followed_from_its_blocks_to_its_sum_on_any_number_of_datanodes() {
     for datanodes in 1..=4 {
-        let figure = Figure::at("hadoop", datanodes);
+        let figure = RestingFigure::at("hadoop", datanodes);
         for size in STAGES {
             let words = ["Car 2", "Car 1", "Car 3", "Deer 1"];
             let counts = words.map(|word| count(&figure, size, word));
@@ -57,7 +57,7 @@ fn a_word_can_be_followed_from_its_blocks_to_its_sum_on_any_number_of_datanodes(
 
 #[test]
 fn the_lying_primary_gets_a_quorum_for_m1_alone_and_all_execute_both() {
-    let figure = Figure::at_link("pbft", "?preset=lying-primary&figure=n:4..7");
+    let figure = RestingFigure::at_link("pbft", "?preset=lying-primary&figure=n:4..7");
     let present = &figure.view().present;
     let rings = &present.board.rings.nodes[1..4];
     let has_quorum = rings
@@ -68,6 +68,18 @@ fn the_lying_primary_gets_a_quorum_for_m1_alone_and_all_execute_both() {
     let replicas = figure.view().present.actors[1..4].iter();
     let executed = Vec::from_iter(replicas.map(|replica| replica.summary.done));
     assert_eq!(executed, [2, 2, 2]);
+}
+
+#[test]
+fn a_healed_partition_no_longer_marks_the_wrong_suspicion() {
+    let facts = |figure: &RestingFigure| {
+        let conflict = figure.view().present.board.conflict.as_ref();
+        conflict.map_or(0, |conflict| conflict.facts.len())
+    };
+    assert_eq!(facts(&RestingFigure::of("partition")), 2);
+    let healed = RestingFigure::presented_to_its_end("partition");
+    assert!(healed.sentence().contains("has healed"));
+    assert_eq!(facts(&healed), 0);
 }
 
 /// The places of a text.
@@ -97,9 +109,10 @@ fn red_line(mark: &Mark) -> Option<Rect> {
 #[test]
 fn neither_a_stem_nor_a_cross_strikes_through_a_text() {
     let link = "?preset=each-buries-the-other&figure=partition.duration";
-    let brief_partition = Figure::at_link("partition", link).with("partition.duration_ms", 50);
+    let brief_partition =
+        RestingFigure::at_link("partition", link).with("partition.duration_ms", 50);
     for (figure, words) in [
-        (Figure::of("delegation"), "They run this"),
+        (RestingFigure::of("delegation"), "They run this"),
         (brief_partition, "heartbeat"),
     ] {
         let present = &figure.view().present;
