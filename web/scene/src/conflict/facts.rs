@@ -1,6 +1,6 @@
 //! Draws the facts of a violation, each at its node, and joins two that conflict.
 
-use super::{CHIP, Chip, note, unequal};
+use super::{CHIP, ValueChip, draw_unequal_sign, note};
 use crate::conflict::LookStyle;
 use crate::geometry::{Point, Rect, at, rect};
 use crate::lane::Lane;
@@ -15,7 +15,7 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::times::rounded;
-use quorumscope_session::conflict::{Conflict, Fact};
+use quorumscope_session::conflict::{Conflict, ConflictFact};
 use quorumscope_session::present::Present;
 
 /// The largest and the smallest radius of the sign between two facts.
@@ -61,7 +61,7 @@ struct Obstacles<'a> {
 
 /// A possible place for a fact's label.
 #[derive(Clone)]
-struct Label {
+struct FactLabel {
     area: Rect,
     text: Text,
     cost: f32,
@@ -78,7 +78,7 @@ pub(super) fn draw(
     let Some(conflict) = present.board.conflict.as_ref() else {
         return;
     };
-    let has_row = |fact: &Fact| {
+    let has_row = |fact: &ConflictFact| {
         let mut slots = present.board.arrangement.slots().zip(&present.board.cards);
         let is_own = slots.any(|(slot, card)| slot.nodes == [fact.node] && !card.rows.is_empty());
         is_own && !layout.cards.is_empty() || layout.note(fact.node).is_some()
@@ -141,7 +141,7 @@ pub(super) fn draw(
     }
     for (fact, label) in conflict.facts.iter().zip(labels) {
         if conflict.replaces_rows {
-            Chip::new(fact.look, &label.text, label.area.w).draw(above, label.area)
+            ValueChip::new(fact.look, &label.text, label.area.w).draw(above, label.area)
         } else {
             note(above, &label.text, label.area, strength)
         }
@@ -175,7 +175,7 @@ fn resting_messages(
 /// Two facts of one node in one label, if one of their own labels would stand at something else.
 fn as_one(
     conflict: &Conflict,
-    labels: &[Label],
+    labels: &[FactLabel],
     present: &Present,
     layout: &Layout,
 ) -> Option<Conflict> {
@@ -184,7 +184,7 @@ fn as_one(
     };
     let own = layout.nodes[first.node.index()].bounds();
     let nodes = Vec::from_iter(layout.nodes.iter().map(|node| node.bounds()));
-    let is_astray = |label: &Label| {
+    let is_astray = |label: &FactLabel| {
         own.gap(label.area) > MAX_NEAR || is_nearer_to_another(label.area, own, &nodes)
     };
     if first.node != second.node || conflict.replaces_rows || !labels.iter().any(is_astray) {
@@ -193,10 +193,10 @@ fn as_one(
     let link = if conflict.is_pair { " ≠ " } else { " · " };
     let full = [&*first.text.full, &*second.text.full].join(link);
     let label = Text::from(format!("{}: {full}", present.names().tag(first.node)));
-    let width = Chip::new(first.look, &label, f32::MAX).width();
+    let width = ValueChip::new(first.look, &label, f32::MAX).width();
     let mut joined = conflict.clone();
     joined.is_pair = false;
-    joined.facts = vec![Fact {
+    joined.facts = vec![ConflictFact {
         text: full.into(),
         ..first.clone()
     }];
@@ -289,7 +289,7 @@ fn draw_sign(
     taken: &mut Vec<Rect>,
 ) -> Rect {
     let area = sign_place(path, layout, taken).unwrap_or_else(|| square(path(0.5), MIN_SIGN));
-    unequal(scene, area.center(), area.w / 2.0);
+    draw_unequal_sign(scene, area.center(), area.w / 2.0);
     taken.push(area);
     area
 }
@@ -331,10 +331,11 @@ fn place(
     present: &Present,
     layout: &Layout,
     obstacles: Obstacles<'_>,
-) -> Vec<Label> {
-    let mut placed: Vec<Label> = Vec::new();
+) -> Vec<FactLabel> {
+    let mut placed: Vec<FactLabel> = Vec::new();
     let options = |fact| options(fact, present, layout, obstacles);
-    let overlap = |a: &Label, b: &Label| f32::from(a.area.gap(b.area) < 1.0) * cost::OVERLAP;
+    let overlap =
+        |a: &FactLabel, b: &FactLabel| f32::from(a.area.gap(b.area) < 1.0) * cost::OVERLAP;
     if let ([a, b], true) = (&conflict.facts[..], conflict.is_pair) {
         let mut least = f32::MAX;
         let others = options(b);
@@ -350,7 +351,7 @@ fn place(
         return placed;
     }
     for fact in &conflict.facts {
-        let total = |label: &Label| {
+        let total = |label: &FactLabel| {
             label.cost
                 + placed
                     .iter()
@@ -385,11 +386,11 @@ fn line_cost(labels: [Rect; 2], layout: &Layout) -> f32 {
 
 /// The best places for a fact: around its node and clear of all cards, or else on its own card.
 fn options(
-    fact: &Fact,
+    fact: &ConflictFact,
     present: &Present,
     layout: &Layout,
     obstacles: Obstacles<'_>,
-) -> Vec<Label> {
+) -> Vec<FactLabel> {
     let top = if layout.has_headline {
         headline::HEIGHT
     } else {
@@ -399,13 +400,13 @@ fn options(
     let node = layout.nodes[fact.node.index()];
     let name = present.names().tag(fact.node);
     let own = node.bounds();
-    let mut all = Vec::<Label>::new();
+    let mut all = Vec::<FactLabel>::new();
     let mut add = |area: Rect, text: &Text, cost: f32| {
         let place = all.partition_point(|it| it.cost <= cost);
         if place < SHORTLIST && all.iter().all(|it| it.area != area) {
             all.insert(
                 place,
-                Label {
+                FactLabel {
                     area,
                     text: text.clone(),
                     cost,
@@ -419,7 +420,7 @@ fn options(
     for (form, penalty) in forms.into_iter().filter(|it| !it.0.is_empty()) {
         let text = Text::from(format!("{name}: {form}"));
         let room = MAX_WIDTH.min(stage.w);
-        let size = (Chip::new(fact.look, &text, f32::MAX).width(), CHIP);
+        let size = (ValueChip::new(fact.look, &text, f32::MAX).width(), CHIP);
         // Only a user's own value can be too long in both forms.
         let penalty = penalty + f32::from(size.0 > room) * cost::NO_SIGN;
         for area in around(own, (size.0.min(room), CHIP)).map(|it| it.clamp_to(stage)) {
@@ -442,7 +443,9 @@ fn options(
     if node.card.is_some() {
         let room = own.inflate(-2.0);
         let size = (
-            Chip::new(fact.look, &fact.text, room.w).width().min(room.w),
+            ValueChip::new(fact.look, &fact.text, room.w)
+                .width()
+                .min(room.w),
             CHIP,
         );
         for line in [0.0, 1.0] {

@@ -96,7 +96,7 @@ pub(crate) fn outside_ellipse(
     obstacles.extend(layout.nodes.iter().map(|other| other.bounds()));
     // The note is moved outwards, past the spokes to the neighbours.
     let size = (WIDTHS[1], ROW_HEIGHT * rows as f32);
-    let sides = [1.0, -1.0].map(|side| Position::Side(side, outwards * size.1 / 2.0));
+    let sides = [1.0, -1.0].map(|side| NotePosition::Side(side, outwards * size.1 / 2.0));
     let mut tries = sides.into_iter().map(|side| side.place(node, size, stage));
     tries.find(|note| is_free(note.area, layout, &obstacles))
 }
@@ -164,7 +164,7 @@ fn place_group(
 
 /// Where a note stands, relative to its node.
 #[derive(Clone, Copy)]
-enum Position {
+enum NotePosition {
     /// At the left (-1) or the right (1), and moved down by some pixels.
     Side(f32, f32),
     Below,
@@ -172,8 +172,8 @@ enum Position {
 }
 
 /// Returns the positions for a node's note, the best first. The best are outside the ellipse.
-fn positions(node: NodePlace, is_short: bool) -> [Position; 6] {
-    use Position::{Above, Below, Side};
+fn positions(node: NodePlace, is_short: bool) -> [NotePosition; 6] {
+    use NotePosition::{Above, Below, Side};
     let (x, y) = node.outward;
     let side = if x < -0.05 { -1.0 } else { 1.0 };
     let (outer, inner) = if y < -0.05 {
@@ -195,7 +195,7 @@ fn positions(node: NodePlace, is_short: bool) -> [Position; 6] {
     }
 }
 
-impl Position {
+impl NotePosition {
     fn place(self, node: NodePlace, size: (f32, f32), stage: Rect) -> NotePlace {
         let reach = node.radius + GAP;
         let (width, height) = size;

@@ -198,7 +198,7 @@ impl NoteRow<'_> {
             }
             Self::Meter(meter) => {
                 let used = room.part(room.area.w.min(MAX_METER_WIDTH));
-                card::draw_row(scene, (0, &meter), used, style)?;
+                card::draw_row(scene, 0, &meter, used, style)?;
                 Some(used)
             }
         }

@@ -1,18 +1,21 @@
 //! The stage of a system with rings shows its quorums, its network and its faults.
 
 use super::*;
+use crate::Seg;
+use crate::conflict::LookStyle;
 use crate::geometry::Point;
-use crate::run::conflict::Look;
-use crate::run::exercise::Concealment;
-use crate::run::spotlight::Spotlight;
-use crate::scene::Seg;
-use crate::scene::lane::Lane;
-use crate::scene::node::voter::track;
-use crate::scene::signs::{Sign, Symbol};
-use crate::scene::stage::legibility::{self, NARROW_FRAME, STAGES, covered, problems, seek, texts};
-use crate::ui::Target;
+use crate::lane::Lane;
+use crate::node::voter::track;
+use crate::signs::{Sign, Symbol};
+use crate::stage::legibility::{self, NARROW_FRAME, STAGES, covered, problems};
+use crate::testing::texts;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_session::conflict::Look;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::spotlight::Spotlight;
+use quorumscope_session::target::Target;
+use quorumscope_session::testing::seek;
 use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
@@ -102,6 +105,43 @@ fn the_opening_run_closes_one_ring_after_the_other_and_keeps_them_closed() {
         assert_eq!(closed_rings(&layout, &scene), expected, "at {ms} ms");
         assert!(has_text(&scene, line), "{line} at {ms} ms");
     }
+}
+
+/// Returns the stage of a preset at so many milliseconds.
+fn preset_stage(name: &str, ms: u64, size: (f32, f32)) -> (Layout, Scene) {
+    let scenario = systems::presets::find(name).unwrap().scenario();
+    let present = seek(&mut Session::open(&scenario), Time(ms * 1_000));
+    legibility::render(&present, size)
+}
+
+#[test]
+fn the_note_of_a_traitor_at_the_top_stands_above_its_spokes() {
+    let (layout, scene) = preset_stage("seven-generals", 300, STAGES[0]);
+    let top = layout.nodes[0].at;
+    let mut notes = texts(&scene).into_iter();
+    assert!(notes.any(|(text, _, area)| text == "Byzantine" && area.bottom() <= top.y));
+}
+
+#[test]
+fn the_time_of_a_violation_covers_no_message() {
+    for ms in 141..150 {
+        let (_, scene) = preset_stage("a-vote-forgotten-among-four", ms, STAGES[0]);
+        let mut all = texts(&scene).into_iter();
+        let (_, _, time) = all.find(|text| text.0.starts_with("140")).unwrap();
+        for region in &scene.hit_regions {
+            if matches!(region.target, Target::Message(..)) && !region.is_rect {
+                assert!(!time.inflate(4.0).contains(region.at), "at {ms} ms");
+            }
+        }
+    }
+}
+
+#[test]
+fn servers_beside_a_grid_of_logs_are_clearly_larger_than_their_client() {
+    let present = at_ms(&mut open(json!({ "protocol": "raft" })), 0);
+    let layout = Layout::of(NARROW_FRAME, &present);
+    assert!(layout.node_panel.is_some());
+    assert!(layout.nodes[0].radius > 1.3 * layout.nodes[5].radius);
 }
 
 #[test]
