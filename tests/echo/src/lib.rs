@@ -3,6 +3,7 @@
 //! Clients send requests to the servers round-robin, and retry at the next server on a timeout.
 //! `cargo xtask new-system` copies the modules as the start of a new system.
 
+mod kinds;
 mod message;
 mod node;
 mod rules;

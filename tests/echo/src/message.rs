@@ -1,5 +1,6 @@
 //! The messages, and what the trace records of them.
 
+use crate::kinds::index;
 use quorumscope_core::engine::base::rng::mix;
 use quorumscope_core::engine::model::protocol::{Label, Message, Op};
 use serde_json::{Value, json};
@@ -16,8 +17,8 @@ pub(crate) enum Msg {
 impl Message for Msg {
     fn kind(&self) -> usize {
         match self {
-            Self::Ping(_) => 0,
-            Self::Pong(..) => 1,
+            Self::Ping(_) => index::PING,
+            Self::Pong(..) => index::PONG,
         }
     }
 

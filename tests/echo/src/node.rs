@@ -101,7 +101,7 @@ impl Node {
         let turn = first.wrapping_add(*tries).wrapping_sub(1);
         let servers = self.context.membership.count(spec::SERVERS);
         *tries = tries.wrapping_add(1);
-        out.because(rules::ASK, label(op));
+        out.record_rule(rules::ASK, label(op));
         let server = turn % u32::from(servers.max(1));
         out.send(NodeId(server as u16), Msg::Ping(op));
         out.set_timer(op, self.context.settings.timeout);
@@ -110,7 +110,7 @@ impl Node {
     /// A server executes a request, and responds.
     fn answer(&mut self, client: NodeId, op: Op, out: &mut Out<Self>) {
         self.done += 1;
-        out.because(rules::ECHO, label(op));
+        out.record_rule(rules::ECHO, label(op));
         out.claim(Claim::Applied {
             label: Label {
                 sequence: self.done,
@@ -129,7 +129,7 @@ impl Node {
             return;
         }
         self.done += 1;
-        out.because(rules::ACCEPT, label(op));
+        out.record_rule(rules::ACCEPT, label(op));
         out.cancel_timer(op);
         out.claim(Claim::Answered {
             op,

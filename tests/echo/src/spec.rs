@@ -4,13 +4,12 @@ mod properties;
 mod settings;
 
 use crate::node::Node;
-use crate::rules;
+use crate::{kinds, rules};
 use quorumscope_core::engine::fault::Behaviour;
 use quorumscope_core::engine::fault::behaviours::{
     DELAY, PER_MILLE, REPLAY, SILENT, TO, WITHHOLD, rule,
 };
 use quorumscope_core::engine::model::membership::{Place, Role};
-use quorumscope_core::engine::model::protocol::{About, Kind};
 use quorumscope_core::engine::model::spec::{Spec, Words};
 use quorumscope_core::engine::network::ByzantineAct;
 pub(crate) use settings::Settings;
@@ -36,10 +35,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("echo")
         },
         Role::CLIENT,
     ])
-    .message_kinds(&[
-        Kind::new("ping", 'P', About::Request, "requests an echo"),
-        Kind::new("pong", 'E', About::Request, "returns the requested value"),
-    ])
+    .message_kinds(kinds::ALL)
     .rules(rules::ALL)
     .timeouts(&["timeout"])
     .terminology(Words {

@@ -3,6 +3,7 @@
 mod architecture;
 mod docs;
 mod generic;
+mod indices;
 mod layers;
 mod manual;
 mod workflows;
