@@ -85,7 +85,7 @@ pub(crate) enum Command {
     Chapters(chapters::Args),
     /// Write and check lessons, which are Markdown files with runs and questions
     #[command(subcommand)]
-    Lesson(lesson::Command),
+    Lesson(lesson::LessonCommand),
     /// Mark students' result codes by replaying their runs
     Check(check::Args),
     /// Describe a system: the fields that its scenarios accept, its properties and its rules

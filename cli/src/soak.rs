@@ -72,7 +72,7 @@ pub struct Failure {
     /// The seed that generated it.
     pub seed: u64,
     /// A one-line description of the failure.
-    pub says: String,
+    pub description: String,
     /// The shrunk scenario document.
     pub document: String,
 }
@@ -182,7 +182,7 @@ fn failure(check: impl Fn(&Scenario) -> Option<String>, seed: u64, scenario: &Sc
     let small = shrink(scenario, |candidate| check(candidate).is_some());
     Failure {
         seed,
-        says: check(&small).unwrap_or_default(),
+        description: check(&small).unwrap_or_default(),
         document: small.canonical().to_string(),
     }
 }

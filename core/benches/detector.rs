@@ -6,11 +6,12 @@ mod allocator;
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
 use quorumscope_exploration::chart::Sweeping;
-use quorumscope_systems::{charts_of, detector};
+use quorumscope_systems::detector;
 
 const NODES: u64 = 200;
 /// Heartbeats per node: one every ten seconds for an hour.
@@ -39,10 +40,11 @@ fn hour(c: &mut Criterion) {
 fn curve(c: &mut Criterion) {
     quorumscope_systems::add(detector::SYSTEM);
     let scenario = Scenario::parse(r#"{"protocol":"detector"}"#).expect("a valid scenario");
-    let sweep = charts_of("detector")
+    let sweep = registry::system("detector")
+        .charts()
         .iter()
         .find_map(|chart| match chart.plot {
-            Source::Sweep(sweep) => Some(sweep),
+            ChartSource::Sweep(sweep) => Some(sweep),
             _ => None,
         });
     let sweep = sweep.expect("a curve");

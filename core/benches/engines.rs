@@ -8,7 +8,7 @@ mod allocator;
 use criterion::{Criterion, criterion_group, criterion_main};
 use quorumscope_engine::model::protocol::Protocol;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::simulation::plain::Plain;
+use quorumscope_engine::simulation::plain::PlainRun;
 use quorumscope_engine::world::open;
 use quorumscope_systems::{
     broadcast, cache, chord, commit, election, generals, gossip, hadoop, hotstuff, mutex, nakamoto,
@@ -30,7 +30,7 @@ fn compare_engines<P: Protocol>(c: &mut Criterion, name: &str, document: &str) {
     if scenario.script.is_empty() {
         group.bench_function("heap", |b| {
             b.iter(|| {
-                let mut plain = Plain::<P>::new(&scenario);
+                let mut plain = PlainRun::<P>::new(&scenario);
                 while plain.step() {}
                 plain.sent()
             });

@@ -9,12 +9,12 @@ mod allocator;
 use criterion::measurement::{Measurement, WallTime};
 use criterion::{Criterion, criterion_group, criterion_main};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{Snapshot, World, open};
 use quorumscope_exploration::chart::Sweeping;
-use quorumscope_systems::charts_of;
 
 const JOB: &str = r#"{"protocol":"hadoop","cast":{"workers":20},"until_ms":200000,
     "settings":{"blocks":190,"reduces":10},
@@ -35,10 +35,13 @@ fn job(c: &mut Criterion) {
             while world.events() < 2 * REPLAY_EVENTS && world.step() {}
         });
     });
-    let mut sweeps = charts_of("hadoop").iter().map(|chart| chart.plot);
+    let mut sweeps = registry::system("hadoop")
+        .charts()
+        .iter()
+        .map(|chart| chart.plot);
     let sweep = sweeps.find_map(|plot| match plot {
-        Source::Sweep(sweep) => Some(sweep),
-        Source::Run(_) | Source::Picked(_) => None,
+        ChartSource::Sweep(sweep) => Some(sweep),
+        ChartSource::Run(_) | ChartSource::Picked(_) => None,
     });
     let sweep = sweep.expect("a chart of many runs");
     group.bench_function("backups over 100 seeds", |b| {

@@ -6,7 +6,7 @@ mod sections;
 
 use super::{Outcome, print, system};
 use anstream::{AutoStream, ColorChoice};
-use outline::{Page, Section};
+use outline::{Outline, Section};
 use quorumscope_engine::base::json::clipped;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::text::language::t;
@@ -33,9 +33,9 @@ impl Args {
         let bold = has_styles && !super::output::is_redirected();
         let text = match (self.system, &self.topic) {
             (None, _) => list(self.json),
-            (Some(spec), _) if self.json => format!("{:#}\n", json::of(spec)),
-            (Some(spec), None) => whole(spec, Page::new(bold)),
-            (Some(spec), Some(name)) => Page::new(bold).with(&topic(spec, name)?),
+            (Some(spec), _) if self.json => format!("{:#}\n", json::system_json(spec)),
+            (Some(spec), None) => whole(spec, Outline::new(bold)),
+            (Some(spec), Some(name)) => Outline::new(bold).with(&topic(spec, name)?),
         };
         print(|out| out.write_all(text.as_bytes()))?;
         Ok(ExitCode::SUCCESS)
@@ -48,7 +48,7 @@ fn list(as_json: bool) -> String {
     let width = known.iter().map(|spec| spec.name.len()).max().unwrap_or(0);
     let line = |spec: &'static Spec| {
         if as_json {
-            format!("{}\n", json::of(spec))
+            format!("{}\n", json::system_json(spec))
         } else {
             format!("{:width$}  {}\n", spec.name, t(spec.title))
         }
@@ -56,9 +56,9 @@ fn list(as_json: bool) -> String {
     known.into_iter().map(line).collect()
 }
 
-fn whole(spec: &'static Spec, mut page: Page) -> String {
+fn whole(spec: &'static Spec, mut page: Outline) -> String {
     let name = spec.name;
-    let sections = sections::of(spec);
+    let sections = sections::system_sections(spec);
     page.heading(t(spec.title));
     page.paragraph(t(spec.description), 0);
     page.paragraph(&format!("Source: {}.", spec.source), 0);
@@ -79,7 +79,7 @@ fn topics(sections: &[Section]) -> String {
 
 /// The section of this name, or else the entries of this name in their sections.
 fn topic(spec: &'static Spec, name: &str) -> Result<Vec<Section>, String> {
-    let mut sections = sections::of(spec);
+    let mut sections = sections::system_sections(spec);
     let topics = topics(&sections);
     let is_named = |other: &&str| other.eq_ignore_ascii_case(name);
     let is_chosen = |section: &Section| section.topics.iter().any(is_named);

@@ -205,13 +205,13 @@ impl Args {
         match target {
             Target::Snippet => {
                 let link = link.unwrap_or_default();
-                snippet::write(&scenario, (&link, self.at), self.page.as_deref(), runner)
+                snippet::write(&scenario, &link, self.at, self.page.as_deref(), runner)
             }
             Target::Map(format) => {
                 let link = link.unwrap_or_default();
                 format.write(&scenario, &link, &view, self.size, runner)
             }
-            Target::Still(still) => still.write(&scenario, (view, self.size), runner),
+            Target::Still(still) => still.write(&scenario, view, self.size, runner),
             Target::Range(format) => match format.write {
                 Way::Lines(head, _) => stream(format, &scenario, stretch, runner, head),
                 Way::Whole(_) => self.whole(format, &scenario, stretch, runner),

@@ -89,9 +89,9 @@ fn play(from: u64, count: u64, show: bool, budget: Budget) -> Outcome {
             "{} heavy scenarios from seed {from}: {} finished, {} reached the memory budget, {} were interrupted after \
              {STEPS} steps; scenario {} took longest, {:.1} s; the longest time slice was in scenario {}, {} ms",
             outcomes.len(),
-            came(heavy::Outcome::Ended),
-            came(heavy::Outcome::Outgrew),
-            came(heavy::Outcome::Interrupted),
+            came(heavy::HeavyOutcome::Ended),
+            came(heavy::HeavyOutcome::Outgrew),
+            came(heavy::HeavyOutcome::Interrupted),
             slowest.1,
             slowest.0.as_secs_f64(),
             longest.1,

@@ -16,7 +16,7 @@ use quorumscope_model::study::work::Assignment;
 use std::process::ExitCode;
 
 #[derive(clap::Subcommand)]
-pub(crate) enum Command {
+pub(crate) enum LessonCommand {
     /// Print a lesson to start from: a template, or a copy of a chapter
     New {
         /// The name or number of the chapter to copy. `quorumscope chapters` lists the chapters
@@ -60,7 +60,7 @@ impl Key {
     }
 }
 
-impl Command {
+impl LessonCommand {
     pub(super) fn perform(self) -> Outcome {
         let text = match self {
             Self::Check(args) => return args.perform(),

@@ -46,9 +46,11 @@ impl Args {
             Some(scenario) => self
                 .format
                 .write_scenario(&self.schema, &self.header(), &scenario),
-            None => self
-                .format
-                .write(&self.schema, &self.header(), &starter::of(self.system)),
+            None => self.format.write(
+                &self.schema,
+                &self.header(),
+                &starter::top_level_fields(self.system),
+            ),
         };
         print(|out| out.write_all(text.as_bytes()))?;
         Ok(ExitCode::SUCCESS)

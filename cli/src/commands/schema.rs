@@ -16,7 +16,7 @@ pub(crate) struct Args {
 impl Args {
     pub(super) fn perform(self) -> Outcome {
         let specs = self.system.map_or_else(systems::known, |spec| vec![spec]);
-        print(|out| writeln!(out, "{:#}", schema::of(&specs)))?;
+        print(|out| writeln!(out, "{:#}", schema::scenario_schema(&specs)))?;
         Ok(ExitCode::SUCCESS)
     }
 }

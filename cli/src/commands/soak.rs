@@ -88,7 +88,7 @@ impl Args {
             search(plan, &of, from, seeds, threads)
         };
         if let Some(failure) = failure {
-            eprintln!("scenario {}: {}", failure.seed, failure.says);
+            eprintln!("scenario {}: {}", failure.seed, failure.description);
             print(|out| writeln!(out, "{}", failure.document))?;
             return Ok(ExitCode::from(1));
         }

@@ -19,7 +19,7 @@ const MAX_OVERSHOOT: usize = 64 << 20;
 
 /// How a heavy run ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum HeavyOutcome {
     /// The run finished.
     Ended,
     /// The run exhausted its memory budget.
@@ -104,7 +104,7 @@ pub fn play(
     scenario: &Scenario,
     budget: Budget,
     steps: u64,
-) -> Result<(Outcome, Duration), String> {
+) -> Result<(HeavyOutcome, Duration), String> {
     let mut begun = Instant::now();
     let _ = forecast(scenario);
     let mut longest = begun.elapsed();
@@ -117,15 +117,15 @@ pub fn play(
         longest = longest.max(begun.elapsed());
         begun = Instant::now();
         if ended {
-            return Ok((Outcome::Ended, longest));
+            return Ok((HeavyOutcome::Ended, longest));
         }
         if !budget.has_room_for(world.as_ref()) {
             return if budget.of(budget.bytes() + MAX_OVERSHOOT).is_spent() {
                 Err("memory use jumped far beyond the budget".into())
             } else {
-                Ok((Outcome::Outgrew, longest))
+                Ok((HeavyOutcome::Outgrew, longest))
             };
         }
     }
-    Ok((Outcome::Interrupted, longest))
+    Ok((HeavyOutcome::Interrupted, longest))
 }

@@ -47,7 +47,7 @@ fn reference(name: &str) -> Value {
 
 /// The schema of the scenarios of these systems.
 #[must_use]
-pub fn of(specs: &[&'static Spec]) -> Value {
+pub fn scenario_schema(specs: &[&'static Spec]) -> Value {
     let mut definitions = Definitions::default();
     definitions.define("node", types::node());
     script::define_actions(specs, &mut definitions);
@@ -116,7 +116,7 @@ fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
             };
         }
     }
-    let mut all = link_words::of(spec, &properties);
+    let mut all = link_words::link_parameters(spec, &properties);
     all.extend(properties.as_object().cloned().unwrap_or_default());
     definitions.define(name, closed(all, &[]))
 }
@@ -131,7 +131,7 @@ fn count(role: &Role) -> Value {
 
 /// A setting without a default value is written as `null`.
 fn setting(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> Value {
-    let mut schema = types::of(spec, parameter);
+    let mut schema = types::accepted_values(spec, parameter);
     if default_value(parameter, siblings).is_none() {
         schema = nullable(schema);
     }

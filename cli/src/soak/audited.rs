@@ -19,16 +19,17 @@ pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) 
 #[must_use]
 pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     let mut rng = SeededRng::seed_from_u64(!seed);
-    let drawn = match generator::has_optimizations(spec) && rng.random_ratio(3, 4) {
-        true => generator::fork(spec, seed),
-        false if rng.random_ratio(1, 4) => with_occasion(&mut rng, spec, seed),
+    let drawn = if generator::has_optimizations(spec) && rng.random_ratio(3, 4) {
+        generator::fork(spec, seed)
+    } else if rng.random_ratio(1, 4) {
+        with_occasion(&mut rng, spec, seed)
+    } else if rng.random_ratio(1, 2) {
         // These draw every algorithm equally often.
-        false if rng.random_ratio(1, 2) => {
-            let mut scenario = fault_free::scenario(spec, seed);
-            scenario.until = scenario.until.min(Time::ZERO + Span::from_ms(8_000));
-            with_traitors(&mut rng, scenario)
-        }
-        false => with_traitors(&mut rng, any_system::scenario(spec, seed)),
+        let mut scenario = fault_free::scenario(spec, seed);
+        scenario.until = scenario.until.min(Time::ZERO + Span::from_ms(8_000));
+        with_traitors(&mut rng, scenario)
+    } else {
+        with_traitors(&mut rng, any_system::scenario(spec, seed))
     };
     audit::enabled(&drawn).unwrap_or(drawn)
 }

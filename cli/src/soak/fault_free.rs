@@ -10,9 +10,9 @@ use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
-use quorumscope_systems::declared;
 use rand::seq::SliceRandom;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
@@ -28,7 +28,7 @@ pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) 
 }
 
 /// A drawn value, and its place in the scenario's document.
-struct Field {
+struct DrawnField {
     object: &'static str,
     name: &'static str,
     value: Value,
@@ -42,7 +42,7 @@ struct Draft {
 
 impl Draft {
     /// Sets all of these fields, or none if the parser rejects the result. Returns whether it did.
-    fn try_set(&mut self, fields: &[&Field]) -> bool {
+    fn try_set(&mut self, fields: &[&DrawnField]) -> bool {
         let mut changed = self.document.clone();
         for field in fields {
             changed[field.object][field.name] = field.value.clone();
@@ -84,12 +84,12 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
 }
 
 /// Draws the size of each role, every flag and choice, and about half of the other parameters.
-fn random_fields(spec: &'static Spec, seed: u64) -> Vec<Field> {
+fn random_fields(spec: &'static Spec, seed: u64) -> Vec<DrawnField> {
     let mut rng = SeededRng::seed_from_u64(seed);
     let membership = any_system::random_membership(&mut rng, spec);
     let mut fields = Vec::new();
     for (index, role) in spec.roles.iter().enumerate() {
-        fields.push(Field {
+        fields.push(DrawnField {
             object: "cast",
             name: role.plural,
             value: membership.count(index).into(),
@@ -107,7 +107,7 @@ fn random_fields(spec: &'static Spec, seed: u64) -> Vec<Field> {
         if is_mode || rng.random_ratio(1, 2) {
             let value = quantity(&mut rng, parameter)
                 .unwrap_or_else(|| any_system::value(&mut rng, parameter, spec, membership));
-            fields.push(Field {
+            fields.push(DrawnField {
                 object,
                 name: parameter.name,
                 value,
@@ -160,7 +160,9 @@ fn check(scenario: &Scenario) -> Option<String> {
         if let Some(witness) = status.witnesses.first().filter(|_| is_guaranteed) {
             return Some(format!("{name}: {}", witness.says));
         }
-        if name == declared::decision_property(world.scenario().spec.name) && !status.checked {
+        if name == registry::system(world.scenario().spec.name).decision_property()
+            && !status.checked
+        {
             return Some(format!("{name}: still open at {}", world.now()));
         }
         // For example, elections with fixed timeouts can split the vote forever.

@@ -165,7 +165,7 @@ fn each_lesson_is_marked_by_the_answer_to_its_own_question() {
                 Task::OwnWords => progress.record_words(&step.name, words),
                 _ => progress.record_answer(&step.name, option, false),
             }
-            let asked = fingerprint::of(step, &progress).ok();
+            let asked = fingerprint::step_fingerprint(step, &progress).ok();
             progress.steps.get_mut(&step.name).unwrap().run = asked;
         }
     }

@@ -4,6 +4,7 @@ use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::analysis::verdict::{Status, stall, verdicts};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::actions;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{issued_requests, open};
 use quorumscope_export::source;
@@ -62,7 +63,7 @@ fn descriptions_fit_a_terminal_and_contain_no_raw_templates() {
 #[test]
 fn actions_and_behaviours_are_listed_with_their_fields() {
     for spec in systems::known() {
-        let fitting = actions::of(spec);
+        let fitting = actions::accepted_by(spec);
         let fitting = fitting.map(|action| (action.name, action.parameters));
         let behaviours = spec.behaviours.iter().map(|one| (one.name, one.parameters));
         let topics: [(_, Vec<_>); 2] = [
@@ -136,7 +137,7 @@ fn the_system_its_properties_and_its_rules_cite_their_sources() {
 #[test]
 fn removable_rules_are_listed_with_all_their_fields() {
     for spec in systems::known() {
-        let rules = systems::removable_rules(spec.name);
+        let rules = registry::system(spec.name).removable();
         assert_eq!(rules.is_empty(), spec.is_programmable());
         if rules.is_empty() {
             continue;

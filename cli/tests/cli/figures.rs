@@ -80,7 +80,7 @@ fn the_reason_has_the_sentences_of_the_report() {
         let Some(world) = outcome::finished(&preset.scenario(), 500) else {
             continue;
         };
-        let Some(outcome) = outcome::of(world.as_ref()) else {
+        let Some(outcome) = outcome::explain_blocking(world.as_ref()) else {
             continue;
         };
         let kind = (outcome.kind(), outcome.figure().map(std::mem::discriminant));
@@ -90,7 +90,7 @@ fn the_reason_has_the_sentences_of_the_report() {
         seen.push(kind);
         // A picture calls the nodes as the stage does.
         let arrangement = world.visuals().arrangement();
-        let says = Names::of(world.scenario(), &arrangement).sentence(&outcome.says());
+        let says = Names::of(world.scenario(), &arrangement).sentence(&outcome.text());
         for (size, head) in [("slide", SLIDE), ("column", COLUMN)] {
             let (_, svg, error) = export(&["reason-svg", "--preset", preset.name, "--size", size]);
             assert!(svg.starts_with(head), "{}: {error}", preset.name);

@@ -46,7 +46,8 @@ pub type Defence = (&'static str, &'static str, Premise);
 
 /// What happened, and the argument too if its premise holds in this run.
 #[must_use]
-pub fn argue(world: &dyn World, (fact, cause, premise): Defence, fields: &Fields<'_>) -> Reason {
+pub fn argue(world: &dyn World, defence: Defence, fields: &Fields<'_>) -> Reason {
+    let (fact, cause, premise) = defence;
     let cause = if premise.holds(world) { cause } else { "" };
     Reason::new(say(fact, fields).text, say(cause, fields).text)
 }

@@ -220,7 +220,7 @@ fn statement(fields: &mut Fields<'_>, texts: &mut Vec<String>) -> Result<String,
     let proof = fields.required("proof")?.text()?;
     let is_violation = fields.optional("violation", Field::flag)? == Some(true);
     Ok(format!(
-        "Some(Statement::new({ms}, {sentence:?}, {proof:?}, {is_violation}))"
+        "Some(PointStatement::new({ms}, {sentence:?}, {proof:?}, {is_violation}))"
     ))
 }
 

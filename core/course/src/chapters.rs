@@ -9,7 +9,7 @@ pub use listed::LISTED;
 
 /// The metadata of a chapter.
 #[derive(Clone, Copy, Debug)]
-pub struct Listed {
+pub struct ChapterInfo {
     /// Its identifier in URLs and submission codes.
     pub name: &'static str,
     /// Its title.

@@ -125,11 +125,11 @@ pub(crate) fn stem(path: &str) -> &str {
 struct Outline {
     /// The course, without its lessons.
     course: Curriculum,
-    listed: Vec<Listed>,
+    listed: Vec<LessonLink>,
 }
 
 /// A link to a lesson in a course file.
-struct Listed {
+struct LessonLink {
     at: Position,
     part: Option<String>,
     target: Target,
@@ -208,7 +208,7 @@ impl Outline {
                 );
                 let part = part.take();
                 let target = target.ok_or_else(|| at.refuse(refusal))?;
-                self.listed.push(Listed { at, part, target });
+                self.listed.push(LessonLink { at, part, target });
             }
         }
         self.course.introduction.0.extend(section.into_prose()?.0);

@@ -5,7 +5,7 @@
 mod mentions;
 pub mod questions;
 
-use crate::search::primer::{self, Section};
+use crate::search::primer::{self, PrimerSection};
 pub use mentions::Mentions;
 use quorumscope_engine::text::language::t;
 
@@ -39,11 +39,11 @@ pub struct Term {
 impl Term {
     /// The section of the primer whose figure is its example.
     #[must_use]
-    pub fn section(&self) -> Option<Section> {
+    pub fn section(&self) -> Option<PrimerSection> {
         primer::sections().find(|section| self.is_shown_in(*section))
     }
 
-    pub(crate) fn is_shown_in(&self, section: Section) -> bool {
+    pub(crate) fn is_shown_in(&self, section: PrimerSection) -> bool {
         self.anchor == Some(section.anchor)
     }
 

@@ -13,7 +13,7 @@ const MAX_MIB: u64 = 64;
 
 /// The submissions found in the input files.
 #[derive(Default)]
-pub(super) struct Found {
+pub(super) struct Submissions {
     pub(super) submissions: Vec<Submission>,
     /// Whether an entry could not be read, an input had no code, or its ids are ambiguous.
     pub(super) has_errors: bool,
@@ -22,8 +22,8 @@ pub(super) struct Found {
 }
 
 /// Reads all inputs, continuing after errors.
-pub(super) fn read(inputs: &[String]) -> Found {
-    let mut found = Found::default();
+pub(super) fn read(inputs: &[String]) -> Submissions {
+    let mut found = Submissions::default();
     for input in inputs {
         let before = found.entries;
         let name = match input.as_str() {
@@ -44,7 +44,7 @@ pub(super) fn read(inputs: &[String]) -> Found {
     found
 }
 
-impl Found {
+impl Submissions {
     /// Takes student ids from `column`, and reports each table whose ids remain ambiguous.
     pub(super) fn identify(&mut self, column: Option<&str>) -> Result<(), String> {
         if let Some(column) = column {

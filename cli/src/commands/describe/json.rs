@@ -6,14 +6,14 @@ use crate::reference::rules::sentence;
 use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::RemovableRule;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::text::language::t;
 use quorumscope_engine::text::template::capital;
-use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
 /// A system's roles, parameters, actions and so on, each with its identifier, title and
 /// description.
-pub(super) fn of(spec: &'static Spec) -> Value {
+pub(super) fn system_json(spec: &'static Spec) -> Value {
     let roles = spec.roles.iter().map(|role| {
         json!({ "name": role.name, "title": capital(t(role.noun())), "plural": role.plural,
             "least": role.bounds.0, "most": role.bounds.1, "usual": role.default_count, "asks": role.issues_requests,
@@ -45,10 +45,14 @@ pub(super) fn of(spec: &'static Spec) -> Value {
         json!({ "name": one.name, "title": spec.property_title(one.name), "says": t(one.description),
             "source": one.source })
     });
-    let metrics = systems::metrics_of(spec.name)
+    let metrics = registry::system(spec.name)
+        .metrics()
         .iter()
         .map(|one| json!({ "name": one.name, "title": t(one.title), "says": t(one.description) }));
-    let removable_rules = systems::removable_rules(spec.name).iter().map(removable);
+    let removable_rules = registry::system(spec.name)
+        .removable()
+        .iter()
+        .map(removable);
     json!({
         "name": spec.name, "title": t(spec.title), "says": t(spec.description), "source": spec.source,
         "roles": roles.collect::<Value>(),

@@ -30,12 +30,12 @@ pub(super) struct Entry {
 }
 
 /// The text that is being written.
-pub(super) struct Page {
+pub(super) struct Outline {
     text: String,
     emphasis: Style,
 }
 
-impl Page {
+impl Outline {
     /// An empty page, whose headings and identifiers are `bold` or plain.
     pub(super) fn new(bold: bool) -> Self {
         let plain = Style::new();

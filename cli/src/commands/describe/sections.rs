@@ -2,7 +2,7 @@
 
 use super::outline::{Entry, Section};
 use crate::reference::actions::{NODE_WORDS, accepted, accepted_fields, example, note};
-use crate::reference::latency::{Field, MODELS, Model};
+use crate::reference::latency::{LatencyField, MODELS, Model};
 use crate::reference::parameters::{default_and_meaning, derived_from, says_more, type_of};
 use crate::reference::removable;
 use crate::reference::rules::{legend, sentence};
@@ -20,7 +20,7 @@ use quorumscope_engine::text::template::capital;
 use serde_json::Value;
 
 /// The sections that have entries for a system.
-pub(super) fn of(spec: &'static Spec) -> Vec<Section> {
+pub(super) fn system_sections(spec: &'static Spec) -> Vec<Section> {
     let mut sections = vec![
         file(spec),
         membership(spec),
@@ -208,16 +208,16 @@ fn workload(spec: &Spec) -> Section {
 }
 
 fn latency() -> Section {
-    let field = |field: &Field| {
+    let field = |field: &LatencyField| {
         let facts = type_and_default(field.takes.in_words(), field.default);
-        (field.name, format!("{facts}. {}", field.says))
+        (field.name, format!("{facts}. {}", field.description))
     };
     let model = |model: &Model| {
         let regions = format!("Built-in regions: {}.", KNOWN_REGIONS.join(", "));
         Entry {
             fields: model.fields.iter().map(field).collect(),
             remarks: Vec::from_iter((model.name == "regions").then_some(regions)),
-            ..entry(model.name, "", model.says)
+            ..entry(model.name, "", model.description)
         }
     };
     let introduction = "`latency` names a `model` for the one-way delay of messages, beside that \

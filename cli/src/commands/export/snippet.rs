@@ -35,7 +35,8 @@ pub(super) fn page(address: &str) -> Result<String, String> {
 /// Prints the figure, with the parameters of its link and the instant of `--at`.
 pub(super) fn write(
     scenario: &Scenario,
-    (link, at): (&str, Option<Time>),
+    link: &str,
+    at: Option<Time>,
     page: Option<&str>,
     runner: Runner,
 ) -> Outcome {

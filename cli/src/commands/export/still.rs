@@ -11,11 +11,12 @@ use quorumscope_explain::outcome;
 use quorumscope_export::Size;
 use quorumscope_model::address::link_view::LinkView;
 use quorumscope_model::narration::reason_figure;
-use quorumscope_model::state::still::view_in_slices;
 use quorumscope_model::state::strip::Strip;
-use quorumscope_scene::figure::{self, Stage};
-use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::figure;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::instant::{Instant, Moment};
 use quorumscope_session::names::Names;
+use quorumscope_session::visibility::Visibility;
 use quorumscope_systems::comparison::title_alone;
 use std::process::ExitCode;
 
@@ -46,7 +47,8 @@ impl Still {
     pub(super) fn write(
         self,
         scenario: &Scenario,
-        (mut shown, size): (LinkView, Option<Size>),
+        mut shown: LinkView,
+        size: Option<Size>,
         runner: Runner,
     ) -> Outcome {
         let world = match runner.run(scenario) {
@@ -77,7 +79,8 @@ impl Still {
                     strip.svg(&title(scenario, is_exercise), chosen).await
                 }
                 Self::Reason => {
-                    let outcome = outcome::of(world.as_ref()).ok_or("the run has not ended")?;
+                    let outcome =
+                        outcome::explain_blocking(world.as_ref()).ok_or("the run has not ended")?;
                     let arrangement = world.visuals().arrangement();
                     reason_figure::named_svg(&outcome, Names::of(scenario, &arrangement), size)?
                 }
@@ -104,20 +107,13 @@ fn title(scenario: &Scenario, is_exercise: bool) -> String {
 }
 
 async fn stage(scenario: &Scenario, shown: &LinkView, size: Size, is_exercise: bool) -> String {
-    let view = view_in_slices(scenario, shown, is_exercise).await;
-    pause().await;
-    let stage = Stage {
-        present: &view.present,
-        view: StageView {
-            focus: view.focus,
-            viewpoint: view
-                .ui
-                .visibility()
-                .viewpoint()
-                .zip(view.last_received.as_deref()),
-            ..StageView::still(view.present.now)
-        },
-        title: title(scenario, is_exercise),
+    let moment = Moment {
+        at: shown.moment.unwrap_or_default(),
+        events: shown.event,
+        speed: shown.speed,
     };
-    figure::stages_with_bars(&[stage], &view.phase_bars(), size)
+    let visibility = Visibility::new(shown.tabs.viewpoint, Concealment::secret_if(is_exercise));
+    let instant = Instant::of(scenario, moment, shown.selected, visibility).await;
+    pause().await;
+    figure::stage_of_instant(&instant, title(scenario, is_exercise), size)
 }

@@ -10,7 +10,7 @@ use std::ops::Range;
 pub(super) type Edit = (Range<usize>, String);
 
 /// A picture that has to do with a run.
-pub(super) struct Found {
+pub(super) struct RunPicture {
     /// The address of the run.
     pub(super) link: String,
     pub(super) form: Form,
@@ -37,7 +37,7 @@ pub(super) enum Form {
 }
 
 /// The figures outside code, comments and front matter, in order.
-pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<Found> {
+pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<RunPicture> {
     let mut source = as_commonmark(note, is_mdx);
     let spaces = join_links(&mut source);
     let options = Options::ENABLE_TABLES | Options::ENABLE_FOOTNOTES;
@@ -69,7 +69,7 @@ pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<Found> {
                     continue;
                 };
                 let whole = range.start..around.as_ref().map_or(range.end, |(_, end)| *end);
-                let mut figure = Found::new(link, form, range);
+                let mut figure = RunPicture::new(link, form, range);
                 figure.read_text(&source, text, last);
                 figure.attributes.end += attributes(&source[figure.image.end..])
                     .filter(|_| !is_mdx)
@@ -122,7 +122,7 @@ fn join_links(source: &mut String) -> Vec<usize> {
 
 /// What is written as a figure, although the parser sees neither an image nor code there. The
 /// `settled` ranges are in the order of their starts.
-fn unparsed(source: &str, settled: &[Range<usize>]) -> impl Iterator<Item = Found> {
+fn unparsed(source: &str, settled: &[Range<usize>]) -> impl Iterator<Item = RunPicture> {
     source.match_indices("![").filter_map(|(at, _)| {
         let before = &settled[..settled.partition_point(|range| range.start <= at)];
         if source[..at].ends_with('\\') || before.iter().rev().any(|range| range.contains(&at)) {
@@ -131,7 +131,7 @@ fn unparsed(source: &str, settled: &[Range<usize>]) -> impl Iterator<Item = Foun
         let mut links = source[at..].lines().next()?.split("](").skip(1).take(2).map(destination);
         let link = links.find(|link| is_figure(link))?;
         let cause = "this is no image in Markdown: close its brackets, and inside HTML put blank lines around it";
-        Some(Found::new(link.into(), Form::Unusable(cause), at..at))
+        Some(RunPicture::new(link.into(), Form::Unusable(cause), at..at))
     })
 }
 
@@ -189,7 +189,7 @@ fn without_size(mut text: &str) -> &str {
     text
 }
 
-impl Found {
+impl RunPicture {
     const fn new(link: String, form: Form, image: Range<usize>) -> Self {
         Self {
             link,

@@ -24,7 +24,7 @@ const ENDINGS: [&str; 7] = [
 
 /// A file of the program.
 #[derive(Clone)]
-struct Source {
+struct ProgramFile {
     /// An absolute path.
     path: PathBuf,
     text: String,
@@ -35,7 +35,7 @@ struct Source {
 
 /// The program at these paths, with names from its topmost folder. The first gives the main file.
 pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainFile)>, String> {
-    let mut given: Vec<Source> = Vec::new();
+    let mut given: Vec<ProgramFile> = Vec::new();
     let mut bounds = Vec::from_iter(fs::canonicalize(".").ok());
     for path in paths {
         let sources = if path.is_dir() {
@@ -87,7 +87,7 @@ fn absolute(path: &Path) -> PathBuf {
     folder.join(path.file_name().unwrap_or_default())
 }
 
-fn read_file(path: &Path, is_loose: bool) -> Result<Source, String> {
+fn read_file(path: &Path, is_loose: bool) -> Result<ProgramFile, String> {
     /// Enough to tell that a file is too large, even in UTF-16.
     const MAX_READ: usize = 2 * Code::MAX_BYTES + 4;
     let shown = path.display().to_string();
@@ -109,7 +109,7 @@ fn read_file(path: &Path, is_loose: bool) -> Result<Source, String> {
             "{shown}: the program is larger than {most} kB; for a bundle, try esbuild's --minify"
         ));
     }
-    Ok(Source {
+    Ok(ProgramFile {
         path: absolute(path),
         text: text.map_err(|problem| format!("{shown}: {problem}"))?,
         is_loose,
@@ -118,7 +118,7 @@ fn read_file(path: &Path, is_loose: bool) -> Result<Source, String> {
 }
 
 /// The JavaScript and JSON files in a folder, after its main file if that is needed.
-fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<Source>, String> {
+fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<ProgramFile>, String> {
     let shown = root.display();
     let is_kept =
         |it: &DirEntry| it.depth() == 0 || !folder::is_left_out(&it.file_name().to_string_lossy());
@@ -171,10 +171,10 @@ fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<Source>, String> {
 /// Adds the files that these import, if they lie within `bounds` and no file of `loose` has their
 /// base name. Also returns those that lie outside.
 fn with_imports(
-    mut files: Vec<Source>,
+    mut files: Vec<ProgramFile>,
     bounds: &[PathBuf],
-    loose: &[Source],
-) -> Result<(Vec<Source>, Vec<PathBuf>), String> {
+    loose: &[ProgramFile],
+) -> Result<(Vec<ProgramFile>, Vec<PathBuf>), String> {
     let mut outside = Vec::new();
     let mut next = 0;
     while next < files.len().min(Code::MAX_FILES + 1) {
@@ -261,7 +261,7 @@ fn is_within(path: &Path, bounds: &[PathBuf]) -> bool {
 }
 
 /// The names and texts. A loose file from elsewhere moves beside the main one, if it can.
-fn named(mut files: Vec<Source>) -> Vec<(String, String)> {
+fn named(mut files: Vec<ProgramFile>) -> Vec<(String, String)> {
     let home = files[0]
         .path
         .parent()

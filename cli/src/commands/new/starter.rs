@@ -22,7 +22,7 @@ const SETTINGS: usize = 4;
 const REQUEST_COUNT: i64 = 20;
 
 /// The top-level fields, in paragraphs.
-pub(super) fn of(spec: &'static Spec) -> Vec<Vec<Item>> {
+pub(super) fn top_level_fields(spec: &'static Spec) -> Vec<Vec<Item>> {
     let story = story(spec);
     let latency = inline([
         ("model", json!("uniform")),

@@ -1,7 +1,7 @@
 //! Chooses the entries of a long timeline that the summary shows.
 
 use super::moments::Rank;
-use super::timeline::Entry;
+use super::timeline::TimelineEntry;
 
 /// The line limit of a timeline that has no user-written actions or notes.
 const LINES: usize = 9;
@@ -13,8 +13,13 @@ const FEWEST_OMITTED: usize = 3;
 
 /// Keeps the entries that fit, chosen round-robin by `Rank` so that no rank displaces all others.
 /// If the scenario is `by_user`, not a preset, its actions and notes are dropped last.
-pub(super) fn abridge(entries: &mut Vec<Entry>, by_user: bool, lines: impl Fn(&Entry) -> usize) {
-    let is_own = |entry: &&Entry| by_user && matches!(entry.rank, Rank::Note | Rank::Action);
+pub(super) fn abridge(
+    entries: &mut Vec<TimelineEntry>,
+    by_user: bool,
+    lines: impl Fn(&TimelineEntry) -> usize,
+) {
+    let is_own =
+        |entry: &&TimelineEntry| by_user && matches!(entry.rank, Rank::Note | Rank::Action);
     let own = entries.iter().filter(is_own).count();
     let mut turns = [0; Rank::COUNT];
     let mut order = Vec::new();

@@ -15,7 +15,7 @@ const INDENT: &str = "               ";
 
 /// Adds the findings of the audit, if the run has one.
 pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
-    let Some(audit) = audit::of(world) else {
+    let Some(audit) = audit::run_audit(world) else {
         return;
     };
     let culprits = audit.culprits(audit.correct());
@@ -58,7 +58,11 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
 }
 
 fn add_proof(sheet: &mut Sheet, audit: &Audit<'_>, proof: &Proof, requests: Operations<'_>) {
-    let text = format!("{}: {}", proof.offence.title, requests.compact(&proof.says));
+    let text = format!(
+        "{}: {}",
+        proof.offence.title,
+        requests.compact(&proof.description)
+    );
     sheet.row((BAD, "  PROVED       "), PLAIN, &text, LINES);
     for exhibit in &proof.statements {
         let statement = requests.compact(&audit.describe(&exhibit.receipt.statement));

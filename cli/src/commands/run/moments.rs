@@ -1,13 +1,14 @@
 //! Collects the notable events of a run as it goes, for the summary's timeline.
 
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Sending;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Rule};
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::{Event, EventId, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_explain::account::is_lie_of;
-use quorumscope_systems::declared;
+use quorumscope_systems::FrontEndFields;
 use std::collections::BTreeSet;
 
 /// The maximum number of events stored per `Rank`; further ones are only counted. Script actions
@@ -123,7 +124,7 @@ impl Moments {
         {
             self.planned_lies.push(index as usize);
         }
-        let Some(arrow) = Arrow::of(event) else {
+        let Some(arrow) = MessageArrow::of(event) else {
             return;
         };
         let mut planned = self.planned_lies.iter();
@@ -185,7 +186,8 @@ impl Moments {
             }
             EventKind::Repaired => Some(Moment::Machine(event.node, true)),
             EventKind::RuleApplied(rule, label)
-                if declared::timeline(world.scenario().spec.name)
+                if registry::system(world.scenario().spec.name)
+                    .timeline()
                     .rules
                     .contains(&rule.name) =>
             {
@@ -215,7 +217,8 @@ impl Moments {
             // Without clients, the nodes' decisions are the outcome of a run.
             Claim::Reached { stage, .. } => {
                 let spec = world.scenario().spec;
-                if declared::timeline(spec.name)
+                if registry::system(spec.name)
+                    .timeline()
                     .scripted_stages
                     .contains(&stage)
                 {
@@ -224,7 +227,10 @@ impl Moments {
                     return None;
                 }
                 let is_final = spec.stages.get(usize::from(stage))?.is_final;
-                declared::timeline(spec.name).stages.contains(&stage)
+                registry::system(spec.name)
+                    .timeline()
+                    .stages
+                    .contains(&stage)
                     || is_final && !spec.roles.iter().any(|role| role.issues_requests)
             }
             _ => false,

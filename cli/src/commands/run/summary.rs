@@ -3,7 +3,7 @@
 use super::abridge::abridge;
 use super::moments::{Moments, Rank};
 use super::sheet::{DOT, Sheet, listed};
-use super::timeline::{Entry, entries};
+use super::timeline::{TimelineEntry, entries};
 use super::{audit, properties, warnings};
 use crate::commands::input::MainFile;
 use crate::commands::limits::Resource;
@@ -51,9 +51,11 @@ pub(super) fn summary(
     add_removed_rule(&mut sheet, scenario);
     add_ignored(&mut sheet, scenario);
     sheet.blank();
+    let (entries, all) = entries(moments, world, &warnings::no_effect(world));
     add_timeline(
         &mut sheet,
-        entries(moments, world, &warnings::no_effect(world)),
+        entries,
+        all,
         preset.is_none_or(|preset| is_worked_example(preset, scenario)),
     );
     sheet.blank();
@@ -125,7 +127,7 @@ fn add_ignored(sheet: &mut Sheet, scenario: &Scenario) {
     }
 }
 
-fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize), by_user: bool) {
+fn add_timeline(sheet: &mut Sheet, mut entries: Vec<TimelineEntry>, all: usize, by_user: bool) {
     let end = entries
         .iter()
         .map(|entry| entry.at)
@@ -161,8 +163,8 @@ fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize), by_u
 
 /// The kind of the run's outcome and its reason.
 fn add_outcome(sheet: &mut Sheet, world: &dyn World) {
-    if let Some(outcome) = outcome::of(world) {
-        let text = format!("{}. {}", outcome.title(), outcome.says());
+    if let Some(outcome) = outcome::explain_blocking(world) {
+        let text = format!("{}. {}", outcome.title(), outcome.text());
         sheet.row((STRONG, "Outcome  "), PLAIN, &text, 10);
     }
 }

@@ -16,7 +16,7 @@ use quorumscope_engine::world::World;
 use std::collections::BTreeMap;
 
 /// An item of the timeline.
-pub(super) struct Entry {
+pub(super) struct TimelineEntry {
     pub(super) at: Time,
     pub(super) rank: Rank,
     pub(super) text: String,
@@ -30,10 +30,10 @@ pub(super) fn entries(
     moments: &Moments,
     world: &dyn World,
     no_effect: NoEffect<'_>,
-) -> (Vec<Entry>, usize) {
+) -> (Vec<TimelineEntry>, usize) {
     let scenario = world.scenario();
     let mut entries = Vec::new();
-    let mut add = |at, rank, text| entries.push(Entry { at, rank, text });
+    let mut add = |at, rank, text| entries.push(TimelineEntry { at, rank, text });
     let on_node = |moment: &Moment| match moment {
         Moment::Began(index, None) if reason(no_effect, *index).is_none() => {
             let action = scenario.script.get(*index)?;
@@ -175,7 +175,8 @@ fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String>
     Some(said.text)
 }
 
-fn asked(world: &dyn World, (client, number): (NodeId, u32)) -> Option<&RequestRecord> {
+fn asked(world: &dyn World, request: (NodeId, u32)) -> Option<&RequestRecord> {
+    let (client, number) = request;
     world.event_log().requests[client.index()].get(number.checked_sub(1)? as usize)
 }
 

@@ -5,7 +5,7 @@ use super::types::{
     closed, described, integer, list, ms, nullable, one_of, open, properties, text, when,
     with_default,
 };
-use crate::reference::latency::{Field, FieldType, MODELS, Model};
+use crate::reference::latency::{FieldType, LatencyField, MODELS, Model};
 use crate::reference::top_level::{MAIN_FIELDS, OTHER_FIELDS};
 use quorumscope_engine::base::json::MAX_WHOLE;
 use quorumscope_engine::model::spec::Spec;
@@ -86,7 +86,7 @@ fn notes() -> Value {
 }
 
 fn latency() -> Value {
-    let names = one_of(MODELS.iter().map(|model| (model.name, model.says)));
+    let names = one_of(MODELS.iter().map(|model| (model.name, model.description)));
     let names = described(names, "The distribution of delays.");
     let mut schema = open(properties([("model", names)]), &["model"]);
     let case = |model: &Model| {
@@ -102,7 +102,7 @@ fn latency() -> Value {
     json!({ "if": { "type": "object" }, "then": schema, "else": { "anyOf": [ms(), range] } })
 }
 
-fn latency_field(field: &Field) -> Value {
+fn latency_field(field: &LatencyField) -> Value {
     let name = || text(1, 64);
     let schema = match field.takes {
         FieldType::Ms => ms(),
@@ -120,8 +120,11 @@ fn latency_field(field: &Field) -> Value {
         FieldType::Matrix => list(list(nullable(ms()), 0), 1),
     };
     match field.default {
-        Some(default) => described(schema, &format!("{} Default: {default}.", field.says)),
-        None => described(schema, field.says),
+        Some(default) => described(
+            schema,
+            &format!("{} Default: {default}.", field.description),
+        ),
+        None => described(schema, field.description),
     }
 }
 

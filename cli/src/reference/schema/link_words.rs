@@ -23,7 +23,7 @@ pub(super) fn or_description(names: Value) -> Value {
 }
 
 /// The parameters of a system; `fields` are the schemas of the fields that they stand for.
-pub(super) fn of(spec: &'static Spec, fields: &Value) -> Properties {
+pub(super) fn link_parameters(spec: &'static Spec, fields: &Value) -> Properties {
     let percentage = json!({ "type": "number", "minimum": 0, "maximum": 100 });
     let mut all = properties([
         ("preset", or_description(presets(spec))),

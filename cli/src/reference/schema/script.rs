@@ -83,9 +83,9 @@ fn fields(
                 ParameterType::Node(_) | ParameterType::NodeOrAll
             )
         {
-            json!({ "anyOf": [types::of(spec, parameter), types::list(reference("node"), 1)] })
+            json!({ "anyOf": [types::accepted_values(spec, parameter), types::list(reference("node"), 1)] })
         } else {
-            types::of(spec, parameter)
+            types::accepted_values(spec, parameter)
         };
         let schema = types::annotated(schema, parameter, parameters);
         let shared = definitions.share(&format!("{owner}.{}", parameter.name), schema);
@@ -126,7 +126,12 @@ pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Valu
     let parameters = accepted(spec).flat_map(|action| action.parameters);
     let own = parameters.chain(of_behaviours);
     let own = own.filter(|parameter| depends_on_system(parameter));
-    let own = own.map(|parameter| (format!("^{}$", parameter.name), types::of(spec, parameter)));
+    let own = own.map(|parameter| {
+        (
+            format!("^{}$", parameter.name),
+            types::accepted_values(spec, parameter),
+        )
+    });
     let offered = one_of(accepted(spec).map(|action| (action.name, t(action.title))));
     let mut schema = open(properties([("do", offered)]), &[]);
     schema["patternProperties"] = own.collect::<Properties>().into();

@@ -14,7 +14,7 @@ use quorumscope_engine::text::template::capital;
 use serde_json::{Value, json};
 
 /// The values that a parameter accepts in a system.
-pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
+pub(super) fn accepted_values(spec: &Spec, parameter: &Parameter) -> Value {
     let nodes = || list(reference("node"), 1);
     match parameter.value_type {
         _ if is_number_or_text(parameter) => {

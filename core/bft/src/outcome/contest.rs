@@ -3,7 +3,7 @@
 use super::{Premise, Side, argue};
 use quorumscope_engine::declarations::overview::{Vote, VoteCount};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
-use quorumscope_engine::outcome::figure::{Figure, VoteRow, VoteTable};
+use quorumscope_engine::outcome::figure::{Figure, VoteCounts, VoteRow};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -117,7 +117,7 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
         VoteRow::unanimous(t!("for {name}", name), voters, value, result)
     };
     let values = Vec::from_iter(both.iter().map(|it| it.name.clone()));
-    let table = VoteTable::new(past, heading, values, vec![row(0), row(1)]);
+    let table = VoteCounts::new(past, heading, values, vec![row(0), row(1)]);
     let table = table.marking_overlap(t!("voted for both"));
     let ahead = usize::from(both[1].voters.len() > both[0].voters.len());
     let more = &both[ahead];

@@ -2,7 +2,7 @@
 
 use super::Side;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::outcome::figure::{VoteRow, VoteTable};
+use quorumscope_engine::outcome::figure::{VoteCounts, VoteRow};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -13,7 +13,7 @@ pub fn table(
     heading: String,
     both: &[(NodeId, Side); 2],
     result: &dyn Fn(usize, &str) -> String,
-) -> VoteTable {
+) -> VoteCounts {
     let row = |value: usize| {
         let (holder, side) = &both[value];
         let node = past.scenario().membership.short(*holder);
@@ -21,5 +21,5 @@ pub fn table(
         VoteRow::unanimous(t!("counted by {node}", node), &side.voters, value, result)
     };
     let values = Vec::from_iter(both.iter().map(|(_, side)| side.name.clone()));
-    VoteTable::new(past, heading, values, vec![row(0), row(1)])
+    VoteCounts::new(past, heading, values, vec![row(0), row(1)])
 }

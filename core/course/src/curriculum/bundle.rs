@@ -1,6 +1,6 @@
 //! The files of a lesson or course as one value, which a link can carry.
 
-use super::{Curriculum, Entry, Listed, Outline, Target};
+use super::{Curriculum, Entry, LessonLink, Outline, Target};
 use crate::lesson::withholding::without_key;
 use crate::lesson::{Lesson, Node, Prose, Tag};
 use crate::library;
@@ -228,7 +228,7 @@ impl Bundle {
 
     fn entry(
         &self,
-        listed: Listed,
+        listed: LessonLink,
         position: usize,
         built_in: &dyn Fn(&str) -> Option<Lesson>,
     ) -> Result<Entry, FileError> {

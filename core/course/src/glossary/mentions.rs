@@ -32,7 +32,7 @@ impl Default for Mentions {
         let mut index = BTreeMap::new();
         for term in terms().filter(|term| !UNLINKED.contains(&term.id)) {
             for name in term.names() {
-                let key = words::of(name).join(" ");
+                let key = words::normalized_words(name).join(" ");
                 index.entry(key).or_insert((name, term));
             }
         }
