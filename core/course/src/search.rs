@@ -17,6 +17,7 @@ use crate::chapters;
 use crate::glossary::{self, Term};
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::registry;
 use quorumscope_engine::text::language::t;
 use quorumscope_systems::{self as systems, Listed};
 use std::borrow::Borrow;
@@ -31,7 +32,7 @@ const FILLERS: [&str; 14] = [
 
 /// Something that a search can find.
 #[derive(Clone, Copy, Debug)]
-pub enum Entry {
+pub enum SearchEntry {
     /// A glossary term.
     Term(&'static Term),
     /// A system.
@@ -59,13 +60,13 @@ pub enum Match {
     Exact,
 }
 
-impl Entry {
+impl SearchEntry {
     /// Its English title and description.
     #[must_use]
     pub fn texts(self) -> (&'static str, &'static str) {
         match self {
             Self::Term(term) => (term.name, term.definition),
-            Self::System(system) => (system.title, system.asks),
+            Self::System(system) => (system.title, system.question),
             Self::Chapter(index) => {
                 let chapter = chapters::LISTED.get(index);
                 chapter.map_or(("", ""), |chapter| (chapter.title, chapter.summary))
@@ -89,13 +90,13 @@ impl Entry {
 
 /// An entry with the normalized words of its names and of its description.
 struct Indexed {
-    entry: Entry,
+    entry: SearchEntry,
     names: Vec<Phrase>,
     words: Vec<String>,
 }
 
 impl Indexed {
-    fn new(entry: Entry) -> Self {
+    fn new(entry: SearchEntry) -> Self {
         let (title, text) = entry.texts();
         let mut names = entry.names();
         let mut texts = vec![title, t(title), text, t(text)];
@@ -105,7 +106,7 @@ impl Indexed {
         Self {
             entry,
             names: names.into_iter().map(Phrase::new).collect(),
-            words: words::of(&texts.join(" ")),
+            words: words::normalized_words(&texts.join(" ")),
         }
     }
 
@@ -125,11 +126,14 @@ impl Indexed {
 
 /// Everything that matches, best first; of equal matches terms come first, and settings last.
 #[must_use]
-pub fn find(query: &str) -> Vec<(Entry, Match)> {
+pub fn find(query: &str) -> Vec<(SearchEntry, Match)> {
     find_in(entries().map(Indexed::new), query)
 }
 
-fn find_in(index: impl Iterator<Item = impl Borrow<Indexed>>, query: &str) -> Vec<(Entry, Match)> {
+fn find_in(
+    index: impl Iterator<Item = impl Borrow<Indexed>>,
+    query: &str,
+) -> Vec<(SearchEntry, Match)> {
     let query = Phrase::new(&query.chars().take(MAX_QUERY).collect::<String>());
     if query.words.is_empty() {
         return Vec::new();
@@ -137,27 +141,27 @@ fn find_in(index: impl Iterator<Item = impl Borrow<Indexed>>, query: &str) -> Ve
     let rated = index.filter_map(|it| Some((it.borrow().entry, it.borrow().rate(&query)?)));
     let mut found: Vec<_> = rated.collect();
     found.sort_by_key(|(entry, (grade, length))| {
-        Reverse((*grade, matches!(entry, Entry::Term(_)), *length))
+        Reverse((*grade, matches!(entry, SearchEntry::Term(_)), *length))
     });
     let graded = found.into_iter().map(|(entry, (grade, _))| (entry, grade));
     graded.collect()
 }
 
-fn entries() -> impl Iterator<Item = Entry> {
+fn entries() -> impl Iterator<Item = SearchEntry> {
     let presets = systems::LISTED.iter().flat_map(|system| {
-        let presets = systems::presets_of(system.name).iter();
-        presets.map(move |preset| Entry::Preset(system, preset))
+        let presets = registry::system(system.name).presets().iter();
+        presets.map(move |preset| SearchEntry::Preset(system, preset))
     });
     let settings = systems::LISTED.iter().flat_map(|system| {
         let spec = systems::find(system.name).into_iter();
         let parameters = spec.flat_map(|spec| spec.parameters.iter().chain(spec.workload));
         let titled = parameters.filter(|parameter| !parameter.title.is_empty());
-        titled.map(move |parameter| Entry::Setting(system, parameter))
+        titled.map(move |parameter| SearchEntry::Setting(system, parameter))
     });
     glossary::terms()
-        .map(Entry::Term)
-        .chain(systems::LISTED.iter().map(Entry::System))
-        .chain((0..chapters::LISTED.len()).map(Entry::Chapter))
+        .map(SearchEntry::Term)
+        .chain(systems::LISTED.iter().map(SearchEntry::System))
+        .chain((0..chapters::LISTED.len()).map(SearchEntry::Chapter))
         .chain(presets)
         .chain(settings)
 }
@@ -171,7 +175,7 @@ struct Phrase {
 
 impl Phrase {
     fn new(text: &str) -> Self {
-        let mut words = words::of(text);
+        let mut words = words::normalized_words(text);
         words.retain(|word| !FILLERS.contains(&word.as_str()));
         let joined = words.concat();
         Self { words, joined }

@@ -41,7 +41,7 @@ pub fn with_parameter(link: &str, name: &str, value: &str) -> String {
 pub struct Variants {
     link: String,
     keyword: String,
-    questions: Vec<Question>,
+    questions: Vec<KeyColumn>,
     /// Each student, with the cells of their answers.
     rows: Vec<(ListedStudent, Vec<String>)>,
 }
@@ -56,7 +56,7 @@ impl Variants {
         Self {
             link: link.into(),
             keyword: keyword.trim().into(),
-            questions: steps.filter(has_answer).map(Question::new).collect(),
+            questions: steps.filter(has_answer).map(KeyColumn::new).collect(),
             rows: Vec::new(),
         }
     }
@@ -102,7 +102,7 @@ impl Variants {
             cells.into_iter().flatten().map(String::from).collect()
         };
         let mut head = start("id", "name", "email", "link");
-        for Question { step, .. } in &self.questions {
+        for KeyColumn { step, .. } in &self.questions {
             head.push(step.name.clone());
             if matches!(step.task, Task::Number(_)) {
                 head.extend(["tolerance", "unit"].map(|it| format!("{} {it}", step.name)));
@@ -120,7 +120,7 @@ impl Variants {
 
 /// A column of the answer key, with all that its students have in common.
 #[derive(Clone, Debug)]
-struct Question {
+struct KeyColumn {
     step: Rc<Step>,
     /// The scenarios before they get a student's seed.
     scenarios: Result<Vec<Scenario>, SourceError>,
@@ -129,7 +129,7 @@ struct Question {
     answers: BTreeMap<Option<u64>, Result<String, SourceError>>,
 }
 
-impl Question {
+impl KeyColumn {
     fn new(step: &Rc<Step>) -> Self {
         Self {
             step: Rc::clone(step),

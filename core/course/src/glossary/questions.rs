@@ -21,16 +21,16 @@ pub enum Answer {
 #[non_exhaustive]
 pub struct Question {
     /// The question.
-    pub asks: &'static str,
+    pub text: &'static str,
     /// Other words in which students ask it.
     pub keywords: &'static str,
     /// Where it is answered.
     pub answer: Answer,
 }
 
-const fn question(asks: &'static str, keywords: &'static str, answer: Answer) -> Question {
+const fn question(text: &'static str, keywords: &'static str, answer: Answer) -> Question {
     Question {
-        asks,
+        text,
         keywords,
         answer,
     }

@@ -434,7 +434,9 @@ impl Outcome {
         };
         let moment = scope.read(query, |value| match value {
             Value::Events(run, events) => Ok(events.first().map(|event| {
-                let (run, event, at) = (*run, event.id, event.at);
+                let run = *run;
+                let at = event.at;
+                let event = event.id;
                 (at, Some(Moment { run, event, at }))
             })),
             _ => Ok(value

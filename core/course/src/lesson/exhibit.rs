@@ -25,11 +25,11 @@ pub(super) struct ExhibitQuery {
     decimals: Option<usize>,
     /// The figure, the events, or the start of the interval.
     pub(super) query: Query,
-    kind: Kind,
+    kind: ExhibitKind,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-enum Kind {
+enum ExhibitKind {
     Figure,
     Count,
     Nodes,
@@ -82,22 +82,23 @@ impl ExhibitQuery {
         ])?;
         let parse = |field: Fragment| Query::parse(field.text()?, field.at());
         let given = ["figure", "count", "nodes", "from", "to"].map(|key| fields.take(key));
-        let (kind, query) =
-            match given {
-                [Some(figure), None, None, None, None] => (Kind::Figure, figure),
-                [None, Some(events), None, None, None] => (Kind::Count, events),
-                [None, None, Some(events), None, None] => (Kind::Nodes, events),
-                [None, None, None, Some(from), Some(to)] => (Kind::Interval(parse(to)?), from),
-                _ => return Err(fields.refuse(t!(
+        let (kind, query) = match given {
+            [Some(figure), None, None, None, None] => (ExhibitKind::Figure, figure),
+            [None, Some(events), None, None, None] => (ExhibitKind::Count, events),
+            [None, None, Some(events), None, None] => (ExhibitKind::Nodes, events),
+            [None, None, None, Some(from), Some(to)] => (ExhibitKind::Interval(parse(to)?), from),
+            _ => {
+                return Err(fields.refuse(t!(
                     "give exactly one of \"figure\", \"count\", \"nodes\", or \"from\" with \"to\""
-                ))),
-            };
+                )));
+            }
+        };
         let Some(label) = fields.take("label") else {
             return Err(fields.refuse(t!("add a \"label\" that says what this measures")));
         };
         let unit = match (&kind, fields.take("unit")) {
-            (Kind::Interval(_), Some(unit)) => unit.name(&["ms"])?.into(),
-            (Kind::Interval(_), None) => "ms".into(),
+            (ExhibitKind::Interval(_), Some(unit)) => unit.name(&["ms"])?.into(),
+            (ExhibitKind::Interval(_), None) => "ms".into(),
             (_, unit) => unit.as_ref().map_or(Ok(""), Fragment::text)?.into(),
         };
         let decimals = fields
@@ -130,15 +131,15 @@ impl ExhibitQuery {
 
     fn measure(&self, scope: &Scope<'_>, run: usize, stop: Time) -> Result<Exhibit, SourceError> {
         let (measured, runs) = scope.tracking(|| match &self.kind {
-            Kind::Figure => scope.read_in(run, &self.query, |value| self.figure(value)),
-            Kind::Count | Kind::Nodes => scope.read_in(run, &self.query, |value| {
+            ExhibitKind::Figure => scope.read_in(run, &self.query, |value| self.figure(value)),
+            ExhibitKind::Count | ExhibitKind::Nodes => scope.read_in(run, &self.query, |value| {
                 let (run, events) = value.events()?;
                 Ok(Exhibit {
                     run: Some(run),
                     ..self.selection(scope.world(run)?, events)
                 })
             }),
-            Kind::Interval(end) => self.interval(scope, run, end, stop),
+            ExhibitKind::Interval(end) => self.interval(scope, run, end, stop),
         });
         let measured = measured?;
         Ok(Exhibit {
@@ -182,7 +183,7 @@ impl ExhibitQuery {
             _ => 1,
         };
         let value = match self.kind {
-            Kind::Nodes => Exhibit {
+            ExhibitKind::Nodes => Exhibit {
                 value: Some(node_names(world, events)),
                 ..Exhibit::default()
             },

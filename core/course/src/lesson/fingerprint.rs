@@ -28,7 +28,7 @@ pub const KEY: &str = "asked";
 ///
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
-pub fn of(step: &Step, progress: &Progress) -> Result<String, SourceError> {
+pub fn step_fingerprint(step: &Step, progress: &Progress) -> Result<String, SourceError> {
     Ok(with_question(step, of_setup(step, progress)?))
 }
 

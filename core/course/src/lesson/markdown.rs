@@ -137,7 +137,7 @@ fn read_with(text: &str, options: Options) -> Result<Document, SourceError> {
     }
     let starts = text.match_indices('\n').map(|(offset, _)| offset + 1);
     let (masked, in_titles) = dollars::masked(text, options);
-    let mut reader = Reader {
+    let mut reader = MarkdownReader {
         text,
         masked: &masked,
         lines: std::iter::once(0).chain(starts).collect(),
@@ -172,7 +172,7 @@ fn read_with(text: &str, options: Options) -> Result<Document, SourceError> {
     })
 }
 
-struct Reader<'a> {
+struct MarkdownReader<'a> {
     text: &'a str,
     /// The text that the events come from: see [`dollars::masked`].
     masked: &'a str,
@@ -188,7 +188,7 @@ struct Reader<'a> {
     warnings: Vec<SourceError>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> MarkdownReader<'a> {
     /// The position at an offset. Columns count bytes beyond the first few hundred.
     fn position(&self, offset: usize) -> Position {
         const COUNTED: usize = 500;

@@ -22,19 +22,19 @@ const MAX_SHOWN: usize = 2;
 const STEP_LEVEL: usize = 2;
 
 /// The kinds of fenced block that hold data.
-pub(super) enum Kind<'a> {
+pub(super) enum BlockKind<'a> {
     /// A run, with its name or the empty text.
     Run(&'a str),
     Task,
 }
 
 /// The kind of a fenced block by the words after its fence; `None` for ordinary code.
-pub(super) fn kind_of(info: &str) -> Option<Kind<'_>> {
+pub(super) fn kind_of(info: &str) -> Option<BlockKind<'_>> {
     let mut words = info.split_whitespace().peekable();
     words.next_if(|word| ["yaml", "yml", "json"].contains(word));
     match words.next()?.to_ascii_lowercase().as_str() {
-        "run" => Some(Kind::Run(words.next().unwrap_or_default())),
-        "task" => Some(Kind::Task),
+        "run" => Some(BlockKind::Run(words.next().unwrap_or_default())),
+        "task" => Some(BlockKind::Task),
         _ => None,
     }
 }
@@ -131,9 +131,12 @@ fn assemble(mut document: Document) -> Result<Lesson, SourceError> {
         formulas: document.formulas,
     };
     let mut runs = Vec::new();
-    lesson
-        .warnings
-        .extend(document.blocks.iter().filter_map(lint::likely_slip));
+    lesson.warnings.extend(
+        document
+            .blocks
+            .iter()
+            .filter_map(|(at, block)| lint::likely_slip(*at, block)),
+    );
     for mut section in Section::split(document.blocks) {
         if section.is_for_instructors() {
             lesson.instructor_notes.0.extend(section.into_prose()?.0);
@@ -176,7 +179,7 @@ fn assemble(mut document: Document) -> Result<Lesson, SourceError> {
 
 /// The blocks of a step, by their purpose.
 #[derive(Default)]
-struct Parts {
+struct StepBlocks {
     question: Prose,
     explanation: Option<Prose>,
     /// The heading that begins the explanation.
@@ -213,7 +216,7 @@ fn step(
             id
         )));
     }
-    let mut parts = Parts::default();
+    let mut parts = StepBlocks::default();
     for (at, block) in section.blocks {
         parts.add(at, block, known)?;
     }
@@ -237,7 +240,7 @@ fn step(
     Ok(step)
 }
 
-impl Parts {
+impl StepBlocks {
     const fn has_task(&self) -> bool {
         self.task.is_some() || self.options.is_some()
     }
@@ -264,8 +267,8 @@ impl Parts {
         {
             let fields = Fragment::fields(text, at.line + 1)?;
             return match kind {
-                Kind::Task => self.task.replace(fields).map_or(Ok(()), |_| Err(second())),
-                Kind::Run(name) => {
+                BlockKind::Task => self.task.replace(fields).map_or(Ok(()), |_| Err(second())),
+                BlockKind::Run(name) => {
                     let mut run = Run::read(name, at, fields, known)?;
                     run.is_in_explanation = self.explanation.is_some();
                     known.push(run.clone());

@@ -28,7 +28,11 @@ impl Plot {
         let (Some(vary), Some(metric)) = (fields.take("vary"), fields.take("metric")) else {
             return Err(fields.refuse(t!("a plot needs \"vary\" and \"metric\"")));
         };
-        let vary = vary.object()?.into_fields().into_iter().map(varied);
+        let vary = vary
+            .object()?
+            .into_fields()
+            .into_iter()
+            .map(|(field, values)| varied(&field, values));
         let vary: Value = vary.collect::<Result<_, _>>()?;
         let mut document = json!({ "vary": vary, "metrics": [metric.text()?] });
         if let Some(seeds) = fields.take("seeds") {
@@ -63,7 +67,7 @@ impl Plot {
 }
 
 /// An entry of `vary`, whose values are a text such as `1..5`, or a list.
-fn varied((field, values): (String, Fragment)) -> Result<Value, SourceError> {
+fn varied(field: &str, values: Fragment) -> Result<Value, SourceError> {
     let items = values.into_items();
     let texts: Result<Vec<_>, _> = items.iter().map(Fragment::text).collect();
     Ok(json!({ "field": field, "values": texts?.join(",") }))

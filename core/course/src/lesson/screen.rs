@@ -54,7 +54,7 @@ pub enum Detail {
 pub(super) enum Choices {
     /// A choice takes one entry of each row; the first row is its lowest digit. Without rows, the
     /// runs are played as they are.
-    Listed(Vec<Row>),
+    Listed(Vec<ButtonRow>),
     /// Which of two requests the two-faced nodes show to each correct server. Bit i of a choice is
     /// set if the i-th of those servers is shown the second request.
     Camps,
@@ -62,7 +62,7 @@ pub(super) enum Choices {
 
 /// A row of buttons.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(super) struct Row {
+pub(super) struct ButtonRow {
     pub(super) prompt: String,
     /// Labelled changes to all runs of the step; at least one.
     pub(super) entries: Vec<(String, Rc<Fragment>)>,
@@ -103,7 +103,7 @@ impl Screen {
     }
 
     /// Each row, with the index of a choice's entry in it and the place value of that index.
-    fn digits(&self, choice: usize) -> impl Iterator<Item = (&Row, usize, usize)> {
+    fn digits(&self, choice: usize) -> impl Iterator<Item = (&ButtonRow, usize, usize)> {
         let rows = match &self.choices {
             Choices::Listed(rows) => &rows[..],
             Choices::Camps => &[],

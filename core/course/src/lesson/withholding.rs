@@ -5,7 +5,7 @@
 mod solutions;
 
 use super::markdown::{self, Block, dollars};
-use super::parse::{Kind, Section, kind_of};
+use super::parse::{BlockKind, Section, kind_of};
 use super::segments::OPTIONS;
 use super::{Lesson, Step, Task};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
@@ -130,13 +130,13 @@ impl<'a> Source<'a> {
         for (at, block) in &section.blocks {
             match block {
                 Block::Fenced(info, text)
-                    if is_asked && matches!(kind_of(info), Some(Kind::Task)) =>
+                    if is_asked && matches!(kind_of(info), Some(BlockKind::Task)) =>
                 {
                     fields = Fragment::fields(text, at.line + 1)?;
                 }
                 Block::Options(_) => copy += &self.options(at.line),
                 _ if at.line >= key => {}
-                Block::Fenced(info, text) if matches!(kind_of(info), Some(Kind::Run(_))) => {
+                Block::Fenced(info, text) if matches!(kind_of(info), Some(BlockKind::Run(_))) => {
                     copy += &run_block(info, text);
                 }
                 _ => copy += &self.block(at.line),

@@ -33,7 +33,7 @@ pub use sheets::Lms;
 use crate::assignment::Learner;
 use crate::code::{Finding, Marker, ReplayKey};
 use crate::curriculum::Curriculum;
-use crate::intake::record::Record as Row;
+use crate::intake::record::TableRecord;
 use crate::intake::{Content, Submission};
 use crate::lesson::{Evaluation, Lesson, Task};
 use crate::library;
@@ -94,7 +94,7 @@ pub struct Student {
     /// The submissions that count for the lessons in which `submission` is not the best.
     further: Vec<Submission>,
     /// The student's rows in all grading worksheets, with or without a code.
-    worksheet_rows: Vec<Arc<Row>>,
+    worksheet_rows: Vec<Arc<TableRecord>>,
 }
 
 /// The result of one step.
@@ -256,7 +256,7 @@ impl Marking {
         let lessons = self.lessons_set();
         let chapters = Vec::from_iter(lessons.iter().map(|lesson| Chapter::of(lesson)));
         let has_several_assignments = worksheet::has_several_assignments(&self.students);
-        let mut best = best::Codes::select(self.students, &chapters);
+        let mut best = best::BestSubmissions::select(self.students, &chapters);
         copies::flag_codes(&mut best.codes);
         identity::flag_shared_ids(&mut best.codes, &best.owners);
         let mut shared_runs = copies::flag_runs(&mut best.codes, &mut self.marker);

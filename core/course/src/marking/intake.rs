@@ -28,11 +28,11 @@ mod scan;
 mod table;
 
 pub use record::{Ambiguity, Column};
-pub use roster::{ClassList, Listed};
+pub use roster::{ClassList, ListedStudent};
 pub(crate) use roster::{is_mangled, mangled_id};
 
 /// Finds the entries in the rows of a file.
-type Finder = fn(&str, &[table::Row]) -> Vec<Submission>;
+type Finder = fn(&str, &[table::TableRow]) -> Vec<Submission>;
 
 /// The maximum size of a text, a mail or a sheet, in megabytes.
 const MAX_TEXT_MB: usize = 16;
@@ -62,7 +62,7 @@ pub struct Submission {
     /// What was handed in.
     pub content: Content,
     /// Its row, if it is from a table of students.
-    pub(crate) record: Option<Arc<record::Record>>,
+    pub(crate) record: Option<Arc<record::TableRecord>>,
 }
 
 /// What a student handed in.
@@ -113,7 +113,7 @@ impl Submission {
 /// limit, gives one [`Content::Unreadable`].
 #[must_use]
 pub fn read(file: &str, bytes: &[u8]) -> Vec<Submission> {
-    let mut all = Reader::new(table::submissions).file(file, bytes);
+    let mut all = FileReader::new(table::submissions).file(file, bytes);
     // A student may have several rows or files, of which only one holds the code.
     let handed_in = all.iter().filter(|it| it.content != Content::Missing);
     let mut listed: BTreeSet<String> = handed_in.filter_map(Submission::student).cloned().collect();
@@ -124,14 +124,14 @@ pub fn read(file: &str, bytes: &[u8]) -> Vec<Submission> {
 }
 
 /// Reads a file and the files inside it, within limits that they share.
-struct Reader {
+struct FileReader {
     bytes_left: usize,
     files_left: usize,
     depth: usize,
     finder: Finder,
 }
 
-impl Reader {
+impl FileReader {
     fn new(finder: Finder) -> Self {
         Self {
             bytes_left: MAX_UNPACKED_MB << 20,

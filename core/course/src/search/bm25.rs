@@ -71,11 +71,12 @@ impl Index {
         };
         let mut fits = vec![0.0; self.count];
         for (own, list) in &self.postings {
-            let weight = match stems.contains(own) {
-                true => 1.0,
-                false if terms.contains(&own) => INEXACT,
-                false if stems.iter().any(|stem| is_similar(own, stem)) => INEXACT,
-                false => continue,
+            let weight = if stems.contains(own) {
+                1.0
+            } else if terms.contains(&own) || stems.iter().any(|stem| is_similar(own, stem)) {
+                INEXACT
+            } else {
+                continue;
             };
             list.iter()
                 .for_each(|(document, frequency)| fits[*document] += weight * frequency);

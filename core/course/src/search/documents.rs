@@ -1,15 +1,15 @@
 //! What the ranking knows of everything that can be found: its names, its text and its systems.
 
 use super::companions::Companion;
-use super::primer::{self, Section};
+use super::primer::{self, PrimerSection};
 use super::sentence::Hit;
 use super::stems::Analyzer;
-use super::{Entry, entries, words};
+use super::{SearchEntry, entries, words};
 use crate::chapters;
 use crate::curriculum::Curriculum;
 use crate::glossary::questions::{QUESTIONS, Question};
 use crate::glossary::{Term, terms};
-use quorumscope_engine::declarations::demo;
+use quorumscope_engine::registry;
 use quorumscope_engine::text;
 use quorumscope_engine::text::language::t;
 use quorumscope_systems::{LISTED, Listed};
@@ -17,7 +17,7 @@ use quorumscope_systems::{LISTED, Listed};
 /// The stems of a name, in order.
 pub(super) type Name = Vec<String>;
 
-pub(super) struct Document {
+pub(super) struct SearchDocument {
     pub(super) hit: Hit,
     pub(super) names: Vec<Name>,
     /// The names of a term that have one stem, each with its stop words, such as "up" in "scale up".
@@ -81,7 +81,7 @@ impl SystemNames {
     }
 }
 
-impl Document {
+impl SearchDocument {
     fn new(hit: Hit, names: Vec<Name>, text: Vec<String>, systems: Vec<&'static str>) -> Self {
         let mut title = names.concat();
         title.sort();
@@ -130,13 +130,17 @@ impl Document {
             || spellings.any(|(_, needed)| needed.iter().all(|word| given.contains(word)))
     }
 
-    fn of_entry(entry: Entry, analyzer: &Analyzer, systems: &SystemNames) -> Self {
+    fn of_entry(entry: SearchEntry, analyzer: &Analyzer, systems: &SystemNames) -> Self {
         let (title, description) = entry.texts();
         let (names, heading, system): (_, _, Option<&Listed>) = match entry {
-            Entry::Term(term) => (term.names().collect(), "", term.preset.and_then(owner)),
-            Entry::Preset(system, preset) => (vec![title], preset.chapter.title(), Some(system)),
-            Entry::System(system) | Entry::Setting(system, _) => (vec![title], "", Some(system)),
-            Entry::Chapter(_) => (vec![title], "", None),
+            SearchEntry::Term(term) => (term.names().collect(), "", term.preset.and_then(owner)),
+            SearchEntry::Preset(system, preset) => {
+                (vec![title], preset.chapter.title(), Some(system))
+            }
+            SearchEntry::System(system) | SearchEntry::Setting(system, _) => {
+                (vec![title], "", Some(system))
+            }
+            SearchEntry::Chapter(_) => (vec![title], "", None),
         };
         let names = analyzer.in_both(names);
         let text = analyzer.in_both([description]).concat();
@@ -145,8 +149,8 @@ impl Document {
             |system| vec![system.name],
         );
         let mut document = Self::new(Hit::Related(entry), names, text, systems);
-        if let Entry::Term(term) = entry {
-            document.wording = wording(&words::of(t(description)));
+        if let SearchEntry::Term(term) = entry {
+            document.wording = wording(&words::normalized_words(t(description)));
             let both = |name| [(name, analyzer.english), (t(name), analyzer.own)];
             for (name, stemmer) in term.names().flat_map(both) {
                 let stems = analyzer.stems(name, stemmer);
@@ -182,7 +186,7 @@ impl Document {
         analyzer: &Analyzer,
         systems: &SystemNames,
     ) -> Self {
-        let names = analyzer.in_both([question.asks]);
+        let names = analyzer.in_both([question.text]);
         let keywords = analyzer.in_both([question.keywords]).concat();
         let systems = systems.mentioned_in(&[names.concat(), keywords.clone()].concat());
         Self {
@@ -205,20 +209,20 @@ fn owner(preset: &'static str) -> Option<&'static Listed> {
 }
 
 /// The terms among these documents, with their names.
-fn glossary(documents: &[Document]) -> Vec<(&'static Term, Vec<Name>)> {
+fn glossary(documents: &[SearchDocument]) -> Vec<(&'static Term, Vec<Name>)> {
     let terms = documents.iter().filter_map(|document| match document.hit {
-        Hit::Related(Entry::Term(term)) => Some((term, document.names.clone())),
+        Hit::Related(SearchEntry::Term(term)) => Some((term, document.names.clone())),
         _ => None,
     });
     terms.collect()
 }
 
 /// Gives each preset the names of the terms, the system and the topic that it shows most simply.
-fn name_presets(documents: &mut [Document], analyzer: &Analyzer, systems: &SystemNames) {
+fn name_presets(documents: &mut [SearchDocument], analyzer: &Analyzer, systems: &SystemNames) {
     let glossary = glossary(documents);
-    let figures = Vec::from_iter(primer::sections().filter_map(Section::preset));
+    let figures = Vec::from_iter(primer::sections().filter_map(PrimerSection::preset));
     for document in documents {
-        let Hit::Related(Entry::Preset(system, preset)) = document.hit else {
+        let Hit::Related(SearchEntry::Preset(system, preset)) = document.hit else {
             continue;
         };
         let shown = glossary
@@ -229,7 +233,8 @@ fn name_presets(documents: &mut [Document], analyzer: &Analyzer, systems: &Syste
         if is_first {
             document.names.extend(systems.of(system).cloned());
         }
-        let is_demo = demo::all(system.name)
+        let is_demo = registry::system(system.name)
+            .demos()
             .iter()
             .any(|demo| demo.name == preset.name);
         document.is_simplest = is_first || is_demo || figures.contains(&preset.name);
@@ -247,11 +252,15 @@ fn name_presets(documents: &mut [Document], analyzer: &Analyzer, systems: &Syste
 
 /// The primer and its sections. The page has translations of their headings only, so a section also
 /// takes the names that the glossary has for its terms.
-fn of_primer(entries: &[Document], analyzer: &Analyzer, systems: &SystemNames) -> Vec<Document> {
+fn of_primer(
+    entries: &[SearchDocument],
+    analyzer: &Analyzer,
+    systems: &SystemNames,
+) -> Vec<SearchDocument> {
     let glossary = glossary(entries);
     let opening = primer::opening();
     let names = analyzer.in_both([opening.heading, text!("Primer"), text!("Introduction")]);
-    let mut all = vec![Document::new(
+    let mut all = vec![SearchDocument::new(
         Hit::Primer(opening),
         names,
         Vec::new(),
@@ -277,8 +286,8 @@ fn of_primer(entries: &[Document], analyzer: &Analyzer, systems: &SystemNames) -
         let text = analyzer.stems(&prose, analyzer.english);
         let mut about = systems.mentioned_in(&names.concat());
         about.extend(section.preset().and_then(owner).map(|system| system.name));
-        let mut document = Document::new(Hit::Primer(section), names, text, about);
-        document.wording = wording(&words::of(&prose));
+        let mut document = SearchDocument::new(Hit::Primer(section), names, text, about);
+        document.wording = wording(&words::normalized_words(&prose));
         document.borrow_names(synonyms);
         all.push(document);
     }
@@ -291,23 +300,23 @@ pub(super) fn all(
     analyzer: &Analyzer,
     systems: &SystemNames,
     course: Option<&Curriculum>,
-) -> Vec<Document> {
+) -> Vec<SearchDocument> {
     let mut all =
-        Vec::from_iter(entries().map(|entry| Document::of_entry(entry, analyzer, systems)));
+        Vec::from_iter(entries().map(|entry| SearchDocument::of_entry(entry, analyzer, systems)));
     all.extend(
         QUESTIONS
             .iter()
-            .map(|question| Document::of_question(question, analyzer, systems)),
+            .map(|question| SearchDocument::of_question(question, analyzer, systems)),
     );
     name_presets(&mut all, analyzer, systems);
     all.extend(of_primer(&all, analyzer, systems));
-    all.extend(Companion::ALL.map(|companion| Document::of_companion(companion, analyzer)));
+    all.extend(Companion::ALL.map(|companion| SearchDocument::of_companion(companion, analyzer)));
     for (chapter, entry) in course
         .iter()
         .flat_map(|course| course.lessons.iter().enumerate())
     {
         let around = analyzer.stems(&entry.lesson.title, analyzer.own);
-        let is_own = |document: &&mut Document| matches!(document.hit, Hit::Related(Entry::Chapter(index)) if chapters::LISTED[index].name == entry.lesson.id);
+        let is_own = |document: &&mut SearchDocument| matches!(document.hit, Hit::Related(SearchEntry::Chapter(index)) if chapters::LISTED[index].name == entry.lesson.id);
         if let Some(own) = all.iter_mut().find(is_own) {
             let topics = Vec::from_iter(
                 entry
@@ -324,10 +333,10 @@ pub(super) fn all(
         for (index, step) in entry.lesson.steps.iter().enumerate() {
             if QUESTIONS
                 .iter()
-                .all(|question| t(question.asks) != step.title)
+                .all(|question| t(question.text) != step.title)
             {
                 let names = vec![analyzer.stems(&step.title, analyzer.own)];
-                all.push(Document::new(
+                all.push(SearchDocument::new(
                     Hit::Step(chapter, index),
                     names,
                     around.clone(),

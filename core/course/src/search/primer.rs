@@ -2,13 +2,13 @@
 
 mod block;
 
-pub use block::Block;
+pub use block::PrimerLine;
 
 const SOURCE: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), env!("PRIMER_PATH")));
 
 /// A section of the primer, or its opening. Its texts are English.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Section {
+pub struct PrimerSection {
     /// Its heading. That of the opening is the primer's title.
     pub heading: &'static str,
     /// The identifier of its heading in the page; empty for the opening.
@@ -17,24 +17,24 @@ pub struct Section {
     start: usize,
 }
 
-impl Section {
+impl PrimerSection {
     /// What stands below its heading.
-    pub fn blocks(self) -> impl Iterator<Item = Block<'static>> {
+    pub fn blocks(self) -> impl Iterator<Item = PrimerLine<'static>> {
         let below = blocks().skip(self.start);
-        below.take_while(|block| !matches!(block, Block::Part(_) | Block::Idea { .. }))
+        below.take_while(|block| !matches!(block, PrimerLine::Part(_) | PrimerLine::Idea { .. }))
     }
 
     /// The links of its figures.
     pub fn figures(self) -> impl Iterator<Item = &'static str> {
         self.blocks().filter_map(|block| match block {
-            Block::Figure { link } => Some(link),
+            PrimerLine::Figure { link } => Some(link),
             _ => None,
         })
     }
 
     fn paragraphs(self) -> impl Iterator<Item = &'static str> {
         self.blocks().filter_map(|block| match block {
-            Block::Paragraph(text) => Some(text),
+            PrimerLine::Paragraph(text) => Some(text),
             _ => None,
         })
     }
@@ -49,7 +49,7 @@ impl Section {
     /// Its short title in the primer's contents.
     pub(super) fn label(self) -> Option<&'static str> {
         opening().blocks().find_map(|block| match block {
-            Block::ListedIdea { name, anchor } if anchor == self.anchor => Some(name),
+            PrimerLine::ListedIdea { name, anchor } if anchor == self.anchor => Some(name),
             _ => None,
         })
     }
@@ -75,16 +75,16 @@ fn without_addresses(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The blocks of the whole primer. A line with a mistake fails the build of the primer's page.
-fn blocks() -> impl Iterator<Item = Block<'static>> {
+fn blocks() -> impl Iterator<Item = PrimerLine<'static>> {
     block::read(SOURCE).filter_map(|(_, block)| block.ok())
 }
 
 /// The opening, which stands for the whole primer.
 #[must_use]
-pub fn opening() -> Section {
-    Section {
+pub fn opening() -> PrimerSection {
+    PrimerSection {
         heading: match blocks().next() {
-            Some(Block::Title(title)) => title,
+            Some(PrimerLine::Title(title)) => title,
             _ => "",
         },
         anchor: "",
@@ -93,11 +93,11 @@ pub fn opening() -> Section {
 }
 
 /// The sections, in order.
-pub fn sections() -> impl Iterator<Item = Section> {
+pub fn sections() -> impl Iterator<Item = PrimerSection> {
     (1..)
         .zip(blocks())
         .filter_map(|(start, block)| match block {
-            Block::Idea { heading, anchor } => Some(Section {
+            PrimerLine::Idea { heading, anchor } => Some(PrimerSection {
                 heading,
                 anchor,
                 start,

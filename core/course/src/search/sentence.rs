@@ -3,11 +3,11 @@
 
 use super::bm25::{Index, Word};
 use super::companions::Companion;
-use super::documents::{self, Document, Name, SystemNames};
-use super::primer::Section;
+use super::documents::{self, Name, SearchDocument, SystemNames};
+use super::primer::PrimerSection;
 use super::stems::Analyzer;
 use super::words::{self, normal};
-use super::{Entry, Indexed, MAX_QUERY, Match, Phrase, entries};
+use super::{Indexed, MAX_QUERY, Match, Phrase, SearchEntry, entries};
 use crate::curriculum::Curriculum;
 use crate::glossary::questions::Question;
 use crate::glossary::{Term, terms};
@@ -68,15 +68,15 @@ mod factor {
 #[non_exhaustive]
 pub enum Hit {
     /// An entry that matches the whole query.
-    Entry(Entry, Match),
+    Entry(SearchEntry, Match),
     /// An entry that matches only some of its words.
-    Related(Entry),
+    Related(SearchEntry),
     /// A common question.
     Question(&'static Question),
     /// A step of the course, by the indices of its chapter and of itself.
     Step(usize, usize),
     /// A section of the primer, or its opening.
-    Primer(Section),
+    Primer(PrimerSection),
     /// The manual or the gallery of figures.
     Companion(Companion),
 }
@@ -85,7 +85,9 @@ impl Hit {
     /// Whether it shows one answer, and does not only define a word or lead to a whole subject.
     const fn shows(self) -> bool {
         match self {
-            Self::Entry(entry, _) | Self::Related(entry) => matches!(entry, Entry::Preset(..)),
+            Self::Entry(entry, _) | Self::Related(entry) => {
+                matches!(entry, SearchEntry::Preset(..))
+            }
             Self::Question(_) | Self::Step(..) | Self::Primer(_) => true,
             Self::Companion(_) => false,
         }
@@ -127,11 +129,11 @@ pub fn find_in(
 struct Catalogue {
     analyzer: Analyzer,
     systems: SystemNames,
-    documents: Vec<Document>,
+    documents: Vec<SearchDocument>,
     index: Index,
 }
 
-struct Query {
+struct SearchQuery {
     /// For each word, its stems in English and in the page's language.
     stems: Vec<[String; 2]>,
     /// Its distinct words that some document has.
@@ -143,7 +145,7 @@ struct Query {
     wording: Option<String>,
 }
 
-impl Query {
+impl SearchQuery {
     fn contains(&self, name: &Name) -> bool {
         !name.is_empty() && self.position(name).is_some()
     }
@@ -158,7 +160,12 @@ impl Query {
     }
 
     /// The score of a document, and the share of the query that it has.
-    fn score(&self, index: usize, document: &Document, on_screen: Option<&str>) -> (f32, f32) {
+    fn score(
+        &self,
+        index: usize,
+        document: &SearchDocument,
+        on_screen: Option<&str>,
+    ) -> (f32, f32) {
         let sum = |of: &dyn Fn(f32) -> f32| {
             self.words
                 .iter()
@@ -179,13 +186,13 @@ impl Query {
             _ => 1.0,
         };
         let kind = match document.hit {
-            Hit::Related(Entry::Term(_)) if is_name => factor::DEFINES,
+            Hit::Related(SearchEntry::Term(_)) if is_name => factor::DEFINES,
             Hit::Primer(_) if is_name => factor::INTRODUCES,
-            Hit::Related(Entry::Term(_))
+            Hit::Related(SearchEntry::Term(_))
             | Hit::Question(_)
             | Hit::Primer(_)
             | Hit::Companion(_) => factor::EXPLAINS,
-            Hit::Related(Entry::Setting(..)) => factor::SETTING,
+            Hit::Related(SearchEntry::Setting(..)) => factor::SETTING,
             _ if document.is_simplest && is_name => factor::TOPIC,
             _ if document.is_simplest => factor::INTRODUCES,
             _ => 1.0,
@@ -201,7 +208,7 @@ impl Query {
     }
 
     /// The factor for the systems that a document is about.
-    fn system_factor(&self, document: &Document, on_screen: Option<&str>) -> f32 {
+    fn system_factor(&self, document: &SearchDocument, on_screen: Option<&str>) -> f32 {
         let is_about = |system: &str| document.systems.contains(&system);
         if self.systems.iter().copied().any(is_about) {
             factor::SYSTEM
@@ -218,7 +225,9 @@ impl Catalogue {
         let analyzer = Analyzer::new(language);
         let systems = SystemNames::new(&analyzer);
         let documents = documents::all(&analyzer, &systems, course);
-        let index = Index::new(&Vec::from_iter(documents.iter().map(Document::fields)));
+        let index = Index::new(&Vec::from_iter(
+            documents.iter().map(SearchDocument::fields),
+        ));
         Self {
             analyzer,
             systems,
@@ -254,7 +263,7 @@ impl Catalogue {
 
     /// The part of a query that a text may quote: "wait for all" of "why not wait for all".
     fn wording(&self, text: &str) -> Option<String> {
-        let all = words::of(text);
+        let all = words::normalized_words(text);
         let start = all
             .iter()
             .position(|word| !self.analyzer.is_stop_word(word))?;
@@ -262,10 +271,10 @@ impl Catalogue {
         (quoted.len() > 1).then(|| documents::wording(quoted))
     }
 
-    fn parse(&self, text: &str) -> Query {
+    fn parse(&self, text: &str) -> SearchQuery {
         let analyzer = &self.analyzer;
         let stems = |word: &str| [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(word));
-        let mut query = Query {
+        let mut query = SearchQuery {
             stems: Vec::new(),
             words: Vec::new(),
             stop_words: analyzer.stop_words_in(text),
@@ -347,8 +356,8 @@ impl Catalogue {
         }));
         // Different names can share their stems, and Enter must open the one that was typed.
         if let Some(exact) = hits.iter().position(|(_, hit)| match hit {
-            Hit::Question(question) => Phrase::new(t(question.asks)).joined == phrase.joined,
-            _ => matches!(hit, Hit::Entry(Entry::Term(_), Match::Exact)),
+            Hit::Question(question) => Phrase::new(t(question.text)).joined == phrase.joined,
+            _ => matches!(hit, Hit::Entry(SearchEntry::Term(_), Match::Exact)),
         }) {
             hits[..=exact].rotate_right(1);
         }
@@ -378,7 +387,8 @@ fn bring_complete_match_into_sight(found: &mut [((f32, f32), Hit)]) {
 
 /// Lets the primer's section about the best result follow it closely, if that is a term.
 fn bring_section_into_sight(hits: &mut [Hit]) {
-    let Some(&(Hit::Entry(Entry::Term(term), _) | Hit::Related(Entry::Term(term)))) = hits.first()
+    let Some(&(Hit::Entry(SearchEntry::Term(term), _) | Hit::Related(SearchEntry::Term(term)))) =
+        hits.first()
     else {
         return;
     };
@@ -396,7 +406,7 @@ pub fn has_answer(hits: &[Hit]) -> bool {
 }
 
 /// Says how closely an entry matches, which the page tells if the first result is a weak one.
-fn graded(entry: Entry, phrase: &Phrase, has_whole_sentence: bool) -> Hit {
+fn graded(entry: SearchEntry, phrase: &Phrase, has_whole_sentence: bool) -> Hit {
     match Indexed::new(entry).rate(phrase) {
         Some((grade, _)) if grade >= Match::Partial || !has_whole_sentence => {
             Hit::Entry(entry, grade)

@@ -62,8 +62,9 @@ impl Analyzer {
             "es" => Algorithm::Spanish,
             _ => Algorithm::English,
         };
-        let mut stop_words =
-            words::of(&[STOP_WORDS, QUESTION_WORDS, t(STOP_WORDS), t(QUESTION_WORDS)].join(" "));
+        let mut stop_words = words::normalized_words(
+            &[STOP_WORDS, QUESTION_WORDS, t(STOP_WORDS), t(QUESTION_WORDS)].join(" "),
+        );
         stop_words.sort();
         let mut analyzer = Self {
             english: Stemmer(Algorithm::English),
@@ -117,7 +118,7 @@ impl Analyzer {
 
     /// The stop words that a text has.
     pub(super) fn stop_words_in(&self, text: &str) -> Vec<String> {
-        let mut all = words::of(text);
+        let mut all = words::normalized_words(text);
         all.retain(|word| self.is_stop_word(word));
         all
     }

@@ -7,14 +7,14 @@ use quorumscope_systems::presets;
 use std::sync::LazyLock;
 
 /// Like [`find`] in English, with one index for all queries.
-fn find_english(query: &str) -> Vec<(Entry, Match)> {
+fn find_english(query: &str) -> Vec<(SearchEntry, Match)> {
     static INDEX: LazyLock<Vec<Indexed>> = LazyLock::new(|| entries().map(Indexed::new).collect());
     find_in(INDEX.iter(), query)
 }
 
 fn best_term(query: &str) -> &'static Term {
     match find_english(query).first() {
-        Some((Entry::Term(term), _)) => term,
+        Some((SearchEntry::Term(term), _)) => term,
         other => panic!("{query}: {:?}", other.map(|(entry, _)| entry.texts())),
     }
 }
@@ -78,7 +78,7 @@ fn what_is_not_simulated_is_found_without_a_run_and_nonsense_is_not_found() {
 
 #[test]
 fn systems_presets_chapters_and_settings_are_found_by_their_titles() {
-    let finds = |title: &str, is: fn(&Entry) -> bool| {
+    let finds = |title: &str, is: fn(&SearchEntry) -> bool| {
         let found = find_english(title);
         let mut exact = found.iter().filter(|(_, grade)| *grade == Match::Exact);
         assert!(
@@ -87,14 +87,18 @@ fn systems_presets_chapters_and_settings_are_found_by_their_titles() {
         );
     };
     for system in systems::ALL {
-        finds(system.spec.title, |entry| matches!(entry, Entry::System(_)));
+        finds(system.spec.title, |entry| {
+            matches!(entry, SearchEntry::System(_))
+        });
         finds(system.presets[0].title, |entry| {
-            matches!(entry, Entry::Preset(..))
+            matches!(entry, SearchEntry::Preset(..))
         });
     }
-    finds("Challenges", |entry| matches!(entry, Entry::Chapter(_)));
+    finds("Challenges", |entry| {
+        matches!(entry, SearchEntry::Chapter(_))
+    });
     finds("Replication factor", |entry| {
-        matches!(entry, Entry::Setting(..))
+        matches!(entry, SearchEntry::Setting(..))
     });
 }
 
@@ -106,6 +110,6 @@ fn a_term_is_found_in_the_spoken_language_and_in_english() {
         catalogue(&[("Vector clock", "Vektoruhr")]).unwrap()
     ));
     for query in ["Vektoruhr", "vektoruhren", "vector clock"] {
-        assert!(matches!(find(query)[0].0, Entry::Term(term) if term.name == "Vector clock"));
+        assert!(matches!(find(query)[0].0, SearchEntry::Term(term) if term.name == "Vector clock"));
     }
 }

@@ -17,7 +17,7 @@ pub(crate) fn placed(text: &str) -> Vec<(Range<usize>, String)> {
 }
 
 /// The normalized words of a text.
-pub(crate) fn of(text: &str) -> Vec<String> {
+pub(crate) fn normalized_words(text: &str) -> Vec<String> {
     placed(text).into_iter().map(|(_, word)| word).collect()
 }
 
@@ -57,9 +57,15 @@ mod tests {
 
     #[test]
     fn case_accents_plurals_and_punctuation_do_not_count() {
-        assert_eq!(of("Retries, CRASHES; réplicas"), of("retry crash replica"));
-        assert_eq!(of("2f+1 synchronisation"), of("2f + 1 synchronization"));
-        assert_eq!(of("loss OS"), ["loss", "os"]);
+        assert_eq!(
+            normalized_words("Retries, CRASHES; réplicas"),
+            normalized_words("retry crash replica")
+        );
+        assert_eq!(
+            normalized_words("2f+1 synchronisation"),
+            normalized_words("2f + 1 synchronization")
+        );
+        assert_eq!(normalized_words("loss OS"), ["loss", "os"]);
         assert_eq!(placed("¿Qué es?")[0], (2..6, "que".into()));
     }
 }

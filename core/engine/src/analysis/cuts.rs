@@ -57,7 +57,7 @@ impl Cuts {
             if let EventKind::Delivered(transit) = &event.kind
                 && transit.kind == wanted.kind
             {
-                let crosses = |cut: &Cut| cut.crossing((transit.from, event.cause), event);
+                let crosses = |cut: &Cut| cut.crossing(transit.from, event.cause, event);
                 // If `events` starts mid-run, a recipient without a cut point may have recorded
                 // earlier.
                 let is_known =
@@ -100,7 +100,7 @@ impl Cut {
         all.filter_map(|(node, point)| Some((node, point.as_ref()?.1)))
     }
 
-    fn crossing(&self, (from, sent): (NodeId, EventId), received: &Event) -> Option<Crossing> {
+    fn crossing(&self, from: NodeId, sent: EventId, received: &Event) -> Option<Crossing> {
         let (sender, _) = self.points[from.index()]?;
         let recipient = self.points[received.node.index()];
         let is_received_before = recipient.is_none_or(|(point, _)| received.id < point);

@@ -14,7 +14,7 @@ pub type Electorate = (Vec<NodeId>, usize);
 
 /// The voters of a run, and whether each of them answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Roll {
+pub struct VoterRoll {
     /// The voters, in ascending order.
     pub members: Vec<(NodeId, Presence)>,
     /// The size of a quorum.
@@ -34,7 +34,7 @@ pub enum Presence {
     Unreachable,
 }
 
-impl Roll {
+impl VoterRoll {
     /// How many voters have this presence.
     #[must_use]
     pub fn count(&self, presence: Presence) -> usize {
@@ -76,7 +76,7 @@ const MAX_COLLECTORS: usize = 16;
 
 /// The voters as the node that collects their votes sees them. No Byzantine one counts.
 #[must_use]
-pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> Roll {
+pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> VoterRoll {
     let network = Connectivity::of(world);
     let garbled = garbled_senders(world);
     let is_understood = |node: NodeId| {
@@ -88,7 +88,7 @@ pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> Roll {
         status if !status.honest => Presence::Traitor,
         _ => Presence::Correct,
     };
-    Roll {
+    VoterRoll {
         members: group
             .0
             .iter()
@@ -119,7 +119,7 @@ fn rolls(
     world: &dyn World,
     mut untried: Vec<NodeId>,
     group: &Electorate,
-) -> impl Iterator<Item = Roll> {
+) -> impl Iterator<Item = VoterRoll> {
     let network = Connectivity::of(world);
     let mut unreached = untried.clone();
     unreached.retain(|it| untried.len() > MAX_COLLECTORS && network.connected(*it, *it));
@@ -138,8 +138,8 @@ pub fn best_roll(
     groups: Vec<Electorate>,
     asker: Option<NodeId>,
     asker_collects: bool,
-) -> Option<Roll> {
-    best_roll_by(world, groups, asker, asker_collects, &Roll::answering)
+) -> Option<VoterRoll> {
+    best_roll_by(world, groups, asker, asker_collects, &VoterRoll::answering)
 }
 
 /// [`best_roll`], by another count of a roll's voters, such as [`Roll::votes`].
@@ -149,8 +149,8 @@ pub fn best_roll_by(
     groups: Vec<Electorate>,
     asker: Option<NodeId>,
     asker_collects: bool,
-    count: &dyn Fn(&Roll) -> usize,
-) -> Option<Roll> {
+    count: &dyn Fn(&VoterRoll) -> usize,
+) -> Option<VoterRoll> {
     let network = Connectivity::of(world);
     let best = |group: Electorate| {
         let mut collectors = group.0.clone();
@@ -232,7 +232,7 @@ pub fn shortage(
             .into_iter()
             .find(|it| !is_lone_client(world, *it))
     });
-    let roll = best_roll(world, groups, asker, collector.is_some()).filter(Roll::is_short)?;
+    let roll = best_roll(world, groups, asker, collector.is_some()).filter(VoterRoll::is_short)?;
     let count = roll.answering();
     let n = roll.members.len();
     let needed = roll.needed;

@@ -65,10 +65,12 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         for (index, result) in screen.results.iter().enumerate() {
             let at = result.when.at();
             let message = t!("no choice leads to this result");
-            match reached.contains(&index) {
-                true => {}
-                false if index == 0 && screen.is_required => self.fail(at.refuse(message)),
-                false => self.warn(at, message),
+            if !reached.contains(&index) {
+                if index == 0 && screen.is_required {
+                    self.fail(at.refuse(message));
+                } else {
+                    self.warn(at, message);
+                }
             }
         }
         Ok(())

@@ -1,6 +1,6 @@
 //! Finds headings and blocks that show students more or less than their author meant.
 
-use super::{Kind, STEP_LEVEL, Section, Step, kind_of};
+use super::{BlockKind, STEP_LEVEL, Section, Step, kind_of};
 use crate::lesson::keywords::{EXPLANATIONS, PRIVATE, QUESTIONS};
 use crate::lesson::markdown::{Block, Heading};
 use quorumscope_engine::t;
@@ -12,14 +12,14 @@ const RUN_FIELDS: [&str; 7] = [
 ];
 
 /// A warning about a block that is valid Markdown, but was probably meant as something else.
-pub(super) fn likely_slip((at, block): &(Position, Block)) -> Option<SourceError> {
+pub(super) fn likely_slip(at: Position, block: &Block) -> Option<SourceError> {
     let warning = match block {
         Block::Heading(heading) if heading.level == STEP_LEVEL && heading.is("", &EXPLANATIONS) => {
             t!("this heading begins a new step: an explanation begins with three number signs")
         }
         Block::Fenced(info, text) if kind_of(info).is_some() => {
             let warnings = match kind_of(info) {
-                Some(Kind::Run(_)) if is_whole_scenario(text) => source::warnings(text),
+                Some(BlockKind::Run(_)) if is_whole_scenario(text) => source::warnings(text),
                 _ => source::yaml_warnings(text),
             };
             let warning = warnings.into_iter().next()?;
@@ -48,7 +48,7 @@ pub(super) fn hidden_question(blocks: &[(Position, Block)]) -> Option<SourceErro
         _ => None,
     })?;
     let task_follows = blocks.any(|(_, block)| match block {
-        Block::Fenced(info, _) => matches!(kind_of(info), Some(Kind::Task)),
+        Block::Fenced(info, _) => matches!(kind_of(info), Some(BlockKind::Task)),
         block => matches!(block, Block::Options(_)),
     });
     let hides = task_follows && !heading.is("", &EXPLANATIONS) || heading.is("", &QUESTIONS);

@@ -1,7 +1,7 @@
 //! Reads the fields of a task block that belong to the plain layout.
 
 use super::task::{items, query, text};
-use crate::lesson::screen::{self, Choices, Detail, Ending, MAX_CHOICES, Row, Screen};
+use crate::lesson::screen::{self, ButtonRow, Choices, Detail, Ending, MAX_CHOICES, Screen};
 use crate::lesson::{Step, Task};
 use quorumscope_engine::t;
 use quorumscope_export::source::{Fragment, SourceError};
@@ -86,7 +86,7 @@ fn choices(field: Option<Fragment>, prompt: &str) -> Result<Choices, SourceError
     rows.collect::<Result<_, _>>().map(Choices::Listed)
 }
 
-fn row(prompt: String, listed: Vec<Fragment>) -> Result<Row, SourceError> {
+fn row(prompt: String, listed: Vec<Fragment>) -> Result<ButtonRow, SourceError> {
     let choice = |item: Fragment| {
         let mut changes = item.object()?;
         let label = text(changes.take("label"))?;
@@ -97,7 +97,7 @@ fn row(prompt: String, listed: Vec<Fragment>) -> Result<Row, SourceError> {
         }
     };
     let entries = listed.into_iter().map(choice).collect::<Result<_, _>>()?;
-    Ok(Row { prompt, entries })
+    Ok(ButtonRow { prompt, entries })
 }
 
 /// A result's words for each of two shown runs, and whether `failed` names that run.

@@ -1,6 +1,6 @@
 //! Reads a step's task block: its type of task, its claims, and what it shows.
 
-use super::{Parts, screen};
+use super::{StepBlocks, screen};
 use crate::glossary;
 use crate::lesson::exhibit::ExhibitQuery;
 use crate::lesson::goal::{Allowed, Test};
@@ -75,7 +75,7 @@ pub(super) fn step(
     name: String,
     heading: &Heading,
     at: Position,
-    parts: Parts,
+    parts: StepBlocks,
 ) -> Result<Step, SourceError> {
     let mut fields = parts
         .task
@@ -172,12 +172,12 @@ fn check_seeds(step: &Step) -> Result<(), SourceError> {
     let has_cases = step
         .accusation()
         .is_some_and(|accusation| accusation.case_count() > 1);
-    let refusal = match step.varies {
-        true if step.is_lab() => t!("a lab tests every program with the same seeds"),
-        false if has_cases => {
-            t!("\"cases\" are dealt to students by their seeds: add \"seeds: personal\"")
-        }
-        _ => return Ok(()),
+    let refusal = if step.varies && step.is_lab() {
+        t!("a lab tests every program with the same seeds")
+    } else if !step.varies && has_cases {
+        t!("\"cases\" are dealt to students by their seeds: add \"seeds: personal\"")
+    } else {
+        return Ok(());
     };
     Err(step.at.refuse(refusal))
 }

@@ -9,13 +9,13 @@ use std::collections::BTreeSet;
 
 /// The submissions of a class that count. Each has only the marks of the lessons that it is best in.
 #[derive(Default)]
-pub(super) struct Codes {
+pub(super) struct BestSubmissions {
     pub(super) codes: Vec<Student>,
     /// For each code, the index of its student in the gradebook. The indices never decrease.
     pub(super) owners: Vec<usize>,
 }
 
-impl Codes {
+impl BestSubmissions {
     /// `class` has all marked submissions of each student.
     pub(super) fn select(class: Vec<Vec<Student>>, chapters: &[Chapter]) -> Self {
         let mut best = Self::default();

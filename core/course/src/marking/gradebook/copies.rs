@@ -156,7 +156,10 @@ fn program(run: &Scenario) -> Vec<Vec<String>> {
     let files = code.iter().flat_map(Code::files);
     let split = |(_, text): &(String, String)| -> Vec<String> {
         let text = text.replace("\r\n", "\n");
-        tokens::of(&text).into_iter().map(Into::into).collect()
+        tokens::tokenize(&text)
+            .into_iter()
+            .map(Into::into)
+            .collect()
     };
     let mut files: Vec<_> = files.map(split).filter(|it| !it.is_empty()).collect();
     files.sort();

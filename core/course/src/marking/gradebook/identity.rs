@@ -19,7 +19,7 @@ pub(super) fn of_bare_code(submission: &Submission) -> Option<Learner> {
 }
 
 /// One submission, with the identity in its code.
-struct Row<'a> {
+struct SubmissionRow<'a> {
     /// The index of its student in the class.
     index: usize,
     student: &'a Student,
@@ -30,7 +30,7 @@ struct Row<'a> {
     listed: Vec<(&'a str, String)>,
 }
 
-impl<'a> Row<'a> {
+impl<'a> SubmissionRow<'a> {
     fn new(index: usize, student: &'a Student) -> Self {
         let typed = student.progress().map(|code| Learner::of(&code.who));
         let typed = typed.unwrap_or_default();
@@ -89,15 +89,15 @@ impl<'a> Row<'a> {
 #[derive(Default)]
 struct Class<'a> {
     /// The rows that list an id, each with the heading of its column.
-    listing: BTreeMap<&'a str, Vec<(&'a Row<'a>, &'a str)>>,
+    listing: BTreeMap<&'a str, Vec<(&'a SubmissionRow<'a>, &'a str)>>,
     /// The rows whose own codes have an id beside their listed name.
-    bearing: BTreeMap<&'a str, Vec<&'a Row<'a>>>,
+    bearing: BTreeMap<&'a str, Vec<&'a SubmissionRow<'a>>>,
     /// For each column: how many codes have the id in it, and how many have any id.
     agreement: BTreeMap<&'a str, (usize, usize)>,
 }
 
 impl<'a> Class<'a> {
-    fn new(rows: &'a [Row<'a>]) -> Self {
+    fn new(rows: &'a [SubmissionRow<'a>]) -> Self {
         let mut class = Self::default();
         for row in rows {
             for (kind, id) in &row.listed {
@@ -125,7 +125,7 @@ impl<'a> Class<'a> {
     /// proves nothing. It counts if the other student's own code has it too, if the code also has
     /// that student's name, or if most codes agree with their rows in this kind of id. Where the
     /// LMS does not list the id, the other student's own code must have both the id and the name.
-    fn owner(&self, row: &Row<'_>) -> Option<&'a Row<'a>> {
+    fn owner(&self, row: &SubmissionRow<'_>) -> Option<&'a SubmissionRow<'a>> {
         let listing = self.listing.get(&*row.id).into_iter().flatten();
         let listing = listing.filter(|(owner, kind)| {
             owner.id == row.id || row.has_name_of(owner) || self.is_id_column(kind)
@@ -138,7 +138,7 @@ impl<'a> Class<'a> {
     }
 
     /// The flag for a code whose id is not that of its row, and whether the code is another's.
-    fn judge(&self, row: &Row<'_>) -> Option<(Flag, bool)> {
+    fn judge(&self, row: &SubmissionRow<'_>) -> Option<(Flag, bool)> {
         if row.id.is_empty() || row.has_own_id() {
             return None;
         }
@@ -160,8 +160,9 @@ impl<'a> Class<'a> {
 /// that is another listed student's. `students` has all submissions of each student.
 pub(super) fn review(students: &mut [Vec<Student>], marker: &mut Marker) {
     let rows = students.iter().enumerate();
-    let rows = rows.flat_map(|(index, all)| all.iter().map(move |it| Row::new(index, it)));
-    let rows: Vec<Row<'_>> = rows.collect();
+    let rows =
+        rows.flat_map(|(index, all)| all.iter().map(move |it| SubmissionRow::new(index, it)));
+    let rows: Vec<SubmissionRow<'_>> = rows.collect();
     let class = Class::new(&rows);
     let verdicts: Vec<_> = rows.iter().map(|row| class.judge(row)).collect();
     for (student, verdict) in students.iter_mut().flatten().zip(verdicts) {
@@ -192,7 +193,7 @@ fn withhold(student: &mut Student, marker: &mut Marker) {
 pub(super) fn flag_shared_ids(students: &mut [Student], authors: &[usize]) {
     let mut groups: BTreeMap<String, Vec<(usize, bool)>> = BTreeMap::new();
     for (index, student) in students.iter().enumerate() {
-        let row = Row::new(index, student);
+        let row = SubmissionRow::new(index, student);
         if !row.id.is_empty() {
             let member = (index, row.has_own_id());
             let group = groups.entry(row.id).or_default();

@@ -23,7 +23,7 @@ const BEFORE_EXPRESSION: &[&str] = &[
 
 /// The tokens of a program. A string, a regular expression and each text part of a template
 /// literal are one token; so is every sign of an operator.
-pub(super) fn of(mut text: &str) -> Vec<&str> {
+pub(super) fn tokenize(mut text: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     // For each open brace: whether it is the `${` of a template literal.
     let mut braces = Vec::new();
@@ -112,7 +112,7 @@ fn template(text: &str) -> (usize, bool) {
 
 #[cfg(test)]
 mod tests {
-    use super::of;
+    use super::tokenize;
 
     #[test]
     fn comments_and_white_space_are_dropped() {
@@ -128,7 +128,7 @@ mod tests {
             ),
             ("'\\\\';a", "'\\\\'; a // '"),
         ] {
-            assert_eq!(of(one), of(other));
+            assert_eq!(tokenize(one), tokenize(other));
         }
     }
 
@@ -144,7 +144,7 @@ mod tests {
             ("x = /[/]\\//; a", "x = /[/]\\//; b"),
             ("let a", "leta"),
         ] {
-            assert_ne!(of(one), of(other));
+            assert_ne!(tokenize(one), tokenize(other));
         }
     }
 
@@ -153,7 +153,7 @@ mod tests {
         let text = "é `ü${'\\é' /é[/]/ /* ü */ }\\` // ü\n}} €";
         for (at, _) in text.char_indices() {
             for part in [&text[..at], &text[at..]] {
-                assert!(of(part).iter().all(|token| !token.is_empty()));
+                assert!(tokenize(part).iter().all(|token| !token.is_empty()));
             }
         }
     }

@@ -3,7 +3,7 @@
 mod values;
 
 use super::{Gradebook, Lms, Student};
-use crate::intake::record::{Record, Worksheet};
+use crate::intake::record::{TableRecord, Worksheet};
 use quorumscope_engine::t;
 use std::collections::{BTreeMap, BTreeSet};
 use values::{Decimal, portable_date};
@@ -27,7 +27,7 @@ impl Gradebook {
     }
 
     /// The first row of any worksheet, whose headings the result gets.
-    pub(super) fn worksheet(&self) -> Option<(&Record, Worksheet)> {
+    pub(super) fn worksheet(&self) -> Option<(&TableRecord, Worksheet)> {
         self.students.iter().flat_map(rows).next()
     }
 
@@ -142,13 +142,13 @@ impl Gradebook {
     }
 }
 
-fn rows(student: &Student) -> impl Iterator<Item = (&Record, Worksheet)> {
+fn rows(student: &Student) -> impl Iterator<Item = (&TableRecord, Worksheet)> {
     let rows = student.worksheet_rows.iter();
     rows.filter_map(|row| Some((&**row, row.layout.worksheet?)))
 }
 
 /// When a row's grade was last changed; empty if it never was.
-fn date(row: &Record, sheet: Worksheet) -> String {
+fn date(row: &TableRecord, sheet: Worksheet) -> String {
     let date = row.cell(sheet.modified);
     portable_date(date).unwrap_or_else(|| date.into())
 }

@@ -1,6 +1,6 @@
 //! Unpacks zip archives in memory, within the limits on the number and size of their files.
 
-use super::{MAX_FILES, MAX_UNPACKED_MB, Reader, Submission, office, paths};
+use super::{FileReader, MAX_FILES, MAX_UNPACKED_MB, Submission, office, paths};
 use quorumscope_engine::t;
 use std::io::{Cursor, Read};
 use zip::ZipArchive;
@@ -9,12 +9,12 @@ use zip::result::ZipError;
 /// An open zip archive. Unpacked bytes and files count against the limits in `reader`.
 pub(super) struct Archive<'a> {
     zip: ZipArchive<Cursor<&'a [u8]>>,
-    pub(super) reader: &'a mut Reader,
+    pub(super) reader: &'a mut FileReader,
 }
 
 /// The submissions in a zip archive or a zip-based office document.
 pub(super) fn read(
-    reader: &mut Reader,
+    reader: &mut FileReader,
     file: &str,
     bytes: &[u8],
 ) -> Result<Vec<Submission>, String> {

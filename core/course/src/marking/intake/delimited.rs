@@ -1,7 +1,7 @@
 //! Splits a text into rows and cells, at the separator that it seems to use.
 
 use super::headings::Header;
-use super::table::Row;
+use super::table::TableRow;
 use super::{person, scan};
 use csv::{ReaderBuilder, StringRecord};
 
@@ -10,20 +10,20 @@ const SEPARATORS: [u8; 4] = *b"\t;,|";
 const SAMPLE: usize = 200;
 
 /// The rows of a text with LF line ends. If it is no table, each line is a row of one cell.
-pub(super) fn rows(text: &str) -> Vec<Row> {
+pub(super) fn rows(text: &str) -> Vec<TableRow> {
     let scored = SEPARATORS.map(|separator| (score(&split(text, separator, SAMPLE)), separator));
     match scored.into_iter().rev().max_by_key(|(score, _)| *score) {
         Some((score, separator)) if score > (0, 0) => split(text, separator, usize::MAX),
         _ => (1..)
             .zip(text.lines())
-            .map(|(number, line)| Row::new(number, [line]))
+            .map(|(number, line)| TableRow::new(number, [line]))
             .collect(),
     }
 }
 
 /// Scores how table-like the rows are: the number of known headings, then of cells with a result
 /// code or student id.
-fn score(rows: &[Row]) -> (usize, usize) {
+fn score(rows: &[TableRow]) -> (usize, usize) {
     let headers = rows.iter().filter_map(|row| Header::of(&row.cells));
     let split = rows.iter().filter(|row| row.cells.len() > 1);
     let cells = split.flat_map(|row| &row.cells);
@@ -33,7 +33,7 @@ fn score(rows: &[Row]) -> (usize, usize) {
 }
 
 /// The first `most` rows. A quotation mark that is never closed affects only its own line.
-fn split(text: &str, separator: u8, most: usize) -> Vec<Row> {
+fn split(text: &str, separator: u8, most: usize) -> Vec<TableRow> {
     let mut builder = ReaderBuilder::new();
     builder.has_headers(false).flexible(true);
     builder.delimiter(separator);
@@ -51,12 +51,12 @@ fn split(text: &str, separator: u8, most: usize) -> Vec<Row> {
         let empty_lines = read.len() - raw.len();
         let is_closed = |cell: &str| raw.contains(&format!("\"{}\"", cell.replace('"', "\"\"")));
         if record.iter().all(|it| !it.contains('\n') || is_closed(it)) {
-            rows.push(Row::new(line + empty_lines, &record));
+            rows.push(TableRow::new(line + empty_lines, &record));
         } else {
             raw = raw.split_inclusive('\n').next().unwrap_or(raw);
             let cells = raw.trim_end().split(char::from(separator));
             let cells = cells.map(|cell| cell.trim_matches('"'));
-            rows.push(Row::new(line + empty_lines, cells));
+            rows.push(TableRow::new(line + empty_lines, cells));
             origin = end + empty_lines + raw.len();
             reader = builder.from_reader(&text.as_bytes()[origin..]);
         }

@@ -3,10 +3,10 @@
 use super::id_column::Decision;
 use super::person::Person;
 use super::record::Worksheet;
-use super::table::Row;
+use super::table::TableRow;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Kind {
+enum ColumnKind {
     /// The institution's number. Identifiers are listed in the order in which they are preferred.
     StudentNumber,
     Login,
@@ -19,9 +19,9 @@ enum Kind {
 }
 
 /// The headings of each kind in English, German, Spanish and French, as [`folded`] writes them.
-const HEADINGS: [(Kind, &str); 7] = [
+const HEADINGS: [(ColumnKind, &str); 7] = [
     (
-        Kind::StudentNumber,
+        ColumnKind::StudentNumber,
         "idnumber sisid sisuserid studentid studentnumber studentno matriculationnumber \
          matrikelnummer matrikelnr matrikel matrnr matnr idnummer studierendenid numerodeid \
          numeroid matricula numerodematricula iddeestudiante iddelestudiante iddealumno \
@@ -29,30 +29,30 @@ const HEADINGS: [(Kind, &str); 7] = [
          numerodetudiant numeroetudiant netudiant matricule",
     ),
     (
-        Kind::Login,
+        ColumnKind::Login,
         "username login loginid sisloginid netid benutzername anmeldename kennung \
          nombredeusuario usuario nomdutilisateur",
     ),
     (
-        Kind::Id,
+        ColumnKind::Id,
         "id userid identifier benutzerid identificador iddeusuario identifiant",
     ),
     (
-        Kind::Mail,
+        ColumnKind::Mail,
         "email emailaddress mail emailadresse direcciondecorreo correo correoelectronico \
          direcciondecorreoelectronico direccionemail adressedecourriel courriel adressecourriel \
          adresseemail adressemail adressedemessagerie",
     ),
     (
-        Kind::FirstName,
+        ColumnKind::FirstName,
         "firstname givenname forename vorname nombre nombres prenom",
     ),
     (
-        Kind::LastName,
+        ColumnKind::LastName,
         "lastname surname familyname nachname familienname apellido apellidos nomdefamille",
     ),
     (
-        Kind::FullName,
+        ColumnKind::FullName,
         "name fullname student studentname learner participant vollstandigername \
          vollstaendigername teilnehmer teilnehmerin studierender nombrecompleto \
          nombreyapellidos apellidosynombre estudiante alumno nom nomcomplet etudiant",
@@ -65,7 +65,12 @@ const SUMMARIES: &str = "overallaverage groupaverage average mean total totals s
     promediogeneral promediodelgrupo promedio puntosposibles moyenne moyennegenerale \
     moyenneglobale moyennedugroupe pointspossibles";
 
-const IDS: [Kind; 4] = [Kind::StudentNumber, Kind::Login, Kind::Id, Kind::Mail];
+const IDS: [ColumnKind; 4] = [
+    ColumnKind::StudentNumber,
+    ColumnKind::Login,
+    ColumnKind::Id,
+    ColumnKind::Mail,
+];
 
 /// Headings that identify a Microsoft Forms export, whose `ID` column is a row number, not a
 /// student id.
@@ -139,7 +144,7 @@ pub(super) fn is_draft(status: &str) -> bool {
 }
 
 /// The identifying columns of a table: the index, kind and heading of each.
-pub(super) struct Header(Vec<(usize, Kind, String)>);
+pub(super) struct Header(Vec<(usize, ColumnKind, String)>);
 
 impl Header {
     /// Parses these cells as a header row; `None` if they are not one.
@@ -164,7 +169,7 @@ impl Header {
     }
 
     pub(super) fn has_id(&self) -> bool {
-        self.0.iter().any(|(_, kind, _)| *kind <= Kind::Mail)
+        self.0.iter().any(|(_, kind, _)| *kind <= ColumnKind::Mail)
     }
 
     /// The columns of each kind of identifier, the preferred kind first.
@@ -182,12 +187,13 @@ impl Header {
     }
 
     /// Drops the columns that `decision` ignores, and adds its chosen id column if that is missing.
-    pub(super) fn apply(&mut self, decision: &Decision, headings: &Row) {
+    pub(super) fn apply(&mut self, decision: &Decision, headings: &TableRow) {
         self.0
             .retain(|(index, ..)| !decision.ignored.contains(index));
         let is_new = |used: &usize| self.0.iter().all(|(index, ..)| index != used);
         if let Some(used) = decision.used.filter(is_new) {
-            self.0.push((used, Kind::Id, headings.cell(used).into()));
+            self.0
+                .push((used, ColumnKind::Id, headings.cell(used).into()));
         }
     }
 
@@ -197,12 +203,17 @@ impl Header {
             let cell = cells.get(index).filter(|cell| !is_blank(cell));
             cell.map_or("", |it| without_hash(it)).to_owned()
         };
-        let value = |wanted: Kind| {
+        let value = |wanted: ColumnKind| {
             let columns = self.0.iter().filter(|(_, kind, _)| *kind == wanted);
             let mut values = columns.map(|(index, ..)| cell(*index));
             values.find(|value| !value.is_empty())
         };
-        let [first, last, full] = [Kind::FirstName, Kind::LastName, Kind::FullName].map(value);
+        let [first, last, full] = [
+            ColumnKind::FirstName,
+            ColumnKind::LastName,
+            ColumnKind::FullName,
+        ]
+        .map(value);
         let name = match (first, last, full) {
             (Some(first), None, Some(full)) if full.contains(&first) => Some(full),
             // Beside a first name, "Name" is the last name.

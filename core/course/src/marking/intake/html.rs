@@ -91,10 +91,10 @@ fn convert(mut rest: &str, mut keeps_lines: bool) -> String {
             .any(|part| part == name.trim_start_matches('/'))
         {
             out.truncate(out.trim_end_matches(' ').len());
-            match in_cell {
-                true => out.push(' '),
-                false if out.is_empty() || out.ends_with('\n') => {}
-                false => out.push('\n'),
+            if in_cell {
+                out.push(' ');
+            } else if !out.is_empty() && !out.ends_with('\n') {
+                out.push('\n');
             }
         }
         rest = &rest[length..];

@@ -2,7 +2,7 @@
 
 use super::headings::Header;
 use super::person::{self, Person};
-use super::table::Row;
+use super::table::TableRow;
 use crate::assignment::Learner;
 use std::collections::BTreeSet;
 
@@ -21,9 +21,9 @@ pub(super) struct Decision {
 
 /// The rows below the header, if there is one.
 pub(super) struct Body<'a> {
-    pub(super) rows: &'a [Row],
+    pub(super) rows: &'a [TableRow],
     /// The multi-cell rows that contain a result code, each with the student named in that code.
-    pub(super) with_code: Vec<(&'a Row, Learner)>,
+    pub(super) with_code: Vec<(&'a TableRow, Learner)>,
 }
 
 impl Body<'_> {
@@ -116,7 +116,7 @@ impl Body<'_> {
         names.len()
     }
 
-    fn is_usual(&self, holds: impl Fn(&Row, &Learner) -> bool) -> bool {
+    fn is_usual(&self, holds: impl Fn(&TableRow, &Learner) -> bool) -> bool {
         let rows = self.with_code.iter();
         2 * rows.filter(|(row, learner)| holds(row, learner)).count() > self.with_code.len()
     }

@@ -1,11 +1,11 @@
 //! Reads a table that is exported as JSON: a list of records, or a list of such lists.
 
 use super::headings::Header;
-use super::table::Row;
+use super::table::TableRow;
 use serde_json::Value;
 
 /// The keys as a header, then the records from row 1 on; `None` unless it is a table of students.
-pub(super) fn rows(text: &str) -> Option<Vec<Row>> {
+pub(super) fn rows(text: &str) -> Option<Vec<TableRow>> {
     text.trim_start().strip_prefix('[')?;
     let document: Value = serde_json::from_str(text).ok()?;
     let records = document.as_array()?.iter().flat_map(|it| match it {
@@ -18,7 +18,7 @@ pub(super) fn rows(text: &str) -> Option<Vec<Row>> {
     if keys.len().saturating_mul(records.len()) > text.len() {
         return None;
     }
-    let mut rows = vec![Row::new(0, &keys)];
+    let mut rows = vec![TableRow::new(0, &keys)];
     Header::of(&rows[0].cells)?;
     for (number, record) in (1..).zip(records) {
         let cells = keys.iter().map(|key| match record.get(*key) {
@@ -26,7 +26,7 @@ pub(super) fn rows(text: &str) -> Option<Vec<Row>> {
             Some(Value::String(text)) => text.clone(),
             Some(other) => other.to_string(),
         });
-        rows.push(Row::new(number, cells));
+        rows.push(TableRow::new(number, cells));
     }
     Some(rows)
 }

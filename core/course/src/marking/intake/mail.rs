@@ -1,7 +1,7 @@
 //! Reads saved mail: its text and attachments, with the sender as the student.
 
 use super::person::{self, Person};
-use super::{Content, Reader, Submission};
+use super::{Content, FileReader, Submission};
 use mail_parser::mailbox::mbox::MessageIterator;
 use mail_parser::{Message, MessageParser, MessagePart, PartFlags};
 use quorumscope_engine::t;
@@ -19,7 +19,7 @@ pub(super) fn is_mail(file: &str, bytes: &[u8]) -> bool {
     has("from:") && (named || has("mime-version:") || has("content-type:"))
 }
 
-pub(super) fn read(reader: &mut Reader, file: &str, bytes: &[u8]) -> Vec<Submission> {
+pub(super) fn read(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Submission> {
     if !bytes.starts_with(b"From ") {
         return message(reader, file, bytes);
     }
@@ -56,7 +56,7 @@ const fn is_code(found: &Submission) -> bool {
 }
 
 /// The submissions in the plain text, or in the HTML alternative if only that has a code.
-fn body(reader: &mut Reader, file: &str, mail: &Message<'_>) -> Vec<Submission> {
+fn body(reader: &mut FileReader, file: &str, mail: &Message<'_>) -> Vec<Submission> {
     let mut read = |texts: &[_]| -> Vec<Submission> {
         let texts = texts.iter().map(|text: &Cow<'_, str>| text.as_bytes());
         texts.flat_map(|text| reader.contents(file, text)).collect()
@@ -75,7 +75,7 @@ fn body(reader: &mut Reader, file: &str, mail: &Message<'_>) -> Vec<Submission> 
     found
 }
 
-fn message(reader: &mut Reader, file: &str, bytes: &[u8]) -> Vec<Submission> {
+fn message(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Submission> {
     let Some(mail) = MessageParser::default().max_parts(MAX_PARTS).parse(bytes) else {
         let cause = t!("the mail is damaged: save it again").to_owned();
         return vec![Submission::unreadable(file, cause)];

@@ -1,7 +1,7 @@
 //! Reads the text of workbooks and documents: xlsx, docx, ods and odt.
 
 use super::archive::Archive;
-use super::table::Row;
+use super::table::TableRow;
 use super::{MAX_TEXT_MB, Submission, too_large};
 use quorumscope_engine::t;
 use quorumscope_export::source;
@@ -20,10 +20,10 @@ const OPEN_DOCUMENT: &str = "content.xml";
 /// The number of columns that a sheet can have.
 const MAX_COLUMNS: usize = 16_384;
 
-type Found = Result<Vec<Submission>, String>;
+type OfficeSubmissions = Result<Vec<Submission>, String>;
 
 /// The submissions in an archive, if it is an office document.
-pub(super) fn read(archive: &mut Archive<'_>, file: &str) -> Option<Found> {
+pub(super) fn read(archive: &mut Archive<'_>, file: &str) -> Option<OfficeSubmissions> {
     if archive.has(WORKBOOK) {
         Some(excel::workbook(archive, file))
     } else if archive.has(WORD) {
@@ -104,7 +104,7 @@ fn label(file: &str, sheet: Node<'_, '_>, sheets: usize) -> String {
 }
 
 /// Reads a text document, or an OpenDocument spreadsheet.
-fn document(archive: &mut Archive<'_>, file: &str, name: &str) -> Found {
+fn document(archive: &mut Archive<'_>, file: &str, name: &str) -> OfficeSubmissions {
     let xml = part(archive, name)?;
     let document = parse(&xml)?;
     let Some(book) = elements(document.root(), "spreadsheet").pop() else {
@@ -124,7 +124,7 @@ fn document(archive: &mut Archive<'_>, file: &str, name: &str) -> Found {
     Ok(found)
 }
 
-fn open_rows(sheet: Node<'_, '_>, size: &mut Size) -> Result<Vec<Row>, String> {
+fn open_rows(sheet: Node<'_, '_>, size: &mut Size) -> Result<Vec<TableRow>, String> {
     let times = |node, name| {
         let stated = attribute(node, name).and_then(|times| times.parse().ok());
         stated.unwrap_or(1_usize)
@@ -142,7 +142,7 @@ fn open_rows(sheet: Node<'_, '_>, size: &mut Size) -> Result<Vec<Row>, String> {
             }
             column = end.min(MAX_COLUMNS);
         }
-        rows.push(Row::new(number, cells));
+        rows.push(TableRow::new(number, cells));
         number = number.saturating_add(times(row, "number-rows-repeated"));
     }
     Ok(rows)

@@ -27,12 +27,12 @@ pub(crate) struct Worksheet {
 
 /// A row of a table.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Record {
+pub(crate) struct TableRecord {
     pub(crate) layout: Arc<Layout>,
     pub(super) cells: Vec<String>,
 }
 
-impl Record {
+impl TableRecord {
     /// The value in a column; empty in place of a placeholder such as `-`.
     pub(crate) fn cell(&self, column: usize) -> &str {
         let cell = self
@@ -111,7 +111,7 @@ impl Ambiguity {
         let rows = rows.filter_map(|row| Some((&row.file, row.record.as_deref()?)));
         let mut tables: Vec<_> = rows.collect();
         tables.dedup_by(|(_, one), (_, other)| Arc::ptr_eq(&one.layout, &other.layout));
-        let ambiguity = |(file, record): (&String, &Record)| {
+        let ambiguity = |(file, record): (&String, &TableRecord)| {
             let Decision {
                 used, candidates, ..
             } = &record.layout.decision;
@@ -157,7 +157,7 @@ impl Display for Ambiguity {
 
 impl Submission {
     /// The submission's row, if it comes from a grading worksheet.
-    pub(crate) fn worksheet_row(&self) -> Option<&Arc<Record>> {
+    pub(crate) fn worksheet_row(&self) -> Option<&Arc<TableRecord>> {
         let row = self.record.as_ref();
         row.filter(|row| row.layout.worksheet.is_some())
     }

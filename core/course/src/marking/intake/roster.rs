@@ -2,8 +2,8 @@
 
 use super::headings::{self, Header};
 use super::person::{self, Person};
-use super::table::{self, Row};
-use super::{Ambiguity, Content, Reader, Submission};
+use super::table::{self, TableRow};
+use super::{Ambiguity, Content, FileReader, Submission};
 use crate::assignment::Learner;
 use crate::gradebook::place;
 use quorumscope_engine::t;
@@ -17,7 +17,7 @@ pub(crate) const MAX_STUDENTS: usize = 5_000;
 #[non_exhaustive]
 pub struct ClassList {
     /// The students, in the order of the file.
-    pub students: Vec<Listed>,
+    pub students: Vec<ListedStudent>,
     /// Each row, column or file that was left out, with its place and the cause.
     pub skipped: Vec<String>,
 }
@@ -25,7 +25,7 @@ pub struct ClassList {
 /// A student of a class list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Listed {
+pub struct ListedStudent {
     /// The name and the identifier; one of them may be empty.
     pub learner: Learner,
     /// The mail address; may be empty.
@@ -40,7 +40,7 @@ impl ClassList {
     pub fn read(file: &str, bytes: &[u8]) -> Result<Self, String> {
         let mut list = Self::default();
         let mut known: BTreeMap<(String, String), Submission> = BTreeMap::new();
-        let all = Reader::new(entries).file(file, bytes);
+        let all = FileReader::new(entries).file(file, bytes);
         let ambiguous = Ambiguity::find(&all, None);
         list.skipped
             .extend(ambiguous.iter().map(Ambiguity::to_string));
@@ -75,7 +75,7 @@ impl ClassList {
                 Some(_) => {}
                 None => {
                     let mail = mail(&entry);
-                    list.students.push(Listed { learner, mail });
+                    list.students.push(ListedStudent { learner, mail });
                     known.insert(key, entry);
                 }
             }
@@ -153,26 +153,26 @@ fn mail(entry: &Submission) -> String {
 }
 
 /// An entry for each row that may list a student; it is without a person if none is recognized.
-fn entries(file: &str, rows: &[Row]) -> Vec<Submission> {
+fn entries(file: &str, rows: &[TableRow]) -> Vec<Submission> {
     let handed_in = table::submissions(file, rows);
     if (handed_in.iter()).any(|it| matches!(it.content, Content::Code(..))) {
         return handed_in;
     }
-    let is_entry = |row: &&Row| {
+    let is_entry = |row: &&TableRow| {
         let mut cells = row.filled().filter(|it| it.contains(char::is_alphanumeric));
         cells.next().is_some_and(|cell| !headings::is_summary(cell))
     };
-    let rows: Vec<&Row> = rows.iter().filter(is_entry).collect();
+    let rows: Vec<&TableRow> = rows.iter().filter(is_entry).collect();
     let people = below_header(&rows).unwrap_or_else(|| by_shape(&rows));
     let entry = |(row, person)| Submission::new(file, Some(row), person, Content::Missing);
     people.into_iter().map(entry).collect()
 }
 
 /// The person in each row below the header, with the row's number; `None` without a header.
-fn below_header(rows: &[&Row]) -> Option<Vec<(usize, Person)>> {
-    let is_single = |row: &Row| row.filled().count() == 1;
+fn below_header(rows: &[&TableRow]) -> Option<Vec<(usize, Person)>> {
+    let is_single = |row: &TableRow| row.filled().count() == 1;
     let is_column = rows.iter().all(|row| is_single(row));
-    let header = |(index, row): (usize, &&Row)| {
+    let header = |(index, row): (usize, &&TableRow)| {
         let padding = is_column.then(|| "-".to_owned());
         let cells: Vec<String> = row
             .cells
@@ -187,7 +187,7 @@ fn below_header(rows: &[&Row]) -> Option<Vec<(usize, Person)>> {
     };
     let headers = rows.iter().enumerate().rev().filter_map(header);
     let (index, header) = headers.max_by_key(|(_, header)| header.known())?;
-    let person = |row: &&Row| {
+    let person = |row: &&TableRow| {
         let cells: Vec<String> = row.cells.iter().map(|cell| unquoted(cell)).collect();
         let mut person = header.person(&cells);
         // A note below a table fills one cell, whatever that column is for.
@@ -225,20 +225,21 @@ fn unquoted(cell: &str) -> String {
 }
 
 /// The person in each row of a list without a header.
-fn by_shape(rows: &[&Row]) -> Vec<(usize, Person)> {
+fn by_shape(rows: &[&TableRow]) -> Vec<(usize, Person)> {
     let rows: Vec<_> = rows
         .iter()
-        .map(|row| (row.number, Parts::of(row)))
+        .map(|row| (row.number, RowContents::of(row)))
         .collect();
-    let is_usual = |has: &dyn Fn(&Parts) -> bool| {
+    let is_usual = |has: &dyn Fn(&RowContents) -> bool| {
         rows.iter().filter(|(_, parts)| has(parts)).count() * 2 > rows.len()
     };
     let is_split = is_usual(&|it| it.texts.first().is_some_and(|text| !text.contains(' ')));
     let has_ids = is_usual(&|it| !it.ids.is_empty());
     let is_table = is_usual(&|it| it.cells > 1);
-    let is_title = |parts: &Parts| has_ids && parts.ids.is_empty() || is_table && parts.cells == 1;
+    let is_title =
+        |parts: &RowContents| has_ids && parts.ids.is_empty() || is_table && parts.cells == 1;
     let titles = rows.iter().take_while(|(_, it)| is_title(it)).count();
-    let person = |(index, (number, parts)): (usize, &(usize, Parts))| {
+    let person = |(index, (number, parts)): (usize, &(usize, RowContents))| {
         let person = parts.person(is_split).filter(|_| index >= titles);
         (*number, person.unwrap_or_default())
     };
@@ -247,15 +248,15 @@ fn by_shape(rows: &[&Row]) -> Vec<(usize, Person)> {
 
 /// What a row without a header holds.
 #[derive(Default)]
-struct Parts {
+struct RowContents {
     cells: usize,
     ids: Vec<String>,
     /// The text of each cell without its ids; cells with no such text are skipped.
     texts: Vec<String>,
 }
 
-impl Parts {
-    fn of(row: &Row) -> Self {
+impl RowContents {
+    fn of(row: &TableRow) -> Self {
         let mut parts = Self {
             cells: row.filled().count(),
             ..Self::default()

@@ -17,7 +17,7 @@ const LONGER_THAN_A_WORD: usize = 20;
 
 /// The prefix before a result code's version digit, such as `#r=` in `#r=1.…`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Mark {
+enum CodePrefix {
     /// `#r=`
     Link,
     /// `r=`, which a formula may have too.
@@ -26,7 +26,7 @@ enum Mark {
     Run,
 }
 
-impl Mark {
+impl CodePrefix {
     const fn text(self) -> &'static str {
         match self {
             Self::Link => "#r=",
@@ -37,7 +37,7 @@ impl Mark {
 }
 
 /// A code in a text.
-pub(super) struct Found {
+pub(super) struct FoundCode {
     /// The code's byte range in the text, starting at the dot after its version digit.
     pub(super) span: Range<usize>,
     /// The code's base64url payload, without line breaks.
@@ -48,7 +48,7 @@ pub(super) struct Found {
 }
 
 /// Every code in a text, intact or not.
-pub(super) fn codes(text: &str) -> Vec<Found> {
+pub(super) fn codes(text: &str) -> Vec<FoundCode> {
     let dots = text.match_indices('.');
     dots.filter_map(|(dot, _)| at(text, dot)).collect()
 }
@@ -63,7 +63,7 @@ pub(super) fn is_code_like(text: &str) -> bool {
 }
 
 /// Parses a code's version digit and optional prefix from the end of the text before its dot.
-fn opening(before: &str) -> Option<(char, Option<Mark>)> {
+fn opening(before: &str) -> Option<(char, Option<CodePrefix>)> {
     let near = before.chars().rev().take(24).collect::<Vec<_>>();
     let near: String = near.into_iter().rev().collect();
     let mut near = near.replace("=\n", "").to_ascii_lowercase();
@@ -71,7 +71,7 @@ fn opening(before: &str) -> Option<(char, Option<Mark>)> {
     let digit = near.pop().filter(char::is_ascii_digit)?;
     // Quoted-printable text writes `=` as `=3D`.
     let near = near.strip_suffix("3d").unwrap_or(&near);
-    let mut marks = [Mark::Link, Mark::Plain, Mark::Run].into_iter();
+    let mut marks = [CodePrefix::Link, CodePrefix::Plain, CodePrefix::Run].into_iter();
     Some((digit, marks.find(|mark| near.ends_with(mark.text()))))
 }
 
@@ -94,18 +94,18 @@ fn has_lost_case(data: &str) -> bool {
 }
 
 /// The code whose first digit stands before the dot at `dot`.
-fn at(text: &str, dot: usize) -> Option<Found> {
+fn at(text: &str, dot: usize) -> Option<FoundCode> {
     let (digit, mark) = opening(&text[..dot])?;
     let pieces = pieces(text, dot + 1);
     let joined = |count: usize| -> String {
         let pieces = pieces[..count].iter();
         pieces.map(|piece| &text[piece.clone()]).collect()
     };
-    let found = |count: usize, data: String, content| Found {
+    let found = |count: usize, data: String, content| FoundCode {
         span: dot..pieces[count - 1].end,
         data,
         content,
-        is_run: mark == Some(Mark::Run),
+        is_run: mark == Some(CodePrefix::Run),
     };
     let all = joined(pieces.len());
     let long = digit == '1' && all.len() >= LONGER_THAN_A_WORD;
@@ -114,7 +114,7 @@ fn at(text: &str, dot: usize) -> Option<Found> {
     }
     let stream = Stream::of(&all);
     let candidates = stream.candidates(&all, &pieces).into_iter();
-    for data in candidates.filter(|_| mark != Some(Mark::Run)) {
+    for data in candidates.filter(|_| mark != Some(CodePrefix::Run)) {
         if let Ok((progress, engine)) = code::decode(&format!("{digit}.{data}")) {
             let length = data.len().min(all.len());
             let count = 1 + ends(&pieces).take_while(|end| *end < length).count();
@@ -125,8 +125,8 @@ fn at(text: &str, dot: usize) -> Option<Found> {
     let attempted = pieces[0].start == dot + 1 || pieces[0].len() >= LONGER_THAN_A_WORD;
     let word = &text[pieces[0].clone()];
     let is_evident = match mark {
-        Some(Mark::Link | Mark::Run) => true,
-        Some(Mark::Plain) => is_plain_code(&text[..dot], word),
+        Some(CodePrefix::Link | CodePrefix::Run) => true,
+        Some(CodePrefix::Plain) => is_plain_code(&text[..dot], word),
         None => word.len() > 5 * LONGER_THAN_A_WORD && has_lost_case(word),
     };
     if !attempted || !is_evident && !stream.text.starts_with(b"{\"course\":") {
@@ -149,8 +149,8 @@ fn wrapped(text: &str, pieces: &[Range<usize>]) -> usize {
     count + usize::from(count > 1 && pieces.get(count).is_some_and(is_last_line))
 }
 
-fn cause(digit: char, mark: Option<Mark>, data: &str) -> String {
-    if mark == Some(Mark::Run) {
+fn cause(digit: char, mark: Option<CodePrefix>, data: &str) -> String {
+    if mark == Some(CodePrefix::Run) {
         return t!("this is a link to a run, not a result code: ask for the result code")
             .to_owned();
     }

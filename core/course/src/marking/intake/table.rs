@@ -3,8 +3,8 @@
 use super::headings::{self, Header};
 use super::id_column::Body;
 use super::person::{self, Person};
-use super::record::{Layout, Record};
-use super::scan::{self, Found};
+use super::record::{Layout, TableRecord};
+use super::scan::{self, FoundCode};
 use super::{Content, Submission, html};
 use crate::assignment::Learner;
 use percent_encoding::percent_decode_str;
@@ -16,12 +16,12 @@ const BETWEEN_CELLS: &str = "|";
 const INVISIBLE: [char; 4] = ['\u{ad}', '\u{200b}', '\u{2060}', '\u{feff}'];
 
 /// A row of a table, or a line of a text.
-pub(super) struct Row {
+pub(super) struct TableRow {
     pub(super) number: usize,
     pub(super) cells: Vec<String>,
 }
 
-impl Row {
+impl TableRow {
     pub(super) fn new(number: usize, cells: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         let cells = cells.into_iter();
         let cells = cells.map(|cell| cell.as_ref().trim().into()).collect();
@@ -92,24 +92,25 @@ impl Row {
 
 /// The codes that begin in a row.
 #[derive(Default)]
-struct Codes {
-    found: Vec<Found>,
+struct RowCodes {
+    found: Vec<FoundCode>,
     /// Whether a code from an earlier row continues in this one.
     continued: bool,
 }
 
-impl Codes {
+impl RowCodes {
     /// What was handed in. A link and its text, which may be shortened, count once.
     fn contents(&self) -> Vec<Content> {
         let intact = self.found.iter().filter(|it| is_intact(it));
         let mut intact: Vec<&String> = intact.map(|it| &it.data).collect();
         intact.sort_unstable();
-        let shortened = |it: &Found| {
+        let shortened = |it: &FoundCode| {
             let next = intact.get(intact.partition_point(|whole| **whole < it.data));
             next.is_some_and(|whole| whole.starts_with(&it.data))
         };
         let has_intact = !intact.is_empty();
-        let counts = |it: &&Found| is_intact(it) || !(has_intact && (it.is_run || shortened(it)));
+        let counts =
+            |it: &&FoundCode| is_intact(it) || !(has_intact && (it.is_run || shortened(it)));
         let found = self.found.iter().filter(counts);
         let mut contents: Vec<Content> = found.map(|it| it.content.clone()).collect();
         contents.dedup();
@@ -117,12 +118,12 @@ impl Codes {
     }
 }
 
-const fn is_intact(found: &Found) -> bool {
+const fn is_intact(found: &FoundCode) -> bool {
     matches!(found.content, Content::Code(..))
 }
 
 /// The codes of each row. All rows are searched as one text, because a code may span several.
-fn codes(rows: &[Row]) -> Vec<Codes> {
+fn codes(rows: &[TableRow]) -> Vec<RowCodes> {
     let mut text = String::new();
     let mut starts = Vec::new();
     for row in rows {
@@ -131,7 +132,7 @@ fn codes(rows: &[Row]) -> Vec<Codes> {
         text.push('\n');
     }
     let row_at = |offset: usize| starts.partition_point(|start| *start <= offset) - 1;
-    let mut all: Vec<Codes> = rows.iter().map(|_| Codes::default()).collect();
+    let mut all: Vec<RowCodes> = rows.iter().map(|_| RowCodes::default()).collect();
     for found in scan::codes(&text) {
         let first = row_at(found.span.start);
         let last = row_at(found.span.end);
@@ -144,7 +145,7 @@ fn codes(rows: &[Row]) -> Vec<Codes> {
 }
 
 /// The row with the most known headings above the first intact code, and its index.
-fn header(rows: &[Row], codes: &[Codes]) -> Option<(usize, Header)> {
+fn header(rows: &[TableRow], codes: &[RowCodes]) -> Option<(usize, Header)> {
     let above = codes
         .iter()
         .take_while(|code| !code.found.iter().any(is_intact));
@@ -154,7 +155,7 @@ fn header(rows: &[Row], codes: &[Codes]) -> Option<(usize, Header)> {
 }
 
 /// The layout of a table, whose header is corrected by what the rows below it hold.
-fn layout(rows: &[Row], codes: &[Codes], header: &mut Option<(usize, Header)>) -> Layout {
+fn layout(rows: &[TableRow], codes: &[RowCodes], header: &mut Option<(usize, Header)>) -> Layout {
     let skipped = header.as_ref().map_or(0, |(index, _)| index + 1);
     let below = rows.iter().zip(codes).skip(skipped);
     let with_code = below
@@ -190,7 +191,7 @@ fn layout(rows: &[Row], codes: &[Codes], header: &mut Option<(usize, Header)>) -
 }
 
 /// The submissions in the rows of a file.
-pub(super) fn submissions(file: &str, rows: &[Row]) -> Vec<Submission> {
+pub(super) fn submissions(file: &str, rows: &[TableRow]) -> Vec<Submission> {
     let codes = codes(rows);
     let mut header = header(rows, &codes);
     let layout = Arc::new(layout(rows, &codes, &mut header));
@@ -222,7 +223,7 @@ pub(super) fn submissions(file: &str, rows: &[Row]) -> Vec<Submission> {
             contents.push(Content::Missing);
         }
         let record = (row.cells.len() > 1).then(|| {
-            Arc::new(Record {
+            Arc::new(TableRecord {
                 layout: Arc::clone(&layout),
                 cells: row.cells.clone(),
             })

@@ -4,7 +4,7 @@
 
 /// A line of the primer. Its texts are Markdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Block<'a> {
+pub enum PrimerLine<'a> {
     /// `# Title`
     Title(&'a str),
     /// `## Part`
@@ -42,7 +42,9 @@ pub enum Block<'a> {
 }
 
 /// The number of each line that is not blank, with its block or its mistake.
-pub(super) fn read(source: &str) -> impl Iterator<Item = (usize, Result<Block<'_>, &'static str>)> {
+pub(super) fn read(
+    source: &str,
+) -> impl Iterator<Item = (usize, Result<PrimerLine<'_>, &'static str>)> {
     let lines = source.trim_start_matches('\u{feff}').lines();
     (1..)
         .zip(lines.map(str::trim_end))
@@ -50,32 +52,32 @@ pub(super) fn read(source: &str) -> impl Iterator<Item = (usize, Result<Block<'_
         .map(|(number, line)| (number, block(line)))
 }
 
-fn block(line: &str) -> Result<Block<'_>, &'static str> {
+fn block(line: &str) -> Result<PrimerLine<'_>, &'static str> {
     Ok(if let Some(title) = line.strip_prefix("# ") {
-        Block::Title(title)
+        PrimerLine::Title(title)
     } else if let Some(part) = line.strip_prefix("## ") {
-        Block::Part(part)
+        PrimerLine::Part(part)
     } else if let Some(idea) = line.strip_prefix("### ") {
         let parts = idea
             .strip_suffix('}')
             .and_then(|idea| idea.rsplit_once(" {#"));
         let (heading, anchor) = parts.ok_or("a heading ends in {#anchor}")?;
-        Block::Idea { heading, anchor }
+        PrimerLine::Idea { heading, anchor }
     } else if let Some(part) = line.strip_prefix("- ") {
-        Block::ListedPart(part)
+        PrimerLine::ListedPart(part)
     } else if let Some(item) = line.strip_prefix("  - ") {
         let parts = whole_link(item).and_then(|(name, link)| Some((name, link.strip_prefix('#')?)));
         let (name, anchor) = parts.ok_or("an entry of the contents is [Name](#anchor)")?;
-        Block::ListedIdea { name, anchor }
+        PrimerLine::ListedIdea { name, anchor }
     } else if let Some(image) = line.strip_prefix('!') {
         match whole_link(image) {
-            Some(("", link)) if link.starts_with("../?") => Block::Figure { link },
+            Some(("", link)) if link.starts_with("../?") => PrimerLine::Figure { link },
             _ => return Err("a figure is ![](../?QUERY)"),
         }
     } else if let Some((label, link)) = whole_link(line) {
-        Block::Step { label, link }
+        PrimerLine::Step { label, link }
     } else {
-        Block::Paragraph(line)
+        PrimerLine::Paragraph(line)
     })
 }
 

@@ -9,14 +9,14 @@ const QUESTIONS: &str = include_str!("lecture_questions.tsv");
 fn item(hit: Hit) -> String {
     match hit {
         Hit::Entry(entry, _) | Hit::Related(entry) => match entry {
-            Entry::Term(term) => format!("term:{}", term.id),
-            Entry::Preset(_, preset) => format!("preset:{}", preset.name),
+            SearchEntry::Term(term) => format!("term:{}", term.id),
+            SearchEntry::Preset(_, preset) => format!("preset:{}", preset.name),
             other => format!("other:{}", other.texts().0),
         },
         Hit::Primer(section) => format!("section:{}", section.anchor),
         Hit::Companion(Companion::Figures) => "page:figures".into(),
         Hit::Companion(Companion::Manual) => "page:manual".into(),
-        Hit::Question(question) => format!("question:{}", question.asks),
+        Hit::Question(question) => format!("question:{}", question.text),
         Hit::Step(chapter, step) => format!("step:{chapter}.{step}"),
     }
 }
@@ -62,9 +62,8 @@ fn the_runs_of_the_system_on_the_screen_come_first_unless_the_query_names_anothe
     let first_run = |query, on_screen| {
         let hits = find_in("en", query, None, Some(on_screen));
         hits.into_iter().find_map(|hit| match hit {
-            Hit::Entry(Entry::Preset(system, _), _) | Hit::Related(Entry::Preset(system, _)) => {
-                Some(system.name)
-            }
+            Hit::Entry(SearchEntry::Preset(system, _), _)
+            | Hit::Related(SearchEntry::Preset(system, _)) => Some(system.name),
             _ => None,
         })
     };

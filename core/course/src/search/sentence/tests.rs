@@ -5,7 +5,7 @@ use crate::glossary::questions::{Answer, QUESTIONS};
 use crate::glossary::terms;
 use crate::library;
 use crate::search::primer;
-use quorumscope_engine::declarations::demo;
+use quorumscope_engine::registry;
 use quorumscope_systems::{LISTED, presets};
 
 fn first(query: &str) -> Hit {
@@ -18,12 +18,12 @@ fn each_question_finds_itself_and_the_chapter_lists_those_that_a_step_answers() 
     let mut listed = 0;
     for question in QUESTIONS {
         assert!(
-            matches!(first(question.asks), Hit::Question(it) if it == question),
+            matches!(first(question.text), Hit::Question(it) if it == question),
             "{question:?}"
         );
         if let Answer::Step(id, number) = question.answer {
             listed += 1;
-            let link = format!("{listed}. [{}](?chapter={id}&step={number})", question.asks);
+            let link = format!("{listed}. [{}](?chapter={id}&step={number})", question.text);
             assert!(chapter.contains(&link), "{link}");
             assert!(
                 !library::chapter(id).unwrap().steps[number - 1]
@@ -63,7 +63,7 @@ fn a_question_is_found_in_other_words_and_a_name_stays_first() {
         "gossip protocol",
     ] {
         assert!(
-            matches!(first(query), Hit::Entry(Entry::Term(_), _)),
+            matches!(first(query), Hit::Entry(SearchEntry::Term(_), _)),
             "{query}"
         );
     }
@@ -98,7 +98,7 @@ fn single_words_are_tried_before_giving_up() {
 fn title(hit: Hit, course: &Curriculum) -> &str {
     match hit {
         Hit::Entry(entry, _) | Hit::Related(entry) => entry.texts().0,
-        Hit::Question(question) => question.asks,
+        Hit::Question(question) => question.text,
         Hit::Primer(section) => section.heading,
         Hit::Companion(companion) => companion.title(),
         Hit::Step(chapter, step) => &course.lessons[chapter].lesson.steps[step].title,
@@ -136,7 +136,7 @@ fn a_sentence_finds_its_answer_in_the_system_that_it_names() {
 
 #[test]
 fn each_term_is_the_first_result_for_its_name() {
-    let others = terms().filter(|term| !matches!(find(term.name, None).first(), Some(Hit::Entry(Entry::Term(found), _)) if found.id == term.id));
+    let others = terms().filter(|term| !matches!(find(term.name, None).first(), Some(Hit::Entry(SearchEntry::Term(found), _)) if found.id == term.id));
     assert_eq!(Vec::from_iter(others.map(|term| term.name)), [""; 0]);
 }
 
@@ -176,7 +176,7 @@ fn the_forms_of_a_word_share_their_stem_in_each_language() {
 fn a_part_of_a_name_does_not_count_as_that_name() {
     let catalogue = Catalogue::new("en", None);
     let score = |query, name| {
-        let is_meant = |document: &Document| matches!(document.hit, Hit::Related(Entry::Term(term)) if term.names().any(|own| own == name));
+        let is_meant = |document: &SearchDocument| matches!(document.hit, Hit::Related(SearchEntry::Term(term)) if term.names().any(|own| own == name));
         let index = catalogue.documents.iter().position(is_meant).expect(name);
         catalogue
             .parse(query)
@@ -191,9 +191,8 @@ fn a_part_of_a_name_does_not_count_as_that_name() {
 fn runs(query: &str) -> Vec<(usize, &'static str)> {
     let hits = find(query, None).into_iter().enumerate();
     let runs = hits.filter_map(|(place, hit)| match hit {
-        Hit::Entry(Entry::Preset(_, preset), _) | Hit::Related(Entry::Preset(_, preset)) => {
-            Some((place, preset.name))
-        }
+        Hit::Entry(SearchEntry::Preset(_, preset), _)
+        | Hit::Related(SearchEntry::Preset(_, preset)) => Some((place, preset.name)),
         _ => None,
     });
     runs.collect()
@@ -201,7 +200,9 @@ fn runs(query: &str) -> Vec<(usize, &'static str)> {
 
 #[test]
 fn the_topic_of_each_demo_finds_a_demo_among_the_first_two() {
-    let demos = LISTED.iter().flat_map(|system| demo::all(system.name));
+    let demos = LISTED
+        .iter()
+        .flat_map(|system| registry::system(system.name).demos());
     let names = Vec::from_iter(demos.map(|demo| demo.name));
     assert!(!names.is_empty());
     for name in &names {
@@ -302,7 +303,7 @@ fn the_terms_of_each_section_are_defined_first_and_have_that_section_in_sight() 
     let mut misses = Vec::new();
     for section in primer::sections() {
         for bold in section.terms() {
-            if let Hit::Entry(Entry::Term(term), Match::Exact) = first(bold) {
+            if let Hit::Entry(SearchEntry::Term(term), Match::Exact) = first(bold) {
                 assert_ne!(
                     term.is_shown_in(section),
                     UNSHOWN.contains(&term.id),
@@ -364,8 +365,7 @@ fn a_hyphenated_term_is_found_as_one_word() {
     for term in all {
         let word = term.name.replace('-', "");
         let hits = find(&word, None);
-        let is_found =
-            matches!(hits.first(), Some(Hit::Entry(Entry::Term(own), _)) if own.id == term.id);
+        let is_found = matches!(hits.first(), Some(Hit::Entry(SearchEntry::Term(own), _)) if own.id == term.id);
         assert!(is_found, "{word}");
     }
 }

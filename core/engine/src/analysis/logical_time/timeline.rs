@@ -57,7 +57,7 @@ impl NodeEvent {
 
 /// The events of a run, as far as its trace was read.
 #[derive(Clone, Debug, Default)]
-pub struct Timeline {
+pub struct LogicalTimeline {
     /// In the order of the trace.
     pub events: Vec<NodeEvent>,
     /// By node, the index of its latest event.
@@ -72,7 +72,7 @@ pub struct Timeline {
     requests: BTreeMap<Option<&'static str>, u32>,
 }
 
-impl Timeline {
+impl LogicalTimeline {
     /// An empty timeline, if the system supports scripted events.
     pub fn new(scenario: &Scenario) -> Option<Self> {
         let scripted = scenario.script.iter();

@@ -3,10 +3,10 @@
 use super::number_format::NumberFormat;
 use super::text::{Links, link, text};
 use super::xml::{attribute, elements, parse};
-use super::{Found, Size, WORKBOOK, label, links_with_codes, part, relationships};
+use super::{OfficeSubmissions, Size, WORKBOOK, label, links_with_codes, part, relationships};
 use crate::intake::Submission;
 use crate::intake::archive::Archive;
-use crate::intake::table::Row;
+use crate::intake::table::TableRow;
 use roxmltree::Node;
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ struct Workbook {
     size: Size,
 }
 
-pub(super) fn workbook(archive: &mut Archive<'_>, file: &str) -> Found {
+pub(super) fn workbook(archive: &mut Archive<'_>, file: &str) -> OfficeSubmissions {
     let mut book = Workbook::default();
     if archive.has(STRINGS) {
         for string in elements(parse(&part(archive, STRINGS)?)?.root(), "si") {
@@ -63,7 +63,7 @@ fn column(reference: &str) -> usize {
 }
 
 impl Workbook {
-    fn rows(&mut self, archive: &mut Archive<'_>, name: &str) -> Result<Vec<Row>, String> {
+    fn rows(&mut self, archive: &mut Archive<'_>, name: &str) -> Result<Vec<TableRow>, String> {
         let xml = part(archive, name)?;
         let targets = links_with_codes(archive, name)?;
         let sheet = parse(&xml)?;
@@ -87,7 +87,7 @@ impl Workbook {
                 self.size
                     .put(&mut cells, reference.map_or(place, column), &value)?;
             }
-            rows.push(Row::new(number, cells));
+            rows.push(TableRow::new(number, cells));
         }
         Ok(rows)
     }
