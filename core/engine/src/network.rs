@@ -476,10 +476,10 @@ impl Network {
 impl PacketFate {
     /// Blocks the packet at a partition or failed link; with `hold` it waits until that fault ends.
     const fn cut_off(&mut self, action: u32, hold: bool) {
-        if hold {
-            self.held_by.get_or_insert(action);
-        } else {
-            self.lost.get_or_insert(DropReason::Partition);
+        if hold && self.held_by.is_none() {
+            self.held_by = Some(action);
+        } else if !hold && self.lost.is_none() {
+            self.lost = Some(DropReason::Partition);
         }
     }
 }

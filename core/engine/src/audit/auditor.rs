@@ -1,6 +1,6 @@
 //! The auditor: what one transcript shows, and what several show together.
 
-use super::transcripts::{Case, Entry, Holding, Transcripts};
+use super::transcripts::{Case, HeldStatement, Holding, Transcripts};
 use super::{Offence, Servers, Statement, StatementKind};
 use crate::base::time::Time;
 use crate::model::protocol::{Kind, NodeId, Op};
@@ -71,7 +71,7 @@ pub struct Proof {
     /// The statements.
     pub statements: Vec<Exhibit>,
     /// What they show, as a sentence.
-    pub says: String,
+    pub description: String,
     /// The nodes of the pool whose transcript alone shows this offence of the culprit.
     pub witnesses: Servers,
 }
@@ -80,7 +80,7 @@ pub struct Proof {
 struct Finding<'a> {
     case: &'a Case,
     event: EventId,
-    evidence: Vec<(&'a Entry, &'a Holding)>,
+    evidence: Vec<(&'a HeldStatement, &'a Holding)>,
     witnesses: Servers,
 }
 
@@ -290,7 +290,7 @@ impl<'a> Audit<'a> {
     fn finding(&self, case: &'a Case, pool: Servers) -> Option<Finding<'a>> {
         let entries = self.transcripts.entries_of(case);
         let held = |entry| Some((entry, self.transcripts.first_holding(entry, pool)?));
-        let mut evidence: Vec<(&Entry, &Holding)> = Vec::new();
+        let mut evidence: Vec<(&HeldStatement, &Holding)> = Vec::new();
         for next in entries.filter_map(held) {
             let is_before = |it: &(_, &Holding)| it.1.when.event <= next.1.when.event;
             let place = evidence.partition_point(|it| !case.is_unordered() || is_before(it));
@@ -330,7 +330,7 @@ impl<'a> Audit<'a> {
         let offence = self.offence(finding.case);
         let evidence = finding.evidence.iter();
         let statements: Vec<_> = evidence.clone().map(|(it, _)| &it.statement).collect();
-        let exhibit = |(entry, holding): &(&Entry, &Holding)| Exhibit {
+        let exhibit = |(entry, holding): &(&HeldStatement, &Holding)| Exhibit {
             receipt: receipt(entry, holding),
             held_by: entry.holders & pool,
         };
@@ -340,13 +340,13 @@ impl<'a> Audit<'a> {
             offence,
             at: times.max().unwrap_or(Time::ZERO),
             statements: evidence.map(exhibit).collect(),
-            says: (offence.says)(self, &statements),
+            description: (offence.describe)(self, &statements),
             witnesses: finding.witnesses,
         }
     }
 }
 
-fn receipt(entry: &Entry, holding: &Holding) -> Receipt {
+fn receipt(entry: &HeldStatement, holding: &Holding) -> Receipt {
     Receipt {
         statement: entry.statement.clone(),
         holder: holding.holder,

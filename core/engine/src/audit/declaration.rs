@@ -118,7 +118,7 @@ pub struct Offence {
     /// The statements that show it.
     pub pattern: Pattern,
     /// What those statements show, as a sentence.
-    pub says: fn(&Audit<'_>, &[&Statement]) -> String,
+    pub describe: fn(&Audit<'_>, &[&Statement]) -> String,
 }
 
 impl Offence {

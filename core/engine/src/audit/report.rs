@@ -27,7 +27,7 @@ fn list(nodes: Servers) -> Vec<NodeId> {
 fn proof(audit: &Audit<'_>, proof: &Proof) -> Value {
     let statements = proof.statements.iter().map(|it| statement(audit, it));
     object!({ "culprit": proof.culprit, "offence": proof.offence.name, "at_ms": proof.at.ms(),
-        "statements": statements.collect::<Vec<_>>(), "says": proof.says,
+        "statements": statements.collect::<Vec<_>>(), "says": proof.description,
         "witnesses": list(proof.witnesses) })
 }
 

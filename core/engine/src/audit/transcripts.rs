@@ -21,16 +21,16 @@ const END: u32 = u32::MAX;
 
 /// What a signer may fill with one value: sequence number, view, kind and signer. In this order,
 /// new slots are near the end of the map.
-type Slot = (u64, u32, u8, NodeId);
+type SigningSlot = (u64, u32, u8, NodeId);
 
 /// A statement and its holders.
 #[derive(Clone, Debug)]
-pub(super) struct Entry {
+pub(super) struct HeldStatement {
     pub(super) statement: Statement,
     pub(super) holders: Servers,
     /// Its latest [`Holding`].
     holding: u32,
-    /// The next entry of the same [`Slot`].
+    /// The next entry of the same [`SigningSlot`].
     next_in_slot: u32,
     /// The previous entry of the same signer and kind.
     previous_of_kind: u32,
@@ -94,7 +94,7 @@ pub(super) struct Transcripts {
     pub(super) declared: &'static Accountability,
     pub(super) is_signed: bool,
     servers: u16,
-    entries: PersistentList<Entry>,
+    entries: PersistentList<HeldStatement>,
     pub(super) holdings: PersistentList<Holding>,
     pub(super) cases: PersistentList<Case>,
     /// The first suspicion of each node against each other.
@@ -102,7 +102,7 @@ pub(super) struct Transcripts {
     /// The requests behind digests.
     pub(super) values: PersistentMap<u64, Rc<[Op]>>,
     /// The first entry of each slot.
-    slots: PersistentMap<Slot, u32>,
+    slots: PersistentMap<SigningSlot, u32>,
     /// The latest entry for each signer and kind.
     latest: Vec<u32>,
     /// By the number of a message's body.
@@ -129,18 +129,22 @@ impl Transcripts {
         }
     }
 
-    pub(super) fn entry(&self, index: u32) -> Option<&Entry> {
+    pub(super) fn entry(&self, index: u32) -> Option<&HeldStatement> {
         self.entries.get(index as usize)
     }
 
     /// The entries from `first` on, with their indices, following `link`.
-    fn chain(&self, first: u32, link: fn(&Entry) -> u32) -> impl Iterator<Item = (u32, &Entry)> {
+    fn chain(
+        &self,
+        first: u32,
+        link: fn(&HeldStatement) -> u32,
+    ) -> impl Iterator<Item = (u32, &HeldStatement)> {
         let at = |index| Some((index, self.entry(index)?));
         successors(at(first), move |(_, entry)| at(link(entry)))
     }
 
     /// The entries of a case.
-    pub(super) fn entries_of(&self, case: &Case) -> impl Iterator<Item = &Entry> {
+    pub(super) fn entries_of(&self, case: &Case) -> impl Iterator<Item = &HeldStatement> {
         let (slot, listed) = match case.entries {
             Entries::Slot(first) => (first, [END, END]),
             Entries::One(only) => (END, [only, END]),
@@ -168,13 +172,13 @@ impl Transcripts {
     }
 
     /// The entries of a slot, with their indices.
-    fn in_slot(&self, slot: Slot) -> impl Iterator<Item = (u32, &Entry)> {
+    fn in_slot(&self, slot: SigningSlot) -> impl Iterator<Item = (u32, &HeldStatement)> {
         let first = self.slots.get(slot).copied().unwrap_or(END);
         self.chain(first, |it| it.next_in_slot)
     }
 
     /// How the first of these nodes came to hold an entry.
-    pub(super) fn first_holding(&self, entry: &Entry, among: Servers) -> Option<&Holding> {
+    pub(super) fn first_holding(&self, entry: &HeldStatement, among: Servers) -> Option<&Holding> {
         let at = |index: u32| self.holdings.get(index as usize);
         let latest_first = successors(at(entry.holding), |it| at(it.previous));
         latest_first.filter(|it| among.contains(it.holder)).last()
@@ -202,7 +206,7 @@ impl Transcripts {
         }
         self.add_cases(&statement, (last == first).then_some(first), scenario);
         let place = self.place(signer, kind);
-        self.entries.push(Entry {
+        self.entries.push(HeldStatement {
             statement,
             holders: Servers::NONE,
             holding: END,
@@ -358,8 +362,14 @@ impl Recorder for Transcripts {
         Box::new(self.clone())
     }
 
-    fn sent(&mut self, scenario: &Scenario, body: u32, message: (NodeId, &dyn Any), when: Instant) {
-        let (sender, message) = message;
+    fn sent(
+        &mut self,
+        scenario: &Scenario,
+        body: u32,
+        sender: NodeId,
+        message: &dyn Any,
+        when: Instant,
+    ) {
         let read = self.declared.read;
         let is_server = sender.0 < self.servers;
         let mut statements = Statements {

@@ -9,13 +9,13 @@ use std::rc::Rc;
 const PAGE: usize = 32;
 const BOOK: usize = PAGE * PAGE;
 
-type Page<T> = Rc<[T]>;
+type ListPage<T> = Rc<[T]>;
 
 /// An indexed list stored as full books, then full pages, then an unshared tail.
 #[derive(Clone, Debug)]
 pub struct PersistentList<T> {
-    books: Vec<Rc<[Page<T>]>>,
-    pages: Vec<Page<T>>,
+    books: Vec<Rc<[ListPage<T>]>>,
+    pages: Vec<ListPage<T>>,
     rest: Vec<T>,
     /// The number of elements before the tail, `rest`.
     paged: usize,
@@ -167,7 +167,7 @@ mod tests {
         let before = rows.clone();
         rows.get_mut(2 * BOOK).into_iter().for_each(|at| *at = 7);
         rows.pad_to(5 * BOOK + 9, &0);
-        let apart = |one: &Rc<[Page<usize>]>, other: &Rc<[Page<usize>]>| {
+        let apart = |one: &Rc<[ListPage<usize>]>, other: &Rc<[ListPage<usize>]>| {
             let pages = one.iter().zip(other.iter());
             pages.filter(|(one, other)| !Rc::ptr_eq(one, other)).count()
         };

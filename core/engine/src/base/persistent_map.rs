@@ -10,12 +10,12 @@ use std::rc::Rc;
 const PAGE: usize = 64;
 
 /// A page of entries, sorted by key.
-type Page<K, T> = Rc<Vec<(K, T)>>;
+type MapPage<K, T> = Rc<Vec<(K, T)>>;
 
 /// A sorted map stored in pages, each indexed by its first key.
 #[derive(Clone, Debug)]
 pub struct PersistentMap<K, T> {
-    pages: Vec<(K, Page<K, T>)>,
+    pages: Vec<(K, MapPage<K, T>)>,
     len: usize,
 }
 

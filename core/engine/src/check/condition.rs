@@ -86,12 +86,12 @@ pub fn silences(world: &dyn World) -> impl Fn(NodeId, Time) -> bool {
 
 /// The nodes that a failure of the script still affects: they are down, cut off, slow or lossy.
 /// Random crashes do not count, since each is repaired.
-pub struct Struck<'a> {
+pub struct FailedNodes<'a> {
     cast: &'a Membership,
     all: Vec<(NodeId, Time)>,
 }
 
-impl<'a> Struck<'a> {
+impl<'a> FailedNodes<'a> {
     /// Reads it from a run's present state.
     #[must_use]
     pub fn of(world: &'a dyn World) -> Self {

@@ -2,7 +2,7 @@
 //!
 //! A [`Chart`] names the question that it answers and computes a [`Plot`] of the run so far: curves
 //! over time or over a quantity, bars, a matrix, or lanes. A plot shows only computed values, and
-//! its [`Table`] gives the same data as text.
+//! its [`ChartTable`] gives the same data as text.
 
 mod dial;
 mod logs;
@@ -20,11 +20,11 @@ use crate::model::protocol::NodeId;
 use crate::world::World;
 use std::fmt::{self, Debug};
 
-pub use dial::{Dial, scale};
+pub use dial::{OffsetDial, scale};
 pub use logs::Logs;
 pub use map::{Line, Map, Spot, places, round};
-pub use table::Table;
-pub use tree::{Branch, Pick, Tree};
+pub use table::ChartTable;
+pub use tree::{Pick, Tree, Vertex};
 
 /// A chart that a system defines.
 #[derive(Clone, Copy)]
@@ -36,13 +36,13 @@ pub struct Chart {
     /// The question that it answers.
     pub question: &'static str,
     /// Its data source.
-    pub plot: Source,
+    pub plot: ChartSource,
 }
 
 impl Chart {
     /// A chart to chain the builder methods to.
     #[must_use]
-    pub const fn new(name: &'static str, plot: Source) -> Self {
+    pub const fn new(name: &'static str, plot: ChartSource) -> Self {
         Self {
             name,
             title: name,
@@ -54,13 +54,13 @@ impl Chart {
     setters! {
         title: &'static str,
         question: &'static str,
-        plot: Source,
+        plot: ChartSource,
     }
 }
 
 /// The data source of a chart.
 #[derive(Clone, Copy)]
-pub enum Source {
+pub enum ChartSource {
     /// Plotted from the current state of the run.
     Run(fn(&dyn World) -> Plot),
     /// The run so far, from one node's point of view or with global knowledge.
@@ -107,12 +107,12 @@ pub struct Plot {
     /// A caption of one or two sentences.
     pub caption: String,
     /// The data to draw.
-    pub shape: Shape,
+    pub shape: ChartShape,
 }
 
 /// The chart types.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Shape {
+pub enum ChartShape {
     /// Lines over an axis.
     Curves(Curves),
     /// A bar chart, grouped or stacked.
@@ -126,7 +126,7 @@ pub enum Shape {
     /// The tree of relayed messages that one node received.
     Tree(Tree),
     /// Dials that show deviations from zero.
-    Dials(Vec<Dial>),
+    Dials(Vec<OffsetDial>),
     /// Logs side by side.
     Logs(Logs),
 }

@@ -30,7 +30,7 @@ pub enum Sign {
 
 /// The place of a cue in a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum CueRole {
     /// A node notices that something is missing.
     Detection,
     /// An attempt at recovery fails.
@@ -52,9 +52,9 @@ pub struct Cue {
     /// The event that it describes.
     pub sign: Sign,
     /// Its place in the story.
-    pub role: Role,
+    pub role: CueRole,
     /// The sentence for the event.
-    pub says: &'static str,
+    pub caption: &'static str,
     /// The sentence for what the node waits for until then; may be empty.
     pub waits: &'static str,
     /// The sentence in place of `waits` for a client that has some replies; may be empty.
@@ -71,11 +71,11 @@ pub struct Cue {
 
 impl Cue {
     /// Its sign is set where it is [declared](super::wording::Declared::cue).
-    const fn new(role: Role, says: &'static str) -> Self {
+    const fn new(role: CueRole, caption: &'static str) -> Self {
         Self {
             sign: Sign::Retry,
             role,
-            says,
+            caption,
             waits: "",
             waits_for_more: "",
             again: "",
@@ -88,10 +88,10 @@ impl Cue {
     /// A node notices that something is missing. `waits` tells what it waits for until then, and
     /// must not tell whether that comes.
     #[must_use]
-    pub const fn detection(waits: &'static str, says: &'static str) -> Self {
+    pub const fn detection(waits: &'static str, caption: &'static str) -> Self {
         Self {
             waits,
-            ..Self::new(Role::Detection, says)
+            ..Self::new(CueRole::Detection, caption)
         }
     }
 
@@ -103,43 +103,43 @@ impl Cue {
     #[must_use]
     pub const fn missing(
         missed: fn(&dyn World, NodeId) -> Option<NodeId>,
-        says: &'static str,
+        caption: &'static str,
     ) -> Self {
         Self {
             missed,
-            ..Self::new(Role::Detection, says)
+            ..Self::new(CueRole::Detection, caption)
         }
     }
 
     /// An attempt at recovery fails. It is told only if a timeout follows before any recovery.
     #[must_use]
-    pub const fn setback(says: &'static str) -> Self {
-        Self::new(Role::Setback, says)
+    pub const fn setback(caption: &'static str) -> Self {
+        Self::new(CueRole::Setback, caption)
     }
 
     /// A node repairs something.
     #[must_use]
-    pub const fn recovery(says: &'static str) -> Self {
-        Self::new(Role::Recovery, says)
+    pub const fn recovery(caption: &'static str) -> Self {
+        Self::new(CueRole::Recovery, caption)
     }
 
     /// Why nobody waits for a faulty node of a role, in a run in which nobody does.
     #[must_use]
-    pub const fn masked(says: &'static str) -> Self {
-        Self::new(Role::Masked, says)
+    pub const fn masked(caption: &'static str) -> Self {
+        Self::new(CueRole::Masked, caption)
     }
 
     /// Why a detection leaves a traitor in office, in a run in which it does. Give it
     /// after that detection. Its fields are the `count` of nodes that complain, and the `quorum`.
     #[must_use]
-    pub const fn outvoted(says: &'static str) -> Self {
-        Self::new(Role::Masked, says)
+    pub const fn outvoted(caption: &'static str) -> Self {
+        Self::new(CueRole::Masked, caption)
     }
 
     /// Why work stands still without a node of a role, in a run in which it does.
     #[must_use]
-    pub const fn blocked(says: &'static str) -> Self {
-        Self::new(Role::Blocked, says)
+    pub const fn blocked(caption: &'static str) -> Self {
+        Self::new(CueRole::Blocked, caption)
     }
 
     /// Says that its client needs several equal replies. One that has received some is then not

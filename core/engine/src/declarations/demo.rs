@@ -6,14 +6,13 @@
 
 pub mod curve;
 
-use crate::declarations::account::Written;
+use crate::declarations::account::WrittenAccount;
 use crate::declarations::closed_form::ClosedForm;
 use crate::declarations::experiment::Experiment;
 use crate::declarations::metric::Metric;
 use crate::fault::FaultInjection;
 use crate::model::parameter::{Parameter, ParameterType};
-use crate::registry::deferred;
-use crate::registry::linked::registry;
+use crate::registry;
 use crate::scenario::Scenario;
 use crate::trace::{Event, EventKind};
 
@@ -43,7 +42,7 @@ pub struct Demo {
     /// They replace the system's.
     pub experiments: &'static [Experiment],
     /// Its passages are the captions during playback, and its ending is the closing caption.
-    pub account: Written,
+    pub account: WrittenAccount,
 }
 
 /// A main setting of a demo.
@@ -100,17 +99,12 @@ pub fn applies_rule(event: &Event, name: &str) -> bool {
     matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == name)
 }
 
-/// The demos of a loaded system.
-#[must_use]
-pub fn all(system: &str) -> &'static [Demo] {
-    deferred::lookup(registry().demos, system, |it| it.demos).unwrap_or_default()
-}
-
 /// The demo that a scenario names.
 #[must_use]
-pub fn of(scenario: &Scenario) -> Option<&'static Demo> {
+pub fn find_demo(scenario: &Scenario) -> Option<&'static Demo> {
     let name = scenario.settings.name(SETTING)?;
-    all(scenario.spec.name)
+    registry::system(scenario.spec.name)
+        .demos()
         .iter()
         .find(|demo| demo.name == name)
 }

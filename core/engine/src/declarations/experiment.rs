@@ -3,7 +3,7 @@
 //! Each states its outcome as a query, which a test evaluates wherever the page offers it.
 
 use crate::analysis::requests::{Requests, all_planned};
-use crate::analysis::situation::Violation;
+use crate::analysis::situation::FirstViolation;
 use crate::base::time::Time;
 use crate::fault::names;
 use crate::model::protocol::NodeId;
@@ -200,8 +200,8 @@ fn merge(target: &mut Value, patch: Value) {
 /// Whether the property with this name is violated.
 #[must_use]
 pub fn is_violated(world: &dyn World, property: &str) -> bool {
-    let is_named = |violation: &Violation<'_>| violation.property.name == property;
-    Violation::gravest(world.properties(), &is_named).is_some()
+    let is_named = |violation: &FirstViolation<'_>| violation.property.name == property;
+    FirstViolation::gravest(world.properties(), &is_named).is_some()
 }
 
 /// Whether no time has passed.

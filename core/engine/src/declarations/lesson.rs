@@ -5,14 +5,14 @@ use std::fmt;
 
 /// The purpose of a protocol phase, shown to beginners when its first message is sent.
 #[derive(Clone, Copy)]
-pub struct Reason {
+pub struct PhasePurpose {
     /// The kind of message, by its name.
     pub kind: &'static str,
     /// The explanation for this scenario.
     pub explanation: fn(&Scenario) -> String,
 }
 
-impl fmt::Debug for Reason {
+impl fmt::Debug for PhasePurpose {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Reason({})", self.kind)
     }

@@ -110,7 +110,9 @@ pub const CULPRITS: Metric = Metric {
     title: "Culprits",
     description: "The number of nodes that the audit proves faulty. It needs the setting audit.",
     unit: Unit::Count,
-    measure: |world| audit::of(world).map(|audit| audit.culprits(audit.correct()).len().into()),
+    measure: |world| {
+        audit::run_audit(world).map(|audit| audit.culprits(audit.correct()).len().into())
+    },
 };
 
 /// The number of requests issued.

@@ -1,8 +1,5 @@
 //! A system's initial view on the page: its preset, speed, panel and main settings.
 
-use crate::base::table::lookup;
-use crate::registry::linked::registry;
-
 /// The initial view of a system. It does not affect the meaning of scenarios or links.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Opening {
@@ -14,7 +11,7 @@ pub struct Opening {
     /// A representative instant, in milliseconds, for the thumbnail in the switcher.
     pub thumbnail_ms: u64,
     /// The panel below the animated view of the nodes.
-    pub panel: Panel,
+    pub panel: OpeningPanel,
     /// The settings listed first, by name: a parameter of the system or of its workload, the plural of a
     /// role for its count, `latency`, `loss`, `fifo`, or `byzantine` for the Byzantine nodes and behaviour.
     /// The first three are always in view.
@@ -23,7 +20,7 @@ pub struct Opening {
 
 /// The panel shown below the animated view of the nodes, until the user picks another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
+pub enum OpeningPanel {
     /// The space-time diagram.
     SpaceTime,
     /// The space-time diagram as the main view, larger than the animated view of the nodes.
@@ -38,13 +35,7 @@ impl Opening {
         preset: None,
         speed: None,
         thumbnail_ms: 0,
-        panel: Panel::SpaceTime,
+        panel: OpeningPanel::SpaceTime,
         settings: &[],
     };
-
-    /// The initial view of the system with this name, loaded or not.
-    #[must_use]
-    pub fn of(system: &str) -> Self {
-        lookup(registry().openings, system).unwrap_or(Self::DEFAULT)
-    }
 }

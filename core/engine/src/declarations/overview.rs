@@ -4,19 +4,17 @@ mod handover;
 mod voting;
 
 pub use handover::{Handover, Mention, Reports};
-pub use voting::{Subject, Vote, VoteCount, Voting};
+pub use voting::{Vote, VoteCount, VoteSubject, Voting};
 
-use crate::analysis::voters::{Electorate, Presence, Roll, best_roll};
+use crate::analysis::voters::{Electorate, Presence, VoterRoll, best_roll};
 use crate::base::quorum::Quorums;
-use crate::base::table::lookup;
 use crate::base::time::Time;
 use crate::check::assumptions::{FaultAssumptions, LivenessExpectation};
 use crate::fault::FaultInjection;
 use crate::fault::behaviours::SILENT;
 use crate::model::protocol::{NodeId, Rule};
 use crate::model::spec::Spec;
-use crate::registry::deferred;
-use crate::registry::linked::registry;
+use crate::registry;
 use crate::scenario::Scenario;
 use crate::trace::Event;
 use crate::trace::event_log::EventLog;
@@ -47,12 +45,6 @@ impl Topic {
         (Self::Time, text!("Time, order and failures")),
         (Self::Coordination, text!("Coordination")),
     ];
-
-    /// That of a system, loaded or not.
-    #[must_use]
-    pub fn of(system: &str) -> Self {
-        lookup(registry().topics, system).unwrap_or(Self::Scaling)
-    }
 }
 
 /// Whether a caption suits the events of a step.
@@ -69,7 +61,7 @@ pub struct Brief {
     pub name: &'static str,
     /// A template with the fields of the event's narration. That of a phase follows its title.
     /// If it is empty, the step is not told.
-    pub says: &'static str,
+    pub caption: &'static str,
     /// For the caption of a phase, a short sentence that says why the phase is needed. The page adds
     /// it when a run without faults enters the phase for the first time.
     pub reason: &'static str,
@@ -104,13 +96,13 @@ impl Brief {
     /// Whether the messages of both are told together.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
-        (self.class, self.says, self.speech) == (other.class, other.says, other.speech)
+        (self.class, self.caption, self.speech) == (other.class, other.caption, other.speech)
     }
 
     /// The kinds of message that share this caption, as a bit mask.
     #[must_use]
     pub fn kinds(&self, spec: &Spec) -> u64 {
-        let all = deferred::briefs(spec.name).iter();
+        let all = registry::system(spec.name).briefs().iter();
         all.filter(|other| self.is_like(other))
             .fold(0, |mask, other| mask | spec.mask_of(&[other.name]))
     }
@@ -235,7 +227,7 @@ impl Bound {
         }
     }
 
-    fn by_voters(self, roll: &Roll) -> Self {
+    fn by_voters(self, roll: &VoterRoll) -> Self {
         let left = roll.answering() as u32;
         let quorum = roll.needed as u32;
         let present = left + roll.count(Presence::Traitor) as u32;

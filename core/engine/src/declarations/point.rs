@@ -3,7 +3,7 @@
 //! A preset is one fixed run, so its point can name an instant and numbers outright, and a test
 //! proves its claim. It is the last step of that run's [account](super::account).
 
-use super::account::Step;
+use super::account::AccountStep;
 use crate::base::time::{Span, Time};
 use crate::model::protocol::NodeId;
 use crate::text::language::t;
@@ -26,7 +26,7 @@ pub enum Picture {
 /// One sentence about one instant of a preset.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
-pub struct Statement {
+pub struct PointStatement {
     /// The instant.
     pub at: Time,
     /// The mechanism or the lesson. It names no picture, since a link may choose another.
@@ -44,7 +44,7 @@ pub struct PresetPoint {
     /// The preset's name.
     pub preset: &'static str,
     /// `None` if the preset's written account ends with it.
-    pub statement: Option<Statement>,
+    pub statement: Option<PointStatement>,
     /// The nodes that the statement is about; none for the whole system.
     pub nodes: &'static [u16],
     /// The kind of the messages that it is about, if not all that these nodes send.
@@ -59,7 +59,7 @@ pub struct PresetPoint {
     pub twin: Option<&'static str>,
 }
 
-impl Statement {
+impl PointStatement {
     /// The statement of a preset's file.
     #[must_use]
     pub const fn new(
@@ -100,9 +100,9 @@ impl PresetPoint {
 
     /// Its statement as a step, given the run at that instant.
     #[must_use]
-    pub fn step(&self, world: &dyn World) -> Option<Step> {
+    pub fn step(&self, world: &dyn World) -> Option<AccountStep> {
         let statement = self.statement?;
-        let mut step = Step::new(statement.at, t(statement.sentence));
+        let mut step = AccountStep::new(statement.at, t(statement.sentence));
         step.nodes.extend(self.nodes.iter().copied().map(NodeId));
         let is_named = |node: NodeId| self.nodes.is_empty() || self.nodes.contains(&node.0);
         let kinds = world.scenario().spec.kinds;

@@ -9,9 +9,9 @@ pub mod shared;
 mod vocabulary;
 
 use super::cue::{Cue, Sign};
-use super::lesson::Reason;
+use super::lesson::PhasePurpose;
 use super::meaning::Meaning;
-use super::needs::{Condition, Input, Need};
+use super::needs::{Condition, Need, ScenarioInput};
 use super::overview::{Brief, BriefCondition, Speech};
 use crate::check::property::Property;
 use crate::model::parameter::Parameter;
@@ -30,7 +30,7 @@ const MAX_NOTES: usize = 6;
 pub struct Declared<T> {
     /// What a run needs of it.
     pub item: T,
-    subject: Subject,
+    subject: DeclaredNames,
     notes: [Option<Note>; MAX_NOTES],
 }
 
@@ -39,15 +39,15 @@ pub type Wording = Declared<()>;
 
 /// How each table names what is declared. It is `None` for the tables that cannot hold it.
 #[derive(Clone, Copy, Debug)]
-struct Subject {
+struct DeclaredNames {
     name: &'static str,
     /// The class of its [`Brief`].
     class: Option<&'static str>,
     sign: Option<Sign>,
-    input: Option<Input>,
+    input: Option<ScenarioInput>,
 }
 
-impl Subject {
+impl DeclaredNames {
     const fn named(name: &'static str) -> Self {
         Self {
             name,
@@ -65,7 +65,7 @@ impl Subject {
         }
     }
 
-    const fn input(name: &'static str, input: Input) -> Self {
+    const fn input(name: &'static str, input: ScenarioInput) -> Self {
         Self {
             input: Some(input),
             ..Self::named(name)
@@ -74,7 +74,7 @@ impl Subject {
 }
 
 impl<T: Copy> Declared<T> {
-    const fn new(item: T, subject: Subject) -> Self {
+    const fn new(item: T, subject: DeclaredNames) -> Self {
         Self {
             item,
             subject,
@@ -95,12 +95,12 @@ impl<T: Copy> Declared<T> {
         self,
         speech: Speech,
         condition: Option<BriefCondition>,
-        says: &'static str,
+        caption: &'static str,
     ) -> Self {
         self.with(Note::Brief(Brief {
             class: self.subject.class.expect("only an event has a caption"),
             name: self.subject.name,
-            says,
+            caption,
             reason: "",
             speech,
             condition,
@@ -126,17 +126,17 @@ impl<T: Copy> Declared<T> {
         self.with(Note::Term((self.subject.name, term)))
     }
 
-    /// Its caption during playback: see [`Brief::says`]. Kinds of message with the same caption are
+    /// Its caption during playback: see [`Brief::caption`]. Kinds of message with the same caption are
     /// told together. A kind that several phases list has one for each.
-    pub const fn caption(self, says: &'static str) -> Self {
-        self.brief(Speech::Other, None, says)
+    pub const fn caption(self, caption: &'static str) -> Self {
+        self.brief(Speech::Other, None, caption)
     }
 
     /// Adds to the caption before this call why its phase is needed: see [`Brief::reason`].
     ///
     /// # Panics
     /// At compile time, if the call before was not for a caption.
-    pub const fn because(mut self, reason: &'static str) -> Self {
+    pub const fn reason(mut self, reason: &'static str) -> Self {
         let mut last = MAX_NOTES - 1;
         while last > 0 && self.notes[last].is_none() {
             last -= 1;
@@ -154,14 +154,14 @@ impl<T: Copy> Declared<T> {
     }
 
     /// The caption of a proposal or a vote while no values conflict. `{first}` is the value.
-    pub const fn speech(self, speech: Speech, says: &'static str) -> Self {
-        self.brief(speech, None, says)
+    pub const fn speech(self, speech: Speech, caption: &'static str) -> Self {
+        self.brief(speech, None, caption)
     }
 
     /// Its caption where the events of a step pass a test. The first such caption replaces the one
     /// without a condition, in a system without phases.
-    pub const fn caption_when(self, condition: BriefCondition, says: &'static str) -> Self {
-        self.brief(Speech::Other, Some(condition), says)
+    pub const fn caption_when(self, condition: BriefCondition, caption: &'static str) -> Self {
+        self.brief(Speech::Other, Some(condition), caption)
     }
 
     /// Its words in the story of a failure.
@@ -173,7 +173,7 @@ impl<T: Copy> Declared<T> {
     /// Why a kind of message is sent, for beginners.
     pub const fn purpose(self, explanation: fn(&Scenario) -> String) -> Self {
         let kind = self.subject.name;
-        self.with(Note::Reason(Reason { kind, explanation }))
+        self.with(Note::Reason(PhasePurpose { kind, explanation }))
     }
 
     /// The conditions of which an input needs one to have an effect. Each call adds a further need.
@@ -215,37 +215,37 @@ macro_rules! declarable {
 
 declarable!(
     Rule,
-    |name| Subject::event(Brief::RULE, name, Some(Sign::Rule(name))),
+    |name| DeclaredNames::event(Brief::RULE, name, Some(Sign::Rule(name))),
     term(term: &'static str)
 );
 declarable!(
     Kind,
-    |name| Subject::event(Brief::MESSAGE, name, None),
-    caption(says: &'static str),
-    speech(speech: Speech, says: &'static str),
+    |name| DeclaredNames::event(Brief::MESSAGE, name, None),
+    caption(caption: &'static str),
+    speech(speech: Speech, caption: &'static str),
     purpose(explanation: fn(&Scenario) -> String)
 );
 declarable!(
     Stage,
-    |name| Subject::event(Brief::STAGE, name, Some(Sign::Stage(name))),
-    caption(says: &'static str),
+    |name| DeclaredNames::event(Brief::STAGE, name, Some(Sign::Stage(name))),
+    caption(caption: &'static str),
     untold(),
     cue(cue: Cue)
 );
 declarable!(
     Parameter,
-    |name| Subject::input(name, Input::Setting(name)),
+    |name| DeclaredNames::input(name, ScenarioInput::Setting(name)),
     needs(any: &'static [Condition]),
     means(meaning: Meaning)
 );
 declarable!(
     RemovableRule,
-    |name| Subject::input(name, Input::RemovedRule(name)),
+    |name| DeclaredNames::input(name, ScenarioInput::RemovedRule(name)),
     needs(any: &'static [Condition])
 );
 declarable!(
     Property,
-    |name| Subject::named(name),
+    |name| DeclaredNames::named(name),
     violation(name: &'static str),
     means(meaning: Meaning)
 );

@@ -24,7 +24,7 @@ pub struct Decision {
 
 /// The measured cost of a decision.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Cost {
+pub struct DecisionCost {
     /// How many messages it took.
     pub messages: f64,
     /// Its latency, in message delays.
@@ -41,18 +41,18 @@ impl Decision {
 
     /// Measures the decision with this many nodes, if the system supports that size.
     #[must_use]
-    pub fn cost(&self, nodes: u16) -> Option<Cost> {
+    pub fn cost(&self, nodes: u16) -> Option<DecisionCost> {
         let [with, without] = self.runs(nodes)?.map(|scenario| {
             let mut world = open(&scenario);
             world.record(false);
             while !world.run_until(Time::NEVER, u64::MAX) {}
             world
         });
-        Some(Cost::between(&*with, &*without))
+        Some(DecisionCost::between(&*with, &*without))
     }
 }
 
-impl Cost {
+impl DecisionCost {
     /// Compares the finished runs of the scenarios of [`Decision::runs`].
     #[must_use]
     pub fn between(with: &dyn World, without: &dyn World) -> Self {

@@ -40,7 +40,7 @@ pub struct NodeSummary {
 /// A node's progress towards a quorum of matching votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Votes {
-    /// The message kind that carries them, by name; also the name of their row in a [`Cell`].
+    /// The message kind that carries them, by name; also the name of their row in a [`LogSlot`].
     pub kind: &'static str,
     /// The number of votes received.
     pub held: u32,
@@ -55,23 +55,23 @@ pub struct NodeDetails {
     #[serde(rename = "sketch")]
     pub summary: NodeSummary,
     /// Its log by slot, oldest first.
-    pub log: Vec<Cell>,
+    pub log: Vec<LogSlot>,
     /// Its pending operations, by name.
     pub waiting: Vec<String>,
     /// Further state as name-value pairs, in display order.
-    pub facts: Facts,
+    pub facts: StateFields,
     /// The replication progress of its followers, if it is a leader that tracks it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[serde(rename = "knows")]
-    pub follower_progress: Vec<Progress>,
+    pub follower_progress: Vec<FollowerProgress>,
 }
 
 /// A node's state other than its log, as name-value pairs in reading order.
-pub type Facts = Vec<(&'static str, String)>;
+pub type StateFields = Vec<(&'static str, String)>;
 
 /// A leader's record of one follower's replication progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Progress {
+pub struct FollowerProgress {
     /// The follower.
     pub node: NodeId,
     /// The last slot known to be replicated on the peer (Raft's `matchIndex`).
@@ -96,7 +96,7 @@ pub fn fact<'a>(facts: &'a [(&'static str, String)], name: &str) -> Option<&'a s
     found.map(|(_, value)| value.as_str())
 }
 
-/// A numeric entry of [`Facts`].
+/// A numeric entry of [`StateFields`].
 #[must_use]
 #[inline(never)]
 pub fn counted(name: &'static str, count: u64) -> (&'static str, String) {
@@ -111,7 +111,7 @@ pub fn op_names(ops: &mut dyn Iterator<Item = Op>) -> Vec<String> {
 
 /// One log slot at one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Cell {
+pub struct LogSlot {
     /// The slot.
     pub slot: u64,
     /// The slot's display name, if its number is not meaningful: a file, a key.

@@ -11,7 +11,7 @@ use std::fmt::Debug;
 /// A value in the sentence that describes how a node skipped a removed protocol rule.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
-pub enum Fact<'a> {
+pub enum OmissionDetail<'a> {
     /// A whole number.
     Number(u64),
     /// A duration.
@@ -30,55 +30,55 @@ pub enum Fact<'a> {
     Text(&'a str),
 }
 
-impl From<u16> for Fact<'_> {
+impl From<u16> for OmissionDetail<'_> {
     fn from(number: u16) -> Self {
         Self::Number(number.into())
     }
 }
 
-impl From<u32> for Fact<'_> {
+impl From<u32> for OmissionDetail<'_> {
     fn from(number: u32) -> Self {
         Self::Number(number.into())
     }
 }
 
-impl From<u64> for Fact<'_> {
+impl From<u64> for OmissionDetail<'_> {
     fn from(number: u64) -> Self {
         Self::Number(number)
     }
 }
 
-impl From<usize> for Fact<'_> {
+impl From<usize> for OmissionDetail<'_> {
     fn from(number: usize) -> Self {
         Self::Number(number as u64)
     }
 }
 
-impl From<Span> for Fact<'_> {
+impl From<Span> for OmissionDetail<'_> {
     fn from(span: Span) -> Self {
         Self::Span(span)
     }
 }
 
-impl From<NodeId> for Fact<'_> {
+impl From<NodeId> for OmissionDetail<'_> {
     fn from(node: NodeId) -> Self {
         Self::Node(node)
     }
 }
 
-impl<'a> From<&'a [NodeId]> for Fact<'a> {
+impl<'a> From<&'a [NodeId]> for OmissionDetail<'a> {
     fn from(nodes: &'a [NodeId]) -> Self {
         Self::Nodes(nodes)
     }
 }
 
-impl<'a> From<&'a Op> for Fact<'a> {
+impl<'a> From<&'a Op> for OmissionDetail<'a> {
     fn from(op: &'a Op) -> Self {
         Self::Op(op)
     }
 }
 
-impl<'a> From<&'a str> for Fact<'a> {
+impl<'a> From<&'a str> for OmissionDetail<'a> {
     fn from(text: &'a str) -> Self {
         Self::Text(text)
     }
@@ -88,7 +88,7 @@ impl<'a> From<&'a str> for Fact<'a> {
 /// instead.
 pub trait Probe: Debug {
     /// Whether the node skips the rule. `names` holds the space-separated names of `facts`.
-    fn skips(&self, node: NodeId, names: &'static str, facts: &[Fact<'_>]) -> bool;
+    fn skips(&self, node: NodeId, names: &'static str, facts: &[OmissionDetail<'_>]) -> bool;
 }
 
 /// Whether a node skips a rule in this step: `skips!(context, rule, would_act, [fields])`.
@@ -103,12 +103,13 @@ macro_rules! skips {
     };
     ($context:expr, $rule:expr, $would_act:expr, [$($name:ident $(= $value:expr)?),* $(,)?] $(,)?) => {
         $context.flawed($rule)
-            && match $context.is_probed() {
-                true if $would_act => $context.ask_probe(
+            && if $context.is_probed() && $would_act {
+                $context.ask_probe(
                     concat!($(stringify!($name), " "),*),
-                    &[$($crate::model::omission::Fact::from($crate::t!(@ $name $(= $value)?))),*],
-                ),
-                _ => true,
+                    &[$($crate::model::omission::OmissionDetail::from($crate::t!(@ $name $(= $value)?))),*],
+                )
+            } else {
+                true
             }
     };
 }

@@ -20,7 +20,7 @@ impl<T: Serialize> ToValue for T {
 
 /// Builds an object from parallel lists of names and values.
 #[inline(never)]
-pub fn of(names: &[&str], values: &[&dyn ToValue]) -> Value {
+pub fn from_fields(names: &[&str], values: &[&dyn ToValue]) -> Value {
     let mut fields = Map::new();
     for (name, value) in names.iter().zip(values) {
         fields.insert((*name).into(), value.to_value());
@@ -32,7 +32,7 @@ pub fn of(names: &[&str], values: &[&dyn ToValue]) -> Value {
 #[macro_export]
 macro_rules! json_object {
     ({ $($name:tt: $value:expr),* $(,)? }) => {
-        $crate::base::json::object::of(&[$($name),*], &[$(&$value),*])
+        $crate::base::json::object::from_fields(&[$($name),*], &[$(&$value),*])
     };
 }
 

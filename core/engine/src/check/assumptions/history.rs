@@ -2,7 +2,7 @@
 //! loss from delay.
 
 use super::FaultAssumptions;
-use crate::check::condition::Condition;
+use crate::check::condition::NodeCondition;
 use crate::check::property::{Guarantee, Property};
 use crate::fault::{Family, FaultInjection, names};
 use crate::model::protocol::NodeId;
@@ -145,7 +145,7 @@ impl FaultAssumptions {
         others.retain(|begun| begun.has_acted);
         self.disturbed = others.iter().any(|begun| super::disturbs(begun.action));
         let statuses = silent.iter().map(|node| world.node_status(*node));
-        self.down += statuses.filter(Condition::runs_program).count() as u32;
+        self.down += statuses.filter(NodeCondition::runs_program).count() as u32;
         *self = self.clone().with_history(world, &others, &silent);
         true
     }

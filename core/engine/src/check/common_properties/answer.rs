@@ -46,9 +46,9 @@ pub fn reply_checker(scenario: &Scenario, orders_reads: bool) -> Box<dyn Checker
 
 /// Per session, the number and the results of its last request that was executed.
 #[derive(Clone, Debug, Default)]
-struct Results(LiteMap<u32, (u32, Vec<u64>)>);
+struct LastResults(LiteMap<u32, (u32, Vec<u64>)>);
 
-impl Results {
+impl LastResults {
     #[inline]
     fn record(&mut self, op: Op, result: u64) {
         match self.0.get_mut(&op.session()) {
@@ -87,8 +87,8 @@ struct CorrectReplies {
     orders_reads: bool,
     /// If so, the result of a read identifies a write.
     stores_keys: bool,
-    by_correct: Results,
-    by_traitors: Results,
+    by_correct: LastResults,
+    by_traitors: LastResults,
     unconfirmed: Vec<Unconfirmed>,
     has_claim: bool,
     /// Whether a result was dropped for lack of room, and so will never be compared.

@@ -34,11 +34,8 @@ pub fn write_of(result: u64) -> Option<Write> {
 }
 
 /// An operation's invocation time, and its response time if it has completed by `now`.
-pub fn times(
-    event_log: &EventLog,
-    (client, number): Write,
-    now: Time,
-) -> Option<(Time, Option<Time>)> {
+pub fn times(event_log: &EventLog, id: Write, now: Time) -> Option<(Time, Option<Time>)> {
+    let (client, number) = id;
     let list = event_log.requests.get(client.index())?;
     let asked = list.get((number as usize).checked_sub(1)?)?;
     let answered = asked.response.filter(|(at, _)| *at <= now);
@@ -46,11 +43,8 @@ pub fn times(
 }
 
 /// An operation by its client and number, as far as it is known by now.
-pub(super) fn operation(
-    event_log: &EventLog,
-    (client, number): Write,
-    now: Time,
-) -> Option<Operation> {
+pub(super) fn operation(event_log: &EventLog, id: Write, now: Time) -> Option<Operation> {
+    let (client, number) = id;
     let list = event_log.requests.get(client.index())?;
     let asked = list.get((number as usize).checked_sub(1)?)?;
     (asked.at <= now).then(|| Operation::of(asked, now))

@@ -35,14 +35,14 @@ const PAGE: usize = 64;
 /// The values that each key has had.
 #[derive(Clone, Debug, Default)]
 struct Linearizability {
-    keys: LiteMap<u32, Rc<Values>>,
+    keys: LiteMap<u32, Rc<KeyValues>>,
 }
 
 /// All values of one key, in the order in which they were last written or read.
 ///
 /// An entry in a page is never changed: a later entry of the same value replaces it.
 #[derive(Clone, Debug, Default)]
-struct Values {
+struct KeyValues {
     pages: Vec<Rc<[ValueInterval]>>,
     recent: Vec<ValueInterval>,
 }
@@ -91,7 +91,7 @@ impl ValueInterval {
     }
 }
 
-impl Values {
+impl KeyValues {
     /// The entries that were written or read at or after an instant, the latest first.
     fn since(&self, instant: Time) -> impl Iterator<Item = &ValueInterval> {
         let all = self.pages.iter().flat_map(|page| page.iter());
@@ -131,16 +131,11 @@ impl Values {
 }
 
 /// What is wrong with a read, as a template, and the other value that shows it.
-type Violation = (&'static str, Option<Write>);
+type BadRead = (&'static str, Option<Write>);
 
 impl Linearizability {
     /// Adds a completed operation that wrote or read `value`.
-    fn add(
-        &mut self,
-        op: Op,
-        value: Option<Write>,
-        context: &CheckContext<'_>,
-    ) -> Option<Violation> {
+    fn add(&mut self, op: Op, value: Option<Write>, context: &CheckContext<'_>) -> Option<BadRead> {
         let find = |name| operation(context.event_log, name, context.now);
         let one = find((op.client, op.number))?;
         let origin = value.and_then(find);

@@ -24,7 +24,7 @@ pub const PROGRESS: Property = Property {
     guarantee: FaultAssumptions::liveness_guarantee,
     claims: &[],
     checker: |scenario| {
-        Box::new(Progress {
+        Box::new(ProgressChecker {
             end: scenario.until,
             has_sessions: scenario.workload.0.contains_key(CONCURRENCY.name),
             status: RunStatus::default(),
@@ -93,7 +93,7 @@ fn describe_wait(
 
 /// Re-evaluated each time from the pending requests.
 #[derive(Clone, Debug)]
-struct Progress {
+struct ProgressChecker {
     /// When the run ends.
     end: Time,
     /// Whether a request is sent only after the previous one of its identity has been answered.
@@ -114,7 +114,7 @@ fn unserved(requests: &[RequestRecord], context: &EvaluationContext<'_>) -> bool
     answers.clone().any(|at| at.is_none()) && !answers.any(|at| at >= Some(context.last_change))
 }
 
-impl Checker for Progress {
+impl Checker for ProgressChecker {
     fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }

@@ -7,12 +7,12 @@ use crate::base::time::Time;
 /// One key's operations, grouped into blocks: a write and the reads that returned its value.
 pub(super) struct Blocks {
     /// Sorted by value.
-    all: Vec<Block>,
+    all: Vec<ValueBlock>,
 }
 
 /// A value, and the operations that bound when it was current.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Block {
+pub(super) struct ValueBlock {
     pub(super) value: u64,
     /// Its write; `None` for the initial value.
     pub(super) write: Option<usize>,
@@ -37,12 +37,12 @@ impl Blocks {
         let sorted = by(indices.iter().filter(constrains).copied().collect(), &value);
         let mut all = Vec::new();
         for block in sorted.chunk_by(|one, other| history[*one].value == history[*other].value) {
-            all.extend(Block::of(history, block)?);
+            all.extend(ValueBlock::of(history, block)?);
         }
         Ok(Self { all })
     }
 
-    pub(super) fn all(&self) -> &[Block] {
+    pub(super) fn all(&self) -> &[ValueBlock] {
         &self.all
     }
 
@@ -76,9 +76,9 @@ impl Blocks {
         };
         let ended = (0..self.all.len()).filter(|place| self.all[*place].ends());
         let by_first = by(ended.collect(), &first).into_iter();
-        let by_first: Vec<&Block> = by_first.map(|place| &self.all[place]).collect();
+        let by_first: Vec<&ValueBlock> = by_first.map(|place| &self.all[place]).collect();
         // For each prefix of `by_first`, the two blocks with the latest invocations.
-        let mut latest: Vec<[Option<&Block>; 2]> = Vec::with_capacity(by_first.len());
+        let mut latest: Vec<[Option<&ValueBlock>; 2]> = Vec::with_capacity(by_first.len());
         for block in &by_first {
             let [one, two] = latest.last().copied().unwrap_or_default();
             latest.push(match one {
@@ -107,7 +107,7 @@ impl Blocks {
     }
 }
 
-impl Block {
+impl ValueBlock {
     /// Builds a block from the indices of a write and its reads; the write comes first.
     fn of(history: &[Operation], indices: &[usize]) -> Result<Option<Self>, usize> {
         let first = indices[0];
@@ -171,7 +171,7 @@ fn minimize(history: &[Operation], mut counterexample: Vec<usize>) -> Vec<usize>
 impl Blocks {
     /// Whether two blocks must precede each other; quadratic, so only for a few operations.
     fn has_cycle(&self) -> bool {
-        let before = |one: &Block, other: &Block| {
+        let before = |one: &ValueBlock, other: &ValueBlock| {
             one.value != other.value && other.last.is_some_and(|(called, _)| one.done_by(called))
         };
         let mut all = self.all.iter();

@@ -27,13 +27,16 @@ pub(super) fn find_cycle(
         ) else {
             continue;
         };
-        match from == to {
-            // A client read a value before writing it.
-            true if history[other].writes && !history[one].writes => return Some(vec![one, other]),
-            true => {}
+        if from == to {
+            if history[other].writes && !history[one].writes {
+                // A client read a value before writing it.
+                return Some(vec![one, other]);
+            }
+        } else if history[other].value == 0 {
             // The initial value precedes all others.
-            false if history[other].value == 0 => return Some(vec![one, other]),
-            false => edges[from].push((to, (one, other))),
+            return Some(vec![one, other]);
+        } else {
+            edges[from].push((to, (one, other)));
         }
     }
     shortest(&edges, &unsorted_blocks(&edges))

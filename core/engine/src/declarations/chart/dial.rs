@@ -4,7 +4,7 @@ use super::Head;
 
 /// A value that should be zero.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Dial {
+pub struct OffsetDial {
     /// Its label.
     pub head: Head,
     /// The deviation, in milliseconds.
@@ -13,7 +13,7 @@ pub struct Dial {
     pub within: Option<f64>,
 }
 
-impl Dial {
+impl OffsetDial {
     /// The deflection of the hand for `value`, in turns: half a turn at `max`, and never more.
     #[must_use]
     pub fn turn(value: f64, max: f64) -> f64 {
@@ -23,7 +23,7 @@ impl Dial {
 
 /// The full-scale value: a round number that no dial exceeds.
 #[must_use]
-pub fn scale(dials: &[Dial]) -> f64 {
+pub fn scale(dials: &[OffsetDial]) -> f64 {
     let max = dials
         .iter()
         .fold(0.0_f64, |max, dial| max.max(dial.value.abs()));

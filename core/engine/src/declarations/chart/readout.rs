@@ -1,6 +1,6 @@
 //! Chart readouts: the text for a position chosen by mouse, touch or keyboard.
 
-use super::{Bars, Curve, Curves, Head, Lanes, Look, Matrix, Piece, Plot, Shape, Stroke};
+use super::{Bars, ChartShape, Curve, Curves, Head, Lanes, Look, Matrix, Piece, Plot, Stroke};
 use crate::base::time::Time;
 use crate::declarations::metric::Unit;
 use crate::t;
@@ -60,17 +60,17 @@ impl Plot {
         /// The number of steps along a continuous axis.
         const STEPS: usize = 40;
         let (across, down) = match &self.shape {
-            Shape::Curves(curves) => {
+            ChartShape::Curves(curves) => {
                 let longest = curves.curves.iter().map(|curve| curve.points.len()).max();
                 (longest.unwrap_or(1), 1)
             }
-            Shape::Bars(bars) => (1, bars.rows.len()),
-            Shape::Matrix(matrix) => (matrix.columns.len(), matrix.rows.len()),
-            Shape::Lanes(lanes) => (STEPS, lanes.rows.len()),
-            Shape::Map(_) => (STEPS / 2, STEPS / 4),
-            Shape::Tree(tree) => (tree.widest(), tree.rows.len()),
-            Shape::Dials(dials) => (dials.len(), 1),
-            Shape::Logs(logs) => (logs.count, logs.rows.len()),
+            ChartShape::Bars(bars) => (1, bars.rows.len()),
+            ChartShape::Matrix(matrix) => (matrix.columns.len(), matrix.rows.len()),
+            ChartShape::Lanes(lanes) => (STEPS, lanes.rows.len()),
+            ChartShape::Map(_) => (STEPS / 2, STEPS / 4),
+            ChartShape::Tree(tree) => (tree.widest(), tree.rows.len()),
+            ChartShape::Dials(dials) => (dials.len(), 1),
+            ChartShape::Logs(logs) => (logs.count, logs.rows.len()),
         };
         (across.max(1), down.max(1))
     }
@@ -79,20 +79,20 @@ impl Plot {
     #[must_use]
     pub fn read(&self, (x, y): (f64, f64)) -> Option<String> {
         match &self.shape {
-            Shape::Curves(curves) => Some(of_curves(curves, x)),
-            Shape::Bars(bars) => of_bars(bars, y),
-            Shape::Matrix(matrix) => of_matrix(matrix, (x, y)),
-            Shape::Lanes(lanes) => of_lanes(lanes, (x, y)),
-            Shape::Dials(dials) => at(dials, x).map(|dial| header_label(&dial.head)),
-            Shape::Logs(logs) => {
+            ChartShape::Curves(curves) => Some(of_curves(curves, x)),
+            ChartShape::Bars(bars) => of_bars(bars, y),
+            ChartShape::Matrix(matrix) => of_matrix(matrix, (x, y)),
+            ChartShape::Lanes(lanes) => of_lanes(lanes, (x, y)),
+            ChartShape::Dials(dials) => at(dials, x).map(|dial| header_label(&dial.head)),
+            ChartShape::Logs(logs) => {
                 let place = |part: f64, count: usize| {
                     let place = (part.clamp(0.0, 1.0) * count as f64) as usize;
                     place.min(count.saturating_sub(1))
                 };
                 logs.read(place(y, logs.rows.len()), place(x, logs.count))
             }
-            Shape::Tree(tree) => tree.read((x, y)).map(|branch| branch.description.clone()),
-            Shape::Map(map) => {
+            ChartShape::Tree(tree) => tree.read((x, y)).map(|branch| branch.description.clone()),
+            ChartShape::Map(map) => {
                 let spot = map.nearest((x, y))?;
                 let state = map.keys[usize::from(spot.state)].name;
                 Some(format!("{}: {}", header_label(&spot.head), t(state)))
@@ -215,7 +215,7 @@ mod tests {
         };
         let plot = Plot {
             caption: String::new(),
-            shape: Shape::Curves(Curves {
+            shape: ChartShape::Curves(Curves {
                 logarithmic: false,
                 x: axis("time", Unit::Ms),
                 y: axis("a second", Unit::PerSecond),

@@ -1,12 +1,12 @@
 //! Charts as data tables, for screen readers and spreadsheets.
 
-use super::{Bars, Curves, Dial, Head, Lanes, Logs, Map, Matrix, Plot, Shape, Tree};
+use super::{Bars, ChartShape, Curves, Head, Lanes, Logs, Map, Matrix, OffsetDial, Plot, Tree};
 use crate::declarations::metric::Unit;
 use crate::t;
 
 /// Rows of text under a header.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Table {
+pub struct ChartTable {
     /// The column titles.
     pub head: Vec<String>,
     /// The rows, each as long as the header.
@@ -16,16 +16,16 @@ pub struct Table {
 impl Plot {
     /// The plot's data as a table.
     #[must_use]
-    pub fn table(&self) -> Table {
+    pub fn table(&self) -> ChartTable {
         match &self.shape {
-            Shape::Curves(curves) => of_curves(curves),
-            Shape::Bars(bars) => of_bars(bars),
-            Shape::Matrix(matrix) => of_matrix(matrix),
-            Shape::Lanes(lanes) => of_lanes(lanes),
-            Shape::Map(map) => of_map(map),
-            Shape::Tree(tree) => of_tree(tree),
-            Shape::Dials(dials) => of_dials(dials),
-            Shape::Logs(logs) => of_logs(logs),
+            ChartShape::Curves(curves) => of_curves(curves),
+            ChartShape::Bars(bars) => of_bars(bars),
+            ChartShape::Matrix(matrix) => of_matrix(matrix),
+            ChartShape::Lanes(lanes) => of_lanes(lanes),
+            ChartShape::Map(map) => of_map(map),
+            ChartShape::Tree(tree) => of_tree(tree),
+            ChartShape::Dials(dials) => of_dials(dials),
+            ChartShape::Logs(logs) => of_logs(logs),
         }
     }
 }
@@ -39,7 +39,7 @@ fn titled(title: &str, unit: Unit) -> String {
 }
 
 /// One row for each x at which any curve has a point.
-fn of_curves(curves: &Curves) -> Table {
+fn of_curves(curves: &Curves) -> ChartTable {
     let lines = &curves.curves;
     let mut places: Vec<f64> = Vec::new();
     for (x, _) in lines.iter().flat_map(|curve| &curve.points) {
@@ -62,26 +62,26 @@ fn of_curves(curves: &Curves) -> Table {
         let first = curves.x.unit.shown(*x);
         std::iter::once(first).chain(values).collect()
     };
-    Table {
+    ChartTable {
         rows: places.iter().map(row).collect(),
         head,
     }
 }
 
-fn of_bars(bars: &Bars) -> Table {
+fn of_bars(bars: &Bars) -> ChartTable {
     let unit = bars.axis.unit;
     let names = bars.keys.iter().map(|key| titled(key.name, unit));
     let rows = bars.rows.iter().map(|(head, values)| {
         let values = values.iter().map(|value| unit.shown(*value));
         std::iter::once(head.name.clone()).chain(values).collect()
     });
-    Table {
+    ChartTable {
         head: std::iter::once(String::new()).chain(names).collect(),
         rows: rows.collect(),
     }
 }
 
-fn of_matrix(matrix: &Matrix) -> Table {
+fn of_matrix(matrix: &Matrix) -> ChartTable {
     let columns = matrix
         .columns
         .iter()
@@ -99,7 +99,7 @@ fn of_matrix(matrix: &Matrix) -> Table {
         let states = states.iter().map(state).chain(note);
         std::iter::once(head.name.clone()).chain(states).collect()
     });
-    Table {
+    ChartTable {
         head: std::iter::once(t(matrix.of.0).to_owned())
             .chain(columns)
             .chain(noted.then(|| t!("note").to_owned()))
@@ -109,7 +109,7 @@ fn of_matrix(matrix: &Matrix) -> Table {
 }
 
 /// One row for each interval.
-fn of_lanes(lanes: &Lanes) -> Table {
+fn of_lanes(lanes: &Lanes) -> ChartTable {
     let pieces = lanes.rows.iter().flat_map(|(head, pieces)| {
         pieces.iter().map(move |piece| {
             vec![
@@ -121,7 +121,7 @@ fn of_lanes(lanes: &Lanes) -> Table {
             ]
         })
     });
-    Table {
+    ChartTable {
         head: [
             t!("where"),
             t!("what"),
@@ -135,7 +135,7 @@ fn of_lanes(lanes: &Lanes) -> Table {
     }
 }
 
-fn of_logs(logs: &Logs) -> Table {
+fn of_logs(logs: &Logs) -> ChartTable {
     let columns = (logs.first..).take(logs.count);
     let known = [t!("has, as the leader knows"), t!("is sent next")];
     let rows = logs.rows.iter().map(|(head, log)| {
@@ -150,7 +150,7 @@ fn of_logs(logs: &Logs) -> Table {
         let head = std::iter::once(head.name.clone());
         head.chain(records).chain(known).collect()
     });
-    Table {
+    ChartTable {
         head: std::iter::once(String::new())
             .chain(columns.map(|place| format!("{} {place}", t(logs.of.0))))
             .chain(known.map(String::from))
@@ -159,14 +159,14 @@ fn of_logs(logs: &Logs) -> Table {
     }
 }
 
-fn of_dials(dials: &[Dial]) -> Table {
-    let row = |dial: &Dial| {
+fn of_dials(dials: &[OffsetDial]) -> ChartTable {
+    let row = |dial: &OffsetDial| {
         let within = dial
             .within
             .map_or_else(String::new, |within| Unit::Ms.shown(within));
         vec![dial.head.name.clone(), Unit::Ms.shown(dial.value), within]
     };
-    Table {
+    ChartTable {
         head: [t!("whose"), t!("off, ms"), t!("believes at most, ms")]
             .map(String::from)
             .into(),
@@ -175,7 +175,7 @@ fn of_dials(dials: &[Dial]) -> Table {
 }
 
 /// One row for each branch, from the root on.
-fn of_tree(tree: &Tree) -> Table {
+fn of_tree(tree: &Tree) -> ChartTable {
     let branches = tree.rows.iter().flatten().map(|branch| {
         let state = tree.keys.get(usize::from(branch.state));
         let state = state.map_or("", |state| t(state.name));
@@ -185,14 +185,14 @@ fn of_tree(tree: &Tree) -> Table {
             branch.description.clone(),
         ]
     });
-    Table {
+    ChartTable {
         head: [t!("what"), t!("how"), t!("more")].map(String::from).into(),
         rows: branches.collect(),
     }
 }
 
 /// One row for each spot, then one for each labelled line.
-fn of_map(map: &Map) -> Table {
+fn of_map(map: &Map) -> ChartTable {
     let spots = map.spots.iter().map(|spot| {
         let Head { name, note, .. } = &spot.head;
         let state = map.keys[usize::from(spot.state)].name;
@@ -208,7 +208,7 @@ fn of_map(map: &Map) -> Table {
         );
         [ends, String::new(), line.label.clone()]
     });
-    Table {
+    ChartTable {
         head: [t!("what"), t!("how"), t!("more")].map(String::from).into(),
         rows: spots.chain(lines).map(Vec::from).collect(),
     }

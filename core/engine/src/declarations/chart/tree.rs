@@ -22,12 +22,12 @@ pub struct Tree {
     /// The index in `of` of the node whose tree this is.
     pub chosen: usize,
     /// The branches, row by row, each row from left to right.
-    pub rows: Vec<Vec<Branch>>,
+    pub rows: Vec<Vec<Vertex>>,
 }
 
 /// A vertex of a tree; its children are drawn below it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Branch {
+pub struct Vertex {
     /// Its left edge and its width, as fractions of the total width.
     pub at: (f64, f64),
     /// An index into [`Tree::keys`].
@@ -40,7 +40,7 @@ pub struct Branch {
 
 impl Tree {
     /// The branch at a position, given as fractions of the width and height.
-    pub(super) fn read(&self, (x, y): (f64, f64)) -> Option<&Branch> {
+    pub(super) fn read(&self, (x, y): (f64, f64)) -> Option<&Vertex> {
         let place = (y.clamp(0.0, 1.0) * self.rows.len() as f64) as usize;
         let row = self.rows.get(place).or(self.rows.last())?;
         let after = row.partition_point(|branch| branch.at.0 <= x);

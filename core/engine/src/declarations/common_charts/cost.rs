@@ -2,7 +2,7 @@
 
 use crate::declarations::chart::sweep::Sweep;
 use crate::declarations::chart::{
-    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Key, Look, Plot, Stroke,
 };
 use crate::declarations::comparable::family;
 use crate::declarations::metric::Unit;
@@ -16,7 +16,7 @@ pub const COST: Chart = Chart {
     name: "cost",
     title: "Message complexity",
     question: "How many messages does one decision take as the cluster grows?",
-    plot: Source::Sweep(Sweep {
+    plot: ChartSource::Sweep(Sweep {
         adjustable: None,
         runs,
         can_stop: |_| false,
@@ -109,7 +109,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
         } else {
             t!("Counting the messages of fault-free runs with one decision.").into()
         },
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             // A linear scale tells linear from quadratic growth, but has no room for more.
             logarithmic: family(scenario.spec.name).is_empty(),
             x: Axis {

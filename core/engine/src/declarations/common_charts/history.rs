@@ -5,7 +5,9 @@
 use crate::analysis::operations::Operations;
 use crate::base::time::Time;
 use crate::check::consistency::{Conformance, Model, Operation, check, of_run};
-use crate::declarations::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
+use crate::declarations::chart::{
+    Chart, ChartShape, ChartSource, Head, Key, Lanes, Look, Piece, Plot,
+};
 use crate::model::protocol::{About, Op};
 use crate::text::template::capital;
 use crate::trace::{Event, EventKind};
@@ -17,7 +19,7 @@ pub const HISTORY: Chart = Chart {
     name: "history",
     title: "Consistency",
     question: "Which consistency models does the history satisfy?",
-    plot: Source::Run(|world| plot(world, true)),
+    plot: ChartSource::Run(|world| plot(world, true)),
 };
 
 const fn key(name: &'static str, style: Look) -> Key {
@@ -66,7 +68,7 @@ pub fn plot(world: &dyn World, converged: bool) -> Plot {
     }
     Plot {
         caption: says,
-        shape: Shape::Lanes(Lanes {
+        shape: ChartShape::Lanes(Lanes {
             until: world.now(),
             states: STATES,
             rows,

@@ -2,7 +2,7 @@
 
 use crate::base::time::{Span, Time};
 use crate::declarations::chart::{
-    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, step,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Key, Look, Plot, Stroke, step,
 };
 use crate::declarations::metric::{self, Unit, rank};
 use crate::text::language::decimal;
@@ -17,7 +17,7 @@ pub const LATENCIES: Chart = Chart {
     name: "latencies",
     title: "Latency",
     question: "How long does a response take?",
-    plot: Source::Run(|world| latencies(world, None)),
+    plot: ChartSource::Run(|world| latencies(world, None)),
 };
 
 /// A theoretical model: its name, and the fraction of responses slower than a latency in ms.
@@ -68,7 +68,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
     });
     Plot {
         caption: says,
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             logarithmic: false,
             x: Axis {
                 title: text!("latency"),

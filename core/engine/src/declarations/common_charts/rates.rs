@@ -3,7 +3,7 @@
 use crate::analysis::requests::planned;
 use crate::base::time::Time;
 use crate::declarations::chart::{
-    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, rate,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Key, Look, Plot, Stroke, rate,
 };
 use crate::declarations::metric::throughput_caveat;
 use crate::declarations::metric::{Unit, issued_requests};
@@ -25,19 +25,19 @@ pub const RATES: Chart = Chart {
     name: "rates",
     title: "Load",
     question: "Does throughput keep up with the load?",
-    plot: Source::Run(plot),
+    plot: ChartSource::Run(plot),
 };
 
 /// Like `RATES`, smoothed by a moving average over about `REQUESTS_PER_AVERAGE` requests if bins
 /// hold fewer.
 pub const AVERAGED_RATES: Chart = Chart {
-    plot: Source::Run(averaged),
+    plot: ChartSource::Run(averaged),
     ..RATES
 };
 
 fn averaged(world: &dyn World) -> Plot {
     let mut plot = plot(world);
-    let Shape::Curves(Curves { curves, .. }) = &mut plot.shape else {
+    let ChartShape::Curves(Curves { curves, .. }) = &mut plot.shape else {
         return plot;
     };
     let requests = issued_requests(world).count().max(1);
@@ -102,7 +102,7 @@ fn plot(world: &dyn World) -> Plot {
             Some(caveat) => format!("{} {caveat}", caption(world, &curves)),
             None => caption(world, &curves),
         },
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             logarithmic: false,
             x: Axis {
                 title: text!("time"),

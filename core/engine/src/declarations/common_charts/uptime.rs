@@ -1,7 +1,9 @@
 //! Uptime chart: when each server was up, and for what fraction of the time.
 
 use crate::base::time::Time;
-use crate::declarations::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
+use crate::declarations::chart::{
+    Chart, ChartShape, ChartSource, Head, Key, Lanes, Look, Piece, Plot,
+};
 use crate::model::protocol::NodeId;
 use crate::text::language::decimal;
 use crate::text::template::{Fields, list, say};
@@ -14,7 +16,7 @@ pub const UPTIME: Chart = Chart {
     name: "uptime",
     title: "Uptime",
     question: "Which nodes were up, and for how long?",
-    plot: Source::Run(plot),
+    plot: ChartSource::Run(plot),
 };
 
 const UP: u8 = 0;
@@ -33,7 +35,14 @@ const STATES: &[Key] = &[
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let now = world.now();
-    let mut lanes = vec![(Vec::new(), Time::ZERO, UP); membership.servers().into()];
+    let mut lanes = vec![
+        Lane {
+            closed: Vec::new(),
+            since: Time::ZERO,
+            state: UP
+        };
+        membership.servers().into()
+    ];
     for past in world.history() {
         let state = match past.annotation {
             Annotation::Down => DOWN,
@@ -41,11 +50,11 @@ fn plot(world: &dyn World) -> Plot {
             _ => continue,
         };
         if let Some(lane) = lanes.get_mut(past.node.index()) {
-            transition(lane, past.at, state);
+            lane.transition(past.at, state);
         }
     }
     let rows = (0..).map(NodeId).zip(lanes).map(|(node, mut lane)| {
-        transition(&mut lane, now, UP);
+        lane.transition(now, UP);
         let down = world.node_status(node).down.ms();
         let share = 100.0 * (1.0 - down / now.ms().max(0.001));
         let head = Head {
@@ -55,11 +64,11 @@ fn plot(world: &dyn World) -> Plot {
             note: format!("{} %", decimal(share, 1)),
             is_lost: false,
         };
-        (head, lane.0)
+        (head, lane.closed)
     });
     Plot {
         caption: caption(world),
-        shape: Shape::Lanes(Lanes {
+        shape: ChartShape::Lanes(Lanes {
             until: now,
             states: STATES,
             rows: rows.collect(),
@@ -67,21 +76,31 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// A node's closed intervals, the start of its open interval, and its current state.
-type Lane = (Vec<Piece>, Time, u8);
+/// The intervals in which one node was up or down.
+#[derive(Clone)]
+struct Lane {
+    closed: Vec<Piece>,
+    /// The start of the open interval.
+    since: Time,
+    /// The node's state in the open interval.
+    state: u8,
+}
 
-/// Closes the open interval at `at` and opens one in `state`.
-fn transition((pieces, since, is): &mut Lane, at: Time, state: u8) {
-    if at > *since {
-        pieces.push(Piece {
-            from: *since,
-            to: at,
-            state: *is,
-            name: t(STATES[usize::from(*is)].name).into(),
-            ticks: Vec::new(),
-        });
+impl Lane {
+    /// Closes the open interval at `at` and opens one in `state`.
+    fn transition(&mut self, at: Time, state: u8) {
+        if at > self.since {
+            self.closed.push(Piece {
+                from: self.since,
+                to: at,
+                state: self.state,
+                name: t(STATES[usize::from(self.state)].name).into(),
+                ticks: Vec::new(),
+            });
+        }
+        self.since = at;
+        self.state = state;
     }
-    (*since, *is) = (at, state);
 }
 
 fn caption(world: &dyn World) -> String {

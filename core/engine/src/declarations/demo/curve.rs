@@ -6,9 +6,10 @@ use super::{Demo, Slider};
 use crate::analysis::requests::Requests;
 use crate::base::time::Span;
 use crate::declarations::chart::sweep::{Sweep, valid};
-use crate::declarations::chart::{Chart, Source};
+use crate::declarations::chart::{Chart, ChartSource};
 use crate::model::parameter::{self, Parameter, ParameterType, Value};
 use crate::network::latency::scale;
+use crate::registry;
 use crate::scenario::Scenario;
 use crate::scenario::resize::resized;
 use crate::world::World;
@@ -21,7 +22,7 @@ pub const CHART: Chart = Chart {
     name: NAME,
     title: "Effect of a setting",
     question: "What does this setting change?",
-    plot: Source::Sweep(SWEEPS[0]),
+    plot: ChartSource::Sweep(SWEEPS[0]),
 };
 
 /// The sweep of each slider.
@@ -33,13 +34,15 @@ const fn sweep<const INDEX: usize>() -> Sweep {
         runs: |scenario| slider(scenario, INDEX).runs(scenario),
         can_stop: |_| false,
         measure: |world| slider(world.scenario(), INDEX).gain(world),
-        plot: |scenario, runs, gains| plot::of(slider(scenario, INDEX), scenario, runs, gains),
+        plot: |scenario, runs, gains| {
+            plot::slider_plot(slider(scenario, INDEX), scenario, runs, gains)
+        },
     }
 }
 
 /// A scenario's demo, or else its system's first. A system without any does not list the chart.
 fn demo(scenario: &Scenario) -> &'static Demo {
-    super::of(scenario).unwrap_or_else(|| &super::all(scenario.spec.name)[0])
+    super::find_demo(scenario).unwrap_or_else(|| &registry::system(scenario.spec.name).demos()[0])
 }
 
 /// The slider with an index, or else the first.

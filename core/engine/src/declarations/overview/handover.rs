@@ -11,7 +11,7 @@ pub struct Handover {
     /// The kind of message with which the new leader opens its view.
     pub opening: &'static str,
     /// Reads what the nodes now hold about a view and a slot. Events lack the contents of messages.
-    pub read: fn(&dyn World, (u32, u64)) -> Option<Reports>,
+    pub read: fn(&dyn World, u32, u64) -> Option<Reports>,
 }
 
 /// What a message says about one slot.

@@ -1,20 +1,20 @@
 //! The events and inputs that all systems share, for a system that has words of its own for them.
 
-use super::{Declared, Subject, Wording};
+use super::{Declared, DeclaredNames, Wording};
 use crate::declarations::cue::Sign;
-use crate::declarations::needs::{Condition, Input};
+use crate::declarations::needs::{Condition, ScenarioInput};
 use crate::declarations::overview::Brief;
 use crate::fault::names;
 use crate::text;
 
 const fn event(name: &'static str, sign: Option<Sign>) -> Wording {
-    Declared::new((), Subject::event(Brief::EVENT, name, sign))
+    Declared::new((), DeclaredNames::event(Brief::EVENT, name, sign))
 }
 
 const fn sign(sign: Sign) -> Wording {
-    let subject = Subject {
+    let subject = DeclaredNames {
         sign: Some(sign),
-        ..Subject::named("")
+        ..DeclaredNames::named("")
     };
     Declared::new((), subject)
 }
@@ -71,15 +71,15 @@ pub const fn absence(role: usize) -> Wording {
 
 /// The script action with this name begins.
 pub const fn action(name: &'static str) -> Wording {
-    Declared::new((), Subject::event(Brief::ACTION, name, None))
+    Declared::new((), DeclaredNames::event(Brief::ACTION, name, None))
 }
 
 /// Inputs that are no settings: see [`Input::Paths`].
 pub const fn inputs(paths: &'static [&'static str]) -> Wording {
-    Declared::new((), Subject::input("", Input::Paths(paths)))
+    Declared::new((), DeclaredNames::input("", ScenarioInput::Paths(paths)))
 }
 
 /// A metric, a preset, a role, or a parameter of the workload or of an action, to give it a meaning.
 pub const fn named(name: &'static str) -> Wording {
-    Declared::new((), Subject::named(name))
+    Declared::new((), DeclaredNames::named(name))
 }

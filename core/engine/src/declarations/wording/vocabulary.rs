@@ -2,9 +2,9 @@
 
 use super::{MAX_NOTES, Wording};
 use crate::declarations::cue::Cue;
-use crate::declarations::lesson::Reason;
+use crate::declarations::lesson::PhasePurpose;
 use crate::declarations::meaning::Meaning;
-use crate::declarations::needs::{Input, Need};
+use crate::declarations::needs::{Need, ScenarioInput};
 use crate::declarations::overview::{Brief, Speech};
 
 macro_rules! tables {
@@ -44,13 +44,13 @@ tables! {
     /// The textbook's term for a rule, by its name.
     terms: Term((&'static str, &'static str)) = ("", ""),
     /// The captions during playback.
-    briefs: Brief(Brief) = Brief { class: "", name: "", says: "", reason: "", speech: Speech::Other, condition: None },
+    briefs: Brief(Brief) = Brief { class: "", name: "", caption: "", reason: "", speech: Speech::Other, condition: None },
     /// The words for the events in the story of a failure.
     cues: Cue(Cue) = Cue::recovery(""),
     /// The purposes of kinds of message.
-    reasons: Reason(Reason) = Reason { kind: "", explanation: |_| String::new() },
+    reasons: Reason(PhasePurpose) = PhasePurpose { kind: "", explanation: |_| String::new() },
     /// What inputs need in order to have an effect.
-    needs: Need(Need) = Need { input: Input::Paths(&[]), any: &[] },
+    needs: Need(Need) = Need { input: ScenarioInput::Paths(&[]), any: &[] },
     /// The name of a property's violation, by the property's name.
     violations: Violation((&'static str, &'static str)) = ("", ""),
     /// What parameters, properties and metrics mean, by their names.

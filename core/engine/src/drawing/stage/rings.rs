@@ -7,7 +7,7 @@
 //! Most rings count matching votes. Where a node counts votes for different values together, the
 //! ring lists them as its [`Ring::inputs`], and each slot shows its own value.
 
-use super::{Cell, Hue, Observer, Principal, Text};
+use super::{Cell, Hue, MainValue, Observer, Text};
 use crate::model::protocol::{Kind, Label, NodeId, Protocol};
 use crate::t;
 
@@ -28,7 +28,7 @@ pub struct Rings {
     /// the node is idle, or is changing its view.
     pub slot: u64,
     /// The name and the colour of the value. The level is 1 once the value is final.
-    pub value: Principal,
+    pub value: MainValue,
     /// The rounds of votes, from the innermost ring to the outermost.
     pub rounds: Vec<Ring>,
     /// For each round, the nodes whose vote would still fill a slot. A system lists them where a

@@ -19,12 +19,7 @@ pub struct Moment {
 
 impl Moment {
     /// The environment for a node's step number `step`.
-    pub(crate) const fn new(
-        (local, monotonic): (i64, i64),
-        rng: Rng,
-        node: NodeId,
-        step: u64,
-    ) -> Self {
+    pub(crate) const fn new(local: i64, monotonic: i64, rng: Rng, node: NodeId, step: u64) -> Self {
         Self {
             local,
             monotonic,

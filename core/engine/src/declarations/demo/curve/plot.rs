@@ -1,7 +1,9 @@
 //! Plots a slider's runs: as a curve, or as bars if it has only two values.
 
 use super::without_added_faults;
-use crate::declarations::chart::{Axis, Bars, Curve, Curves, Head, Key, Look, Plot, Shape, Stroke};
+use crate::declarations::chart::{
+    Axis, Bars, ChartShape, Curve, Curves, Head, Key, Look, Plot, Stroke,
+};
 use crate::declarations::demo::Slider;
 use crate::declarations::metric::Unit;
 use crate::model::parameter::ParameterType;
@@ -23,7 +25,7 @@ const PRESENT: Key = Key {
 };
 
 /// The results so far of the runs of `Slider::runs`.
-struct Results<'a> {
+struct SliderResults<'a> {
     slider: &'a Slider,
     scenario: &'a Scenario,
     /// The runs of the first seed: one for each point.
@@ -35,7 +37,12 @@ struct Results<'a> {
     present: Option<f64>,
 }
 
-pub(super) fn of(slider: &Slider, scenario: &Scenario, runs: &[Scenario], gains: &[f64]) -> Plot {
+pub(super) fn slider_plot(
+    slider: &Slider,
+    scenario: &Scenario,
+    runs: &[Scenario],
+    gains: &[f64],
+) -> Plot {
     let has_added_faults = without_added_faults(scenario).is_some();
     let of_curve = runs.len() - usize::from(has_added_faults);
     let points = &runs[..of_curve / usize::from(slider.seeds)];
@@ -46,7 +53,7 @@ pub(super) fn of(slider: &Slider, scenario: &Scenario, runs: &[Scenario], gains:
         let index = points.iter().position(is_present);
         index.filter(|_| slider.seeds > 1)
     };
-    let results = Results {
+    let results = SliderResults {
         slider,
         scenario,
         points,
@@ -57,14 +64,14 @@ pub(super) fn of(slider: &Slider, scenario: &Scenario, runs: &[Scenario], gains:
     Plot {
         caption: results.caption(),
         shape: if points.len() == 2 {
-            Shape::Bars(results.bars())
+            ChartShape::Bars(results.bars())
         } else {
-            Shape::Curves(results.curves())
+            ChartShape::Curves(results.curves())
         },
     }
 }
 
-impl Results<'_> {
+impl SliderResults<'_> {
     /// The setting's value at a point, and the mean of its gains.
     fn point(&self, index: usize) -> Option<(f64, f64)> {
         let all = self.gains.iter().skip(index).step_by(self.points.len());

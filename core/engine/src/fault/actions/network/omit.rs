@@ -12,7 +12,7 @@ use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::drop_reason::DropReason;
 use crate::network::{LinkEffect, Network, Queue, QueueAt};
-use crate::registry::linked::registry;
+use crate::registry;
 use crate::t;
 
 const ROUTER: &str = "router-queue-overflow";
@@ -135,7 +135,7 @@ impl Spec {
     /// without a checksum. A system of another program need not declare that.
     #[must_use]
     pub fn delivers_corruption(&self) -> bool {
-        self.has_garbled_messages || !registry().names.contains(&self.name)
+        self.has_garbled_messages || !registry::system(self.name).is_listed()
     }
 }
 
@@ -152,7 +152,7 @@ fn cause(args: &Args) -> &'static str {
 fn add_random_loss(scope: &Scope<'_>, network: &mut Network) {
     let node = scope.args.node("node");
     let peer = scope.args.node("peer");
-    let ends = if receives(scope.args) {
+    let (from, to) = if receives(scope.args) {
         (peer, node)
     } else {
         (node, peer)
@@ -165,7 +165,7 @@ fn add_random_loss(scope: &Scope<'_>, network: &mut Network) {
         BUFFER => LinkEffect::Lose(DropReason::ReceiveBufferOverflow),
         _ => LinkEffect::Lose(DropReason::RouterQueueOverflow),
     };
-    add_link_rule(scope, network, ends, effect);
+    add_link_rule(scope, network, from, to, effect);
 }
 
 /// Gives the node, or each node, a finite queue.

@@ -1,11 +1,11 @@
-//! The principal value of a node: what is left of its card when it shrinks.
+//! The main value of a node: what is left of its card when it shrinks.
 
 use super::{Card, Fill, Hue, Row, Text};
 
 /// What a node shows at any size. A small node has the text beside it; a dot has only the rest.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
-pub struct Principal {
+pub struct MainValue {
     /// The value in a few characters, as on the card: `m1`, `retreat`, `+15 ms`. Its short form has
     /// at most seven. Mark it as observed always or never: an exercise hides it, and a single gap
     /// would give the answer away.
@@ -18,7 +18,7 @@ pub struct Principal {
     pub hand: Option<f32>,
 }
 
-impl Principal {
+impl MainValue {
     /// A value without a colour.
     #[must_use]
     pub fn plain(text: impl Into<Text>) -> Self {
