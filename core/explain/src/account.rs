@@ -40,7 +40,7 @@ pub struct Focus {
 }
 
 /// The account of a scenario's run, in [`slices`](quorumscope_engine::replay::slices).
-pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account {
+pub async fn build(scenario: &Scenario, Focus { moment, added }: Focus) -> Account {
     let added_at = added.map(|index| scenario.script[index].at);
     let moment = moment.map(|at| at.min(scenario.until));
     let whole = written(scenario).await;
@@ -58,18 +58,18 @@ pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account 
     let stories = if has_lead && point.is_some() {
         Vec::new()
     } else {
-        story::of(scenario).await
+        story::stories_of(scenario).await
     };
     let mut account = match (point, moment) {
         (Some(account), _) => ending::of_written(account),
         (None, Some(moment)) => ending::at(scenario, &stories, moment).await,
-        (None, None) => ending::of(scenario, &stories, added).await,
+        (None, None) => ending::ending_account(scenario, &stories, added).await,
     };
     let run = Recording::until(scenario, account.point.at).await;
     account.lead = if has_lead {
         steps
     } else {
-        lead::of(&run, &stories, &account, added).await
+        lead::lead_steps(&run, &stories, &account, added).await
     };
     let has_notes = !scenario.notes().is_empty();
     if !(has_lead && has_notes) {

@@ -222,7 +222,7 @@ impl Outcome {
         let violated = self.property.filter(|_| is_named);
         match violated.and_then(|index| spec.properties.get(index)) {
             Some(property) => spec.violation(property.name),
-            None if self.grade == Grade::Unchecked => t(story::Part::Result.title()).into(),
+            None if self.grade == Grade::Unchecked => t(story::BeatRole::Result.title()).into(),
             None => self.title.clone(),
         }
     }
@@ -235,7 +235,7 @@ impl Outcome {
 
     /// All sentences of the ending.
     #[must_use]
-    pub fn says(&self) -> String {
+    pub fn text(&self) -> String {
         self.paragraphs().join(" ")
     }
 
@@ -303,7 +303,7 @@ impl Outcome {
     /// The field `outcome` of a report.
     pub(crate) fn to_value(&self) -> Value {
         let causes = Value::from_iter(self.causes.iter().map(Cause::to_value));
-        let mut value = json!({ "kind": self.kind.name(), "says": self.says(),
+        let mut value = json!({ "kind": self.kind.name(), "says": self.text(),
             "causes": causes, "confirmed": self.is_confirmed });
         if let Some(bottleneck) = &self.bottleneck {
             value["bottleneck"] = bottleneck.clone();
@@ -332,7 +332,7 @@ fn means(scenario: &Scenario, name: &str, meaning: Meaning) -> bool {
 
 /// The outcome of a run. `None` if the run has neither ended nor violated a property.
 #[must_use]
-pub fn of(world: &dyn World) -> Option<Outcome> {
+pub fn explain_blocking(world: &dyn World) -> Option<Outcome> {
     slices::finish(explain(world))
 }
 
@@ -344,9 +344,9 @@ pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
     explain(&*world).await
 }
 
-/// [`of`], in [`slices`].
+/// [`explain_blocking`], in [`slices`].
 pub async fn explain(world: &dyn World) -> Option<Outcome> {
-    let evidence = match subject::of(world).await {
+    let evidence = match subject::main_violation(world).await {
         Some(violation) => Evidence::of_violation(world, violation).await,
         None if world.ended() => Evidence::of_end(world).await,
         None => return None,
@@ -363,7 +363,7 @@ pub(crate) async fn changes_of_leader(world: &dyn World) -> Vec<measure::leaders
         .changes
 }
 
-/// Only the kind of an ended run's outcome, which is cheaper than [`of`].
+/// Only the kind of an ended run's outcome, which is cheaper than [`explain_blocking`].
 #[must_use]
 pub fn kind_of(world: &dyn World) -> OutcomeKind {
     slices::finish(kind_within(world, &Trials::of(world)))

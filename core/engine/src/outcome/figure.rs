@@ -1,6 +1,6 @@
 //! The picture of a reason, as data: a table of votes, a roll call or a timeline.
 
-pub use crate::analysis::voters::{Presence, Roll};
+pub use crate::analysis::voters::{Presence, VoterRoll};
 use crate::base::time::Time;
 use crate::model::protocol::NodeId;
 use crate::world::World;
@@ -9,16 +9,16 @@ use crate::world::World;
 #[derive(Clone, Debug, PartialEq)]
 pub enum Figure {
     /// Who voted for which value.
-    Votes(VoteTable),
+    Votes(VoteCounts),
     /// Who answers, against the size of a quorum.
-    Roll(Roll),
+    Roll(VoterRoll),
     /// What took longer than the time allowed.
-    Timeline(Timeline),
+    Timeline(DeadlineBars),
 }
 
 /// A table with a column for each voter, and a row for each count of their votes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct VoteTable {
+pub struct VoteCounts {
     /// Which votes these are.
     pub heading: String,
     /// The names of the values; votes are indices into this list.
@@ -73,7 +73,7 @@ impl VoteRow {
     }
 }
 
-impl VoteTable {
+impl VoteCounts {
     /// A table of the nodes of a run's first role, with no voter marked.
     #[must_use]
     pub fn new(
@@ -117,7 +117,7 @@ impl VoteTable {
 
 /// Intervals of time, against a deadline.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Timeline {
+pub struct DeadlineBars {
     /// The intervals, one to a line.
     pub bars: Vec<Bar>,
     /// The deadline.

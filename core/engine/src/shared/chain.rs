@@ -8,9 +8,9 @@ use std::fmt::{self, Debug};
 use std::rc::Rc;
 
 /// A list indexed from 1, or from a later index if it was started there.
-pub struct Chain<T>(Option<Rc<Link<T>>>);
+pub struct Chain<T>(Option<Rc<ChainLink<T>>>);
 
-struct Link<T> {
+struct ChainLink<T> {
     value: T,
     index: u64,
     previous: Chain<T>,
@@ -31,7 +31,7 @@ impl<T> Debug for Chain<T> {
 }
 
 /// Drops iteratively: recursion would overflow the stack on a long chain.
-impl<T> Drop for Link<T> {
+impl<T> Drop for ChainLink<T> {
     fn drop(&mut self) {
         self.jump = Chain::new();
         let mut next = self.previous.0.take();
@@ -55,7 +55,7 @@ impl<T> Chain<T> {
 
     /// A chain that starts at `index`, without the elements before it.
     pub fn from(index: u64, value: T) -> Self {
-        Self(Some(Rc::new(Link {
+        Self(Some(Rc::new(ChainLink {
             value,
             index,
             previous: Self::new(),
@@ -92,7 +92,7 @@ impl<T> Chain<T> {
             }
             _ => previous.clone(),
         };
-        *self = Self(Some(Rc::new(Link {
+        *self = Self(Some(Rc::new(ChainLink {
             value,
             index: previous.len() + 1,
             previous,
@@ -130,7 +130,7 @@ impl<T> Chain<T> {
     }
 }
 
-impl<T> Link<T> {
+impl<T> ChainLink<T> {
     /// Follows the jump pointer if `jumps`, and otherwise the predecessor.
     const fn back(&self, jumps: bool) -> &Chain<T> {
         if jumps { &self.jump } else { &self.previous }

@@ -2,7 +2,7 @@
 //!
 //! Deadlines are measured on the node's local clock.
 
-use super::table::Table;
+use super::table::SortedMap;
 use crate::base::time::Span;
 use crate::model::protocol::{Out, Protocol};
 
@@ -10,7 +10,7 @@ use crate::model::protocol::{Out, Protocol};
 #[derive(Clone, Debug)]
 pub struct Deadlines<K> {
     /// Each with the span for which it was set.
-    all: Table<(i64, K), Span>,
+    all: SortedMap<(i64, K), Span>,
     /// The deadline for which the timer is set, if any.
     armed: Option<i64>,
 }
@@ -25,7 +25,7 @@ impl<K: Ord + Copy> Deadlines<K> {
     /// One without entries.
     pub const fn new() -> Self {
         Self {
-            all: Table::new(),
+            all: SortedMap::new(),
             armed: None,
         }
     }

@@ -1,8 +1,9 @@
 //! Agreement and unanimity checkers for systems whose nodes decide one of two or three values.
 //!
-//! Such a system lists its protocol stages in this order: starts with value 0, starts with value 1,
-//! decides 0, decides 1 and, if there is a third value, starts with value 2, decides 2.
+//! The nodes of such a system report their initial values and their decisions as protocol stages.
+//! The system gives the checkers one [`DecisionValue`] for each value, which names those stages.
 
+use super::stages::claimed;
 use crate::check::property::{
     ByzantineEvent, CheckContext, Checker, Evaluation, EvaluationContext, Witness,
 };
@@ -10,18 +11,25 @@ use crate::model::protocol::{AuthenticatedSender, Claim, NodeId};
 use crate::t;
 use crate::text::template::{Fields, say};
 
-/// For a `Claim::Reached` of one of `stages`: the consensus slot, and the position in `stages`.
-fn reached(claim: &Claim, stages: [u8; 3]) -> Option<(u64, usize)> {
-    let Claim::Reached { stage, label, .. } = claim else {
-        return None;
-    };
-    let value = stages.iter().position(|known| known == stage)?;
-    Some((label.sequence, value))
+/// A value that nodes can decide, and the stages with which they report it.
+#[derive(Clone, Copy, Debug)]
+pub struct DecisionValue {
+    /// The value's name in the description of a violation.
+    pub name: &'static str,
+    /// The stage of a node that starts with this value.
+    pub initial_stage: u8,
+    /// The stage of a node that has decided this value.
+    pub decided_stage: u8,
 }
 
-/// The slot and value that a node reports as decided; `None` for any other `Claim`.
-pub fn decided(claim: &Claim) -> Option<(u64, usize)> {
-    reached(claim, [2, 3, 5])
+/// Returns the consensus slot of a reported decision, and the position of its value in `values`.
+/// Any other claim gives `None`.
+pub fn decided(values: &[DecisionValue], claim: &Claim) -> Option<(u64, usize)> {
+    let (stage, label) = claimed(claim)?;
+    let position = values
+        .iter()
+        .position(|value| value.decided_stage == stage)?;
+    Some((label.sequence, position))
 }
 
 /// The explanation shown for a property that is unchecked because no node has decided yet.
@@ -32,8 +40,7 @@ pub fn no_decision() -> String {
 /// Checks agreement: all correct nodes decide the same value.
 #[derive(Clone, Debug)]
 pub struct AgreementChecker {
-    /// The names of the values.
-    names: &'static [&'static str],
+    values: &'static [DecisionValue],
     /// The template of the violation message, with both nodes and their values.
     template: &'static str,
     /// Each decision: its slot, its node and its value.
@@ -41,11 +48,11 @@ pub struct AgreementChecker {
 }
 
 impl AgreementChecker {
-    /// A checker for decisions with these names, which words a violation by `template`.
-    pub const fn new(names: &'static [&'static str], template: &'static str) -> Self {
+    /// A checker for decisions among these values, which words a violation by `template`.
+    pub const fn new(values: &'static [DecisionValue], template: &'static str) -> Self {
         let decisions = Vec::new();
         Self {
-            names,
+            values,
             template,
             decisions,
         }
@@ -58,7 +65,7 @@ impl Checker for AgreementChecker {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Some((slot, value)) = decided(claim) else {
+        let Some((slot, value)) = decided(self.values, claim) else {
             return;
         };
         let node = context.node;
@@ -70,15 +77,15 @@ impl Checker for AgreementChecker {
         };
         let fields = Fields::new(&context.membership)
             .node("first", first.1)
-            .text("one", self.names[first.2])
+            .text("one", self.values[first.2].name)
             .node("second", node)
-            .text("other", self.names[value]);
+            .text("other", self.values[value].name);
         context.breaks.push(Witness {
             at: context.now,
             nodes: vec![first.1, node],
             sequence: slot,
             values: [first.2, value]
-                .map(|value| self.names[value].into())
+                .map(|value| self.values[value].name.into())
                 .into(),
             says: say(self.template, &fields).text,
         });
@@ -99,7 +106,7 @@ impl Checker for AgreementChecker {
 /// Checks unanimity: if all initial values are equal, that value is decided.
 #[derive(Clone, Debug)]
 pub struct Unanimity {
-    names: &'static [&'static str],
+    values: &'static [DecisionValue],
     template: &'static str,
     /// The initial values. A value paired with a node is ignored once that node is faulty.
     initial_values: Vec<(Option<NodeId>, usize)>,
@@ -112,9 +119,9 @@ pub struct Unanimity {
 
 impl Unanimity {
     /// `inputs` are initial values that count even if their nodes are faulty.
-    pub fn new(names: &'static [&'static str], template: &'static str, inputs: &[usize]) -> Self {
+    pub fn new(values: &'static [DecisionValue], template: &'static str, inputs: &[usize]) -> Self {
         Self {
-            names,
+            values,
             template,
             initial_values: inputs.iter().map(|value| (None, *value)).collect(),
             checked: false,
@@ -124,7 +131,12 @@ impl Unanimity {
     }
 
     fn record_input(&mut self, node: NodeId, claim: &Claim) {
-        if let Some((_, value)) = reached(claim, [0, 1, 4]) {
+        if let Some((stage, _)) = claimed(claim)
+            && let Some(value) = self
+                .values
+                .iter()
+                .position(|value| value.initial_stage == stage)
+        {
             self.initial_values.push((Some(node), value));
         }
     }
@@ -148,7 +160,9 @@ impl Checker for Unanimity {
         let initial_values =
             initial_values.filter(|(node, _)| node.is_none_or(|node| context.honest[node.index()]));
         let mut initial_values = initial_values.map(|(_, value)| *value);
-        let (Some((slot, value)), Some(wanted)) = (decided(claim), initial_values.next()) else {
+        let (Some((slot, value)), Some(wanted)) =
+            (decided(self.values, claim), initial_values.next())
+        else {
             return;
         };
         // Traitors that follow the protocol may win the vote with their own initial value.
@@ -161,14 +175,16 @@ impl Checker for Unanimity {
             return;
         }
         let fields = Fields::new(&context.membership)
-            .text("wanted", self.names[wanted])
+            .text("wanted", self.values[wanted].name)
             .node("who", context.node)
-            .text("other", self.names[value]);
+            .text("other", self.values[value].name);
         context.breaks.push(Witness {
             at: context.now,
             nodes: vec![context.node],
             sequence: slot,
-            values: [wanted, value].map(|value| self.names[value].into()).into(),
+            values: [wanted, value]
+                .map(|value| self.values[value].name.into())
+                .into(),
             says: say(self.template, &fields).text,
         });
     }

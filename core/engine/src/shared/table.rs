@@ -2,7 +2,7 @@
 
 /// A map in a sorted vector. Removal leaves a tombstone; they are compacted once they dominate.
 #[derive(Debug)]
-pub struct Table<K, T> {
+pub struct SortedMap<K, T> {
     rows: Vec<(K, Option<T>)>,
     /// The index of the first live entry, or the end if there is none.
     first: usize,
@@ -10,7 +10,7 @@ pub struct Table<K, T> {
 }
 
 /// A clone has no tombstones.
-impl<K: Clone, T: Clone> Clone for Table<K, T> {
+impl<K: Clone, T: Clone> Clone for SortedMap<K, T> {
     fn clone(&self) -> Self {
         let mut rows = Vec::with_capacity(self.len);
         let there = self.rows.iter().filter(|row| row.1.is_some());
@@ -23,13 +23,13 @@ impl<K: Clone, T: Clone> Clone for Table<K, T> {
     }
 }
 
-impl<K: Ord + Copy, T> Default for Table<K, T> {
+impl<K: Ord + Copy, T> Default for SortedMap<K, T> {
     fn default() -> Self {
         Self::new()
     }
 }
 
-impl<K: Ord + Copy, T> Table<K, T> {
+impl<K: Ord + Copy, T> SortedMap<K, T> {
     /// One without entries.
     pub const fn new() -> Self {
         Self {
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn matches_btree_map_under_random_operations() {
-        let mut table = Table::new();
+        let mut table = SortedMap::new();
         let mut map = BTreeMap::new();
         for step in 0..20_000_u64 {
             let bits = mix(step);

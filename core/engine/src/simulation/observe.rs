@@ -10,7 +10,7 @@ use crate::base::time::{Span, Time};
 use crate::check::common_properties::{PROGRESS, Unbounded};
 use crate::check::property::{Checker, PropertyStatus, RunStatus};
 use crate::fault::FaultInjection;
-use crate::model::protocol::{Facts, Kind, NodeDetails, NodeId, NodeSummary, Protocol};
+use crate::model::protocol::{Kind, NodeDetails, NodeId, NodeSummary, Protocol, StateFields};
 use crate::network::{Impairment, QueueAt};
 use crate::scenario::Scenario;
 use crate::trace::annotation::TimedAnnotation;
@@ -77,7 +77,7 @@ impl World for Simulation {
         self.nodes.details(node)
     }
 
-    fn facts(&self, node: NodeId) -> Facts {
+    fn facts(&self, node: NodeId) -> StateFields {
         self.nodes.facts(node)
     }
 

@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 /// A run of protocol `P`; the scenario's script is ignored.
 #[derive(Debug)]
-pub struct Plain<P: Protocol> {
+pub struct PlainRun<P: Protocol> {
     scenario: Scenario,
     workload: Workload,
     latency: Rng,
@@ -70,7 +70,7 @@ struct Host<P: Protocol> {
     awaited: u32,
 }
 
-impl<P: Protocol> Plain<P> {
+impl<P: Protocol> PlainRun<P> {
     /// A run that has not begun.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {

@@ -17,7 +17,7 @@ mod ring;
 use crate::base::time::Time;
 use far::Far;
 use late::Late;
-use ring::{COARSE, Ring};
+use ring::{BucketRing, COARSE};
 
 /// A bucket is 2^8 microseconds wide.
 const WIDTH: u32 = 8;
@@ -35,7 +35,7 @@ pub(crate) type Entry = (Time, Word);
 
 /// A queue by time, first-in first-out within an instant. Buckets are counted from time zero.
 #[derive(Clone, Debug)]
-pub(crate) struct Queue {
+pub(crate) struct EventQueue {
     /// The current bucket: that of the last entry popped.
     bucket: u64,
     /// The entries due before the horizon, sorted, from `next` on.
@@ -45,13 +45,13 @@ pub(crate) struct Queue {
     late: Late,
     /// The first bucket that belongs to the ring; it is after the current one.
     horizon: u64,
-    ring: Ring,
+    ring: BucketRing,
     /// The first bucket of the far tier.
     end: u64,
     far: Far,
 }
 
-impl Queue {
+impl EventQueue {
     pub(crate) fn new() -> Self {
         Self::starting(0, COARSE)
     }
@@ -63,7 +63,7 @@ impl Queue {
             next: 0,
             late: Late::new(),
             horizon: end_from(bucket),
-            ring: Ring::new(grain),
+            ring: BucketRing::new(grain),
             end: end_from(bucket),
             far: Far::default(),
         }

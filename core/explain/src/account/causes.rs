@@ -5,10 +5,10 @@ use super::lead::of_beat;
 use crate::outcome::explainer::fields;
 use crate::outcome::measure::leaders::Failover;
 use crate::outcome::measure::{Fault, faults};
-use crate::outcome::story::{About, Part, Story};
+use crate::outcome::story::{About, BeatRole, Story};
 use quorumscope_engine::base::sorted::sorted_by_key;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::declarations::account::AccountStep;
 use quorumscope_engine::fault::{self, FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
@@ -20,8 +20,8 @@ use quorumscope_engine::world::World;
 const MAX_CAUSES: usize = 5;
 
 /// The faults or the repairs of one instant.
-struct Cause {
-    step: Step,
+struct SimultaneousFaults {
+    step: AccountStep,
     /// How many they are.
     count: usize,
     /// Whether the account would mislead without them.
@@ -31,12 +31,12 @@ struct Cause {
 
 /// The faults of a run up to its present. `added` is the reader's own action. A demo's passages tell
 /// its random crashes themselves.
-pub(super) fn of(
+pub(super) fn faults_so_far(
     world: &dyn World,
     stories: &[Story],
     added: Option<usize>,
     tells_random: bool,
-) -> Vec<Step> {
+) -> Vec<AccountStep> {
     let begun = faults(world);
     let now = world.now();
     let mut all = traitors(world, &begun);
@@ -46,12 +46,12 @@ pub(super) fn of(
             std::mem::replace(&mut had_quorum, !story.lacks_quorum) && story.lacks_quorum;
         let is_told = tells_random || !story.actions.is_empty();
         if let Some(beat) = story.cause.as_ref().filter(|_| is_told) {
-            all.push(Cause {
+            all.push(SimultaneousFaults {
                 step: of_beat(beat, world),
                 count: story.actions.len().max(1),
                 is_decisive: takes_quorum
                     || added.is_some_and(|index| story.actions.contains(&index)),
-                is_repair: story.has(Part::Return),
+                is_repair: story.has(BeatRole::Return),
             });
         }
     }
@@ -65,7 +65,7 @@ pub(super) fn of(
         let is_lie = fault.action.liar().is_some();
         let has_struck = fault.has_acted && (is_failure || is_lie);
         if (is_added || has_struck) && !fault.is_traitor() && !is_in_story(fault) {
-            all.push(Cause {
+            all.push(SimultaneousFaults {
                 step: of_action(world, &fault.action),
                 count: 1,
                 is_decisive: is_added || is_lie,
@@ -76,7 +76,7 @@ pub(super) fn of(
     // A request is no fault, but the reader who has sent one must see it.
     let own = added.map(|index| &world.scenario().script[index]);
     if let Some(action) = own.filter(|own| all.iter().all(|cause| cause.step.at != own.at)) {
-        all.push(Cause {
+        all.push(SimultaneousFaults {
             step: of_action(world, action),
             count: 1,
             is_decisive: true,
@@ -92,8 +92,8 @@ pub(super) fn of(
 }
 
 /// The step of an action that has no story.
-pub(super) fn of_action(world: &dyn World, action: &FaultInjection) -> Step {
-    let mut step = Step::new(
+pub(super) fn of_action(world: &dyn World, action: &FaultInjection) -> AccountStep {
+    let mut step = AccountStep::new(
         action.at,
         fault::brief(action, world.scenario(), false, None),
     );
@@ -102,7 +102,7 @@ pub(super) fn of_action(world: &dyn World, action: &FaultInjection) -> Step {
 }
 
 /// One step for the traitors that take up one behaviour together.
-fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<Cause> {
+fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<SimultaneousFaults> {
     let mut groups: Vec<(&Fault, Vec<NodeId>)> = Vec::new();
     for fault in begun.iter().filter(|fault| fault.is_traitor()) {
         let behaviour = |own: &Fault| (own.action.at, own.action.args.name("behaviour"));
@@ -117,14 +117,14 @@ fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<Cause> {
     let cause = |(first, others): (&Fault, Vec<NodeId>)| {
         let mut step = of_action(world, &first.action);
         step.sentence = fault::sentence(&first.action, world.scenario(), None, false).text;
-        step.title = Some(t(Part::Fault.title()).into());
+        step.title = Some(t(BeatRole::Fault.title()).into());
         if !others.is_empty() {
             let fields = fields(world).nodes("who", &others);
             let template = "{Who} {who:is|are} Byzantine in the same way.";
             step.sentence = format!("{} {}", step.sentence, say(template, &fields).text);
         }
         step.nodes.extend(&others);
-        Cause {
+        SimultaneousFaults {
             step,
             count: 1 + others.len(),
             is_decisive: true,
@@ -135,7 +135,7 @@ fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<Cause> {
 }
 
 /// Keeps the decisive causes, the first and the latest, and counts the others at the last of them.
-fn told_or_counted(all: Vec<Cause>) -> Vec<Step> {
+fn told_or_counted(all: Vec<SimultaneousFaults>) -> Vec<AccountStep> {
     if all.len() <= MAX_CAUSES {
         return all.into_iter().map(|cause| cause.step).collect();
     }
@@ -161,22 +161,26 @@ fn told_or_counted(all: Vec<Cause>) -> Vec<Step> {
         }
     }
     let sentence = t!("By now, {count} more faults have begun or ended.", count);
-    steps.push(Step::new(last, sentence));
+    steps.push(AccountStep::new(last, sentence));
     steps
 }
 
 /// Only the first random crash has a story, so one step counts them all.
-fn random_crashes(world: &dyn World) -> Option<Step> {
+fn random_crashes(world: &dyn World) -> Option<AccountStep> {
     let events = world.event_log().events.iter();
     let mut crashes = events.filter(|event| event.kind == EventKind::RandomCrash);
     let count = crashes.clone().count();
     let last = crashes.next_back().filter(|_| count > 1)?;
     let sentence = t!("By now, there have been {count} random crashes.", count);
-    Some(Step::new(last.at, sentence))
+    Some(AccountStep::new(last.at, sentence))
 }
 
 /// The first change of leader, and the last, which counts them if there are more.
-pub(super) fn successions(world: &dyn World, stories: &[Story], changes: &[Failover]) -> Vec<Step> {
+pub(super) fn successions(
+    world: &dyn World,
+    stories: &[Story],
+    changes: &[Failover],
+) -> Vec<AccountStep> {
     let step = |change: &Failover, count: usize| {
         let mut beats = stories.iter().flat_map(|story| &story.beats);
         let beat = beats.find(|beat| {
@@ -202,7 +206,7 @@ pub(super) fn successions(world: &dyn World, stories: &[Story], changes: &[Failo
                 "By now the {leader} has changed {count} times, last to {new} in {term} {round}[ of height {height}]."
             }
         };
-        Step::naming(change.at, say(template, &fields))
+        AccountStep::naming(change.at, say(template, &fields))
     };
     match changes {
         [] => Vec::new(),

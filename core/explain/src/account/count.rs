@@ -13,14 +13,14 @@ use super::written::MAX_EVENTS;
 use crate::votes;
 use held::{Held, Poll, Stop};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::declarations::account::{Account, Source, Step};
+use quorumscope_engine::declarations::account::{Account, AccountStep, PointSource};
 use quorumscope_engine::declarations::overview::Voting;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::model::removable;
-use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, Rendered, say};
@@ -47,11 +47,11 @@ const LEFT_BEHIND: &str = text!("In the end, {behind} {behind:is|are} behind the
 
 /// The account of a run whose last fault strikes one vote or reply. A violation matters more, and a
 /// node that lacks a rule may count otherwise.
-pub(super) async fn of(scenario: &Scenario) -> Option<Account> {
+pub(super) async fn vote_count_account(scenario: &Scenario) -> Option<Account> {
     let is_fault = |action: &FaultInjection| action.is_failure() || action.liar().is_some();
     let last = scenario.script.iter().rposition(is_fault)?;
     let action = &scenario.script[last];
-    let votings = deferred::votings(scenario.spec.name);
+    let votings = registry::system(scenario.spec.name).votings();
     Fate::of(action)?;
     if votings.is_empty() || removable::removed(&scenario.settings).is_some() {
         return None;
@@ -71,7 +71,7 @@ pub(super) async fn of(scenario: &Scenario) -> Option<Account> {
         let all_nodes = (0..scenario.total_nodes()).map(NodeId);
         step.nodes = Vec::from_iter(all_nodes.filter(|node| step.nodes.contains(node)));
     }
-    Some(Account::new(vec![cause], point, Source::Count))
+    Some(Account::new(vec![cause], point, PointSource::Count))
 }
 
 /// The count that a struck vote is part of, unless the voters change during the run.
@@ -102,7 +102,7 @@ fn electorate(world: &dyn World, voting: &Voting) -> Option<(Vec<NodeId>, usize)
 fn laggards(poll: &Poll<'_>) -> Vec<NodeId> {
     let reached = |node: NodeId| poll.world.executed(node).last().map(|entry| entry.sequence);
     let mut correct = poll.voters.clone();
-    correct.retain(|node| Condition::of(poll.world, *node).is_correct());
+    correct.retain(|node| NodeCondition::of(poll.world, *node).is_correct());
     let furthest = poll.voters.iter().filter_map(|node| reached(*node)).max();
     correct.retain(|node| reached(*node) < furthest);
     correct
@@ -182,7 +182,7 @@ impl<'a> Count<'a> {
     }
 
     /// The point, after the fault that `began` at an instant.
-    fn point(&self, began: Time) -> Option<Step> {
+    fn point(&self, began: Time) -> Option<AccountStep> {
         let votes = self.held.votes_for(self.value)?;
         let earliest = self.struck.settled(began);
         let transit = self.struck.transit;
@@ -205,7 +205,7 @@ impl<'a> Count<'a> {
     }
 
     /// The votes for a proposal that never reaches the node.
-    fn unproposed(&self, votes: &[(Time, NodeId)], earliest: Time) -> Option<Step> {
+    fn unproposed(&self, votes: &[(Time, NodeId)], earliest: Time) -> Option<AccountStep> {
         let has_voted = |node: &NodeId| votes.iter().any(|(_, voter)| voter == node);
         // A node that votes for the value has learnt it in another way.
         if has_voted(&self.struck.transit.to) {
@@ -213,7 +213,7 @@ impl<'a> Count<'a> {
         }
         let others = Vec::from_iter(self.all_nodes().filter(has_voted));
         let fields = self.fields(others.len())?.nodes("others", &others);
-        let step = Step::naming(votes.last()?.0.max(earliest), say(UNPROPOSED, &fields));
+        let step = AccountStep::naming(votes.last()?.0.max(earliest), say(UNPROPOSED, &fields));
         if self.behind.is_empty() {
             return Some(step);
         }
@@ -221,7 +221,7 @@ impl<'a> Count<'a> {
     }
 
     /// The votes at an instant by which the `last` voter has completed the quorum.
-    fn reached(&self, votes: &[(Time, NodeId)], at: Time, last: NodeId) -> Option<Step> {
+    fn reached(&self, votes: &[(Time, NodeId)], at: Time, last: NodeId) -> Option<AccountStep> {
         let transit = self.struck.transit;
         let has_voted = |node: &NodeId| votes.iter().any(|vote| vote.0 <= at && vote.1 == *node);
         let mut others = Vec::from_iter(self.all_nodes().filter(has_voted));
@@ -236,14 +236,14 @@ impl<'a> Count<'a> {
             _ if self.hindered.contains(&last) => AT_LAST,
             _ => STILL,
         };
-        Some(Step::naming(
+        Some(AccountStep::naming(
             at,
             say(template, &fields.nodes("others", &others)),
         ))
     }
 
     /// The votes that the faults have kept from a quorum, and what follows.
-    fn missed(&self, votes: &[(Time, NodeId)], earliest: Time) -> Option<Step> {
+    fn missed(&self, votes: &[(Time, NodeId)], earliest: Time) -> Option<AccountStep> {
         let mut missing = self.hindered.clone();
         missing.retain(|node| votes.iter().all(|(_, voter)| voter != node));
         let is_cause = missing.contains(&self.struck.transit.from)
@@ -273,7 +273,7 @@ impl<'a> Count<'a> {
             "others",
             &Vec::from_iter(ahead.iter().map(|(_, node)| *node)),
         );
-        let step = Step::naming(at, say(SHORT, &fields));
+        let step = AccountStep::naming(at, say(SHORT, &fields));
         (at >= settled).then(|| followed_by(step, say(sequel, &fields)))
     }
 
@@ -300,8 +300,8 @@ impl<'a> Count<'a> {
 }
 
 /// A step with one more sentence, and with the nodes that this names.
-fn followed_by(mut step: Step, sequel: Rendered) -> Step {
-    let sequel = Step::naming(step.at, sequel);
+fn followed_by(mut step: AccountStep, sequel: Rendered) -> AccountStep {
+    let sequel = AccountStep::naming(step.at, sequel);
     step.sentence = format!("{} {}", step.sentence, sequel.sentence);
     step.nodes.extend(sequel.nodes);
     step

@@ -5,7 +5,7 @@ use crate::narrator::caption::{fallback, most_severe, violations};
 use crate::narrator::story::NarratedLog;
 use crate::narrator::{Level, Line};
 use crate::outcome::measure::work;
-use crate::outcome::story::{self, About, Part, Story};
+use crate::outcome::story::{self, About, BeatRole, Story};
 use crate::outcome::{self, Outcome, OutcomeKind};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::{FirstViolation, trade_off};
@@ -75,7 +75,11 @@ pub(super) fn of_written(mut account: Account) -> Account {
 
 /// The outcome's ending, where all that it says has happened. That is never before the story of an
 /// action that the reader has `added`.
-pub(super) async fn of(scenario: &Scenario, stories: &[Story], added: Option<usize>) -> Account {
+pub(super) async fn ending_account(
+    scenario: &Scenario,
+    stories: &[Story],
+    added: Option<usize>,
+) -> Account {
     let added_at = added.map(|index| scenario.script[index].at);
     let trials = Trials::with_budget(u64::MAX);
     let is_long = |world: &dyn World| world.events() > MAX_EVENTS;
@@ -156,8 +160,8 @@ pub(super) async fn at(scenario: &Scenario, stories: &[Story], moment: Time) -> 
             .iter()
             .find(|beat| beat.during.contains(&moment))?;
         // The phases of an attack go on while nodes wait.
-        let is_aside = story.is_attack && matches!(beat.part, Part::Fault | Part::Wait);
-        (!is_aside && beat.about != About::WholeRun).then(|| beat.says.clone())
+        let is_aside = story.is_attack && matches!(beat.part, BeatRole::Fault | BeatRole::Wait);
+        (!is_aside && beat.about != About::WholeRun).then(|| beat.sentence.clone())
     });
     let latest = || {
         let events = world.events() as usize;

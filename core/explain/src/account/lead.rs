@@ -8,7 +8,7 @@ use super::recording::Recording;
 use super::{causes, passages, protocol};
 use crate::outcome;
 use crate::outcome::measure::faults;
-use crate::outcome::story::{About, Beat, Part, Story};
+use crate::outcome::story::{About, Beat, BeatRole, Story};
 use quorumscope_engine::base::sorted::sorted_by_key;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::{Account, AccountStep, PointSource};
@@ -56,7 +56,7 @@ pub(super) enum Rank {
 pub(super) type Candidate = (Rank, AccountStep);
 
 /// The steps of a recorded run before the point of its account.
-pub(super) async fn of(
+pub(super) async fn lead_steps(
     run: &Recording,
     stories: &[Story],
     Account { point, source, .. }: &Account,
@@ -75,7 +75,7 @@ pub(super) async fn of(
         is_chosen || story.is_attack || !story.actions.iter().all(is_idle)
     };
     let stories = &Vec::from_iter(stories.iter().filter(has_effect).cloned());
-    let mut chosen = causes::of(world, stories, added, demo.is_none());
+    let mut chosen = causes::faults_so_far(world, stories, added, demo.is_none());
     let first_cause = chosen.iter().map(|step| step.at).min();
     let changes = outcome::changes_of_leader(world).await;
     let episodes = episodes(run, point);
@@ -179,7 +179,7 @@ pub(super) fn of_beat(beat: &Beat, world: &dyn World) -> AccountStep {
     let start = beat.during.start;
     let end = beat.during.end;
     let delay = world.scenario().latency.sampled_mean();
-    let mut step = AccountStep::new(start, beat.says.clone());
+    let mut step = AccountStep::new(start, beat.sentence.clone());
     step.nodes.clone_from(&beat.nodes);
     step.title = Some(t(beat.part.title()).into());
     step.clearest = Some(start + Span(end.since(start).min(delay).0 / 2));
@@ -199,7 +199,7 @@ fn beats(
     let mut faults = 0;
     let delay = world.scenario().latency.sampled_mean();
     for story in stories {
-        faults += usize::from(story.has(Part::Fault));
+        faults += usize::from(story.has(BeatRole::Fault));
         for beat in story.beats.iter().skip(1) {
             let is_told = match beat.about {
                 About::WholeRun => false,
@@ -207,24 +207,24 @@ fn beats(
                 About::Cost => faults == 1,
                 About::Leader(_) => !has_changes,
                 // That a request passes says nothing about a traitor, who may act later.
-                About::Work => !story.is_attack && (beat.part != Part::Result || tells_results),
+                About::Work => !story.is_attack && (beat.part != BeatRole::Result || tells_results),
                 // The point tells a violation that has just happened.
-                About::Event if beat.part == Part::Violation => {
+                About::Event if beat.part == BeatRole::Violation => {
                     beat.during.start + delay <= world.now()
                 }
                 About::Event => true,
             };
             if is_told && beat.during.start <= world.now() {
                 let rank = match (beat.part, seen.contains(&beat.part)) {
-                    (Part::Wait, true) => continue,
-                    (Part::Wait, false) => Rank::Wait,
-                    (Part::Result, _) | (_, true) => Rank::Beat,
+                    (BeatRole::Wait, true) => continue,
+                    (BeatRole::Wait, false) => Rank::Wait,
+                    (BeatRole::Result, _) | (_, true) => Rank::Beat,
                     (_, false) => Rank::Reaction,
                 };
                 seen.push(beat.part);
                 let mut step = of_beat(beat, world);
                 let is_last = |last: &Story| last.start() <= story.start();
-                if beat.part == Part::NoRecovery && !stories.last().is_some_and(is_last) {
+                if beat.part == BeatRole::NoRecovery && !stories.last().is_some_and(is_last) {
                     step.title = None;
                 }
                 all.push((rank, step));

@@ -3,10 +3,10 @@
 
 use super::lead::{Candidate, Rank, of_beat};
 use super::recording::Recording;
-use crate::outcome::story::{self, Beat, Ending, Story};
-use quorumscope_engine::analysis::space_time::Arrow;
+use crate::outcome::story::{self, Beat, Story, StoryEnding};
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Step, WrittenStep};
+use quorumscope_engine::declarations::account::{AccountStep, WrittenStep};
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
 
@@ -51,13 +51,13 @@ pub struct Passages {
 /// The beats of a story that join the passages: the fault, and if it `is_new`, the first wait,
 /// detection and repair. The conclusion tells what became of the requests.
 fn key_beats<'a>(story: &'a Story, is_new: bool, world: &dyn World) -> Vec<&'a Beat> {
-    let is_repair = story.has(story::Part::Return);
+    let is_repair = story.has(story::BeatRole::Return);
     let membership = &world.scenario().membership;
     let mut chosen = Vec::from_iter(story.beats.first());
     for beat in story.beats.iter().filter(|_| is_new) {
         let is_key = match beat.part {
-            story::Part::Wait | story::Part::Detection => !is_repair,
-            story::Part::Recovery => beat.nodes.iter().any(|node| !membership.is_client(*node)),
+            story::BeatRole::Wait | story::BeatRole::Detection => !is_repair,
+            story::BeatRole::Recovery => beat.nodes.iter().any(|node| !membership.is_client(*node)),
             _ => false,
         };
         if is_key && chosen.iter().all(|other| other.part != beat.part) {
@@ -70,8 +70,10 @@ fn key_beats<'a>(story: &'a Story, is_new: bool, world: &dyn World) -> Vec<&'a B
 /// Whether the passage that a beat has interrupted is still true after it.
 fn resumes(story: &Story, beat: &Beat) -> bool {
     match beat.part {
-        story::Part::Fault | story::Part::Return => story.ending != Some(Ending::Blocked),
-        story::Part::Detection => !story.has(story::Part::NoRecovery),
+        story::BeatRole::Fault | story::BeatRole::Return => {
+            story.ending != Some(StoryEnding::Blocked)
+        }
+        story::BeatRole::Detection => !story.has(story::BeatRole::NoRecovery),
         _ => false,
     }
 }
@@ -113,13 +115,13 @@ impl Passages {
         // Steps that lead nowhere would suggest that the work goes on.
         let blocked = stories
             .last()
-            .filter(|story| story.ending == Some(Ending::Blocked));
+            .filter(|story| story.ending == Some(StoryEnding::Blocked));
         let until = blocked.map_or(Time::NEVER, Story::start);
         for start in beginnings(world, stories) {
             let events = &log.events[log.events.partition_point(|event| event.at < start)..];
             for step in declared {
                 let first = step.event(events, world).filter(|event| {
-                    event.at <= until && step.says(world, event, world.now()).is_some()
+                    event.at <= until && step.sentence(world, event, world.now()).is_some()
                 });
                 if let Some(event) = first.cloned() {
                     all.insert(event.at, Told::Passage(Passage { step, event }));
@@ -200,18 +202,19 @@ pub(super) async fn candidates(
         let Passage { step, event } = match &part.told {
             Told::Passage(passage) => passage,
             Told::Beat(beat) => {
-                let is_cause = matches!(beat.part, story::Part::Fault | story::Part::Return);
+                let is_cause =
+                    matches!(beat.part, story::BeatRole::Fault | story::BeatRole::Return);
                 all.extend((!is_cause).then(|| (Rank::Reaction, of_beat(beat, world))));
                 continue;
             }
         };
-        let mut sentence = step.says(world, event, part.from);
+        let mut sentence = step.sentence(world, event, part.from);
         // A claim about the state of the nodes holds only at the present of its run.
         if sentence.is_none() {
             let past = Recording::until(world.scenario(), part.from).await.world;
-            sentence = step.says(&*past, event, part.from);
+            sentence = step.sentence(&*past, event, part.from);
         }
-        let Some(mut told) = sentence.map(|sentence| Step::new(part.from, sentence)) else {
+        let Some(mut told) = sentence.map(|sentence| AccountStep::new(part.from, sentence)) else {
             continue;
         };
         let next = parts.get(index + 1).map_or(world.now(), |next| next.from);
@@ -226,7 +229,7 @@ pub(super) async fn candidates(
 /// is its middle, unless no message travels then: in that case, halfway along the last one before.
 fn under_way(over: Time, world: &dyn World) -> Time {
     let middle = Time(over.0 / 2);
-    let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     let last = arrows.rfind(|arrow| arrow.transit.sent < middle);
     match last {
         Some(arrow) if arrow.ended <= middle => Time(arrow.transit.sent.0.midpoint(arrow.ended.0)),

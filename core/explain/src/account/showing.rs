@@ -3,7 +3,7 @@
 
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Account, Step};
+use quorumscope_engine::declarations::account::{Account, AccountStep};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::times::with_rounded_times;
@@ -41,12 +41,12 @@ pub(super) fn complete_twins(account: &mut Account, worlds: [&dyn World; 2]) {
 }
 
 /// Gives a step its words for readers, and the recipients of its messages.
-pub(super) fn complete(step: &mut Step, world: &dyn World) {
+pub(super) fn complete(step: &mut AccountStep, world: &dyn World) {
     step.sentence = Operations::of(world).resolve(&step.sentence);
     add_recipients(step, &world.event_log().events, world.scenario());
 }
 
-fn add(step: &mut Step, nodes: impl IntoIterator<Item = NodeId>) {
+fn add(step: &mut AccountStep, nodes: impl IntoIterator<Item = NodeId>) {
     for node in nodes {
         if !step.nodes.contains(&node) {
             step.nodes.push(node);
@@ -56,12 +56,12 @@ fn add(step: &mut Step, nodes: impl IntoIterator<Item = NodeId>) {
 
 /// The step about the nodes of some events, and their messages with both ends.
 pub(super) fn about_events<'a>(
-    mut step: Step,
+    mut step: AccountStep,
     events: impl IntoIterator<Item = &'a Event>,
     scenario: &Scenario,
-) -> Step {
+) -> AccountStep {
     for event in events {
-        let own = Step::about(event, scenario, String::new());
+        let own = AccountStep::about(event, scenario, String::new());
         add(&mut step, own.nodes);
         add(&mut step, recipients(event, scenario));
         step.messages.extend(own.messages);
@@ -89,7 +89,7 @@ fn recipients(event: &Event, scenario: &Scenario) -> Vec<NodeId> {
 
 /// A step about one sending is about all of its copies. So is one that names only the senders of a
 /// message; one that names some of its recipients is about their copies.
-fn add_recipients(step: &mut Step, events: &[Event], scenario: &Scenario) {
+fn add_recipients(step: &mut AccountStep, events: &[Event], scenario: &Scenario) {
     if step.messages.is_empty() || step.nodes.is_empty() {
         return;
     }
@@ -107,7 +107,7 @@ fn add_recipients(step: &mut Step, events: &[Event], scenario: &Scenario) {
         let copies = events
             .iter()
             .filter(|event| sending(event) == sending(first));
-        let all = about_events(Step::new(step.at, ""), copies, scenario);
+        let all = about_events(AccountStep::new(step.at, ""), copies, scenario);
         (step.nodes, step.messages) = (all.nodes, all.messages);
         return;
     }
@@ -126,7 +126,7 @@ fn add_recipients(step: &mut Step, events: &[Event], scenario: &Scenario) {
 
 /// The instant that shows a step best. A message cannot be seen as it is sent, so a step
 /// that sends any rests where the first to arrive is halfway.
-fn clearest(step: &Step, world: &dyn World) -> Time {
+fn clearest(step: &AccountStep, world: &dyn World) -> Time {
     let events = &world.event_log().events;
     let since = &events[events.partition_point(|event| event.at < step.at)..];
     let mut sent = Vec::new();

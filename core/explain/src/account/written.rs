@@ -28,7 +28,7 @@ pub async fn written(scenario: &Scenario) -> Option<Account> {
     if let Some(last) = notes.pop() {
         return Some(Account::new(notes, last, PointSource::Notes));
     }
-    let proved = match count::of(scenario).await {
+    let proved = match count::vote_count_account(scenario).await {
         None => of_system(scenario).await,
         counted => counted,
     };

@@ -1,7 +1,7 @@
 //! A line of narration: its events, its title and its text.
 
 use super::{Member, Tone};
-use crate::outcome::story::Part;
+use crate::outcome::story::BeatRole;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
@@ -32,16 +32,17 @@ pub struct Line {
     /// The template arguments of `text` and `why`.
     pub args: Vec<(&'static str, Arg)>,
     /// Its part in the story of a failure, if it is a beat. That gives it a title.
-    pub beat: Option<Part>,
+    pub beat: Option<BeatRole>,
 }
 
 impl Line {
     /// A line that sums up the run at an event, and narrates none.
-    pub const fn summary((id, at): (EventId, Time), tone: Tone, text: String) -> Self {
+    pub const fn summary(place: (EventId, Time), tone: Tone, text: String) -> Self {
+        let (id, at) = place;
         Self {
             id,
             at,
-            last: (id, at),
+            last: place,
             target: id,
             members: Vec::new(),
             nodes: Vec::new(),

@@ -27,7 +27,7 @@ pub struct NarratedLog<'a> {
 }
 
 /// The events narrated in one line.
-struct Group<'a> {
+struct EventGroup<'a> {
     /// Sorted by id.
     events: Vec<&'a Event>,
 }
@@ -103,7 +103,7 @@ impl<'a> NarratedLog<'a> {
     }
 
     fn group_lines(&self, events: impl Iterator<Item = &'a Event>, max_lines: usize) -> Vec<Line> {
-        let mut groups: Vec<Group<'a>> = Vec::new();
+        let mut groups: Vec<EventGroup<'a>> = Vec::new();
         // The key of each group that further events may join.
         let mut open: Vec<Option<GroupKey>> = Vec::new();
         for event in events.take(self.scan_limit) {
@@ -112,7 +112,7 @@ impl<'a> NarratedLog<'a> {
                 continue;
             }
             let continues =
-                |group: &Group<'_>| self.near(group, event) || self.same_bucket(group, event);
+                |group: &EventGroup<'_>| self.near(group, event) || self.same_bucket(group, event);
             if groups.len() >= max_lines && !groups.last().is_some_and(continues) {
                 break;
             }
@@ -136,14 +136,14 @@ impl<'a> NarratedLog<'a> {
             }
             if groups.len() < max_lines {
                 open.push(key);
-                groups.push(Group::of(event));
+                groups.push(EventGroup::of(event));
             }
         }
         groups.iter().filter_map(|group| self.line(group)).collect()
     }
 
     /// Whether an event is close enough in time to join a group.
-    fn near(&self, group: &Group<'_>, event: &Event) -> bool {
+    fn near(&self, group: &EventGroup<'_>, event: &Event) -> bool {
         let near = |other: &&&Event| {
             let gap = other.at.since(event.at).0.max(event.at.since(other.at).0);
             gap <= self.max_gap.0
@@ -155,12 +155,12 @@ impl<'a> NarratedLog<'a> {
     }
 
     /// Whether an event is in a group's time bucket.
-    fn same_bucket(&self, group: &Group<'_>, event: &Event) -> bool {
+    fn same_bucket(&self, group: &EventGroup<'_>, event: &Event) -> bool {
         let same = |width: u64| group.events[0].at.0 / width == event.at.0 / width;
         self.bucket_micros.is_some_and(same)
     }
 
-    fn line(&self, group: &Group<'_>) -> Option<Line> {
+    fn line(&self, group: &EventGroup<'_>) -> Option<Line> {
         self.narrator.line(&group.events, self.level)
     }
 
@@ -186,7 +186,7 @@ impl<'a> NarratedLog<'a> {
     }
 }
 
-impl<'a> Group<'a> {
+impl<'a> EventGroup<'a> {
     fn of(event: &'a Event) -> Self {
         Self {
             events: vec![event],

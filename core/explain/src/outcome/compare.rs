@@ -33,12 +33,12 @@ pub(crate) struct Evidence {
     /// The replays that went better.
     pub(super) contrasts: Vec<Contrast>,
     pub(super) is_confirmed: bool,
-    pub(super) seen: Seen,
+    pub(super) seen: EventFindings,
 }
 
 /// What the events of the run show, as far as its finding calls for it.
 #[derive(Default)]
-pub(crate) struct Seen {
+pub(crate) struct EventFindings {
     /// The system's own reason.
     pub(super) own: Option<Reason>,
     /// The witness of the violated property, which may be `progress`, in a sentence.
@@ -98,7 +98,7 @@ impl Evidence {
         world: &dyn World,
         run: Record,
         finding: Finding,
-        mut seen: Seen,
+        mut seen: EventFindings,
         trials: &Trials,
     ) -> Self {
         let scenario = world.scenario();
@@ -120,7 +120,7 @@ impl Evidence {
             },
         };
         let mut contrasts = inquiry.contrasts().await;
-        if let Some((calm, found)) = first_cause::of(&inquiry, &contrasts).await {
+        if let Some((calm, found)) = first_cause::find_first_cause(&inquiry, &contrasts).await {
             seen.failing_baseline = Some(calm);
             contrasts.extend(found);
         }
@@ -152,10 +152,10 @@ impl Evidence {
         let world = past.as_deref().unwrap_or(world);
         let run = Record::of(world, explainer);
         let trials = Trials::of(world);
-        let mut seen = Seen {
+        let mut seen = EventFindings {
             witness: Some(told(world, witness)),
             violation: Some(Breach::new(scenario, property, witness.at)),
-            ..Seen::default()
+            ..EventFindings::default()
         };
         if trials.afford(world) {
             seen.own = (explainer.violated)(world, property, witness).await;
@@ -184,7 +184,7 @@ impl Evidence {
             run.voters.holdup = None;
         }
         let kind = finding.kind();
-        let mut seen = Seen::default();
+        let mut seen = EventFindings::default();
         let incidental = FirstViolation::gravest(world.properties(), &|it| !it.is_of_progress());
         seen.given_up = incidental.map(|it| it.property);
         seen.violation =
@@ -197,7 +197,7 @@ impl Evidence {
         if seen.is_staged {
             seen.kept = kept(world);
         }
-        seen.bottleneck = bottleneck::of(world, &run).await;
+        seen.bottleneck = bottleneck::find_bottleneck(world, &run).await;
         if let (Finding::RequestsFailed, Some(first)) = (&finding, run.requests.first_failure) {
             // Of several faults, the one that shows at that instant may not be the cause. An alert is
             // in the present tense, so it must still stand at the end.

@@ -6,7 +6,7 @@ use super::compare::Evidence;
 use super::compare::diagnosis::Finding;
 use super::compare::factors::{Cause, actions, without};
 use super::measure::violated_at;
-use super::story::{Beat, Part, Story};
+use super::story::{Beat, BeatRole, Story};
 use super::word::{self, Dated};
 use super::{Grade, Outcome, OutcomeKind, explain_at, explainer, subject};
 use quorumscope_engine::analysis::requests::Requests;
@@ -53,7 +53,7 @@ pub async fn deciding_event(
                 .as_ref()
                 .is_some_and(|it| violated_at(it.properties(), property).is_some())
     };
-    let subject = subject::of(world).await;
+    let subject = subject::main_violation(world).await;
     let old = subject.filter(is_old);
     if old.is_some() && explainer.is_consensus {
         return None;
@@ -74,8 +74,9 @@ pub async fn deciding_event(
         let outcome = word::outcome(&Evidence::of_violation(world, gravest).await);
         // Work that stands still for good is found out only when the run ends.
         let is_found_late = gravest.property.is_state_based() || gravest.witness.at >= world.now();
-        let stall = story_of(stories, action, Time::ZERO)
-            .filter(|it| it.has(Part::NoRecovery) && is_found_late && stories.last() == Some(it));
+        let stall = story_of(stories, action, Time::ZERO).filter(|it| {
+            it.has(BeatRole::NoRecovery) && is_found_late && stories.last() == Some(it)
+        });
         return Some((
             stall
                 .map_or(gravest.witness.at, Story::end)
@@ -133,7 +134,7 @@ pub async fn concluding_event(
 /// The outcome of a whole run, and the instant by which its first sentence is true. Unless that
 /// tells a violation, the last fault and its story have passed by then.
 pub(crate) async fn conclusion(world: &dyn World, stories: &[Story]) -> Option<(Time, Outcome)> {
-    if let Some(violation) = subject::of(world).await {
+    if let Some(violation) = subject::main_violation(world).await {
         let evidence = Evidence::of_violation(world, violation).await;
         return Some((violation.witness.at, word::outcome(&evidence)));
     }
@@ -237,7 +238,7 @@ fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story
         .find(|story| story.ending.is_some())?;
     // A traitor's attack is told by the phases, unless it has led to a timeout by then, or leaves
     // deceived nodes behind.
-    let has_timeout = |beat: &Beat| beat.part == Part::Detection && beat.during.start <= at;
+    let has_timeout = |beat: &Beat| beat.part == BeatRole::Detection && beat.during.start <= at;
     let is_told = !story.is_attack || story.has_dissent || story.beats.iter().any(has_timeout);
     (is_told && (action.is_some() || at <= story.end())).then_some(story)
 }

@@ -147,7 +147,7 @@ pub struct Judgement {
 
 /// Judges an ended run, in [`slices`](quorumscope_engine::replay::slices).
 pub async fn judge(world: &dyn World, trials: &Trials) -> Judgement {
-    judge_given(world, subject::of(world).await, trials).await
+    judge_given(world, subject::main_violation(world).await, trials).await
 }
 
 async fn judge_given(

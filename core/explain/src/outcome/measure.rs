@@ -4,7 +4,7 @@ pub(crate) mod leaders;
 pub(super) mod voters;
 
 use super::explainer::Explainer;
-use super::figure::Roll;
+use super::figure::VoterRoll;
 use leaders::Leaders;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
@@ -41,7 +41,7 @@ pub(crate) struct Record {
     /// The faults that have begun, in that order.
     pub(super) faults: Vec<Fault>,
     /// The voters at the end, as a waiting node sees them.
-    pub(super) roll: Option<Roll>,
+    pub(super) roll: Option<VoterRoll>,
     /// Whether they can form a quorum with the votes of traitors.
     pub(super) has_votes: bool,
     /// That node, if it lacks a quorum that other nodes have.
@@ -209,7 +209,7 @@ impl Record {
 
     /// Whether work waits at the end, and too few correct voters answer.
     pub(super) fn lacks_quorum(&self) -> bool {
-        !self.waiting.is_empty() && self.roll.as_ref().is_some_and(Roll::is_short)
+        !self.waiting.is_empty() && self.roll.as_ref().is_some_and(VoterRoll::is_short)
     }
 
     pub(super) fn exceeded_bound(&self) -> Option<&Bound> {

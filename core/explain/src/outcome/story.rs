@@ -37,7 +37,7 @@ const MAX_STORIES: usize = 200;
 /// What a beat does in its story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Part {
+pub enum BeatRole {
     /// Something fails.
     Fault,
     /// A node returns, or a fault ends.
@@ -58,7 +58,7 @@ pub enum Part {
     Violation,
 }
 
-impl Part {
+impl BeatRole {
     /// Its title, in English.
     #[must_use]
     pub const fn title(self) -> &'static str {
@@ -81,11 +81,11 @@ impl Part {
 #[non_exhaustive]
 pub struct Beat {
     /// What it does.
-    pub part: Part,
+    pub part: BeatRole,
     /// When the stage shows it. The beats of a run do not overlap.
     pub during: Range<Time>,
     /// What happens, in one or two sentences.
-    pub says: String,
+    pub sentence: String,
     /// The nodes that it is about.
     pub nodes: Vec<NodeId>,
     pub(crate) about: About,
@@ -108,11 +108,16 @@ pub(crate) enum About {
 
 impl Beat {
     /// A beat about an event.
-    const fn new(part: Part, during: Range<Time>, says: String, nodes: Vec<NodeId>) -> Self {
+    const fn new(
+        part: BeatRole,
+        during: Range<Time>,
+        sentence: String,
+        nodes: Vec<NodeId>,
+    ) -> Self {
         Self {
             part,
             during,
-            says,
+            sentence,
             nodes,
             about: About::Event,
         }
@@ -126,14 +131,14 @@ impl Beat {
     /// Its title and its sentences.
     #[must_use]
     pub fn caption(&self) -> String {
-        format!("{}: {}", t(self.part.title()), self.says)
+        format!("{}: {}", t(self.part.title()), self.sentence)
     }
 }
 
 /// What became of the work that a fault concerned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Ending {
+pub enum StoryEnding {
     /// No work was left, or it has no time to compare.
     Idle,
     /// It was done in its usual time.
@@ -165,7 +170,7 @@ pub struct Story {
     /// Its beats, in order. The first is a fault or a repair.
     pub beats: Vec<Beat>,
     /// How it ends; `None` if the next story begins first.
-    pub ending: Option<Ending>,
+    pub ending: Option<StoryEnding>,
     /// Whether no other node noticed, no decision changed, and the work was done on time.
     pub is_masked: bool,
     /// The new leader that its recovery brings, in the system's words and in English.
@@ -197,7 +202,7 @@ impl Story {
 
     /// Whether one of its beats has this part.
     #[must_use]
-    pub fn has(&self, part: Part) -> bool {
+    pub fn has(&self, part: BeatRole) -> bool {
         self.beats.iter().any(|beat| beat.part == part)
     }
 }
@@ -210,7 +215,7 @@ pub fn is_possible(scenario: &Scenario) -> bool {
 
 /// The stories of a scenario's run, in [`slices`](quorumscope_engine::replay::slices). A very long run or script has
 /// those of its beginning.
-pub async fn of(scenario: &Scenario) -> Vec<Story> {
+pub async fn stories_of(scenario: &Scenario) -> Vec<Story> {
     if !is_possible(scenario) {
         return Vec::new();
     }

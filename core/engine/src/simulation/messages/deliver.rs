@@ -30,16 +30,17 @@ impl Run {
     pub(crate) fn arrive(
         &mut self,
         nodes: &mut dyn Nodes,
-        copy: (u32, NodeId),
+        body: u32,
+        to: NodeId,
         limit: Time,
         max: u64,
     ) -> u64 {
         if self.state.network.buffers() {
             self.state.live -= 1;
-            self.receive(nodes, copy.0, copy.1, false);
+            self.receive(nodes, body, to, false);
             return 1;
         }
-        let arrived = nodes.deliver(self, copy, limit.min(self.state.queue.page_end()), max);
+        let arrived = nodes.deliver(self, body, to, limit.min(self.state.queue.page_end()), max);
         self.state.live -= arrived as usize;
         arrived
     }
@@ -199,7 +200,7 @@ impl Run {
             arrival = channels.behind_buffered(to, now, arrival);
         }
         if !waited {
-            arrival = self.pass_processor(nodes, (envelope.cause, to), arrival);
+            arrival = self.pass_processor(nodes, envelope.cause, to, arrival);
         }
         match arrival {
             Arrival::Delivered => true,

@@ -23,7 +23,7 @@ pub(crate) struct Channels {
     /// The messages that were delayed to keep FIFO order; delivered ones are removed lazily.
     postponed: VecDeque<Postponed>,
     /// The messages queued behind a message that a fault holds back.
-    pub(crate) blocked: Vec<Pending>,
+    pub(crate) blocked: Vec<PendingMessage>,
     /// When each node's receive buffer becomes empty, which may be after the buffer fault has
     /// ended.
     buffered: LiteMap<NodeId, Time>,
@@ -41,7 +41,7 @@ struct Postponed {
 
 /// A message in flight, with the arrival time that it would have without FIFO ordering.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Pending {
+pub(crate) struct PendingMessage {
     pub(crate) envelope: u32,
     pub(crate) to: NodeId,
     own: Time,
@@ -117,7 +117,7 @@ impl Run {
             let sent = envelopes.at(envelope);
             let last = channels.last(sent.from, to);
             if *last == Time::NEVER {
-                return channels.blocked.push(Pending {
+                return channels.blocked.push(PendingMessage {
                     envelope,
                     to,
                     own,
@@ -161,11 +161,11 @@ impl Run {
         let pending = self.take_pending(&mut channels, since, changed);
         self.state.channels = Some(channels);
         let sent = |index: usize| {
-            let Pending { envelope, own, .. } = pending[index];
+            let PendingMessage { envelope, own, .. } = pending[index];
             [self.state.envelopes.at(envelope).id.0, own.0]
         };
         for index in sorted::by((0..pending.len()).collect(), &sent) {
-            let Pending {
+            let PendingMessage {
                 envelope,
                 to,
                 own,
@@ -194,7 +194,7 @@ impl Run {
         channels: &mut Channels,
         since: MessageId,
         changed: &dyn Fn(NodeId, NodeId) -> bool,
-    ) -> Vec<Pending> {
+    ) -> Vec<PendingMessage> {
         let all = || (0..self.scenario.node_capacity()).map(NodeId);
         for (from, to) in all().flat_map(|from| all().map(move |to| (from, to))) {
             if channels.last[from.index()][to.index()] > Time::ZERO && changed(from, to) {
@@ -210,7 +210,7 @@ impl Run {
             {
                 if sent.id >= since {
                     let own = channels.own_time(sent.id, to, at);
-                    pending.push(Pending {
+                    pending.push(PendingMessage {
                         envelope,
                         to,
                         own,
@@ -226,8 +226,9 @@ impl Run {
             kept.push((at, word));
         }
         self.state.queue.replace(&kept);
-        let is_changed = |it: &Pending| changed(self.state.envelopes.at(it.envelope).from, it.to);
-        let held = self.state.held.iter().map(|it| Pending {
+        let is_changed =
+            |it: &PendingMessage| changed(self.state.envelopes.at(it.envelope).from, it.to);
+        let held = self.state.held.iter().map(|it| PendingMessage {
             envelope: it.envelope,
             to: it.to,
             own: Time::NEVER,

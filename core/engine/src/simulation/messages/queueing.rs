@@ -5,14 +5,14 @@
 use crate::base::time::{Span, Time};
 use crate::model::protocol::NodeId;
 use crate::model::sizes::Sizes;
-use crate::network::{Arrival, Backlog};
+use crate::network::{Arrival, ServerBacklog};
 use crate::scenario::Scenario;
 use crate::simulation::Simulation;
 use crate::simulation::item::Item;
 use crate::simulation::nodes::{Bodies, Nodes};
 use crate::simulation::run::{Run, State};
 use crate::trace::meter::Meter;
-use crate::trace::waits::Stay;
+use crate::trace::waits::LinkStay;
 use crate::trace::{DropReason, EventId, MessageId, NO_CAUSE};
 use crate::world::{Device, Usage, World};
 use std::any::Any;
@@ -21,7 +21,7 @@ use std::collections::VecDeque;
 /// One device of one server.
 #[derive(Clone, Debug, Default)]
 struct Station {
-    backlog: Backlog,
+    backlog: ServerBacklog,
     /// The time of all work that it has accepted.
     accepted: Span,
     /// When each message is done, its send event and its recipient. Old ones are removed lazily.
@@ -66,19 +66,20 @@ impl Stations {
         now: Time,
         ready: Time,
         service: Span,
-        copy: (EventId, NodeId),
-    ) -> Stay {
+        send: EventId,
+        to: NodeId,
+    ) -> LinkStay {
         let station = &mut self.each[node.index()];
         let done = station.add(ready, service);
         while station.messages.front().is_some_and(|it| it.0 <= now) {
             station.messages.pop_front();
         }
-        station.messages.push_back((done, copy.0, copy.1));
+        station.messages.push_back((done, send, to));
         let queue = done.since(ready) - service;
         let contended = self.contention.backlog.left(now);
         self.contention.add(now, queue.max(contended) - contended);
         self.longest = self.longest.max(queue + service);
-        Stay { queue, service }
+        LinkStay { queue, service }
     }
 }
 
@@ -166,7 +167,7 @@ impl State {
 impl Run {
     /// Queues a copy for its sender's uplink, unless a partition has held it since it was sent.
     #[inline(never)]
-    pub(super) fn pass_uplink(&mut self, bodies: &dyn Bodies, body: u32, to: NodeId) -> Stay {
+    pub(super) fn pass_uplink(&mut self, bodies: &dyn Bodies, body: u32, to: NodeId) -> LinkStay {
         let now = self.state.now;
         let sent = self.state.envelopes.at(body);
         let Some(queues) = self
@@ -175,11 +176,11 @@ impl Run {
             .as_deref_mut()
             .filter(|_| sent.sent == now)
         else {
-            return Stay::default();
+            return LinkStay::default();
         };
         let uplinks = &mut queues.devices[Device::Uplink as usize];
         let Some(uplink) = uplinks.each.get_mut(sent.from.index()) else {
-            return Stay::default();
+            return LinkStay::default();
         };
         if queues.last_size.0 != sent.cause {
             queues.last_size = (sent.cause, bodies.size(body, &queues.sizes));
@@ -195,9 +196,9 @@ impl Run {
         uplink.remainder = amount % rate;
         // What would be sent after the end of any run takes no further time.
         let service = Span(amount / rate).min(Span::MAX.times(2) - uplink.backlog.left(now));
-        let stay = uplinks.serve(sent.from, now, now, service, (sent.cause, to));
+        let stay = uplinks.serve(sent.from, now, now, service, sent.cause, to);
         if self.recording {
-            self.event_log.note_departure((sent.cause, to), stay);
+            self.event_log.note_departure(sent.cause, to, stay);
         }
         stay
     }
@@ -206,7 +207,8 @@ impl Run {
     pub(super) fn pass_processor(
         &mut self,
         nodes: &dyn Nodes,
-        copy: (EventId, NodeId),
+        send: EventId,
+        to: NodeId,
         arrival: Arrival,
     ) -> Arrival {
         let now = self.state.now;
@@ -216,15 +218,16 @@ impl Run {
             Arrival::Waits(until) => until,
             Arrival::Lost(_) => return arrival,
         };
-        let speed = self.state.network.cpu_speed(copy.1).max(1);
+        let speed = self.state.network.cpu_speed(to).max(1);
         let service = Span((self.scenario.processing().0 * 1000).div_ceil(speed));
-        let processors = self.state.stations(Device::Processor, copy.1);
-        let mut stay = processors.map_or_else(Stay::default, |processor| {
-            processor.serve(copy.1, now, ready, service, copy)
+        let processors = self.state.stations(Device::Processor, to);
+        let mut stay = processors.map_or_else(LinkStay::default, |processor| {
+            processor.serve(to, now, ready, service, send, to)
         });
         stay.queue = stay.queue + ready.since(now);
         if self.recording {
-            self.event_log.note_arrival(copy, now + stay.total(), stay);
+            self.event_log
+                .note_arrival(send, to, now + stay.total(), stay);
         }
         if self.is_overloaded() && !was_overloaded {
             self.notify_checkers(nodes);
@@ -232,7 +235,7 @@ impl Run {
         if stay.service == Span::ZERO {
             return arrival;
         }
-        self.state.network.use_cpu(copy.1);
+        self.state.network.use_cpu(to);
         Arrival::Waits(now + stay.total())
     }
 
@@ -246,7 +249,7 @@ impl Run {
                 let station = &mut stations.each[node.index()];
                 is_empty &= station.backlog.left(now) == Span::ZERO;
                 (station.accepted, station.backlog) =
-                    (Span(station.worked(now)), Backlog::default());
+                    (Span(station.worked(now)), ServerBacklog::default());
                 while let Some((done, send, to)) = station.messages.pop_front() {
                     if device == Device::Uplink && done > now {
                         unsent.push((send, to));

@@ -11,7 +11,7 @@ use crate::simulation::counters::{Tag, words};
 use crate::simulation::item::{Item, Multicast};
 use crate::simulation::nodes::{Bodies, Body, TwinId};
 use crate::simulation::run::{Held, Run, State};
-use crate::trace::waits::Stay;
+use crate::trace::waits::LinkStay;
 use crate::trace::{DropReason, Event, EventId, EventKind, Recipients, Transit};
 use std::ops::Range;
 
@@ -246,8 +246,14 @@ impl Run {
         if let Some(audit) = &mut self.state.audit {
             let at = envelope.sent;
             let event = envelope.cause;
-            let message = (envelope.from, bodies.message(body));
-            audit.sent(&self.scenario, body, message, Instant { at, event });
+            let message = bodies.message(body);
+            audit.sent(
+                &self.scenario,
+                body,
+                envelope.from,
+                message,
+                Instant { at, event },
+            );
         }
         if !self.recording {
             return;
@@ -340,7 +346,7 @@ impl Run {
         } = *self.state.envelopes.at(envelope);
         let uplink = match self.state.servers {
             Some(_) => self.pass_uplink(bodies, envelope, to),
-            None => Stay::default(),
+            None => LinkStay::default(),
         };
         let latency = uplink.total() + self.latency(from, to, count) + extra;
         if self.state.network.is_fault_free() {
@@ -358,7 +364,7 @@ impl Run {
         if self.recording && fate.extra > Span::ZERO {
             let queue = uplink.queue + self.state.network.router_wait(from, leaves);
             self.event_log
-                .note_departure((cause, to), Stay { queue, ..uplink });
+                .note_departure(cause, to, LinkStay { queue, ..uplink });
         }
         self.apply_fate(bodies, envelope, to, latency, fate)
     }

@@ -24,11 +24,11 @@ pub(crate) struct Pending<P: Protocol> {
     /// The protocol's identifier for each work item.
     pub(crate) pieces: Vec<P::Timer>,
     /// Per node, its running timers.
-    pub(crate) running: Vec<Rc<Running<P::Timer>>>,
+    pub(crate) running: Vec<Rc<RunningTimers<P::Timer>>>,
 }
 
 /// Timers as (twin, name, number), sorted.
-type Running<T> = Vec<(u8, T, u32)>;
+type RunningTimers<T> = Vec<(u8, T, u32)>;
 
 impl<P: Protocol> Pending<P> {
     pub(crate) fn new(nodes: usize) -> Self {
@@ -113,7 +113,7 @@ impl<P: Protocol> Pending<P> {
 }
 
 /// Binary search for a timer among the running ones.
-fn find<T: Copy + Ord>(running: &Running<T>, twin: u8, timer: T) -> Result<usize, usize> {
+fn find<T: Copy + Ord>(running: &RunningTimers<T>, twin: u8, timer: T) -> Result<usize, usize> {
     running.binary_search_by(|&(by, name, _)| (by, name).cmp(&(twin, timer)))
 }
 
@@ -173,7 +173,7 @@ impl<P: Protocol> Effects<P> for EffectSink<'_, P> {
     fn work(&mut self, piece: P::Timer, span: Span, on: Resource) {
         let number = self
             .run
-            .work(self.who, (P::timer_name(piece), span), on, self.cause);
+            .work(self.who, P::timer_name(piece), span, on, self.cause);
         set_or_push(&mut self.pending.pieces, number as usize, piece);
     }
 
@@ -196,7 +196,7 @@ impl<P: Protocol> Effects<P> for EffectSink<'_, P> {
         self.run.claim(self.who, claim, self.cause);
     }
 
-    fn because(&mut self, rule: &'static Rule, label: Label) {
+    fn record_rule(&mut self, rule: &'static Rule, label: Label) {
         self.cause = self.run.record_rule(self.who.0, rule, label, self.cause);
     }
 

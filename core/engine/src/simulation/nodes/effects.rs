@@ -42,11 +42,12 @@ impl Run {
     /// Starts a timer and returns its number.
     pub(crate) fn set_timer(
         &mut self,
-        (node, twin): TwinId,
+        who: TwinId,
         name: &'static str,
         span: Span,
         cause: EventId,
     ) -> u32 {
+        let (node, twin) = who;
         let until = self.state.now + self.state.network.by_clock_of(node, span);
         let event = self.count(Tag::TimerSet, node, until.0, 0);
         let number = self.state.timers.add(Timer {
@@ -83,7 +84,8 @@ impl Run {
     }
 
     /// Records a node's `Claim` and passes it to the checkers, which check only correct nodes.
-    pub(crate) fn claim(&mut self, (node, twin): TwinId, claim: Claim, cause: EventId) {
+    pub(crate) fn claim(&mut self, who: TwinId, claim: Claim, cause: EventId) {
+        let (node, twin) = who;
         let (a, b) = words(hash_label(&claim));
         let event = self.count(Tag::Claimed, node, a, b);
         if twin == 0 {
@@ -140,7 +142,8 @@ impl Run {
     }
 
     /// Stores a node's annotation for visualizations. If the node equivocates, only twin 0 counts.
-    pub(crate) fn annotate(&mut self, (node, twin): TwinId, annotation: Annotation) {
+    pub(crate) fn annotate(&mut self, who: TwinId, annotation: Annotation) {
+        let (node, twin) = who;
         if twin > 0 {
             return;
         }

@@ -44,7 +44,7 @@ struct Resources {
 struct WorkQueue {
     /// How many can run at once.
     capacity: usize,
-    running: Vec<Running>,
+    running: Vec<RunningWork>,
     waiting: VecDeque<WorkItem>,
 }
 
@@ -63,7 +63,7 @@ struct WorkItem {
 
 /// A work item that is running.
 #[derive(Clone, Copy, Debug)]
-struct Running {
+struct RunningWork {
     piece: WorkItem,
     /// Since when it has run at `speed`.
     since: Time,
@@ -73,7 +73,7 @@ struct Running {
 }
 
 /// How many of these have a completion entry in the event queue.
-fn scheduled<'a>(pieces: impl Iterator<Item = &'a Running>) -> usize {
+fn scheduled<'a>(pieces: impl Iterator<Item = &'a RunningWork>) -> usize {
     pieces.filter(|running| running.speed > 0).count()
 }
 
@@ -95,7 +95,7 @@ impl Resources {
         }
     }
 
-    fn running(&self) -> impl Iterator<Item = &Running> {
+    fn running(&self) -> impl Iterator<Item = &RunningWork> {
         self.cores.running.iter().chain(&self.disk.running)
     }
 }
@@ -176,11 +176,13 @@ impl Run {
     /// Submits a piece of work to a node's machine, and returns the piece's number.
     pub(crate) fn work(
         &mut self,
-        (node, twin): TwinId,
-        (name, span): (&'static str, Span),
+        who: TwinId,
+        name: &'static str,
+        span: Span,
         on: Resource,
         cause: EventId,
     ) -> u32 {
+        let (node, twin) = who;
         let scenario = &self.scenario;
         let machines = &mut self.state.machines;
         let number = machines.next_number();
@@ -240,7 +242,7 @@ impl Run {
         machines.serial = (machines.serial + 1) % Item::NUMBERS;
         let serial = machines.serial;
         if let Some(resources) = machines.resources_mut(node) {
-            resources.queue(on).running.push(Running {
+            resources.queue(on).running.push(RunningWork {
                 piece,
                 since: self.state.now,
                 speed,
@@ -337,7 +339,7 @@ impl Run {
         }
         let running = std::mem::take(&mut queue.running);
         self.state.live -= scheduled(running.iter());
-        for Running {
+        for RunningWork {
             mut piece,
             since,
             speed: was,

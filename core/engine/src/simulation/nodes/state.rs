@@ -48,12 +48,12 @@ pub(crate) struct NodeState {
     /// For a client: the request whose response lets the workload continue.
     pub(crate) awaited: u32,
     /// For a client with several identities, what replaces `awaited`.
-    pub(crate) in_flight: Option<Rc<InFlight>>,
+    pub(crate) in_flight: Option<Rc<OpenRequests>>,
 }
 
 /// The open requests of a client with several identities.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct InFlight {
+pub(crate) struct OpenRequests {
     /// How many each identity has.
     open: Vec<u32>,
     /// Those of a closed loop, whose responses let it continue.
@@ -101,7 +101,7 @@ impl NodeState {
 
     /// Ends a request; returns whether a closed loop has waited for it.
     pub(crate) fn complete(&mut self, op: Op) -> bool {
-        let Some(InFlight { open, awaited }) = self.in_flight.as_mut().map(Rc::make_mut) else {
+        let Some(OpenRequests { open, awaited }) = self.in_flight.as_mut().map(Rc::make_mut) else {
             return self.awaited == op.number;
         };
         if let Some(count) = open.get_mut(usize::from(op.identity)) {

@@ -24,14 +24,14 @@ const NIL: u32 = u32::MAX;
 
 /// A slot: its first block, and the index after its last entry. A push reads nothing else.
 #[derive(Clone, Copy, Debug)]
-struct Slot {
+struct BucketSlot {
     head: u32,
     end: u32,
 }
 
-const EMPTY: Slot = Slot { head: NIL, end: 0 };
+const EMPTY: BucketSlot = BucketSlot { head: NIL, end: 0 };
 
-impl Slot {
+impl BucketSlot {
     /// The last block of a slot that is not empty.
     #[inline(always)]
     const fn tail(self) -> usize {
@@ -41,11 +41,11 @@ impl Slot {
 
 /// A ring buffer of buckets that spans at most two pages.
 #[derive(Clone, Debug)]
-pub(super) struct Ring {
+pub(super) struct BucketRing {
     /// How many buckets share a slot: one, or [`COARSE`].
     pub(super) grain: u64,
     occupied: [u64; SLOTS / 64],
-    slots: Box<[Slot; SLOTS]>,
+    slots: Box<[BucketSlot; SLOTS]>,
     /// The blocks. Each entry is a word, shifted above the low bits of its time.
     arena: Vec<u64>,
     /// Per block, its successor.
@@ -56,7 +56,7 @@ pub(super) struct Ring {
     starts: Vec<u32>,
 }
 
-impl Ring {
+impl BucketRing {
     pub(super) fn new(grain: u64) -> Self {
         Self {
             grain,
@@ -123,7 +123,7 @@ impl Ring {
 
     /// A slot's entries in one of its blocks.
     #[inline(always)]
-    fn filled(&self, slot: Slot, block: u32) -> &[u64] {
+    fn filled(&self, slot: BucketSlot, block: u32) -> &[u64] {
         let first = block * BLOCK;
         let end = if block as usize == slot.tail() {
             slot.end

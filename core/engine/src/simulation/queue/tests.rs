@@ -3,11 +3,11 @@
 use super::*;
 use crate::base::rng::{Rng, Stream, below};
 
-fn pop(queue: &mut Queue, limit: Time) -> Option<(Time, u64)> {
+fn pop(queue: &mut EventQueue, limit: Time) -> Option<(Time, u64)> {
     queue.pop(limit, |_| false)
 }
 
-fn drain(queue: &mut Queue) -> Vec<(u64, u64)> {
+fn drain(queue: &mut EventQueue) -> Vec<(u64, u64)> {
     std::iter::from_fn(|| pop(queue, Time::NEVER))
         .map(|(at, item)| (at.0, item))
         .collect()
@@ -15,7 +15,7 @@ fn drain(queue: &mut Queue) -> Vec<(u64, u64)> {
 
 #[test]
 fn one_instant_is_first_in_first_out_even_across_levels() {
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     queue.push(Time(5000), 0);
     queue.push(Time(4990), 1);
     queue.push(Time(5000), 2);
@@ -28,7 +28,7 @@ fn one_instant_is_first_in_first_out_even_across_levels() {
 #[test]
 fn behaves_as_a_stable_sort_under_any_interleaving() {
     let rng = Rng::new(3, Stream::Latency);
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     let mut waiting = Vec::<(u64, u64)>::new();
     let mut now = 0;
     let mut id = 0;
@@ -55,7 +55,7 @@ fn behaves_as_a_stable_sort_under_any_interleaving() {
 
 #[test]
 fn late_entries_follow_older_ones_of_the_same_instant() {
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     for (at, item) in [(1000, 0), (1010, 1), (1010, 2)] {
         queue.push(Time(at), item);
     }
@@ -74,7 +74,7 @@ fn late_entries_follow_older_ones_of_the_same_instant() {
 
 #[test]
 fn far_entries_keep_fifo_order() {
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     let far = 90_000_000;
     for (at, item) in [(far, 0), (far + 200_000, 1), (5, 2)] {
         queue.push(Time(at), item);
@@ -91,7 +91,7 @@ fn far_entries_keep_fifo_order() {
 #[test]
 fn a_backlog_of_thousands_of_pages_keeps_its_order() {
     let rng = Rng::new(7, Stream::Latency);
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     let mut waiting = std::collections::BTreeSet::new();
     let mut now = 0;
     for id in 0..20_000 {
@@ -110,7 +110,7 @@ fn a_backlog_of_thousands_of_pages_keeps_its_order() {
 
 #[test]
 fn stale_entries_are_never_popped() {
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     for (place, at) in [5, 90, 300, 70_000, 150_000, 90_000_000]
         .into_iter()
         .enumerate()
@@ -127,7 +127,7 @@ fn stale_entries_are_never_popped() {
 
 #[test]
 fn going_back_before_the_base_loses_nothing() {
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     for (at, item) in [(9000, 1), (9000, 2), (70_000, 3)] {
         queue.push(Time(at), item);
     }
@@ -139,7 +139,7 @@ fn going_back_before_the_base_loses_nothing() {
 
 #[test]
 fn memory_is_bounded_by_pending_entries() {
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     for round in 0..200u64 {
         for k in 0..1000 {
             queue.push(Time(round * 1000 + 20 + k * 7 % 900), k);
@@ -168,9 +168,9 @@ fn buckets_share_slots_until_a_delay_is_shorter_than_a_slot() {
 
 /// Checks a queue against a sorted set; `min_delay` gives the minimum delay of each round's
 /// entries.
-fn run_bursts(min_delay: fn(u64) -> u64) -> Queue {
+fn run_bursts(min_delay: fn(u64) -> u64) -> EventQueue {
     let rng = Rng::new(5, Stream::Latency);
-    let mut queue = Queue::new();
+    let mut queue = EventQueue::new();
     let mut waiting = std::collections::BTreeSet::new();
     let mut now = 0;
     let mut id = 0;

@@ -25,12 +25,12 @@ struct Watched {
     /// Whether the node runs a strategy, so that only the protocol knows if it has deviated.
     is_strategy: bool,
     /// The latest messages of its twins, if it is two-faced.
-    sent: Vec<Statement>,
+    sent: Vec<TwinMessage>,
 }
 
 /// A message of a twin.
 #[derive(Clone, Copy, Debug)]
-struct Statement {
+struct TwinMessage {
     twin: u8,
     kind: u8,
     /// The recipient, if there is only one: replies to two clients do not conflict.
@@ -40,7 +40,7 @@ struct Statement {
     is_withheld: bool,
 }
 
-impl Statement {
+impl TwinMessage {
     /// Whether two twins speak about the same view and sequence number.
     fn is_parallel_to(&self, other: &Self) -> bool {
         let subject = |it: &Self| (it.kind, it.to, it.label.view, it.label.sequence);
@@ -95,16 +95,17 @@ impl Deviations {
     /// out, and any others of one kind conflict, whoever receives them.
     pub(crate) fn compare(
         &mut self,
-        (node, twin): TwinId,
+        who: TwinId,
         to: &To,
         body: &Body,
         is_program: bool,
         reaches_all: bool,
     ) {
+        let (node, twin) = who;
         let Some(index) = self.index_of(node) else {
             return;
         };
-        let mut statement = Statement {
+        let mut statement = TwinMessage {
             twin,
             kind: body.kind,
             to: match to {
@@ -115,7 +116,7 @@ impl Deviations {
             is_withheld: !reaches_all && !is_program,
         };
         let sent = &mut self.0[index].sent;
-        let is_alike = |statement: &Statement| {
+        let is_alike = |statement: &TwinMessage| {
             is_program && statement.twin != twin && statement.label == body.label
         };
         if let Some(alike) = sent.iter().position(is_alike) {

@@ -87,7 +87,7 @@ impl Run {
             nodes.bodies().discard(body.number);
             return Some(choice == "genuine");
         }
-        self.send_or_lie(nodes, link, body, Span::ZERO, held.cause);
+        self.send_or_lie(nodes, held.who, to, body, Span::ZERO, held.cause);
         Some(obeyed)
     }
 

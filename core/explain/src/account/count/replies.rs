@@ -3,7 +3,7 @@
 use super::struck::Struck;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::declarations::account::AccountStep;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
@@ -22,7 +22,7 @@ const ASKED_AGAIN: &str = text!(
 
 /// The step in which the recipient of a struck reply accepts a result. There is none for another
 /// message, or if the replies in the trace are not those that the client claims to have counted.
-pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<Step> {
+pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<AccountStep> {
     let reply = struck.transit;
     let scenario = world.scenario();
     if scenario.quorums().is_none() || !scenario.membership.is_client(reply.to) {
@@ -62,7 +62,7 @@ pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<S
                 } else {
                     ACCEPTS
                 };
-                let step = Step::naming(at, say(template, &fields));
+                let step = AccountStep::naming(at, say(template, &fields));
                 return (senders.len() == by as usize).then_some(step);
             }
             _ => {}

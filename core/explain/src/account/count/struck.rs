@@ -1,6 +1,6 @@
 //! Finds in the trace the message that an action has struck.
 
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Voting;
 use quorumscope_engine::fault::{FaultInjection, names};
@@ -48,7 +48,7 @@ impl Struck {
         let action = &world.scenario().script[index];
         let log = world.event_log();
         let fate = Fate::of(action).filter(|_| !log.no_effect.contains_key(&(index as u32)))?;
-        let shows_fate = |arrow: &Arrow| match fate {
+        let shows_fate = |arrow: &MessageArrow| match fate {
             Fate::Lie => is_lie_of(action, arrow, world),
             Fate::Dropped => arrow.lost == Some(DropReason::Chosen) && arrow.ended == action.at,
             Fate::Delayed | Fate::Doubled => {
@@ -56,7 +56,7 @@ impl Struck {
             }
         };
         let mut all = Vec::from_iter(log.events.iter().enumerate().filter_map(|(place, event)| {
-            let arrow = Arrow::of(event).filter(shows_fate)?;
+            let arrow = MessageArrow::of(event).filter(shows_fate)?;
             is_meant(action, &arrow.transit, world).then_some(Self {
                 fate,
                 transit: arrow.transit,
@@ -97,7 +97,7 @@ impl Struck {
     /// Whether one node alone sends messages of its kind in its round, and to several others.
     pub(super) fn is_proposal(&self, world: &dyn World) -> bool {
         let own = self.transit;
-        let all = world.event_log().events.iter().filter_map(Arrow::of);
+        let all = world.event_log().events.iter().filter_map(MessageArrow::of);
         let mut alike = (all.map(|arrow| arrow.transit))
             .filter(|other| (other.kind, other.label.view) == (own.kind, own.label.view));
         alike.clone().all(|other| other.from == own.from) && alike.any(|other| other.to != own.to)
@@ -106,7 +106,7 @@ impl Struck {
 
 /// Whether a message is forged or withheld, and is one that a `dictate` action is about.
 #[must_use]
-pub fn is_lie_of(action: &FaultInjection, arrow: &Arrow, world: &dyn World) -> bool {
+pub fn is_lie_of(action: &FaultInjection, arrow: &MessageArrow, world: &dyn World) -> bool {
     arrow.transit.sent >= action.at
         && (arrow.transit.forged || arrow.lost == Some(DropReason::Withheld))
         && is_meant(action, &arrow.transit, world)

@@ -46,7 +46,7 @@ pub(crate) struct Bottleneck {
 }
 
 /// The bottleneck of an ended run whose messages have a cost, or whose clients are under load.
-pub(super) async fn of(world: &dyn World, run: &Record) -> Option<Bottleneck> {
+pub(super) async fn find_bottleneck(world: &dyn World, run: &Record) -> Option<Bottleneck> {
     let devices = Device::ALL
         .into_iter()
         .filter_map(|it| Some((it, busiest(world, it)?)));

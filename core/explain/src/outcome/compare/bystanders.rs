@@ -23,7 +23,7 @@ const BUDGET: u64 = 2 * LONGEST_RUN;
 /// The actions among the `suspects` that have no part in the failure. `None` if the search exceeds
 /// its budget.
 pub(super) async fn among(inquiry: &Inquiry<'_>, suspects: &[Cause]) -> Option<Factor> {
-    let mut search = Search::new(inquiry, suspects);
+    let mut search = BystanderSearch::new(inquiry, suspects);
     let mut bystanders = Vec::new();
     for index in search.bystanders().await? {
         bystanders.extend_from_slice(&search.faults[index]);
@@ -32,7 +32,7 @@ pub(super) async fn among(inquiry: &Inquiry<'_>, suspects: &[Cause]) -> Option<F
 }
 
 /// The search for one run's bystanders. Its sets of faults are indices into `faults`.
-struct Search<'a> {
+struct BystanderSearch<'a> {
     inquiry: &'a Inquiry<'a>,
     /// The run's scenario, with the nodes that its faults have struck in place of words such as
     /// `leader`. Without an earlier fault, such a word may name another node.
@@ -44,7 +44,7 @@ struct Search<'a> {
     tried: Vec<(Factor, bool)>,
 }
 
-impl<'a> Search<'a> {
+impl<'a> BystanderSearch<'a> {
     fn new(inquiry: &'a Inquiry<'a>, suspects: &[Cause]) -> Self {
         let mut scenario = inquiry.scenario.clone();
         for action in &mut scenario.script {

@@ -18,7 +18,7 @@ use std::cell::{OnceCell, RefCell};
 /// setting helps, unless something is `known` to help the run itself.
 ///
 /// It replays nothing in that case, so the budget cannot run out once a cause has been found.
-pub(super) async fn of(
+pub(super) async fn find_first_cause(
     inquiry: &Inquiry<'_>,
     known: &[Contrast],
 ) -> Option<(Record, Vec<Contrast>)> {

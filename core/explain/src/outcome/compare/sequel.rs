@@ -1,7 +1,7 @@
 //! Whether more time helps an unfinished run.
 
 use crate::outcome::is_unfinished;
-use crate::outcome::time_limit::{COARSE, Search};
+use crate::outcome::time_limit::{COARSE, LimitSearch};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::world::World;
@@ -51,7 +51,7 @@ pub(crate) async fn sequel(world: &dyn World, trials: &Trials) -> Sequel {
     if scenario.spec.is_programmable() {
         return Sequel::Unknown;
     }
-    let search = Search {
+    let search = LimitSearch {
         factors: COARSE,
         max_events: MAX_EXTENDED_EVENTS,
         is_finished: &|it| !is_unfinished(it),

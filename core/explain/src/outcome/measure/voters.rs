@@ -2,7 +2,7 @@
 
 use super::{Fault, Record};
 use crate::outcome::explainer::Explainer;
-use quorumscope_engine::analysis::voters::{Roll, best_roll_by, is_lone_client};
+use quorumscope_engine::analysis::voters::{VoterRoll, best_roll_by, is_lone_client};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
@@ -16,7 +16,7 @@ use std::cell::LazyCell;
 #[derive(Clone, Default)]
 pub(crate) struct Voters {
     /// The roll with the fewest correct voters to spare.
-    pub(crate) worst: Option<Roll>,
+    pub(crate) worst: Option<VoterRoll>,
     /// The outages that have ended, and for whose end work had to wait, in their order.
     pub(crate) outages: Vec<Outage>,
     /// The intervals without a quorum that have ended, whether or not work waited.
@@ -43,7 +43,7 @@ pub(crate) struct Outage {
     pub(crate) from: Time,
     pub(crate) to: Time,
     /// The voters at the first instant with the fewest votes, and that number.
-    pub(crate) roll: Roll,
+    pub(crate) roll: VoterRoll,
     pub(crate) votes: usize,
 }
 
@@ -62,13 +62,17 @@ impl Outage {
 struct Shortage {
     from: Time,
     /// The available votes and the voters after each instant with a change.
-    counts: Vec<(Time, usize, Roll)>,
+    counts: Vec<(Time, usize, VoterRoll)>,
 }
 
 impl Shortage {
     /// Enters the votes at an instant if they are too few. Otherwise it ends and returns the
     /// `current` shortage.
-    fn follow(current: &mut Option<Self>, at: Time, short: Option<(usize, Roll)>) -> Option<Self> {
+    fn follow(
+        current: &mut Option<Self>,
+        at: Time,
+        short: Option<(usize, VoterRoll)>,
+    ) -> Option<Self> {
         let Some((votes, roll)) = short else {
             return current.take();
         };
@@ -99,8 +103,8 @@ pub(super) fn correct_roll(
     world: &dyn World,
     explainer: &Explainer,
     askers: &[NodeId],
-) -> Option<Roll> {
-    roll_by(world, explainer, askers, &Roll::answering)
+) -> Option<VoterRoll> {
+    roll_by(world, explainer, askers, &VoterRoll::answering)
 }
 
 /// The correct voters, if their number tells whether there is a quorum. It does not if they are too
@@ -109,7 +113,7 @@ pub(crate) fn roll_for(
     world: &dyn World,
     explainer: &Explainer,
     askers: &[NodeId],
-) -> Option<Roll> {
+) -> Option<VoterRoll> {
     correct_roll(world, explainer, askers)
         .filter(|roll| !roll.is_short() || shortage(world, explainer, askers).is_some())
 }
@@ -119,7 +123,7 @@ pub(crate) fn shortage(
     world: &dyn World,
     explainer: &Explainer,
     askers: &[NodeId],
-) -> Option<Roll> {
+) -> Option<VoterRoll> {
     let roll = roll_by(world, explainer, askers, &|roll| roll.votes(world))?;
     (roll.votes(world) < roll.needed).then_some(roll)
 }
@@ -128,8 +132,8 @@ fn roll_by(
     world: &dyn World,
     explainer: &Explainer,
     askers: &[NodeId],
-    count: &dyn Fn(&Roll) -> usize,
-) -> Option<Roll> {
+    count: &dyn Fn(&VoterRoll) -> usize,
+) -> Option<VoterRoll> {
     let roll = |asker| {
         let groups = (explainer.electorates)(world);
         best_roll_by(world, groups, asker, explainer.collects_votes, count)
@@ -206,7 +210,7 @@ pub(super) async fn history(
     let Some(last) = ends.max().filter(|_| record.roll.is_some()) else {
         return found;
     };
-    let spare = |roll: &Roll| roll.answering() as i64 - roll.needed as i64;
+    let spare = |roll: &VoterRoll| roll.answering() as i64 - roll.needed as i64;
     let setup = &record.setup;
     let mut of_all = None;
     let mut of_correct = None;
@@ -243,7 +247,7 @@ pub(super) async fn history(
                 found.outages.extend(over.ended(to).filter(has_waited));
             }
             let correct = correct_roll(past, explainer, asker.as_slice());
-            let short = correct.clone().filter(Roll::is_short);
+            let short = correct.clone().filter(VoterRoll::is_short);
             let short = short.map(|roll| (roll.answering(), roll));
             if let Some(over) = Shortage::follow(&mut of_correct, to, short) {
                 found.correct_shortages.push((over.from, to));

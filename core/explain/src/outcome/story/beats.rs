@@ -1,6 +1,6 @@
 //! Gives each beat of a story its time.
 
-use super::{Beat, Part};
+use super::{Beat, BeatRole};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use std::ops::Range;
@@ -12,13 +12,13 @@ pub(super) struct Beats {
 }
 
 impl Beats {
-    pub(super) fn add(&mut self, part: Part, at: Time, says: String, nodes: &[NodeId]) {
-        self.insert(Beat::new(part, at..at, says, nodes.to_vec()));
+    pub(super) fn add(&mut self, part: BeatRole, at: Time, sentence: String, nodes: &[NodeId]) {
+        self.insert(Beat::new(part, at..at, sentence, nodes.to_vec()));
     }
 
     /// Adds a beat after the others. A wait keeps its end, and is left out if it has no room.
     pub(super) fn insert(&mut self, mut beat: Beat) {
-        let is_wait = beat.part == Part::Wait;
+        let is_wait = beat.part == BeatRole::Wait;
         let turn = Span(self.delay.0 / 4);
         let Range { mut start, mut end } = beat.during;
         if let Some(last) = self.all.last() {
@@ -31,7 +31,7 @@ impl Beats {
                 turn
             };
             start = start.max(last.during.start + lead);
-            if last.part == Part::Wait {
+            if last.part == BeatRole::Wait {
                 start = start.max(last.during.end);
             }
         }
