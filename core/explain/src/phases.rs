@@ -26,7 +26,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::{Brief, Occurs, Phase, Voting};
 use quorumscope_engine::model::protocol::{Kind, Label};
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::{Event, EventId, EventKind};
 
 /// How far a run has come.
@@ -44,7 +44,7 @@ pub struct Position {
 
 /// Where a phase is, relative to the current instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Progress {
+pub enum PhaseProgress {
     /// It has not begun.
     Ahead,
     /// It is under way.
@@ -59,7 +59,7 @@ pub struct PhaseState {
     /// The phase.
     pub phase: &'static Phase,
     /// How far it is.
-    pub progress: Progress,
+    pub progress: PhaseProgress,
     /// When it began, or will begin if that is known.
     pub start: Option<Time>,
     /// The kinds of message that it lists but this run's variant does not use, as a bit mask.
@@ -101,10 +101,10 @@ impl Stretch {
     /// are told as certificates, and so ask for none.
     pub fn voting(&self, spec: &Spec) -> Option<(usize, &'static Voting)> {
         let name = &spec.kinds.get(usize::from(self.kind))?.name;
-        let is_first = !deferred::phases(spec.name)[..self.phase]
+        let is_first = !registry::system(spec.name).phases()[..self.phase]
             .iter()
             .any(|phase| phase.kinds.contains(name));
-        let mut all = deferred::votings(spec.name).iter().enumerate();
+        let mut all = registry::system(spec.name).votings().iter().enumerate();
         all.find(|(_, it)| it.votes.contains(name) || is_first && it.calls.contains(name))
     }
 
@@ -143,10 +143,10 @@ impl Phases {
 
     /// The phases of the normal case, and any other that has begun; empty if the system has none.
     pub fn states(&self, present: Position) -> Vec<PhaseState> {
-        let phases = deferred::phases(present.spec.name);
+        let phases = registry::system(present.spec.name).phases();
         let mut states = Vec::from_iter(phases.iter().map(|phase| PhaseState {
             phase,
-            progress: Progress::Ahead,
+            progress: PhaseProgress::Ahead,
             start: None,
             unused: self.traffic.unused(present.spec.mask_of(phase.kinds)),
         }));
@@ -174,24 +174,24 @@ impl Phases {
             if index >= begun {
                 state.start.get_or_insert(stretch.from);
             } else if index == first || all[index - 1].phase != stretch.phase {
-                (state.start, state.progress) = (Some(stretch.from), Progress::Done);
+                (state.start, state.progress) = (Some(stretch.from), PhaseProgress::Done);
             }
         }
         let is_normal = |index: &usize| phases[*index].occurs == Occurs::Always;
         if let Some(latest) = all[first..begun].iter().map(|it| it.phase).rfind(is_normal) {
             for index in (0..phases.len()).filter(is_normal) {
                 states[index].progress = if index <= latest {
-                    Progress::Done
+                    PhaseProgress::Done
                 } else {
-                    Progress::Ahead
+                    PhaseProgress::Ahead
                 };
             }
         }
         if let Some(current) = self.current(present) {
-            states[current.phase].progress = Progress::Current;
+            states[current.phase].progress = PhaseProgress::Current;
         }
         states.retain(|state| {
-            state.phase.occurs == Occurs::Always || state.progress != Progress::Ahead
+            state.phase.occurs == Occurs::Always || state.progress != PhaseProgress::Ahead
         });
         states
     }

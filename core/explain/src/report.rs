@@ -26,11 +26,11 @@ pub fn report(world: &dyn World) -> Value {
 #[must_use]
 pub fn streamed(world: &dyn World) -> impl Serialize {
     let mut report = measurements(world);
-    let outcome = outcome::of(world).map(|it| it.to_value());
-    report.insert("outcome".into(), Part::Ready(outcome.into()));
+    let outcome = outcome::explain_blocking(world).map(|it| it.to_value());
+    report.insert("outcome".into(), FieldValue::Ready(outcome.into()));
     let ignored = ignored::inputs(world.scenario()).into_iter();
     let ignored = ignored.map(|it| json!({ "field": it.path, "reason": it.reason }));
-    report.insert("warnings".into(), Part::Ready(ignored.collect()));
+    report.insert("warnings".into(), FieldValue::Ready(ignored.collect()));
     report
 }
 
@@ -50,28 +50,31 @@ fn measurements(world: &dyn World) -> Fields<'_> {
         "trace_hash": trace_hash(world),
         "messages": messages(world),
         "metrics": metrics(world),
-        "properties": properties.map(property).collect::<Vec<_>>(),
+        "properties": properties.map(|(status, verdict)| property(status, &verdict)).collect::<Vec<_>>(),
         "stalled": stall(world).as_ref().map(stalled),
         "no_effect": no_effect(world),
     }));
     if let Some(findings) = world.audit_report() {
-        report.insert("accountability".into(), Part::Ready(findings));
+        report.insert("accountability".into(), FieldValue::Ready(findings));
     }
     for (role, nodes) in scenario.membership.role_ranges() {
-        let nodes = Part::Nodes(world, role, nodes.map(NodeId).collect());
+        let nodes = FieldValue::Nodes(world, role, nodes.map(NodeId).collect());
         report.insert(role.plural.into(), nodes);
     }
     // After a step back, the scenario also lists the services of the future.
     let services = scenario.membership.services().map(NodeId);
     let used = Vec::from_iter(services.filter(|node| world.summary(*node).done > 0));
     if !used.is_empty() {
-        report.insert("services".into(), Part::Nodes(world, &Role::SERVICE, used));
+        report.insert(
+            "services".into(),
+            FieldValue::Nodes(world, &Role::SERVICE, used),
+        );
     }
     report
 }
 
 /// The value of a field; lists that grow with the run are read from it when they are written.
-enum Part<'a> {
+enum FieldValue<'a> {
     Ready(Value),
     Nodes(&'a dyn World, &'a Role, Vec<NodeId>),
     Executed(Vec<&'a Executed>),
@@ -79,7 +82,7 @@ enum Part<'a> {
     Requests(&'a [RequestRecord], Time),
 }
 
-impl Serialize for Part<'_> {
+impl Serialize for FieldValue<'_> {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
         match self {
             Self::Ready(value) => value.serialize(out),
@@ -93,13 +96,13 @@ impl Serialize for Part<'_> {
 }
 
 /// An object's fields in alphabetical order, as in a [`Value`].
-type Fields<'a> = BTreeMap<String, Part<'a>>;
+type Fields<'a> = BTreeMap<String, FieldValue<'a>>;
 
 fn fields<'a>(object: Value) -> Fields<'a> {
     let mut fields = Fields::new();
     if let Value::Object(object) = object {
         for (name, value) in object {
-            fields.insert(name, Part::Ready(value));
+            fields.insert(name, FieldValue::Ready(value));
         }
     }
     fields
@@ -152,11 +155,11 @@ fn node<'a>(world: &'a dyn World, id: NodeId, role: &Role) -> Fields<'a> {
     node["state"] = world.visuals().state(id);
     let mut node = fields(node);
     if role.serves {
-        node.insert("executed".into(), Part::Executed(world.executed(id)));
+        node.insert("executed".into(), FieldValue::Executed(world.executed(id)));
     }
     if role.issues_requests {
         let list = &world.event_log().requests[id.index()][..world.request_count(id)];
-        node.insert("requests".into(), Part::Requests(list, world.now()));
+        node.insert("requests".into(), FieldValue::Requests(list, world.now()));
     }
     node
 }
@@ -192,7 +195,7 @@ fn request(asked: &RequestRecord, now: Time) -> Value {
     })
 }
 
-fn property((status, verdict): (&PropertyStatus, Verdict)) -> Value {
+fn property(status: &PropertyStatus, verdict: &Verdict) -> Value {
     let property = status.promise;
     let first = status.witnesses.first();
     json!({ "name": property.name, "holds": status.holds(), "judged": status.checked,

@@ -1,7 +1,7 @@
 //! Names and orders the values of a count of votes.
 
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
-use quorumscope_engine::declarations::overview::{Subject, Vote, VoteCount, Voting};
+use quorumscope_engine::declarations::overview::{Vote, VoteCount, VoteSubject, Voting};
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -34,14 +34,14 @@ pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
 /// What a vote with this label is for.
 pub(crate) fn name(world: &dyn World, voting: &Voting, label: Label) -> Option<String> {
     Some(match voting.subject {
-        Subject::Value => {
+        VoteSubject::Value => {
             (world.scenario().spec.values?.name)(world, label.digest)
                 .1
                 .full
         }
-        Subject::View => t!("view {view}", view = label.view),
-        Subject::Kind(_, names) => format!("“{}”", t(names.get(label.digest as usize)?)),
-        Subject::Named(_, name) => name(world, label).0,
+        VoteSubject::View => t!("view {view}", view = label.view),
+        VoteSubject::Kind(_, names) => format!("“{}”", t(names.get(label.digest as usize)?)),
+        VoteSubject::Named(_, name) => name(world, label).0,
     })
 }
 

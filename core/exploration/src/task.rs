@@ -69,7 +69,8 @@ fn trials(search: Search) -> Task {
 fn runs(sweep: Sweep) -> Task {
     let sweep = Rc::new(sweep);
     Box::new(move |number| {
-        let (sweep, cells) = (Rc::clone(&sweep), sweep.cells());
+        let cells = sweep.cells();
+        let sweep = Rc::clone(&sweep);
         let run = number % cells * sweep.seeds() + number / cells;
         let mut execution = sweep.scenario_of(run).ok().as_ref().map(Execution::new);
         Box::new(move || match &mut execution {

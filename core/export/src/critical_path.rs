@@ -49,7 +49,7 @@ impl SegmentKind {
 
 /// What a segment is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum SegmentSubject {
     /// A message, and the event of its delivery.
     Message(Transit, EventId),
     /// The piece of work with this name.
@@ -69,7 +69,7 @@ pub struct Segment {
     /// What its time is spent on.
     pub kind: SegmentKind,
     /// What it is about.
-    pub subject: Subject,
+    pub subject: SegmentSubject,
     /// Its start.
     pub from: Time,
     /// Its end.

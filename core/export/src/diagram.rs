@@ -13,8 +13,8 @@ use crate::Stretch;
 use crate::exercise::reveals_fault;
 use crate::writing::{arrows, notes};
 use quorumscope_engine::analysis::cuts::Cuts;
-use quorumscope_engine::analysis::logical_time::timeline::Timeline;
-use quorumscope_engine::analysis::space_time::Kind;
+use quorumscope_engine::analysis::logical_time::timeline::LogicalTimeline;
+use quorumscope_engine::analysis::space_time::MarkerKind;
 use quorumscope_engine::analysis::stays::{self, Stay};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
@@ -29,7 +29,7 @@ pub(crate) struct Diagram<'a> {
     pub(crate) world: &'a dyn World,
     pub(crate) stretch: Stretch,
     /// The events of a system that scripts them one by one.
-    pub(crate) timeline: Option<Timeline>,
+    pub(crate) timeline: Option<LogicalTimeline>,
     /// Those that end in the time range, in that order, and then those in flight at its end.
     pub(crate) messages: Vec<Message>,
     /// In the order of their events.
@@ -62,22 +62,22 @@ impl<'a> Diagram<'a> {
         stretch: Stretch,
         replay: &mut Replay,
     ) -> Result<Self, Problem> {
-        let timeline = Timeline::of(world)?;
+        let timeline = LogicalTimeline::of(world)?;
         let from = Time::ZERO;
         let past = arrows::events(world, Stretch { from, ..stretch });
-        let mut marks = marks::of(world, timeline.as_ref(), stretch);
+        let mut marks = marks::marks_in(world, timeline.as_ref(), stretch);
         let mut stays = stays::find(past, world.scenario(), Time::NEVER);
         stays.retain(|stay| stay.times[1] >= stretch.from);
         let bars = stays.iter().map(|stay| Bar::of(stay, &mut marks)).collect();
         Ok(Self {
             world,
             stretch,
-            messages: messages::of(world, timeline.as_ref(), stretch, replay),
+            messages: messages::messages_in(world, timeline.as_ref(), stretch, replay),
             timeline,
             marks,
             bars,
             cuts: Cuts::of(past, world.scenario()),
-            notes: notes::of(world, stretch),
+            notes: notes::notes_in(world, stretch),
             is_exercise: false,
         })
     }
@@ -140,11 +140,11 @@ impl Bar {
                 .take_while(|mark| mark.at == at)
                 .filter(|mark| mark.node == Some(stay.node));
             let mark = own.find(|mark| match (mark.kind, mark.bounds_stay) {
-                (MarkKind::Sign(Kind::Action), _) => !is_start,
+                (MarkKind::Sign(MarkerKind::Action), _) => !is_start,
                 (_, enters) => enters == Some(is_start),
             })?;
             if mark.bounds_stay.take().is_some() {
-                mark.says = if is_start {
+                mark.description = if is_start {
                     t!("enters the critical section").into()
                 } else {
                     t!("leaves the critical section").into()
@@ -164,12 +164,12 @@ impl Bar {
         if self.overlaps {
             Some(t!("this stay in the critical section overlaps another"))
         } else {
-            self.ends[0].1.is_none().then(|| self.says())
+            self.ends[0].1.is_none().then(|| self.description())
         }
     }
 
     /// What it stands for.
-    pub(crate) fn says(&self) -> &'static str {
+    pub(crate) fn description(&self) -> &'static str {
         if self.overlaps {
             t!("in the critical section with another node")
         } else {

@@ -29,7 +29,7 @@ fn may_yield(scenario: &Scenario, property: &Property) -> bool {
 }
 
 /// The violation that a run is about.
-pub(super) async fn of(world: &dyn World) -> Option<FirstViolation<'_>> {
+pub(super) async fn main_violation(world: &dyn World) -> Option<FirstViolation<'_>> {
     let leading = FirstViolation::leading(world)?;
     let scenario = world.scenario();
     if !may_yield(scenario, leading.property) {
@@ -45,7 +45,7 @@ pub(super) async fn of(world: &dyn World) -> Option<FirstViolation<'_>> {
     beside(world, &*baseline)
 }
 
-/// [`of`], given the run without faults.
+/// [`main_violation`], given the run without faults.
 pub(super) fn beside<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<FirstViolation<'a>> {
     let scenario = world.scenario();
     let is_incidental = |property: &Property| {

@@ -21,7 +21,7 @@ const DOUBLINGS: &[u64] = &[2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 2048];
 const MAX_DOUBLED_EVENTS: u64 = 100_000;
 
 /// How to look for a later limit.
-pub(super) struct Search<'a> {
+pub(super) struct LimitSearch<'a> {
     /// The factors by which the limit is extended, in turn.
     pub(super) factors: &'a [u64],
     /// A replay with more events than this is not extended again.
@@ -30,7 +30,7 @@ pub(super) struct Search<'a> {
     pub(super) is_finished: &'a dyn Fn(&dyn World) -> bool,
 }
 
-impl Search<'_> {
+impl LimitSearch<'_> {
     pub(super) async fn run(&self, scenario: &Scenario, trials: &Trials) -> Sequel {
         let mut sequel = Sequel::Unknown;
         let mut before = scenario.until;
@@ -68,7 +68,7 @@ fn is_cut(world: &dyn World) -> bool {
 
 /// A later limit within which an unfinished run does all its work, if one is found.
 pub async fn finishing(run: &Scenario) -> Option<Time> {
-    let search = Search {
+    let search = LimitSearch {
         factors: COARSE,
         max_events: u64::MAX,
         is_finished: &|it| !is_unfinished(it),
@@ -113,7 +113,7 @@ pub async fn doubled(run: &Scenario, opening: &Scenario) -> Option<Time> {
     if !rests && !had_work {
         return None;
     }
-    let search = Search {
+    let search = LimitSearch {
         factors: DOUBLINGS,
         max_events: MAX_DOUBLED_EVENTS,
         is_finished: &|it| !is_cut(it) || had_work && !is_endless && !is_unfinished(it),

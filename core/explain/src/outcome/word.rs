@@ -21,7 +21,7 @@ use super::compare::diagnosis::Finding;
 use super::compare::factors::Cause;
 use super::compare::{Breach, Evidence};
 pub(super) use super::explainer::scenario_fields as fields;
-use super::figure::{Figure, Roll};
+use super::figure::{Figure, VoterRoll};
 use super::measure::voters::Outage;
 use super::measure::{Fault, Record};
 use super::{CauseSentence, Grade, Outcome, OutcomeKind, PastViolation};
@@ -272,7 +272,7 @@ pub(super) fn broken_client(
     say(template, &fields(scenario).node("client", client.node)).text
 }
 
-fn roll_fields<'a>(run: &'a Record, roll: &Roll) -> Fields<'a> {
+fn roll_fields<'a>(run: &'a Record, roll: &VoterRoll) -> Fields<'a> {
     fields(&run.setup)
         .number("count", roll.answering() as u64)
         .number("n", roll.members.len() as u64)

@@ -1,7 +1,7 @@
 //! Phases that consist of work. The current one is that whose rule a node applied last, so a job
 //! whose map task is repeated is in that phase again.
 
-use super::{PhaseState, Position, Progress};
+use super::{PhaseProgress, PhaseState, Position};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Phase;
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
@@ -61,8 +61,8 @@ impl Starts {
         if let Some(current) = begun.last() {
             states[..current.phase]
                 .iter_mut()
-                .for_each(|state| state.progress = Progress::Done);
-            states[current.phase].progress = Progress::Current;
+                .for_each(|state| state.progress = PhaseProgress::Done);
+            states[current.phase].progress = PhaseProgress::Current;
         }
     }
 }

@@ -14,7 +14,7 @@ use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::workload::{KEYS, REQUESTS};
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::world::World;
-use tactics::{Plan, Scale, Seen};
+use tactics::{PlannedFaults, Scale, Seen};
 use traffic::Traffic;
 
 /// The number of keys in every second aimed trial.
@@ -120,7 +120,7 @@ impl Aimed {
     }
 
     /// The scenario of a plan, unless the system or the fault model rejects it.
-    fn scenario(&self, plan: &Plan) -> Option<Scenario> {
+    fn scenario(&self, plan: &PlannedFaults) -> Option<Scenario> {
         let mut scenario = self.base.clone();
         programs::keep_updating(&mut scenario, !plan.updates_stop);
         if !plan.updates_stop {

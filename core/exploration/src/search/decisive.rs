@@ -6,7 +6,7 @@ use quorumscope_engine::analysis::causality::cone;
 use quorumscope_engine::analysis::operations::fact_value;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{Property, Witness};
-use quorumscope_engine::model::omission::{Fact, Probe};
+use quorumscope_engine::model::omission::{OmissionDetail, Probe};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventId, event_index};
@@ -125,7 +125,7 @@ impl Replay {
 }
 
 impl Probe for Replay {
-    fn skips(&self, node: NodeId, names: &'static str, facts: &[Fact<'_>]) -> bool {
+    fn skips(&self, node: NodeId, names: &'static str, facts: &[OmissionDetail<'_>]) -> bool {
         // A Byzantine node may always skip the rule.
         if !self.original.node_status(node).honest {
             return true;

@@ -35,7 +35,7 @@ pub(super) fn draw(given: &Scenario, faults: &FaultModel, rng: &mut TrialRng) ->
     [few, given.servers()].into_iter().find_map(|servers| {
         let setting = given.spec.members_setting;
         let voters = setting.and_then(|name| given.settings.number(name));
-        let mut schedule = Schedule {
+        let mut schedule = ElectionSchedule {
             rng: &mut *rng,
             servers,
             members: reconfigures.then(|| voters.map_or(servers, |voter| voter as u16)),
@@ -58,7 +58,7 @@ pub(super) fn draw(given: &Scenario, faults: &FaultModel, rng: &mut TrialRng) ->
 const CLIENTS: u16 = 2;
 
 /// A script in the making. Times are milliseconds.
-struct Schedule<'a> {
+struct ElectionSchedule<'a> {
     rng: &'a mut TrialRng,
     servers: u16,
     /// The number of initial members, if the membership may change.
@@ -71,7 +71,7 @@ struct Schedule<'a> {
     script: Vec<Value>,
 }
 
-impl Schedule<'_> {
+impl ElectionSchedule<'_> {
     /// Schedules one election and the requests and partitions after it. Usually servers 0 and 1
     /// alternate as the candidate.
     fn round(&mut self, number: u16) {

@@ -22,11 +22,11 @@ pub(super) struct LoneLeaders {
     faults: FaultModel,
     /// The kinds of message between servers in the first run, which has no faults.
     kinds: Vec<&'static str>,
-    schedule: Option<Schedule>,
+    schedule: Option<LoneLeaderSchedule>,
 }
 
 #[derive(Debug)]
-struct Schedule {
+struct LoneLeaderSchedule {
     /// The kind of message that only the leader and the traitor receive.
     lost: &'static str,
     /// The traitor and its behaviour.
@@ -57,7 +57,7 @@ impl LoneLeaders {
             // It is the last to lead, so the views with faults have correct leaders.
             let traitor = (given.servers() - 1, views::any_behaviour(given, rng)?);
             let views = vec![View::default()];
-            self.schedule = Some(Schedule {
+            self.schedule = Some(LoneLeaderSchedule {
                 lost,
                 traitor,
                 views,
@@ -84,7 +84,7 @@ impl LoneLeaders {
     }
 }
 
-impl Schedule {
+impl LoneLeaderSchedule {
     fn script(&self, servers: u16) -> Vec<Value> {
         let (traitor, behaviour) = self.traitor;
         let mut script = vec![json!({ "do": "corrupt", "node": traitor, "behaviour": behaviour })];

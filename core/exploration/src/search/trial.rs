@@ -67,12 +67,12 @@ pub struct Trial {
     /// Per kind of event, a bit set of the event counts seen so far, bucketed by their logarithm.
     seen: Vec<u16>,
     /// The run in progress.
-    running: Option<(SlicedRun, Plan)>,
+    running: Option<(SlicedRun, FaultSource)>,
 }
 
 /// Where the faults of a run come from.
 #[derive(Debug)]
-enum Plan {
+enum FaultSource {
     /// A scenario whose faults are aimed at what earlier runs of a program have shown.
     Aimed(Box<Scenario>),
     Moves(Vec<AppliedMove>),
@@ -188,8 +188,8 @@ impl Trial {
         let (mut run, plan) = self.running.take().unwrap_or_else(|| {
             let plan = self.next_plan();
             let run = match &plan {
-                Plan::Aimed(scenario) => SlicedRun::new(scenario, true),
-                Plan::Moves(moves) => SlicedRun::new(&self.scenario(moves), true),
+                FaultSource::Aimed(scenario) => SlicedRun::new(scenario, true),
+                FaultSource::Moves(moves) => SlicedRun::new(&self.scenario(moves), true),
             };
             (run, plan)
         });
@@ -198,20 +198,20 @@ impl Trial {
             return Poll::Pending;
         }
         Poll::Ready(match plan {
-            Plan::Aimed(scenario) => self.conclude_aimed(run.world(), *scenario, coverage),
-            Plan::Moves(moves) => self.conclude(run.world(), moves, coverage),
+            FaultSource::Aimed(scenario) => self.conclude_aimed(run.world(), *scenario, coverage),
+            FaultSource::Moves(moves) => self.conclude(run.world(), moves, coverage),
         })
     }
 
     /// Counts the next run, and draws its faults.
-    fn next_plan(&mut self) -> Plan {
+    fn next_plan(&mut self) -> FaultSource {
         let run = self.run;
         let mut moves = self.moves.clone();
         self.run += 1;
         let is_first = run % RUNS_PER_TRIAL == 0;
         let aimed = self.aimed.as_mut().filter(|_| !is_first);
         if let Some(scenario) = aimed.and_then(Aimed::next) {
-            return Plan::Aimed(Box::new(scenario));
+            return FaultSource::Aimed(Box::new(scenario));
         }
         let faults = self.elections.filter(|_| is_first || self.rng.one_in(2));
         let given = &self.search.scenario;
@@ -244,7 +244,7 @@ impl Trial {
                 None => (moves, self.base.seed) = (self.moves.clone(), self.rng.between(1, 999)),
             }
         }
-        Plan::Moves(moves)
+        FaultSource::Moves(moves)
     }
 
     /// Learns from the finished run of an aimed scenario, and judges it.

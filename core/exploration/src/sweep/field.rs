@@ -236,10 +236,12 @@ fn last(path: &str) -> &str {
 fn counts(scenario: &Scenario, document: &Value) -> Vec<SweepField> {
     let roles = scenario.spec.roles.iter().enumerate();
     let fields = roles.map(|(index, role)| {
-        let path = match document["cast"][role.plural].is_null() {
-            true if role.serves => "nodes".into(),
-            true => "clients".into(),
-            false => format!("cast.{}", role.plural),
+        let path = if !document["cast"][role.plural].is_null() {
+            format!("cast.{}", role.plural)
+        } else if role.serves {
+            "nodes".into()
+        } else {
+            "clients".into()
         };
         let count = scenario.membership.count(index);
         let min = role.bounds.0.max(if path == "nodes" { 3 } else { 1 });

@@ -1,7 +1,7 @@
 //! The quorums on a critical path: whom a node had heard from when it went on, and whom not.
 
 use super::request::Request;
-use super::{Segment, SegmentKind, Subject, delivered, sent};
+use super::{Segment, SegmentKind, SegmentSubject, delivered, sent};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{About, NodeId};
 use quorumscope_engine::trace::{Event, EventKind, Recipients, Transit};
@@ -29,7 +29,7 @@ pub(super) fn annotate(request: &Request<'_>, segments: &mut [Segment]) {
     let world = request.run.world;
     let mut hops: Vec<Hop<'_>> = Vec::new();
     for segment in segments {
-        if let (SegmentKind::Network, Subject::Message(transit, id)) =
+        if let (SegmentKind::Network, SegmentSubject::Message(transit, id)) =
             (segment.kind, segment.subject)
             && let Some(delivery) = world.event_log().event(id)
         {

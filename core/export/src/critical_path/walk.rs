@@ -2,7 +2,7 @@
 
 use super::SegmentKind::{Network, Processing, Queue, Timer};
 use super::request::{Owner, Request};
-use super::{Segment, SegmentKind, Subject};
+use super::{Segment, SegmentKind, SegmentSubject};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::{Event, EventKind, Transit};
@@ -49,7 +49,13 @@ struct Walk<'a> {
 
 impl<'a> Walk<'a> {
     /// Extends the path back to an instant.
-    fn extend(&mut self, from: Time, kind: SegmentKind, subject: Subject, nodes: [NodeId; 2]) {
+    fn extend(
+        &mut self,
+        from: Time,
+        kind: SegmentKind,
+        subject: SegmentSubject,
+        nodes: [NodeId; 2],
+    ) {
         let to = (self.segments.last()).map_or(self.request.response.at, |segment| segment.from);
         let from = from.max(self.request.issued.at);
         if from < to {
@@ -89,22 +95,22 @@ impl<'a> Walk<'a> {
                 return self.wait_for_turn(event);
             }
             EventKind::WorkDone { piece } => {
-                self.extend(since, Processing, Subject::Work(piece), here);
+                self.extend(since, Processing, SegmentSubject::Work(piece), here);
             }
             EventKind::WorkBegun { piece, .. } => {
-                self.extend(since, Queue, Subject::Work(piece), here);
+                self.extend(since, Queue, SegmentSubject::Work(piece), here);
             }
             EventKind::TimerFired { timer } => {
-                self.extend(since, Timer, Subject::Timer(timer), here);
+                self.extend(since, Timer, SegmentSubject::Timer(timer), here);
                 if let Some(arrival) = self.arrival_while_running(event, cause) {
                     return self.rejoin(Some(arrival), event.node);
                 }
             }
             _ if cause.is_none_or(is_action) => {
-                self.extend(Time::ZERO, Timer, Subject::Action, here);
+                self.extend(Time::ZERO, Timer, SegmentSubject::Action, here);
                 return self.rejoin(request.arrival_before(event), event.node);
             }
-            _ => self.extend(since, Queue, Subject::Turn, here),
+            _ => self.extend(since, Queue, SegmentSubject::Turn, here),
         }
         let cause = cause.filter(|cause| cause.id >= request.issued.id);
         cause.unwrap_or_else(|| self.rejoin(None, event.node))
@@ -112,7 +118,7 @@ impl<'a> Walk<'a> {
 
     /// Splits the time from the sending of a message to its delivery.
     fn hop(&mut self, delivery: &Event, transit: Transit) {
-        let subject = Subject::Message(transit, delivery.id);
+        let subject = SegmentSubject::Message(transit, delivery.id);
         let Transit { from, to, .. } = transit;
         let waits = self.request.run.world.event_log().waits(delivery.id);
         let taken = Time(delivery.at.0.saturating_sub(waits.processing.0));
@@ -137,7 +143,7 @@ impl<'a> Walk<'a> {
 
     /// Whether finished work only made room for the request. A job's pieces build on each other.
     fn frees_core(&self) -> bool {
-        let starts_work = |segment: &Segment| matches!(segment.subject, Subject::Work(_));
+        let starts_work = |segment: &Segment| matches!(segment.subject, SegmentSubject::Work(_));
         !self.request.is_job && self.segments.last().is_some_and(starts_work)
     }
 
@@ -159,7 +165,9 @@ impl<'a> Walk<'a> {
             .segments
             .last()
             .filter(|segment| segment.kind == Timer && !self.request.is_handled_by(input));
-        let (kind, subject) = timer.map_or((Queue, Subject::Turn), |timer| (Timer, timer.subject));
+        let (kind, subject) = timer.map_or((Queue, SegmentSubject::Turn), |timer| {
+            (Timer, timer.subject)
+        });
         self.extend(Time::ZERO, kind, subject, [input.node; 2]);
         self.rejoin(self.request.arrival_before(input), input.node)
     }
@@ -185,7 +193,7 @@ impl<'a> Walk<'a> {
         {
             self.segments.truncate(kept);
         }
-        self.extend(arrival.at, Queue, Subject::Turn, [node; 2]);
+        self.extend(arrival.at, Queue, SegmentSubject::Turn, [node; 2]);
         arrival
     }
 }

@@ -5,9 +5,11 @@ use crate::formats::logical::{self, Item};
 use crate::writing::arrows;
 use crate::writing::signs::{self, Sign};
 use quorumscope_engine::analysis::causality::cone;
-use quorumscope_engine::analysis::logical_time::timeline::{Action, Timeline, evicted_error};
+use quorumscope_engine::analysis::logical_time::timeline::{
+    Action, LogicalTimeline, evicted_error,
+};
 use quorumscope_engine::analysis::logical_time::{LogicalTime, format_vector};
-use quorumscope_engine::analysis::space_time::{Kind, stage_label};
+use quorumscope_engine::analysis::space_time::{MarkerKind, stage_label};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
@@ -28,7 +30,7 @@ pub(crate) enum MarkKind {
     Receive,
     /// Any other event with timestamps.
     Stamped,
-    Sign(Kind),
+    Sign(MarkerKind),
 }
 
 /// The logical time of an event.
@@ -47,7 +49,7 @@ pub(crate) struct Mark {
     /// The word or two beside it; empty if its symbol says enough.
     pub(crate) label: String,
     /// A short description, for formats that have no symbols.
-    pub(crate) says: String,
+    pub(crate) description: String,
     pub(crate) timestamps: Option<Timestamps>,
     /// Whether it begins or ends a stay, until that stay has claimed it.
     pub(super) bounds_stay: Option<bool>,
@@ -61,7 +63,7 @@ impl Mark {
             node,
             kind,
             label: String::new(),
-            says: String::new(),
+            description: String::new(),
             timestamps: None,
             bounds_stay: None,
         }
@@ -70,10 +72,10 @@ impl Mark {
     fn of_sign(event: EventId, sign: Sign) -> Self {
         Self {
             label: match sign.kind {
-                Kind::Timeout => String::new(),
+                MarkerKind::Timeout => String::new(),
                 _ => sign.word,
             },
-            says: sign.says,
+            description: sign.description,
             ..Self::plain(event, sign.at, sign.node, MarkKind::Sign(sign.kind))
         }
     }
@@ -86,7 +88,7 @@ impl Mark {
         if let EventKind::Claimed(Claim::Reached { stage, .. }) = event.kind {
             if stage_label(event, scenario).is_none() {
                 // Only the system knows what the numbers in the claim mean.
-                (mark.label, mark.says) = (String::new(), name);
+                (mark.label, mark.description) = (String::new(), name);
             }
             let stays = scenario.spec.stays;
             let stays = stays.filter(|stay| [stay.enter, stay.exit].contains(&stage));
@@ -102,7 +104,11 @@ impl Mark {
 }
 
 /// The marks in a time range, in the order of their events.
-pub(super) fn of(world: &dyn World, timeline: Option<&Timeline>, stretch: Stretch) -> Vec<Mark> {
+pub(super) fn marks_in(
+    world: &dyn World,
+    timeline: Option<&LogicalTimeline>,
+    stretch: Stretch,
+) -> Vec<Mark> {
     let Some(timeline) = timeline else {
         let events = arrows::events(world, stretch).iter();
         return events.filter_map(|event| Mark::of(world, event)).collect();
@@ -117,7 +123,7 @@ pub(super) fn of(world: &dyn World, timeline: Option<&Timeline>, stretch: Stretc
             };
             Some(Mark {
                 label: event.name.unwrap_or_default().into(),
-                says: logical::words(world, event),
+                description: logical::words(world, event),
                 timestamps: Some(Timestamps {
                     lamport: event.lamport,
                     vector: format_vector(&event.vector),

@@ -37,7 +37,7 @@ pub(crate) struct Message {
 
 impl Message {
     /// Its label, with its kind if the label does not name that.
-    pub(crate) fn says(&self) -> String {
+    pub(crate) fn description(&self) -> String {
         let [label, _] = &self.label;
         let first_word = label.split(' ').next().unwrap_or_default();
         let last_of_kind = self.kind.rsplit(' ').next().unwrap_or_default();
@@ -138,7 +138,7 @@ fn mark_duplicates(messages: &mut [Message], world: &dyn World) {
 }
 
 /// The messages that are in flight at some instant of a time range.
-pub(super) fn of(
+pub(super) fn messages_in(
     world: &dyn World,
     timeline: Option<&LogicalTimeline>,
     stretch: Stretch,

@@ -3,7 +3,7 @@
 use super::*;
 use crate::formats::{latex, mermaid};
 use crate::{Format, Size, escape, export, export_at, find};
-use quorumscope_engine::analysis::space_time::{Arrow, stage_label};
+use quorumscope_engine::analysis::space_time::{MessageArrow, stage_label};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
 use quorumscope_systems::presets;
@@ -15,7 +15,7 @@ fn beginning(scenario: &Scenario) -> (Box<dyn World>, Stretch) {
     world.record(true);
     let ended = |world: &dyn World| {
         let events = world.event_log().events.iter();
-        events.filter_map(Arrow::of).count()
+        events.filter_map(MessageArrow::of).count()
     };
     while ended(&*world) < 40 && world.events() < 3_000 && !world.run_until(Time::NEVER, 10) {}
     let from = Time::ZERO;
@@ -30,7 +30,12 @@ fn expected(diagram: &Diagram<'_>, format: &str) -> Vec<Vec<String>> {
     let mut all = Vec::new();
     for mark in &diagram.marks {
         all.push(vec![
-            if is_drawn { &mark.label } else { &mark.says }.clone(),
+            if is_drawn {
+                &mark.label
+            } else {
+                &mark.description
+            }
+            .clone(),
         ]);
         let stamps = mark.timestamps.as_ref().filter(|_| format != "svg");
         all.extend(stamps.map(|stamp| vec![stamp.vector.clone()]));
@@ -40,7 +45,7 @@ fn expected(diagram: &Diagram<'_>, format: &str) -> Vec<Vec<String>> {
         if is_drawn && !message.is_routine && diagram.messages.len() <= 150 {
             all.push(message.label.to_vec());
         } else if !is_drawn && has_arrived {
-            all.push(vec![message.says()]);
+            all.push(vec![message.description()]);
         }
     }
     all.extend(diagram.bars.iter().map(|_| vec!["critical section".into()]));
@@ -107,9 +112,13 @@ fn a_message_has_the_label_that_the_stage_shows_after_it_was_sent() {
         for message in messages {
             while Some(stage.events()) <= message.start && stage.step() {}
             let label = stage.visuals().label(&message.arrow.transit).text.full;
-            let says = message.says().to_lowercase();
+            let description = message.description().to_lowercase();
             let label = label.to_lowercase();
-            assert!(says.contains(&label), "{}: {says}, {label}", preset.name);
+            assert!(
+                description.contains(&label),
+                "{}: {description}, {label}",
+                preset.name
+            );
         }
     }
 }

@@ -3,14 +3,14 @@
 use super::csv::text_cell;
 use crate::{Format, Stretch, Way};
 use quorumscope_engine::base::problem::Problem;
-use quorumscope_engine::declarations::chart::{Pick, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource, Pick, Plot};
+use quorumscope_engine::registry;
 use quorumscope_engine::world::World;
-use quorumscope_systems::charts_of;
 
 pub(crate) const CHARTS_CSV: Format = Format {
     name: "charts-csv",
     title: "Charts (CSV)",
-    says: "The system's chart data at the end of the time range, for spreadsheets.",
+    description: "The system's chart data at the end of the time range, for spreadsheets.",
     mime: "text/csv",
     extension: "csv",
     write: Way::Whole(write),
@@ -18,7 +18,7 @@ pub(crate) const CHARTS_CSV: Format = Format {
 
 /// Restores the old names of two load chart curves, because scripts select CSV columns by name.
 fn keep_column_names(chart: &str, plot: &mut Plot) {
-    let ("rates", Shape::Curves(curves)) = (chart, &mut plot.shape) else {
+    let ("rates", ChartShape::Curves(curves)) = (chart, &mut plot.shape) else {
         return;
     };
     for curve in &mut curves.curves {
@@ -31,13 +31,13 @@ fn keep_column_names(chart: &str, plot: &mut Plot) {
 }
 
 fn write(world: &dyn World, _: Stretch) -> Result<String, Problem> {
-    let charts = charts_of(world.scenario().spec.name);
+    let charts = registry::system(world.scenario().spec.name).charts();
     let mut text = String::new();
     for chart in charts {
         let mut plot = match chart.plot {
-            Source::Run(plot) => plot(world),
-            Source::Picked(plot) => plot(world, Pick::default()),
-            Source::Sweep(_) => continue,
+            ChartSource::Run(plot) => plot(world),
+            ChartSource::Picked(plot) => plot(world, Pick::default()),
+            ChartSource::Sweep(_) => continue,
         };
         keep_column_names(chart.name, &mut plot);
         let table = plot.table();

@@ -1,7 +1,7 @@
 //! CSV export of the critical paths of responses, with a row for each segment.
 
 use super::csv::text_cell;
-use crate::critical_path::{Paths, Segment, Subject};
+use crate::critical_path::{Paths, Segment, SegmentSubject};
 use crate::{Format, Stretch, Way, supports};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
@@ -12,7 +12,7 @@ use quorumscope_engine::world::World;
 pub(crate) const CRITICAL_PATH_CSV: Format = Format {
     name: "critical-path-csv",
     title: "Critical paths (CSV)",
-    says: "For systems with clients: where the time of each response went, segment by segment.",
+    description: "For systems with clients: where the time of each response went, segment by segment.",
     mime: "text/csv",
     extension: "csv",
     write: Way::Whole(write),
@@ -49,10 +49,10 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
 fn row(world: &dyn World, op: Op, segment: &Segment) -> String {
     let scenario = world.scenario();
     let subject = match segment.subject {
-        Subject::Message(transit, _) => world.kinds()[usize::from(transit.kind)].name,
-        Subject::Work(name) | Subject::Timer(name) => name,
-        Subject::Turn => "turn",
-        Subject::Action => "action",
+        SegmentSubject::Message(transit, _) => world.kinds()[usize::from(transit.kind)].name,
+        SegmentSubject::Work(name) | SegmentSubject::Timer(name) => name,
+        SegmentSubject::Turn => "turn",
+        SegmentSubject::Action => "action",
     };
     let region = |node| match &scenario.latency {
         Latency::Regions(it) => it.names.get(it.region_of(node)).map(|name| text_cell(name)),

@@ -7,7 +7,7 @@ use super::csv::{cell, text_cell};
 use crate::trace_json;
 use crate::{Format, Way};
 use quorumscope_engine::analysis::logical_time::format_vector;
-use quorumscope_engine::analysis::logical_time::timeline::Timeline;
+use quorumscope_engine::analysis::logical_time::timeline::LogicalTimeline;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
@@ -18,7 +18,7 @@ use serde_json::Value;
 pub(crate) const EVENTS_CSV: Format = Format {
     name: "events-csv",
     title: "Events (CSV)",
-    says: "Every event, for spreadsheets and notebooks.",
+    description: "Every event, for spreadsheets and notebooks.",
     mime: "text/csv",
     extension: "csv",
     write: Way::Lines(head, line),
@@ -95,7 +95,7 @@ fn line(event: &Event, spec: &Spec) -> String {
 
 /// A CSV row with the logical time columns. A logical event spans several trace events; the
 /// timestamps go in the row of its `Claim::Reached`.
-pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> String {
+pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &LogicalTimeline) -> String {
     let mut fields = trace_json::event(event, spec);
     let about = match &event.kind {
         EventKind::Claimed(Claim::Reached { .. }) => {

@@ -8,7 +8,7 @@ use quorumscope_engine::trace::Event;
 pub(crate) const EVENTS_JSONL: Format = Format {
     name: "events-jsonl",
     title: "Events (JSON lines)",
-    says: "Every event, for programs.",
+    description: "Every event, for programs.",
     mime: "application/jsonl",
     extension: "jsonl",
     write: Way::Lines(|_| String::new(), line),

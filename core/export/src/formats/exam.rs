@@ -12,14 +12,14 @@ mod tikz;
 use crate::fitting::{Writers, refuse, text_of};
 use crate::writing::arrows;
 use crate::{Exported, Format, Refusal, Size, Stretch, Way};
-use drawing::{Drawing, SIZE};
+use drawing::{ExamDrawing, SIZE};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::world::World;
 
 pub(crate) const EXAM_SVG: Format = Format {
     name: "exam-svg",
     title: "Exam sheet (SVG)",
-    says: "For logical clocks: the diagram and a table of its events, without timestamps.",
+    description: "For logical clocks: the diagram and a table of its events, without timestamps.",
     mime: "image/svg+xml",
     extension: "svg",
     write: Way::Whole(|world, stretch| text_of(as_svg::<false>(world, stretch, None))),
@@ -28,7 +28,7 @@ pub(crate) const EXAM_SVG: Format = Format {
 pub(crate) const SOLUTION_SVG: Format = Format {
     name: "solution-svg",
     title: "Exam solution (SVG)",
-    says: "The exam sheet with all Lamport timestamps and vector clocks filled in.",
+    description: "The exam sheet with all Lamport timestamps and vector clocks filled in.",
     write: Way::Whole(|world, stretch| text_of(as_svg::<true>(world, stretch, None))),
     ..EXAM_SVG
 };
@@ -36,7 +36,7 @@ pub(crate) const SOLUTION_SVG: Format = Format {
 pub(crate) const EXAM_TIKZ: Format = Format {
     name: "exam-tikz",
     title: "Exam sheet (TikZ)",
-    says: "The exam sheet, for LaTeX.",
+    description: "The exam sheet, for LaTeX.",
     mime: "application/x-tex",
     extension: "tex",
     write: Way::Whole(|world, stretch| text_of(as_tikz::<false>(world, stretch, None))),
@@ -45,7 +45,7 @@ pub(crate) const EXAM_TIKZ: Format = Format {
 pub(crate) const SOLUTION_TIKZ: Format = Format {
     name: "solution-tikz",
     title: "Exam solution (TikZ)",
-    says: "The exam solution, for LaTeX.",
+    description: "The exam solution, for LaTeX.",
     write: Way::Whole(|world, stretch| text_of(as_tikz::<true>(world, stretch, None))),
     ..EXAM_TIKZ
 };
@@ -64,7 +64,7 @@ fn as_svg<const SOLVED: bool>(
 ) -> Result<Exported, Refusal> {
     let (drawing, zoom) = match size {
         Some(size) => fitted(world, stretch, SOLVED, size)?,
-        None => (sheet::of(world, stretch, SOLVED, None)?, 1.0),
+        None => (sheet::draw_sheet(world, stretch, SOLVED, None)?, 1.0),
     };
     Ok(svg::write(&drawing, zoom).into())
 }
@@ -79,7 +79,7 @@ fn as_tikz<const SOLVED: bool>(
     match fitted(world, stretch, SOLVED, target) {
         Ok((drawing, zoom)) => Ok(tikz::write(&drawing, zoom * target.points_per_pixel())?.into()),
         Err(refusal) if size.is_none() => Ok(Exported {
-            text: tikz::write(&sheet::of(world, stretch, SOLVED, None)?, 0.75)?,
+            text: tikz::write(&sheet::draw_sheet(world, stretch, SOLVED, None)?, 0.75)?,
             warnings: vec![refusal.problem.message.clone()],
         }),
         Err(refusal) => Err(refusal),
@@ -92,17 +92,17 @@ fn fitted(
     stretch: Stretch,
     solved: bool,
     size: Size,
-) -> Result<(Drawing, f64), Refusal> {
+) -> Result<(ExamDrawing, f64), Refusal> {
     let draw = |stretch| -> Result<_, Problem> {
         // The blank sheet gets the scale of the solution, which also has the notes.
-        let whole = sheet::of(world, stretch, true, Some(size))?;
+        let whole = sheet::draw_sheet(world, stretch, true, Some(size))?;
         let (width, height) = size.pixels();
         let zoom = (width / whole.size.0).min(height / whole.size.1);
         Ok((zoom * SIZE >= size.least_type()).then_some((whole, zoom)))
     };
     match draw(stretch) {
         Ok(Some(sheet)) if solved => Ok(sheet),
-        Ok(Some((_, zoom))) => Ok((sheet::of(world, stretch, false, Some(size))?, zoom)),
+        Ok(Some((_, zoom))) => Ok((sheet::draw_sheet(world, stretch, false, Some(size))?, zoom)),
         Err(problem) if problem.path != "span" => Err(problem.into()),
         _ => {
             let events = arrows::events(world, stretch).iter();

@@ -3,7 +3,7 @@
 use crate::Stretch;
 use crate::writing::signs::{self, Sign};
 use crate::writing::{arrows, names};
-use quorumscope_engine::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
+use quorumscope_engine::analysis::logical_time::timeline::{Action, LogicalTimeline, NodeEvent};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::names as fault_names;
@@ -22,15 +22,15 @@ pub(crate) enum Item<'a> {
 }
 
 /// An item with its record in the trace.
-pub(crate) struct Entry<'a> {
+pub(crate) struct TracedItem<'a> {
     pub(crate) record: EventId,
     pub(crate) at: Time,
     pub(crate) item: Item<'a>,
 }
 
 /// The timeline of a run, for the formats that need one.
-pub(crate) fn timeline(world: &dyn World) -> Result<Timeline, Problem> {
-    Timeline::of(world)?.ok_or_else(|| {
+pub(crate) fn timeline(world: &dyn World) -> Result<LogicalTimeline, Problem> {
+    LogicalTimeline::of(world)?.ok_or_else(|| {
         let message = format!(
             "is for the system \"logical\", and this run is of \"{}\": use svg-stamps or shiviz",
             world.scenario().spec.name
@@ -42,11 +42,11 @@ pub(crate) fn timeline(world: &dyn World) -> Result<Timeline, Problem> {
 /// The entries in a time range.
 pub(crate) fn entries<'a>(
     world: &'a dyn World,
-    timeline: &'a Timeline,
+    timeline: &'a LogicalTimeline,
     stretch: Stretch,
-) -> Vec<Entry<'a>> {
+) -> Vec<TracedItem<'a>> {
     let entry = |record: &'a Event| {
-        Some(Entry {
+        Some(TracedItem {
             record: record.id,
             at: record.at,
             item: item(world, timeline, record)?,
@@ -56,7 +56,11 @@ pub(crate) fn entries<'a>(
     records.filter_map(entry).collect()
 }
 
-fn item<'a>(world: &dyn World, timeline: &'a Timeline, record: &'a Event) -> Option<Item<'a>> {
+fn item<'a>(
+    world: &dyn World,
+    timeline: &'a LogicalTimeline,
+    record: &'a Event,
+) -> Option<Item<'a>> {
     let places_event = |index: u32| {
         let order = world.scenario().script.get(index as usize);
         order.is_some_and(|order| order.fault.name == fault_names::EVENT)
@@ -72,7 +76,7 @@ fn item<'a>(world: &dyn World, timeline: &'a Timeline, record: &'a Event) -> Opt
 }
 
 /// The name of a message in transit, such as `m1`.
-pub(crate) fn message<'a>(timeline: &'a Timeline, transit: &Transit) -> &'a str {
+pub(crate) fn message<'a>(timeline: &'a LogicalTimeline, transit: &Transit) -> &'a str {
     let send = timeline.send_of(transit.message);
     send.map_or("", |send| &send.message)
 }

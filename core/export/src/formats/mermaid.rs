@@ -4,7 +4,7 @@
 //! above its cause.
 
 use crate::diagram::{Diagram, Mark, Message};
-use crate::writing::arrows::{self, Arrow};
+use crate::writing::arrows::{self, MessageArrow};
 use crate::writing::{names, text};
 use crate::{Format, Stretch, Way, at_most};
 use quorumscope_engine::base::problem::Problem;
@@ -16,7 +16,7 @@ use std::fmt::Write;
 pub(crate) const MERMAID: Format = Format {
     name: "mermaid",
     title: "Sequence diagram (Mermaid)",
-    says: "For Markdown, wikis and documentation.",
+    description: "For Markdown, wikis and documentation.",
     mime: "text/vnd.mermaid",
     extension: "mmd",
     write: Way::Whole(|world, stretch| write(world, stretch, false)),
@@ -35,7 +35,9 @@ const MAX_LETTERS: usize = 48_000;
 
 fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<String, Problem> {
     // What comes after too many messages is only counted.
-    let ends = arrows::events(world, stretch).iter().filter_map(Arrow::of);
+    let ends = arrows::events(world, stretch)
+        .iter()
+        .filter_map(MessageArrow::of);
     let mut ends = ends.map(|arrow| arrow.ended);
     let to = ends.nth(MOST).unwrap_or(stretch.to);
     let diagram = Diagram::of(world, Stretch { to, ..stretch })?.concealed_if(is_exercise);
@@ -137,10 +139,10 @@ fn caption(world: &dyn World, words: &str) -> String {
 fn arrow(world: &dyn World, message: &Message) -> String {
     let transit = &message.arrow.transit;
     let [from, to] = [transit.from, transit.to].map(|node| names::short(world, node));
-    let says = escape(&message.says());
+    let description = escape(&message.description());
     match message.arrow.lost {
-        None => format!("{from}->>{to}: {says}"),
-        Some(reason) => format!("{from}-x{to}: {says} ({})", reason.name()),
+        None => format!("{from}->>{to}: {description}"),
+        Some(reason) => format!("{from}-x{to}: {description} ({})", reason.name()),
     }
 }
 
@@ -148,8 +150,8 @@ fn note(world: &dyn World, mark: &Mark) -> String {
     let over = (mark.node).map_or_else(|| everyone(world), |node| names::short(world, node));
     let stamps = mark.timestamps.as_ref().map(|it| format!("{it} "));
     let stamps = stamps.unwrap_or_default();
-    let says = escape(&mark.says);
-    format!("Note over {over}: {stamps}{says}")
+    let description = escape(&mark.description);
+    format!("Note over {over}: {stamps}{description}")
 }
 
 fn everyone(world: &dyn World) -> String {

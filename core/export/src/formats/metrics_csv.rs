@@ -9,7 +9,7 @@ use quorumscope_engine::world::World;
 pub(crate) const METRICS_CSV: Format = Format {
     name: "metrics-csv",
     title: "Metrics (CSV)",
-    says: "Message counts and response latencies, for spreadsheets.",
+    description: "Message counts and response latencies, for spreadsheets.",
     mime: "text/csv",
     extension: "csv",
     write: Way::Whole(write),

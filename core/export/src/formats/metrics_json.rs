@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 pub(crate) const METRICS_JSON: Format = Format {
     name: "metrics-json",
     title: "Metrics (JSON)",
-    says: "Message counts and response latencies, for programs.",
+    description: "Message counts and response latencies, for programs.",
     mime: "application/json",
     extension: "json",
     write: Way::Whole(write),

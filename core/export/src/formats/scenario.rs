@@ -7,7 +7,7 @@ use quorumscope_engine::world::World;
 pub(crate) const SCENARIO: Format = Format {
     name: "scenario",
     title: "Scenario (JSON)",
-    says: "The scenario document, from which Quorumscope reproduces the run.",
+    description: "The scenario document, from which Quorumscope reproduces the run.",
     mime: "application/json",
     extension: "json",
     write: Way::Whole(write),

@@ -8,8 +8,8 @@
 use crate::diagram::{Diagram, MarkKind, Message};
 use crate::writing::{arrows, names, text};
 use crate::{Format, Stretch, Way, at_most};
-use quorumscope_engine::analysis::logical_time::timeline::Timeline;
-use quorumscope_engine::analysis::space_time::{Kind, Marker};
+use quorumscope_engine::analysis::logical_time::timeline::LogicalTimeline;
+use quorumscope_engine::analysis::space_time::{Marker, MarkerKind};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
@@ -22,7 +22,7 @@ use std::fmt::Write;
 pub(crate) const SHIVIZ: Format = Format {
     name: "shiviz",
     title: "Log with vector clocks (ShiViz)",
-    says: "For ShiViz and other tools that derive the happened-before relation from logs.",
+    description: "For ShiViz and other tools that derive the happened-before relation from logs.",
     mime: "text/plain",
     extension: "log",
     write: Way::Whole(|world, stretch| write(world, stretch, false)),
@@ -43,7 +43,7 @@ const MOST: usize = 1_000_000;
 
 type Clock = BTreeMap<NodeId, u64>;
 /// An event of a node, with its vector clock and its description.
-type Entry = (Time, NodeId, Clock, String);
+type LogEntry = (Time, NodeId, Clock, String);
 
 /// The most recipients of a multicast to a whole role that are named one by one.
 const MAX_NAMED: u16 = 8;
@@ -61,17 +61,18 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     let mut remarks = Vec::new();
     for mark in &diagram.marks {
         let ms = mark.at.ms();
-        let says = format!("{} at {ms} ms", mark.says);
+        let description = format!("{} at {ms} ms", mark.description);
         match (&mark.timestamps, mark.node) {
-            (Some(stamps), _) => told.insert(mark.event, format!("{says}, {stamps}")),
+            (Some(stamps), _) => told.insert(mark.event, format!("{description}, {stamps}")),
             (None, Some(_))
-                if diagram.timeline.is_none() && mark.kind != MarkKind::Sign(Kind::Violated) =>
+                if diagram.timeline.is_none()
+                    && mark.kind != MarkKind::Sign(MarkerKind::Violated) =>
             {
-                told.insert(mark.event, says)
+                told.insert(mark.event, description)
             }
             (None, node) => {
                 let node = node.map(|node| names::brief(world, node) + ": ");
-                remarks.push((mark.at, node.unwrap_or_default() + &says));
+                remarks.push((mark.at, node.unwrap_or_default() + &description));
                 None
             }
         };
@@ -91,7 +92,7 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
 }
 
 /// The entries of sends, of deliveries, and of the marks in `told`.
-fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<Entry> {
+fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<LogEntry> {
     let world = diagram.world;
     let mut sent: BTreeMap<MessageId, &Message> = BTreeMap::new();
     for message in &diagram.messages {
@@ -100,8 +101,8 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
         if let Some(end) = message.end.filter(|_| message.arrow.lost.is_none()) {
             let from = names::brief(world, transit.from);
             let ms = message.arrow.ended.ms();
-            let says = format!("receives {} from {from} at {ms} ms", message.says());
-            told.insert(end, says);
+            let description = format!("receives {} from {from} at {ms} ms", message.description());
+            told.insert(end, description);
         }
     }
     let mut clocks = vec![Clock::new(); world.nodes()];
@@ -113,15 +114,17 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
         .filter_map(|mark| Some((mark.event, mark.node?)));
     let marked = BTreeMap::from_iter(marked);
     for event in arrows::events(world, diagram.stretch) {
-        let says = match &event.kind {
+        let description = match &event.kind {
             EventKind::Sent { message, to, .. } => sent.get(message).map(|it| {
                 let to = recipients(world, event.node, to);
                 let ms = event.at.ms();
-                format!("sends {} to {to} at {ms} ms", it.says())
+                format!("sends {} to {to} at {ms} ms", it.description())
             }),
             _ => told.remove(&event.id),
         };
-        let Some(says) = says else { continue };
+        let Some(description) = description else {
+            continue;
+        };
         let node = marked.get(&event.id).copied().unwrap_or(event.node);
         let clock = &mut clocks[node.index()];
         *clock.entry(node).or_default() += 1;
@@ -137,7 +140,7 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
             }
             _ => {}
         }
-        entries.push((event.at, node, clock.clone(), says));
+        entries.push((event.at, node, clock.clone(), description));
     }
     entries
 }
@@ -163,9 +166,9 @@ fn recipients(world: &dyn World, from: NodeId, to: &Recipients) -> String {
 /// ShiViz requires clocks that start at 1, so the timestamps of the whole run go in the entry text.
 fn own_entries(
     diagram: &Diagram<'_>,
-    timeline: &Timeline,
+    timeline: &LogicalTimeline,
     mut told: BTreeMap<EventId, String>,
-) -> Vec<Entry> {
+) -> Vec<LogEntry> {
     let mut before = vec![0; diagram.world.nodes()];
     let all = timeline.events.iter();
     for event in all
@@ -175,17 +178,17 @@ fn own_entries(
         before[event.node.index()] += 1;
     }
     let entries = all.filter_map(|event| {
-        let says = told.remove(&event.trigger)?;
+        let description = told.remove(&event.trigger)?;
         let counts = event.vector.iter().zip(&before);
         let counts = counts.map(|(count, before)| count.saturating_sub(*before) as u64);
         let clock = (0..).map(NodeId).zip(counts);
         let clock = clock.filter(|(_, count)| *count > 0).collect();
-        Some((event.at, event.node, clock, says))
+        Some((event.at, event.node, clock, description))
     });
     entries.collect()
 }
 
-fn log(diagram: &Diagram<'_>, entries: &[Entry], remarks: &[(Time, String)]) -> String {
+fn log(diagram: &Diagram<'_>, entries: &[LogEntry], remarks: &[(Time, String)]) -> String {
     let mut log = match text::one_line(&diagram.heading().0).as_str() {
         "" => format!("{ENTRY}\n\n"),
         title => format!("{ENTRY}\n{LABEL}\n=== {title} ===\n"),
@@ -197,12 +200,12 @@ fn log(diagram: &Diagram<'_>, entries: &[Entry], remarks: &[(Time, String)]) -> 
             .map(|host| Value::from(host.as_str()).to_string()),
     );
     let mut remarks = remarks.iter().peekable();
-    for (index, (at, node, clock, says)) in entries.iter().enumerate() {
+    for (index, (at, node, clock, description)) in entries.iter().enumerate() {
         let entry = |(node, count): (&NodeId, &u64)| format!("{}:{count}", keys[node.index()]);
         let clock = Vec::from_iter(clock.iter().map(entry)).join(",");
         let host = &hosts[node.index()];
-        let says = text::one_line(says);
-        let _ = write!(log, "{host} {{{clock}}}\n{says}");
+        let description = text::one_line(description);
+        let _ = write!(log, "{host} {{{clock}}}\n{description}");
         while let Some(remark) = remarks.next_if(|it| it.0 <= *at || index + 1 == entries.len()) {
             let _ = write!(log, " ({})", text::one_line(&remark.1));
         }

@@ -15,7 +15,7 @@ mod tikz;
 
 use crate::diagram::{Diagram, Replay};
 use crate::fitting::{Writers, refuse, text_of};
-use crate::writing::arrows::{self, Arrow};
+use crate::writing::arrows::{self, MessageArrow};
 use crate::{Exported, Format, Refusal, Size, Stretch, Way, at_most};
 use labels::Detail;
 use picture::{Layout, Subject};
@@ -30,7 +30,7 @@ use shapes::{Picture, SMALL};
 pub(crate) const SVG: Format = Format {
     name: "svg",
     title: "Space-time diagram (SVG)",
-    says: "An image for papers, slides and print.",
+    description: "An image for papers, slides and print.",
     mime: "image/svg+xml",
     extension: "svg",
     write: Way::Whole(|world, stretch| text_of(Style::Svg.write::<false>(world, stretch, None))),
@@ -39,7 +39,7 @@ pub(crate) const SVG: Format = Format {
 pub(crate) const STAMPS: Format = Format {
     name: "svg-stamps",
     title: "Space-time diagram with logical clocks (SVG)",
-    says: "The same diagram with each event's Lamport timestamp and vector clock.",
+    description: "The same diagram with each event's Lamport timestamp and vector clock.",
     write: Way::Whole(|world, stretch| text_of(Style::Stamps.write::<false>(world, stretch, None))),
     ..SVG
 };
@@ -47,7 +47,7 @@ pub(crate) const STAMPS: Format = Format {
 pub(crate) const TIKZ: Format = Format {
     name: "tikz",
     title: "Space-time diagram (TikZ)",
-    says: "For papers and slides made with LaTeX.",
+    description: "For papers and slides made with LaTeX.",
     mime: "application/x-tex",
     extension: "tex",
     write: Way::Whole(|world, stretch| text_of(Style::Tikz.write::<false>(world, stretch, None))),
@@ -180,7 +180,9 @@ impl Style {
         is_exercise: bool,
     ) -> Result<Picture, Refusal> {
         let events = arrows::events(world, stretch);
-        let mut ends = events.iter().filter(|event| Arrow::of(event).is_some());
+        let mut ends = events
+            .iter()
+            .filter(|event| MessageArrow::of(event).is_some());
         let too_late = ends.nth(MAX_SIZED).map_or(Time::NEVER, |end| end.at);
         let mut replay = Replay::new(world, stretch.from);
         let mut draw = |stretch: Stretch| {
@@ -200,7 +202,7 @@ impl Style {
         }
         let is_drawn = |event: &&Event| {
             matches!(event.kind, EventKind::Sent { .. } | EventKind::Scripted)
-                || Arrow::of(event).is_some()
+                || MessageArrow::of(event).is_some()
                 || Marker::of(event, world.scenario()).is_some()
         };
         let instants = events.iter().filter(is_drawn).map(|event| event.at);

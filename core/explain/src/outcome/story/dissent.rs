@@ -3,10 +3,10 @@
 //! They vote for a value that gets no quorum, complain in vain, and then execute what the others did.
 //! That ends the story of such an attack, whose requests say nothing of these nodes.
 
-use super::plot::{Plot, Wave};
-use super::{Beat, Part, words};
+use super::plot::{CueWave, Plot};
+use super::{Beat, BeatRole, words};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::cue::{Role, Sign};
+use quorumscope_engine::declarations::cue::{CueRole, Sign};
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
@@ -76,11 +76,12 @@ impl Plot<'_> {
         if since + self.delay > complaint.first.at || heard >= corrections[0].at {
             return None;
         }
-        let beat =
-            |part, during, says, nodes: &[NodeId]| Beat::new(part, during, says, nodes.to_vec());
-        let told = |part, at: Time, wave: &Wave<'_>| {
-            let says = words::cue(world, wave.cue.says, wave.first, &wave.nodes);
-            beat(part, at..at, says, &wave.nodes)
+        let beat = |part, during, sentence, nodes: &[NodeId]| {
+            Beat::new(part, during, sentence, nodes.to_vec())
+        };
+        let told = |part, at: Time, wave: &CueWave<'_>| {
+            let sentence = words::cue(world, wave.cue.caption, wave.first, &wave.nodes);
+            beat(part, at..at, sentence, &wave.nodes)
         };
         let mut deceived = Vec::new();
         for node in &complaint.nodes {
@@ -90,39 +91,44 @@ impl Plot<'_> {
         let holds = words::holds(world, &deceived, last.held);
         let stays = words::outvoted(self.scenario(), outvoted, complaint.nodes.len());
         let mut beats = vec![
-            beat(Part::Wait, since..complained, holds, &deceived),
-            told(Part::Detection, complained, complaint),
-            beat(Part::Result, heard..heard, stays, &complaint.nodes),
+            beat(BeatRole::Wait, since..complained, holds, &deceived),
+            told(BeatRole::Detection, complained, complaint),
+            beat(BeatRole::Result, heard..heard, stays, &complaint.nodes),
         ];
-        let is_help = |wave: &&Wave<'_>| {
-            wave.cue.role == Role::Recovery && heard < wave.first.at && wave.end() < last.at
+        let is_help = |wave: &&CueWave<'_>| {
+            wave.cue.role == CueRole::Recovery && heard < wave.first.at && wave.end() < last.at
         };
         let help = self.waves.iter().rfind(is_help);
-        beats.extend(help.map(|wave| told(Part::Recovery, wave.end(), wave)));
+        beats.extend(help.map(|wave| told(BeatRole::Recovery, wave.end(), wave)));
         let values = [last.executed, last.held];
-        let says = words::corrected(world, &deceived, values, self.is_answered_after(last));
-        beats.push(beat(Part::Recovery, last.at..last.at, says, &deceived));
+        let sentence = words::corrected(world, &deceived, values, self.is_answered_after(last));
+        beats.push(beat(
+            BeatRole::Recovery,
+            last.at..last.at,
+            sentence,
+            &deceived,
+        ));
         Some(beats)
     }
 
     /// The first timeout that accuses the traitor in office, and the words for its failure.
-    fn vain_complaint(&self) -> Option<(&Wave<'_>, &'static str)> {
+    fn vain_complaint(&self) -> Option<(&CueWave<'_>, &'static str)> {
         let is_replaced = self.waves.iter().any(|wave| wave.cue.sign == Sign::Leader);
         if is_replaced || !self.subjects.contains(&self.onset.leader?) {
             return None;
         }
-        let (complaint, says) = self.waves.iter().find_map(|wave| {
+        let (complaint, sentence) = self.waves.iter().find_map(|wave| {
             let mut cues = self.cues.iter();
-            let cue = cues.find(|cue| (cue.sign, cue.role) == (wave.cue.sign, Role::Masked))?;
-            Some((wave, cue.says))
+            let cue = cues.find(|cue| (cue.sign, cue.role) == (wave.cue.sign, CueRole::Masked))?;
+            Some((wave, cue.caption))
         })?;
         // More would make the others join.
         let is_few = complaint.nodes.len() < self.scenario().quorums()?.weak() as usize;
-        is_few.then_some((complaint, says))
+        is_few.then_some((complaint, sentence))
     }
 
     /// The first correction at a node that complains, and the same one at the others, in order.
-    fn corrections(&self, complaint: &Wave<'_>) -> Option<Vec<&Correction>> {
+    fn corrections(&self, complaint: &CueWave<'_>) -> Option<Vec<&Correction>> {
         let mut own = self.run.corrections.iter().filter(|correction| {
             (self.onset.at..self.next).contains(&correction.at)
                 && complaint.nodes.contains(&correction.node)

@@ -1,13 +1,13 @@
 //! What became of the work that a fault concerned, measured against the run without faults.
 
-use super::plot::{Plot, Wave};
+use super::plot::{CueWave, Plot};
 use super::watch::Seen;
-use super::{About, Beat, Ending, Part, words};
+use super::{About, Beat, BeatRole, StoryEnding, words};
 use crate::outcome::explainer::Explainer;
 use crate::outcome::measure::voters::BrokenClient;
 use crate::outcome::measure::{voters, work};
 use crate::outcome::word::broken_client;
-use quorumscope_engine::analysis::voters::Roll;
+use quorumscope_engine::analysis::voters::VoterRoll;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::declarations::cue::{CueRole, Sign};
@@ -28,7 +28,7 @@ const LATE_DELAYS: u64 = 2;
 pub(super) struct State {
     /// That instant.
     pub(super) at: Time,
-    pub(super) roll: Option<Roll>,
+    pub(super) roll: Option<VoterRoll>,
     broken_client: Option<BrokenClient>,
     /// The system's own reason for a stall.
     alert: Option<String>,
@@ -44,13 +44,13 @@ pub(super) struct State {
 
 impl State {
     pub(super) fn lacks_quorum(&self) -> bool {
-        self.roll.as_ref().is_some_and(Roll::is_short)
+        self.roll.as_ref().is_some_and(VoterRoll::is_short)
     }
 }
 
 /// The end of a story's work.
 pub(super) struct Finale {
-    pub(super) ending: Option<Ending>,
+    pub(super) ending: Option<StoryEnding>,
     /// When the work was done or given up; [`Time::NEVER`] if it was neither.
     pub(super) done: Time,
     /// When clients were served again, which is later if that work failed.
@@ -60,9 +60,9 @@ pub(super) struct Finale {
 }
 
 /// The last decision of a run in a span of time, at another node than `except`.
-fn last_decision(seen: &Seen, (from, to): (Time, Time), except: &[NodeId]) -> Option<Time> {
+fn last_decision(seen: &Seen, span: Range<Time>, except: &[NodeId]) -> Option<Time> {
     let mut all = seen.decisions.iter().rev();
-    let found = all.find(|(at, node)| (from..to).contains(at) && !except.contains(node));
+    let found = all.find(|(at, node)| span.contains(at) && !except.contains(node));
     found.map(|decision| decision.0)
 }
 
@@ -132,7 +132,7 @@ impl Plot<'_> {
     /// Advances a replay of the run to the end of this story, and returns its state there.
     pub(super) async fn state(&self, world: &mut dyn World, explainer: &Explainer) -> State {
         let mut conclusion = None;
-        if let Some(at) = last_decision(self.run, (self.onset.at, self.next), &[]) {
+        if let Some(at) = last_decision(self.run, self.onset.at..self.next, &[]) {
             advance(world, at).await;
             conclusion = Some(work::conclusion(world));
         }
@@ -167,7 +167,7 @@ impl Plot<'_> {
         self.next == Time::NEVER && self.run.world.ended()
     }
 
-    fn detections(&self) -> impl Iterator<Item = &Wave<'_>> {
+    fn detections(&self) -> impl Iterator<Item = &CueWave<'_>> {
         let waves = self.waves.iter();
         waves.filter(|wave| wave.cue.role == CueRole::Detection)
     }
@@ -240,7 +240,7 @@ impl Plot<'_> {
     }
 
     /// Why work that waits at the end of the story stands still, if the run shows that it does.
-    fn stall(&self, state: &State) -> Option<Ending> {
+    fn stall(&self, state: &State) -> Option<StoryEnding> {
         // Before the next story, only a timeout that comes again in vain is evidence.
         let has_repeated = || {
             let mut later = self.detections().map(|detection| detection.first);
@@ -253,11 +253,11 @@ impl Plot<'_> {
                 && self.own_words(CueRole::Blocked).is_some()
         };
         if self.is_final() {
-            self.unfinished(state).or(Some(Ending::Idle))
+            self.unfinished(state).or(Some(StoryEnding::Idle))
         } else if state.lacks_quorum() {
-            Some(Ending::NoQuorum)
+            Some(StoryEnding::NoQuorum)
         } else {
-            has_repeated().then_some(Ending::Blocked)
+            has_repeated().then_some(StoryEnding::Blocked)
         }
     }
 
@@ -265,7 +265,7 @@ impl Plot<'_> {
         let mut done = Time::NEVER;
         let mut request = None;
         let ending = if self.scenario().spec.is_programmable() {
-            Some(Ending::Idle)
+            Some(StoryEnding::Idle)
         } else if self.scenario().clients() == 0 {
             self.decided(state, &mut done)
         } else if let Some(found) = self.request(state) {
@@ -273,9 +273,9 @@ impl Plot<'_> {
             done = found.end().filter(|at| *at <= state.at).unwrap_or(done);
             match self.lateness(&found, state.at) {
                 _ if done == Time::NEVER => self.stall(state),
-                _ if found.failed.is_some() => Some(Ending::Failed),
-                Some(late) => Some(Ending::Late(late)),
-                _ => Some(Ending::OnTime),
+                _ if found.failed.is_some() => Some(StoryEnding::Failed),
+                Some(late) => Some(StoryEnding::Late(late)),
+                _ => Some(StoryEnding::OnTime),
             }
         } else if self.is_final() || state.lacks_quorum() && state.alert.is_some() {
             self.stall(state)
@@ -286,7 +286,7 @@ impl Plot<'_> {
         let responses = later.filter_map(|request| Some(request.response?.0));
         Finale {
             served: match ending {
-                Some(Ending::Failed) => responses.min().unwrap_or(Time::NEVER),
+                Some(StoryEnding::Failed) => responses.min().unwrap_or(Time::NEVER),
                 _ => done,
             },
             ending,
@@ -296,32 +296,32 @@ impl Plot<'_> {
     }
 
     /// The ending in a system without clients, whose work is its nodes' decisions.
-    fn decided(&self, state: &State, done: &mut Time) -> Option<Ending> {
-        let span = (self.onset.at, self.next);
+    fn decided(&self, state: &State, done: &mut Time) -> Option<StoryEnding> {
+        let span = self.onset.at..self.next;
         let waits = !self.is_final() && (state.is_waiting || state.alert.is_some());
         if waits || self.unfinished(state).is_some() {
             return self.stall(state);
         }
         let Some(at) = last_decision(self.run, span, &[]) else {
-            return self.is_final().then_some(Ending::Idle);
+            return self.is_final().then_some(StoryEnding::Idle);
         };
         // The messages of that decision are still under way, so a count would be no result yet.
         if self.next <= at + self.delay {
             return None;
         }
         *done = at;
-        let usual = last_decision(self.calm, (Time::ZERO, Time::NEVER), &self.subjects);
+        let usual = last_decision(self.calm, Time::ZERO..Time::NEVER, &self.subjects);
         // A decision that only the faults have made necessary is late from their beginning.
         let late = at.since(usual.unwrap_or_default().max(self.onset.at));
         let decides =
             |seen: &Seen, node: &NodeId| seen.decisions.iter().any(|decision| decision.1 == *node);
         let is_left_out = |node: &NodeId| decides(self.calm, node) && !decides(self.run, node);
         Some(if late <= self.delay.times(LATE_DELAYS) {
-            Ending::OnTime
+            StoryEnding::OnTime
         } else if state.running.iter().any(is_left_out) {
-            Ending::Idle
+            StoryEnding::Idle
         } else {
-            Ending::Late(late)
+            StoryEnding::Late(late)
         })
     }
 
@@ -357,7 +357,12 @@ impl Plot<'_> {
     }
 
     /// The beats that close the story, in order.
-    pub(super) fn closing(&self, finale: &Finale, state: &State, told: &[Wave<'_>]) -> Vec<Beat> {
+    pub(super) fn closing(
+        &self,
+        finale: &Finale,
+        state: &State,
+        told: &[CueWave<'_>],
+    ) -> Vec<Beat> {
         let mut beats = self.catching_up(state);
         let is_reacting = told
             .iter()
@@ -367,42 +372,47 @@ impl Plot<'_> {
         let mut at = finale.done;
         let subjects = &self.subjects[..];
         let is_repair = self.is_repair();
-        let (part, says) = match finale.ending {
-            Some(Ending::OnTime | Ending::Idle) if !beats.is_empty() => return beats,
-            Some(Ending::Idle) if !told.is_empty() && at == Time::NEVER => return beats,
+        let (part, sentence) = match finale.ending {
+            Some(StoryEnding::OnTime | StoryEnding::Idle) if !beats.is_empty() => return beats,
+            Some(StoryEnding::Idle) if !told.is_empty() && at == Time::NEVER => return beats,
             None => return beats,
-            Some(Ending::Idle) if self.scenario().clients() > 0 => {
+            Some(StoryEnding::Idle) if self.scenario().clients() > 0 => {
                 at = self.onset.at;
                 let idle = || words::idle(world, self.onset.at, state.lacks_quorum());
-                (Part::Result, self.client_words(state).unwrap_or_else(idle))
+                (
+                    BeatRole::Result,
+                    self.client_words(state).unwrap_or_else(idle),
+                )
             }
-            Some(Ending::Idle) => {
+            Some(StoryEnding::Idle) => {
                 at = at.min(state.at);
-                (Part::Result, state.conclusion.clone())
+                (BeatRole::Result, state.conclusion.clone())
             }
-            Some(Ending::OnTime) if self.is_masked(finale, state) => self.masking(state, request),
-            Some(Ending::OutOfTime) => {
+            Some(StoryEnding::OnTime) if self.is_masked(finale, state) => {
+                self.masking(state, request)
+            }
+            Some(StoryEnding::OutOfTime) => {
                 at = state.at;
-                (Part::Result, words::out_of_time(world))
+                (BeatRole::Result, words::out_of_time(world))
             }
-            Some(ending @ (Ending::OnTime | Ending::Late(_) | Ending::Failed)) => {
-                if let (Ending::Late(late), false) = (ending, is_reacting) {
+            Some(ending @ (StoryEnding::OnTime | StoryEnding::Late(_) | StoryEnding::Failed)) => {
+                if let (StoryEnding::Late(late), false) = (ending, is_reacting) {
                     beats.extend(self.holdup(finale, late));
                 }
                 let has_given_up = request.is_some_and(|it| matches!(it.failed, Some((_, false))));
                 // A result about all nodes is no recovery while they are apart or in conflict.
                 let is_partial = request.is_none() && (state.is_split || self.is_violated_by(at));
                 let part = if is_partial || has_given_up && told.iter().any(|it| it.first.at > at) {
-                    Part::Result
+                    BeatRole::Result
                 } else if has_given_up {
-                    Part::NoRecovery
-                } else if is_reacting || is_repair && ending != Ending::OnTime {
-                    Part::Recovery
+                    BeatRole::NoRecovery
+                } else if is_reacting || is_repair && ending != StoryEnding::OnTime {
+                    BeatRole::Recovery
                 } else {
-                    Part::Result
+                    BeatRole::Result
                 };
                 let is_extra = !is_partial
-                    && last_decision(self.calm, (self.onset.at, Time::NEVER), subjects).is_none();
+                    && last_decision(self.calm, self.onset.at..Time::NEVER, subjects).is_none();
                 (
                     part,
                     words::done(world, request, ending, &state.conclusion, is_extra),
@@ -410,19 +420,22 @@ impl Plot<'_> {
             }
             Some(ending) => {
                 at = self.stall_time(finale, told).min(state.at);
-                let roll = state.roll.as_ref().filter(|_| ending == Ending::NoQuorum);
+                let roll = state
+                    .roll
+                    .as_ref()
+                    .filter(|_| ending == StoryEnding::NoQuorum);
                 let own = || {
                     self.client_words(state)
                         .or_else(|| self.own_words(CueRole::Blocked))
                 };
-                let says = (roll.map(|it| words::no_quorum(self.scenario(), it)))
+                let sentence = (roll.map(|it| words::no_quorum(self.scenario(), it)))
                     .or_else(own)
                     .unwrap_or_else(|| words::stalled(world, request, state.alert.as_deref()));
-                (Part::NoRecovery, says)
+                (BeatRole::NoRecovery, sentence)
             }
         };
         let nodes = request.map_or(subjects.to_vec(), |it| vec![it.op.client]);
-        let closing = Beat::new(part, at..at, says, nodes).about(self.subject(
+        let closing = Beat::new(part, at..at, sentence, nodes).about(self.subject(
             finale,
             state,
             request.is_some(),
@@ -438,27 +451,35 @@ impl Plot<'_> {
                 .or_else(|| self.own_words(CueRole::Blocked))
         };
         match finale.ending {
-            Some(Ending::Idle | Ending::OutOfTime) => About::WholeRun,
-            Some(Ending::Late(_) | Ending::Failed) => About::Cost,
-            Some(Ending::Blocked) if cause().is_none() => About::WholeRun,
-            Some(Ending::OnTime) => About::Work,
+            Some(StoryEnding::Idle | StoryEnding::OutOfTime) => About::WholeRun,
+            Some(StoryEnding::Late(_) | StoryEnding::Failed) => About::Cost,
+            Some(StoryEnding::Blocked) if cause().is_none() => About::WholeRun,
+            Some(StoryEnding::OnTime) => About::Work,
             _ => About::Event,
         }
     }
 
     /// The closing beat of a masked fault: its part and its sentences.
-    fn masking(&self, state: &State, request: Option<&RequestRecord>) -> (Part, String) {
+    fn masking(&self, state: &State, request: Option<&RequestRecord>) -> (BeatRole, String) {
         let world = &*self.run.world;
         let roll = state.roll.as_ref().filter(|_| !self.loses_some());
         let why = self
             .own_words(CueRole::Masked)
             .or_else(|| words::masked(world, &self.subjects, roll?));
         let part = if why.is_some() || request.is_some() {
-            Part::Masked
+            BeatRole::Masked
         } else {
-            Part::Result
+            BeatRole::Result
         };
-        let done = || words::done(world, request, Ending::OnTime, &state.conclusion, false);
+        let done = || {
+            words::done(
+                world,
+                request,
+                StoryEnding::OnTime,
+                &state.conclusion,
+                false,
+            )
+        };
         (part, why.unwrap_or_else(done))
     }
 
@@ -476,7 +497,7 @@ impl Plot<'_> {
         let is_untested = self.next != Time::NEVER
             && finale.request.as_ref().is_some_and(|own| !is_new(own))
             && issued_requests(&*self.run.world).any(is_new);
-        finale.ending == Some(Ending::OnTime)
+        finale.ending == Some(StoryEnding::OnTime)
             && !is_untested
             && !self.is_repair()
             && !self.is_violated_by(Time::NEVER)
@@ -508,16 +529,16 @@ impl Plot<'_> {
 
     /// When a stall shows: once the last timeout that is told has gone unanswered, or else once the
     /// work is overdue.
-    fn stall_time(&self, finale: &Finale, told: &[Wave<'_>]) -> Time {
+    fn stall_time(&self, finale: &Finale, told: &[CueWave<'_>]) -> Time {
         let due = |request: RequestRecord| {
             request.at + usual_latency(&request, &*self.calm.world).unwrap_or_default()
         };
-        let usual = last_decision(self.calm, (self.onset.at, self.next), &[]);
+        let usual = last_decision(self.calm, self.onset.at..self.next, &[]);
         let last = told.last().map(|it| it.first.at);
         let since = last
             .or(finale.request.map(due))
             .or(usual.filter(|_| self.is_brief()));
-        let decided = last_decision(self.run, (self.onset.at, self.next), &[]);
+        let decided = last_decision(self.run, self.onset.at..self.next, &[]);
         let since = since.max(decided).unwrap_or_default().max(self.onset.at);
         since + self.delay.times(LATE_DELAYS)
     }
@@ -536,7 +557,7 @@ impl Plot<'_> {
         let (node, span) = within.max_by_key(|(_, it)| it.end.since(it.start))?;
         let held = span.end.since(span.start).min(late);
         Some(Beat::new(
-            Part::Wait,
+            BeatRole::Wait,
             Time(span.end.0 - held.0)..span.end,
             words::held_up(self.scenario(), *node),
             vec![*node],
@@ -549,20 +570,24 @@ impl Plot<'_> {
             return Vec::new();
         };
         let scenario = self.scenario();
-        let beat = |part, during, says| Beat::new(part, during, says, vec![node]);
+        let beat = |part, during, sentence| Beat::new(part, during, sentence, vec![node]);
         let at = self.onset.at;
         let first = self.waves.first().map(|wave| wave.first.at);
         let until = (first.into_iter().chain(caught_up).min()).unwrap_or(at + self.delay.times(2));
-        let mut beats = vec![beat(Part::Wait, at..until, words::behind(scenario, node))];
+        let mut beats = vec![beat(
+            BeatRole::Wait,
+            at..until,
+            words::behind(scenario, node),
+        )];
         match caught_up {
             Some(at) => beats.push(beat(
-                Part::Recovery,
+                BeatRole::Recovery,
                 at..at,
                 words::caught_up(scenario, node),
             )),
             None if self.is_final() && !state.is_waiting => {
-                let says = words::stays_behind(scenario, node);
-                beats.push(beat(Part::NoRecovery, until..until, says));
+                let sentence = words::stays_behind(scenario, node);
+                beats.push(beat(BeatRole::NoRecovery, until..until, sentence));
             }
             None => {}
         }

@@ -4,7 +4,7 @@ use super::beats::Beats;
 use super::ending::State;
 use super::watch::{self, Mark, Onset, Seen};
 use super::whole::Whole;
-use super::{About, Beat, Ending, Part, Story, words};
+use super::{About, Beat, BeatRole, Story, StoryEnding, words};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::{Cue, CueRole, Sign};
 use quorumscope_engine::fault::{Family, names};
@@ -18,7 +18,7 @@ const MAX_WAVES: usize = 6;
 const RESPONSE_DELAYS: u64 = 10;
 
 /// The marks of one cue that come together, such as the timeouts of all backups.
-pub(super) struct Wave<'a> {
+pub(super) struct CueWave<'a> {
     pub(super) cue: &'a Cue,
     pub(super) first: &'a Mark,
     pub(super) nodes: Vec<NodeId>,
@@ -28,7 +28,7 @@ pub(super) struct Wave<'a> {
     pub(super) is_again: bool,
 }
 
-impl Wave<'_> {
+impl CueWave<'_> {
     /// Whether its nodes do something that they would not do otherwise. A round ends anyway.
     pub(super) fn is_reaction(&self) -> bool {
         self.cue.sign != Sign::Misses
@@ -70,7 +70,7 @@ pub(super) struct Plot<'a> {
     /// The nodes that fail or return.
     pub(super) subjects: Vec<NodeId>,
     /// Every wave that the faults have caused.
-    pub(super) waves: Vec<Wave<'a>>,
+    pub(super) waves: Vec<CueWave<'a>>,
 }
 
 impl<'a> Plot<'a> {
@@ -125,7 +125,7 @@ impl<'a> Plot<'a> {
     }
 
     /// A cue is the faults' doing if it comes more often than without them.
-    fn find_waves(&self) -> Vec<Wave<'a>> {
+    fn find_waves(&self) -> Vec<CueWave<'a>> {
         let marks = self.marks(self.run);
         let usual = self.marks(self.calm);
         let is_caused = Vec::from_iter((0..self.cues.len()).map(|cue| {
@@ -137,7 +137,7 @@ impl<'a> Plot<'a> {
             let mut instant = later.iter().take_while(|it| it.at == mark.at);
             instant.any(|it| (it.cue, it.node) == (mark.cue, mark.node))
         };
-        let mut waves: Vec<Wave<'a>> = Vec::new();
+        let mut waves: Vec<CueWave<'a>> = Vec::new();
         for mark in marks
             .iter()
             .filter(|mark| is_caused[mark.cue] && !is_usual(mark))
@@ -154,7 +154,7 @@ impl<'a> Plot<'a> {
                     wave.nodes.insert(place, mark.node);
                     wave.marks.insert(place, mark);
                 }
-                None => waves.push(Wave {
+                None => waves.push(CueWave {
                     cue: &self.cues[mark.cue],
                     first: mark,
                     nodes: vec![mark.node],
@@ -164,7 +164,7 @@ impl<'a> Plot<'a> {
             }
         }
         // Where a cue concerns the story's own nodes, its waves about others belong to other faults.
-        let is_own = |wave: &Wave<'_>| {
+        let is_own = |wave: &CueWave<'_>| {
             wave.first
                 .other
                 .is_some_and(|it| self.subjects.contains(&it))
@@ -183,15 +183,15 @@ impl<'a> Plot<'a> {
     /// The waves to tell. Each cue is told once, and a client's retry once more if it gets the
     /// response after a recovery. After the work is `done`, only a suspicion of the subjects counts,
     /// with the repairs that it begins.
-    fn told(&self, done: Time, ending: Option<Ending>) -> Vec<Wave<'a>> {
+    fn told(&self, done: Time, ending: Option<StoryEnding>) -> Vec<CueWave<'a>> {
         let has_major = |role| {
             let mut waves = self.waves.iter().take_while(|it| it.first.at <= done);
             waves.any(|it| it.cue.role == role && !it.cue.is_minor)
         };
         let has_detection = has_major(CueRole::Detection);
         let has_repair = has_major(CueRole::Recovery);
-        let is_stalled = matches!(ending, Some(Ending::NoQuorum | Ending::Blocked));
-        let mut told: Vec<Wave<'a>> = Vec::new();
+        let is_stalled = matches!(ending, Some(StoryEnding::NoQuorum | StoryEnding::Blocked));
+        let mut told: Vec<CueWave<'a>> = Vec::new();
         for (index, wave) in self.waves.iter().enumerate() {
             let Mark {
                 at, node, other, ..
@@ -207,7 +207,7 @@ impl<'a> Plot<'a> {
                 .is_some_and(|it| at.since(it.first.at) < self.delay);
             let is_told = match cue.role {
                 // Without a quorum, the first timeout shows that nothing helps.
-                _ if ending == Some(Ending::NoQuorum) => {
+                _ if ending == Some(StoryEnding::NoQuorum) => {
                     told.is_empty()
                         && cue.role == CueRole::Detection
                         && !(cue.is_minor && has_detection)
@@ -223,7 +223,7 @@ impl<'a> Plot<'a> {
                 CueRole::Detection if times == 0 => !(cue.is_minor && has_detection),
                 CueRole::Detection => {
                     // Another node, or another slot, may time out in the round that was told.
-                    let is_told_round = |other: &Wave<'_>| {
+                    let is_told_round = |other: &CueWave<'_>| {
                         other.first.cue == wave.first.cue
                             && other.first.label.view >= wave.first.label.view
                     };
@@ -247,7 +247,7 @@ impl<'a> Plot<'a> {
                 _ => *at <= done || follows || self.is_repair() && other.is_some(),
             };
             if is_told && told.len() < MAX_WAVES {
-                told.push(Wave {
+                told.push(CueWave {
                     nodes: wave.nodes.clone(),
                     marks: wave.marks.clone(),
                     is_again: times > 0 && !has_recovered,
@@ -302,7 +302,7 @@ impl<'a> Plot<'a> {
         let finale = self.finale(state);
         let mut told = self.told(finale.served, finale.ending);
         // Other clients' timeouts after a failure only repeat it.
-        if finale.ending == Some(Ending::Failed) {
+        if finale.ending == Some(StoryEnding::Failed) {
             told.retain(|wave| {
                 wave.first.at <= finale.done
                     || wave.cue.role == CueRole::Recovery
@@ -316,7 +316,7 @@ impl<'a> Plot<'a> {
             closing.insert(place, beat);
         }
         // A story ends on its violation, and the step that commits it is no recovery.
-        if worse == Some(Ending::Violated) {
+        if worse == Some(StoryEnding::Violated) {
             told.retain(|wave| {
                 !self.is_violated_by(wave.first.at)
                     || wave.cue.role == CueRole::Detection
@@ -329,7 +329,7 @@ impl<'a> Plot<'a> {
         let is_attack = !actions.is_empty() && actions.iter().all(is_attack);
         let is_served = matches!(
             worse.or(finale.ending),
-            None | Some(Ending::OnTime | Ending::Late(_))
+            None | Some(StoryEnding::OnTime | StoryEnding::Late(_))
         );
         let dissent = (is_attack && is_served).then(|| self.dissent()).flatten();
         let has_dissent = dissent.is_some();
@@ -369,15 +369,15 @@ impl<'a> Plot<'a> {
             (change.action).is_none_or(|index| scenario.script[index].fault.name != names::CORRUPT)
         });
         let part = if changes.first()?.is_repair {
-            Part::Return
+            BeatRole::Return
         } else {
-            Part::Fault
+            BeatRole::Fault
         };
-        let says = words::onset(scenario, &changes, leader);
+        let sentence = words::onset(scenario, &changes, leader);
         Some(Beat::new(
             part,
             at..at + self.delay,
-            says,
+            sentence,
             words::subjects(scenario, &changes),
         ))
     }
@@ -385,10 +385,10 @@ impl<'a> Plot<'a> {
     /// The fault, the waves and the `closing` beats in order, and then the beat of a worse ending.
     fn beats(
         &self,
-        told: &[Wave<'_>],
+        told: &[CueWave<'_>],
         closing: Vec<Beat>,
         worse: Option<Beat>,
-        ending: Option<Ending>,
+        ending: Option<StoryEnding>,
         state: &State,
     ) -> Vec<Beat> {
         let mut beats = Beats {
@@ -396,12 +396,12 @@ impl<'a> Plot<'a> {
             delay: self.delay,
         };
         let part = if self.is_repair() {
-            Part::Return
+            BeatRole::Return
         } else {
-            Part::Fault
+            BeatRole::Fault
         };
-        let says = words::onset(self.scenario(), &self.onset.changes, self.onset.leader);
-        beats.add(part, self.onset.at, says, &self.subjects);
+        let sentence = words::onset(self.scenario(), &self.onset.changes, self.onset.leader);
+        beats.add(part, self.onset.at, sentence, &self.subjects);
         let mut closing = closing.into_iter().peekable();
         for (index, wave) in told.iter().enumerate() {
             while let Some(beat) = closing.next_if(|it| it.during.start < wave.first.at) {
@@ -420,7 +420,8 @@ impl<'a> Plot<'a> {
         closing.for_each(|it| beats.insert(it));
         let suspect = self.living_suspect(told, state);
         let last = beats.all.last_mut().filter(|_| ending.is_some());
-        if let Some(last) = last.filter(|it| !matches!(it.part, Part::Fault | Part::Return)) {
+        if let Some(last) = last.filter(|it| !matches!(it.part, BeatRole::Fault | BeatRole::Return))
+        {
             let wave = told
                 .last()
                 .filter(|_| ends_on_wave && worse.is_none() && !self.is_repair());
@@ -429,7 +430,7 @@ impl<'a> Plot<'a> {
             let is_own = |node: NodeId| self.subjects.contains(&node);
             let wave = wave.filter(|wave| is_first || wave.first.other.is_some_and(is_own));
             let note = suspect.or_else(|| Some(words::took(wave?.end().since(self.onset.at))));
-            last.says.extend(note.map(|it| format!(" {it}")));
+            last.sentence.extend(note.map(|it| format!(" {it}")));
         }
         let last_beat = worse.or_else(|| self.summary(beats.all.last()?, ending?));
         last_beat.into_iter().for_each(|beat| beats.insert(beat));
@@ -437,7 +438,7 @@ impl<'a> Plot<'a> {
     }
 
     /// The wait that a wave ends, of those nodes that wait throughout.
-    fn wait(&self, wave: &Wave<'_>) -> Option<Beat> {
+    fn wait(&self, wave: &CueWave<'_>) -> Option<Beat> {
         let at = wave.first.at;
         let since = self
             .waited_since(wave.first)
@@ -466,7 +467,7 @@ impl<'a> Plot<'a> {
         };
         (!who.is_empty()).then(|| {
             Beat::new(
-                Part::Wait,
+                BeatRole::Wait,
                 since + self.delay..at,
                 words::cue(&*self.run.world, template, wave.first, &who),
                 who,
@@ -474,7 +475,7 @@ impl<'a> Plot<'a> {
         })
     }
 
-    fn add_wave(&self, beats: &mut Beats, wave: &Wave<'_>, at: Time, has_recovered: bool) {
+    fn add_wave(&self, beats: &mut Beats, wave: &CueWave<'_>, at: Time, has_recovered: bool) {
         let world = &*self.run.world;
         if let Some(usurpation) = self.usurpation(wave) {
             return beats.insert(usurpation);
@@ -484,9 +485,9 @@ impl<'a> Plot<'a> {
         }
         let is_retry = has_recovered && self.scenario().membership.is_client(wave.first.node);
         let part = match wave.cue.role {
-            CueRole::Detection if !is_retry => Part::Detection,
-            CueRole::Setback => Part::NoRecovery,
-            _ => Part::Recovery,
+            CueRole::Detection if !is_retry => BeatRole::Detection,
+            CueRole::Setback => BeatRole::NoRecovery,
+            _ => BeatRole::Recovery,
         };
         let template = if wave.is_again {
             wave.cue.again
@@ -496,7 +497,7 @@ impl<'a> Plot<'a> {
         beats.add(part, at, String::new(), &[]);
         if let Some(beat) = beats.all.last_mut() {
             beat.nodes = wave.nodes_by(beat.during.start);
-            beat.says = words::cue(world, template, wave.first, &beat.nodes);
+            beat.sentence = words::cue(world, template, wave.first, &beat.nodes);
             if wave.cue.sign == Sign::Leader {
                 beat.about = About::Leader(wave.first.label.view);
             }
@@ -504,11 +505,11 @@ impl<'a> Plot<'a> {
     }
 
     /// The sentence that a node on which another has timed out was running all the time.
-    fn living_suspect(&self, told: &[Wave<'_>], state: &State) -> Option<String> {
+    fn living_suspect(&self, told: &[CueWave<'_>], state: &State) -> Option<String> {
         let [node] = self.subjects[..] else {
             return None;
         };
-        let blames = |wave: &Wave<'_>| {
+        let blames = |wave: &CueWave<'_>| {
             wave.cue.role == CueRole::Detection
                 && wave.is_reaction()
                 && !wave.nodes.contains(&node)
@@ -523,7 +524,7 @@ impl<'a> Plot<'a> {
     }
 }
 
-fn has_recovery(waves: &[Wave<'_>]) -> bool {
+fn has_recovery(waves: &[CueWave<'_>]) -> bool {
     waves
         .iter()
         .any(|wave| wave.cue.role == CueRole::Recovery && !wave.cue.is_minor)

@@ -1,11 +1,11 @@
 //! Follows the leaders of a run, for the changes of leader that no timeout explains.
 
-use super::plot::{Plot, Wave};
+use super::plot::{CueWave, Plot};
 use super::watch::Mark;
-use super::{Beat, Part};
+use super::{Beat, BeatRole};
 use crate::outcome::word::fields;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::cue::Role;
+use quorumscope_engine::declarations::cue::CueRole;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -88,9 +88,9 @@ impl Succession {
 
 impl Plot<'_> {
     /// The beat in which a repair deposes the leader, if the story goes on to tell a timeout.
-    pub(super) fn step_down(&self, told: &[Wave<'_>]) -> Option<Beat> {
+    pub(super) fn step_down(&self, told: &[CueWave<'_>]) -> Option<Beat> {
         let is_timeout = |mark: &Mark| {
-            self.cues[mark.cue].role == Role::Detection
+            self.cues[mark.cue].role == CueRole::Detection
                 && !self.scenario().membership.is_client(mark.node)
         };
         let timeout = told.iter().rfind(|wave| is_timeout(wave.first))?;
@@ -107,7 +107,7 @@ impl Plot<'_> {
         let template = "{Old} steps down: {who} has reached the higher {term} {round}.";
         self.is_repair().then(|| {
             Beat::new(
-                Part::Detection,
+                BeatRole::Detection,
                 turn.at..turn.at,
                 say(template, &fields).text,
                 vec![turn.node],
@@ -116,16 +116,16 @@ impl Plot<'_> {
     }
 
     /// The beat that takes the place of a setback in a round that a traitor has seized.
-    pub(super) fn usurpation(&self, wave: &Wave<'_>) -> Option<Beat> {
+    pub(super) fn usurpation(&self, wave: &CueWave<'_>) -> Option<Beat> {
         let turn = self.run.succession.usurper(wave.first.label.view)?;
         let fields = fields(self.scenario())
             .node("who", turn.node)
             .number("round", turn.round);
         let template = "{Who}, a traitor, leads {term} {round} without an election.";
         let at = turn.at.max(wave.first.at);
-        (wave.cue.role == Role::Setback).then(|| {
+        (wave.cue.role == CueRole::Setback).then(|| {
             Beat::new(
-                Part::NoRecovery,
+                BeatRole::NoRecovery,
                 at..at,
                 say(template, &fields).text,
                 vec![turn.node],

@@ -3,7 +3,7 @@
 
 use super::ending::State;
 use super::plot::Plot;
-use super::{About, Beat, Ending, Part, words};
+use super::{About, Beat, BeatRole, StoryEnding, words};
 use crate::outcome::compare::sequel::{Sequel, sequel};
 use crate::outcome::{is_unfinished, subject};
 use quorumscope_engine::analysis::requests::Requests;
@@ -44,28 +44,30 @@ impl Plot<'_> {
     }
 
     /// The ending of the last story, if the run has work left.
-    pub(super) fn unfinished(&self, state: &State) -> Option<Ending> {
+    pub(super) fn unfinished(&self, state: &State) -> Option<StoryEnding> {
         let sequel = self.whole.sequel.filter(|_| self.is_final())?;
         Some(match sequel {
-            Sequel::Finishes(_) | Sequel::GivesUp(_) | Sequel::Advances(_) => Ending::OutOfTime,
-            _ if state.lacks_quorum() => Ending::NoQuorum,
-            Sequel::Unknown => Ending::OutOfTime,
-            _ => Ending::Blocked,
+            Sequel::Finishes(_) | Sequel::GivesUp(_) | Sequel::Advances(_) => {
+                StoryEnding::OutOfTime
+            }
+            _ if state.lacks_quorum() => StoryEnding::NoQuorum,
+            Sequel::Unknown => StoryEnding::OutOfTime,
+            _ => StoryEnding::Blocked,
         })
     }
 
     /// The beat after a last one that leaves open what became of the requests, or hides their loss.
-    pub(super) fn summary(&self, last: &Beat, ending: Ending) -> Option<Beat> {
+    pub(super) fn summary(&self, last: &Beat, ending: StoryEnding) -> Option<Beat> {
         let at = last.during.end;
         let has_losses = self.whole.adds_failures || self.whole.sequel.is_some();
         let is_needed = match last.part {
-            Part::Detection => self.scenario().clients() > 0 && ending != Ending::Idle,
-            Part::Recovery => has_losses && !self.scenario().spec.is_programmable(),
+            BeatRole::Detection => self.scenario().clients() > 0 && ending != StoryEnding::Idle,
+            BeatRole::Recovery => has_losses && !self.scenario().spec.is_programmable(),
             _ => false,
         };
         (is_needed && self.is_final()).then(|| {
             Beat::new(
-                Part::Result,
+                BeatRole::Result,
                 at..at,
                 words::losses(&*self.run.world, &*self.calm.world),
                 Vec::new(),
@@ -77,29 +79,34 @@ impl Plot<'_> {
     /// The ending and the last beat, if the run went worse than the work that the story follows.
     pub(super) fn worse_than(
         &self,
-        followed: Option<Ending>,
+        followed: Option<StoryEnding>,
         state: &State,
-    ) -> Option<(Ending, Beat)> {
+    ) -> Option<(StoryEnding, Beat)> {
         let world = &*self.run.world;
-        let beat = |part, at: Time, says, nodes| Beat::new(part, at..at, says, nodes);
+        let beat = |part, at: Time, sentence, nodes| Beat::new(part, at..at, sentence, nodes);
         let has_failed = matches!(
             followed,
-            Some(Ending::Failed | Ending::NoQuorum | Ending::Blocked)
+            Some(StoryEnding::Failed | StoryEnding::NoQuorum | StoryEnding::Blocked)
         );
         // Playback rests on a violation that comes during the run. One that only the end reveals
         // adds nothing to failed work.
         if let Some(FirstViolation { witness, .. }) = self.whole.violation
             && (self.onset.at..self.next).contains(&witness.at)
-            && (!has_failed || followed == Some(Ending::Failed) && witness.at < world.now())
+            && (!has_failed || followed == Some(StoryEnding::Failed) && witness.at < world.now())
         {
-            let says = crate::outcome::compare::told(world, witness);
+            let sentence = crate::outcome::compare::told(world, witness);
             return Some((
-                Ending::Violated,
-                beat(Part::Violation, witness.at, says, witness.nodes.clone()),
+                StoryEnding::Violated,
+                beat(
+                    BeatRole::Violation,
+                    witness.at,
+                    sentence,
+                    witness.nodes.clone(),
+                ),
             ));
         }
         if has_failed
-            || followed == Some(Ending::OutOfTime)
+            || followed == Some(StoryEnding::OutOfTime)
             || self.scenario().spec.is_programmable()
         {
             return None;
@@ -108,16 +115,16 @@ impl Plot<'_> {
         let has_losses =
             !self.is_repair() && later.any(|request| self.has_failed(request, state.at));
         let ending = has_losses
-            .then_some(Ending::Failed)
+            .then_some(StoryEnding::Failed)
             .or(self.unfinished(state))?;
-        let (part, says) = match ending {
-            Ending::OutOfTime => (Part::Result, words::out_of_time(world)),
-            Ending::Failed => (Part::Result, words::losses(world, &*self.calm.world)),
-            _ => (Part::NoRecovery, words::whole_run(world)),
+        let (part, sentence) = match ending {
+            StoryEnding::OutOfTime => (BeatRole::Result, words::out_of_time(world)),
+            StoryEnding::Failed => (BeatRole::Result, words::losses(world, &*self.calm.world)),
+            _ => (BeatRole::NoRecovery, words::whole_run(world)),
         };
         Some((
             ending,
-            beat(part, self.onset.at, says, Vec::new()).about(About::WholeRun),
+            beat(part, self.onset.at, sentence, Vec::new()).about(About::WholeRun),
         ))
     }
 }

@@ -1,11 +1,11 @@
 //! The sentences of a story that fit every system.
 
-use super::Ending;
+use super::StoryEnding;
 use super::watch::{Change, Mark};
 use crate::outcome::measure::work;
 use crate::outcome::word::{fields, in_whole_run, joined};
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::analysis::voters::{Presence, Roll};
+use quorumscope_engine::analysis::voters::{Presence, VoterRoll};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::{FaultInjection, brief, names};
@@ -171,7 +171,7 @@ pub(super) fn out_of_time(world: &dyn World) -> String {
 }
 
 /// Why nobody waits for some nodes, if a quorum shows it.
-pub(super) fn masked(world: &dyn World, subjects: &[NodeId], roll: &Roll) -> Option<String> {
+pub(super) fn masked(world: &dyn World, subjects: &[NodeId], roll: &VoterRoll) -> Option<String> {
     let others = Vec::from_iter(
         roll.members
             .iter()
@@ -204,17 +204,17 @@ pub(super) fn masked(world: &dyn World, subjects: &[NodeId], roll: &Roll) -> Opt
 pub(super) fn done(
     world: &dyn World,
     request: Option<&RequestRecord>,
-    ending: Ending,
+    ending: StoryEnding,
     conclusion: &str,
     is_extra: bool,
 ) -> String {
     let late = match ending {
-        Ending::Late(late) => Some(duration(late)),
+        StoryEnding::Late(late) => Some(duration(late)),
         _ => None,
     };
     let Some(request) = request else {
         return match ending {
-            Ending::Late(span) if is_extra => joined(&[conclusion, &took(span)]),
+            StoryEnding::Late(span) if is_extra => joined(&[conclusion, &took(span)]),
             _ => conclusion.into(),
         };
     };
@@ -242,7 +242,7 @@ pub(super) fn done(
     .text
 }
 
-pub(super) fn no_quorum(scenario: &Scenario, roll: &Roll) -> String {
+pub(super) fn no_quorum(scenario: &Scenario, roll: &VoterRoll) -> String {
     let role = roll.members.first().map_or(NodeId(0), |member| member.0);
     let fields = Fields::new(&scenario.membership)
         .text("many", scenario.membership.role(role).nouns())

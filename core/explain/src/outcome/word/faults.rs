@@ -46,7 +46,7 @@ const QUEUED: &str = "The queue for messages[ from {from}][ to {to}][ on {links:
     had room for only {number:one message|# messages}[ from {start} until {end}][ from {since} on].";
 
 /// Some faults, and the one sentence that tells them.
-pub(super) struct Group<'a> {
+pub(super) struct FaultGroup<'a> {
     pub(super) faults: Vec<&'a Fault>,
     pub(super) nodes: Vec<NodeId>,
     pub(super) sentence: String,
@@ -57,7 +57,7 @@ pub(super) struct Group<'a> {
 
 /// The faults that an ending tells, in the order of their beginnings.
 pub(super) struct ToldFaults<'a> {
-    pub(super) groups: Vec<Group<'a>>,
+    pub(super) groups: Vec<FaultGroup<'a>>,
     /// The faults that are only counted.
     pub(super) rest: Vec<&'a Fault>,
 }
@@ -118,7 +118,7 @@ pub(super) fn tell<'a>(
     ToldFaults { groups, rest }
 }
 
-impl Group<'_> {
+impl FaultGroup<'_> {
     /// Returns a name for these faults, such as "the crash of replica 2". Returns `None` if there is
     /// no short name, or if a reader could take it to include one of the `others`.
     pub(super) fn name(&self, setup: &Scenario, others: &[&Fault]) -> Option<String> {
@@ -384,7 +384,7 @@ impl Wording {
     }
 
     /// Renders the sentence for the faults that share this wording, each with its own wording.
-    fn group<'a>(&self, setup: &Scenario, members: &[(Self, &'a Fault)]) -> Group<'a> {
+    fn group<'a>(&self, setup: &Scenario, members: &[(Self, &'a Fault)]) -> FaultGroup<'a> {
         let mut nodes = Vec::new();
         let mut links = Vec::new();
         for (own, fault) in members {
@@ -409,7 +409,7 @@ impl Wording {
         if self.from.is_none() && !links.is_empty() {
             fields = fields.number("links", links.len() as u64);
         }
-        Group {
+        FaultGroup {
             sentence: say(self.template, &self.with_times(fields)).text,
             faults: members.iter().map(|(_, fault)| *fault).collect(),
             nodes,

@@ -28,7 +28,7 @@ pub(super) struct Scale {
 
 /// The faults of one run.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Plan {
+pub(super) struct PlannedFaults {
     /// The actions, without the isolation below.
     actions: Vec<Value>,
     /// The server that is cut off last, and from when.
@@ -40,16 +40,16 @@ pub(super) struct Plan {
 /// An earlier run of the trial.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Seen {
-    pub(super) plan: Plan,
+    pub(super) plan: PlannedFaults,
     pub(super) traffic: Traffic,
 }
 
 /// The index of the tactic whose run it builds on, if any, and the function that builds its plan.
-pub(super) type Tactic = (Option<usize>, fn(&Seen, Scale) -> Option<Plan>);
+pub(super) type Tactic = (Option<usize>, fn(&Seen, Scale) -> Option<PlannedFaults>);
 
 /// The tactics, in the order of their runs.
 pub(super) const ALL: [Tactic; 15] = [
-    (None, |_, _| Some(Plan::default())),
+    (None, |_, _| Some(PlannedFaults::default())),
     (Some(0), cut_off_busiest),
     (Some(1), cut_off_successor),
     (None, cut_all_links),
@@ -66,7 +66,7 @@ pub(super) const ALL: [Tactic; 15] = [
     (Some(0), cut_one_link),
 ];
 
-impl Plan {
+impl PlannedFaults {
     fn of(actions: Vec<Value>) -> Self {
         Self {
             actions,
@@ -85,7 +85,7 @@ impl Plan {
 impl Seen {
     /// Ends the isolation just after the other servers have acknowledged an update. Returns the
     /// plan so far, that time, the server that was cut off, and the busiest of the others.
-    fn reconnected(&self, scale: Scale) -> Option<(Plan, u64, u16, u16)> {
+    fn reconnected(&self, scale: Scale) -> Option<(PlannedFaults, u64, u16, u16)> {
         let (node, start) = self.plan.isolated?;
         let next_update = |after| {
             let at = self.traffic.after_update(after + IN_FLIGHT_MS, &[node]);
@@ -95,7 +95,7 @@ impl Seen {
         // With several keys, each further update is another that can be seen to be lost.
         let second = next_update(first).filter(|_| scale.has_several_keys);
         let end = second.unwrap_or(first);
-        let mut plan = Plan::of(self.plan.actions.clone());
+        let mut plan = PlannedFaults::of(self.plan.actions.clone());
         for action in &mut plan.actions {
             if action["until_ms"].as_u64().is_some_and(|until| until > end) {
                 action["until_ms"] = end.into();
@@ -142,7 +142,7 @@ fn duplicate(start: u64, end: u64) -> Value {
 }
 
 /// A leader that is cut off must neither acknowledge an update nor serve a read.
-fn cut_off_busiest(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn cut_off_busiest(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, node) = seen.steady()?;
     let client = seen.traffic.client_of(node);
     let update = |index| {
@@ -153,21 +153,21 @@ fn cut_off_busiest(seen: &Seen, scale: Scale) -> Option<Plan> {
         }
         Some(action)
     };
-    Some(Plan {
+    Some(PlannedFaults {
         isolated: Some((node, at)),
-        ..Plan::of((1..=BURST).filter_map(update).collect())
+        ..PlannedFaults::of((1..=BURST).filter_map(update).collect())
     })
 }
 
 /// The server that has missed an update returns at the moment when the one that led it leaves.
-fn cut_off_successor(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn cut_off_successor(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (mut plan, at, _, successor) = seen.reconnected(scale)?;
     plan.isolated = Some((successor, at));
     Some(plan)
 }
 
 /// As [`cut_off_successor`], and the only other server that has the update restarts.
-fn restart_last_sender(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn restart_last_sender(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (mut plan, at, absent, successor) = seen.reconnected(scale)?;
     let sender = seen.traffic.last_sender(at, &[absent, successor])?;
     plan.actions.push(restart(sender, at));
@@ -176,42 +176,42 @@ fn restart_last_sender(seen: &Seen, scale: Scale) -> Option<Plan> {
 }
 
 /// An old and a new leader both reach the other servers, but not each other.
-fn heal_all_but_one_link(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn heal_all_but_one_link(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (mut plan, at, old, new) = seen.reconnected(scale)?;
     plan.actions.push(cut(old, new, at, at + scale.fault_ms));
     Some(plan)
 }
 
-fn cut_one_link(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn cut_one_link(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, node) = seen.steady()?;
     let link = cut(node, scale.other(&[node])?, at, at + scale.fault_ms);
-    Some(Plan::of(vec![link]))
+    Some(PlannedFaults::of(vec![link]))
 }
 
 /// Every update depends on a bare majority, in which old messages arrive again.
-fn cut_off_another_and_duplicate(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn cut_off_another_and_duplicate(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, busiest) = seen.steady()?;
-    Some(Plan {
+    Some(PlannedFaults {
         isolated: Some((scale.other(&[busiest])?, at)),
-        ..Plan::of(vec![duplicate(at, at + scale.fault_ms)])
+        ..PlannedFaults::of(vec![duplicate(at, at + scale.fault_ms)])
     })
 }
 
-fn restart_all(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn restart_all(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, _) = seen.steady()?;
     let all = (0..scale.servers).map(|node| restart(node, at));
-    Some(Plan::of(all.collect()))
+    Some(PlannedFaults::of(all.collect()))
 }
 
 /// Shows which servers act first on their own, as candidates do.
-fn cut_all_links(_: &Seen, scale: Scale) -> Option<Plan> {
+fn cut_all_links(_: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let action = json!({ "do": "cut", "until_ms": scale.fault_ms });
-    (scale.servers > 1).then(|| Plan::of(vec![action]))
+    (scale.servers > 1).then(|| PlannedFaults::of(vec![action]))
 }
 
 /// The first two servers to act never hear each other, and ask a third one after the other. That
 /// one restarts between its replies, and its first reply arrives no sooner than its second.
-fn race_for_a_third(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn race_for_a_third(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let [(first, first_at), (second, second_at)] = seen.traffic.first_senders()?;
     let third = scale.other(&[first, second])?;
     let replied = first_at + scale.hop_ms;
@@ -222,18 +222,18 @@ fn race_for_a_third(seen: &Seen, scale: Scale) -> Option<Plan> {
         hold(third, first, end),
     ];
     actions.extend(scale.may_restart.then(|| restart(third, replied)));
-    Some(Plan::of(actions))
+    Some(PlannedFaults::of(actions))
 }
 
 /// The first server to act asks only the second, which has just acted itself and asks a third. The
 /// two lose their link before either has a reply.
-fn race_for_each_other(seen: &Seen, scale: Scale) -> Option<Plan> {
+fn race_for_each_other(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let [(first, _), (second, acted)] = seen.traffic.first_senders()?;
     let third = scale.other(&[first, second])?;
     let replied = acted + scale.hop_ms + 1;
     let end = replied + scale.fault_ms;
     let one_way = json!({ "at_ms": acted + 1, "do": "cut", "from": first, "to": second, "until_ms": replied });
-    Some(Plan::of(vec![
+    Some(PlannedFaults::of(vec![
         hold(first, second, acted),
         hold(first, third, replied),
         hold(third, second, replied),
@@ -243,18 +243,18 @@ fn race_for_each_other(seen: &Seen, scale: Scale) -> Option<Plan> {
 }
 
 /// No later update makes up for those that are lost.
-fn lose_last_updates(_: &Seen, scale: Scale) -> Option<Plan> {
+fn lose_last_updates(_: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let node = scale.other(&[]).filter(|_| scale.servers > 1)?;
-    Some(Plan {
+    Some(PlannedFaults {
         updates_stop: true,
-        ..Plan::of(vec![isolate(node, 0, scale.busy_ms + scale.fault_ms)])
+        ..PlannedFaults::of(vec![isolate(node, 0, scale.busy_ms + scale.fault_ms)])
     })
 }
 
 /// The last message to arrive is an old one.
-fn duplicate_last_updates(_: &Seen, scale: Scale) -> Option<Plan> {
-    Some(Plan {
+fn duplicate_last_updates(_: &Seen, scale: Scale) -> Option<PlannedFaults> {
+    Some(PlannedFaults {
         updates_stop: true,
-        ..Plan::of(vec![duplicate(0, scale.busy_ms)])
+        ..PlannedFaults::of(vec![duplicate(0, scale.busy_ms)])
     })
 }

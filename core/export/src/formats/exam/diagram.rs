@@ -5,12 +5,12 @@
 
 mod labels;
 
-use super::super::logical::{Entry, Item};
-use super::drawing::{Anchor, DOT, Face, Point, SIZE, Shape, Stroke};
+use super::super::logical::{Item, TracedItem};
+use super::drawing::{Anchor, DOT, ExamShape, Face, Point, SIZE, Stroke};
 use crate::writing::{names, text};
-use labels::{Area, CLEAR, HEIGHT, LINE, Labels};
+use labels::{CLEAR, HEIGHT, LINE, LabelArea, Labels};
 use quorumscope_engine::analysis::logical_time::format_vector;
-use quorumscope_engine::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
+use quorumscope_engine::analysis::logical_time::timeline::{Action, LogicalTimeline, NodeEvent};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 
@@ -25,7 +25,7 @@ const NUDGES: [f64; 3] = [14.0, 36.0, 80.0];
 const PASSES: usize = 3;
 
 /// An event, or the place where a message is lost.
-struct Stop {
+struct ExamStop {
     y: f64,
     /// The name, Lamport timestamp and vector clock; `None` for a loss.
     label: Option<[String; 3]>,
@@ -41,43 +41,44 @@ enum End {
     Edge(f64),
 }
 
-struct Message {
+struct ExamMessage {
     ends: [End; 2],
     stroke: Stroke,
     name: Option<String>,
 }
 
-/// The positions of arrows and labels, computed from the x coordinate of each `Stop`.
+/// The positions of arrows and labels, computed from the x coordinate of each `ExamStop`.
 struct Placed {
     right: f64,
     arrows: Vec<[Point; 2]>,
-    events: Vec<Option<(Area, Anchor)>>,
-    names: Vec<Option<Area>>,
+    events: Vec<Option<(LabelArea, Anchor)>>,
+    names: Vec<Option<LabelArea>>,
     overlaps: usize,
 }
 
 /// A diagram and its layout.
-pub(super) struct Diagram {
+pub(super) struct ExamDiagram {
     /// The name and y coordinate of each process, by node number.
     processes: Vec<(String, f64)>,
     /// Where the process lines begin, and where they end at the earliest.
     left: f64,
     right: f64,
-    stops: Vec<Stop>,
+    stops: Vec<ExamStop>,
     xs: Vec<f64>,
-    messages: Vec<Message>,
+    messages: Vec<ExamMessage>,
 }
 
-impl Diagram {
+impl ExamDiagram {
     /// Lays out events and losses from a top left corner, in at least the given width.
     pub(super) fn new(
         world: &dyn World,
-        timeline: &Timeline,
-        entries: &[Entry<'_>],
+        timeline: &LogicalTimeline,
+        entries: &[TracedItem<'_>],
         names: &[(String, &NodeEvent)],
-        (left, top): Point,
+        corner: Point,
         width: f64,
     ) -> Self {
+        let (left, top) = corner;
         let process = |node: NodeId| {
             let y = top + CLEAR + HEIGHT + GAP * f64::from(node.0);
             (names::long(world, node), y)
@@ -110,12 +111,12 @@ impl Diagram {
         self.y(node) + (self.y(other) - self.y(node)).signum() * GAP * 0.35
     }
 
-    /// Adds the `Stop` for an event or loss, and the message arrow that ends there.
+    /// Adds the `ExamStop` for an event or loss, and the message arrow that ends there.
     fn add(
         &mut self,
-        timeline: &Timeline,
-        entries: &[Entry<'_>],
-        entry: &Entry<'_>,
+        timeline: &LogicalTimeline,
+        entries: &[TracedItem<'_>],
+        entry: &TracedItem<'_>,
         names: &[(String, &NodeEvent)],
     ) {
         let (y, label, transit, stroke) = match entry.item {
@@ -140,7 +141,7 @@ impl Diagram {
             let start = |send: &NodeEvent| entries.iter().position(|e| e.record == send.trigger);
             let edge = End::Edge(self.short_of(transit.from, transit.to));
             let start = send.and_then(start).map_or(edge, End::At);
-            self.messages.push(Message {
+            self.messages.push(ExamMessage {
                 ends: [start, End::At(self.stops.len())],
                 stroke,
                 name: send.and_then(message_name),
@@ -148,11 +149,11 @@ impl Diagram {
         }
         let widths = label.iter().flatten().map(|line| text::width(line, SIZE));
         let width = widths.fold(0.0, f64::max) + 2.0;
-        self.stops.push(Stop { y, label, width });
+        self.stops.push(ExamStop { y, label, width });
     }
 
     /// Adds the messages that neither arrive nor are lost in the time range.
-    fn add_in_flight(&mut self, entries: &[Entry<'_>]) {
+    fn add_in_flight(&mut self, entries: &[TracedItem<'_>]) {
         for (index, entry) in entries.iter().enumerate() {
             let Item::Event(event, _) = entry.item else {
                 continue;
@@ -169,7 +170,7 @@ impl Diagram {
                     _ => false,
                 });
                 if !ended {
-                    self.messages.push(Message {
+                    self.messages.push(ExamMessage {
                         ends: [End::At(index), End::Edge(heights[1])],
                         stroke: Stroke::InFlight,
                         name: message_name(event),
@@ -181,7 +182,7 @@ impl Diagram {
 
     /// Places events and losses left to right, as close as their labels allow, then scales to the
     /// width.
-    fn spread(&mut self, entries: &[Entry<'_>]) {
+    fn spread(&mut self, entries: &[TracedItem<'_>]) {
         let mut x = 0.0_f64;
         for (index, stop) in self.stops.iter().enumerate() {
             if index > 0 && entries[index].at > entries[index - 1].at {
@@ -212,7 +213,7 @@ impl Diagram {
         halves.fold(SLANT, f64::max)
     }
 
-    /// Shifts each `Stop`, and all later ones, to the right if that reduces overlaps.
+    /// Shifts each `ExamStop`, and all later ones, to the right if that reduces overlaps.
     fn untangle(&mut self) {
         let mut least = self.place(&self.xs).overlaps;
         for _ in 0..PASSES {
@@ -242,8 +243,9 @@ impl Diagram {
             End::At(index) => (xs[index], self.stops[index].y),
             End::Edge(y) => (edge, y),
         };
-        let arrow =
-            |Message { ends, .. }: &Message| [point(ends[0], self.left), point(ends[1], right)];
+        let arrow = |ExamMessage { ends, .. }: &ExamMessage| {
+            [point(ends[0], self.left), point(ends[1], right)]
+        };
         let arrows: Vec<[Point; 2]> = self.messages.iter().map(arrow).collect();
         let lines = (self.processes.iter()).map(|(_, y)| [(self.left, *y), (right, *y)]);
         let lines = lines.chain(arrows.iter().copied()).collect();
@@ -281,14 +283,14 @@ impl Diagram {
     }
 
     /// Its shapes, with or without timestamps.
-    pub(super) fn shapes(&self, solved: bool) -> Vec<Shape> {
+    pub(super) fn shapes(&self, solved: bool) -> Vec<ExamShape> {
         let placed = self.place(&self.xs);
         let mut shapes = Vec::new();
         for (name, y) in &self.processes {
             let start = (self.left, *y);
             let at = (self.left - 10.0, y + 4.0);
-            shapes.push(Shape::Line(start, (placed.right, *y), Stroke::Process));
-            shapes.push(Shape::Text(at, name.clone(), Face::Bold, Anchor::End));
+            shapes.push(ExamShape::Line(start, (placed.right, *y), Stroke::Process));
+            shapes.push(ExamShape::Text(at, name.clone(), Face::Bold, Anchor::End));
         }
         for (message, [(x1, y1), (x2, y2)]) in self.messages.iter().zip(placed.arrows) {
             // An arrowhead stops at the rim of the dot.
@@ -297,7 +299,7 @@ impl Diagram {
                 _ => 1.0,
             };
             let end = (x1 + (x2 - x1) * share, y1 + (y2 - y1) * share);
-            shapes.push(Shape::Line((x1, y1), end, message.stroke));
+            shapes.push(ExamShape::Line((x1, y1), end, message.stroke));
         }
         for (message, area) in self.messages.iter().zip(placed.names) {
             if let Some((name, area)) = message.name.as_ref().zip(area) {
@@ -315,7 +317,7 @@ impl Diagram {
             let Some((label, (area, anchor))) = stop.label.as_ref().zip(place) else {
                 continue;
             };
-            shapes.push(Shape::Dot((*x, stop.y)));
+            shapes.push(ExamShape::Dot((*x, stop.y)));
             let lines = label.iter().zip([Face::Italic, Face::Bold, Face::Plain]);
             // The name is next to the dot, and the timestamps lie beyond it.
             for (row, (words, face)) in (0..if solved { 3 } else { 1 }).zip(lines) {
@@ -334,13 +336,20 @@ fn message_name(send: &NodeEvent) -> Option<String> {
 }
 
 /// Adds one line of a label, from a y coordinate within the label's area.
-fn line(shapes: &mut Vec<Shape>, words: &str, area: Area, top: f64, face: Face, anchor: Anchor) {
+fn line(
+    shapes: &mut Vec<ExamShape>,
+    words: &str,
+    area: LabelArea,
+    top: f64,
+    face: Face,
+    anchor: Anchor,
+) {
     let width = text::width(words, SIZE);
     let (x, left) = match anchor {
         Anchor::Start => (area.left, area.left),
         Anchor::Middle => (area.centre().0, area.centre().0 - width / 2.0),
         Anchor::End => (area.right, area.right - width),
     };
-    shapes.push(Shape::Ground((left, top), (left + width, top + LINE)));
-    shapes.push(Shape::Text((x, top + 11.0), words.into(), face, anchor));
+    shapes.push(ExamShape::Ground((left, top), (left + width, top + LINE)));
+    shapes.push(ExamShape::Text((x, top + 11.0), words.into(), face, anchor));
 }

@@ -42,7 +42,7 @@ pub(crate) enum Anchor {
 }
 
 /// One shape.
-pub(super) enum Shape {
+pub(super) enum ExamShape {
     Line(Point, Point, Stroke),
     Dot(Point),
     /// A white rectangle, by two corners, that hides lines behind a label.
@@ -51,10 +51,10 @@ pub(super) enum Shape {
 }
 
 /// A finished sheet.
-pub(super) struct Drawing {
+pub(super) struct ExamDrawing {
     pub(super) title: String,
     pub(super) description: String,
     pub(super) size: Point,
     /// Named groups of shapes, which an author can move or delete in the exported file.
-    pub(super) parts: Vec<(&'static str, Vec<Shape>)>,
+    pub(super) parts: Vec<(&'static str, Vec<ExamShape>)>,
 }

@@ -1,8 +1,8 @@
 //! Composes an exam sheet: title, question, diagram, table of events, and the solution's notes.
 
-use super::super::logical::{self, Entry, Item};
-use super::diagram::Diagram;
-use super::drawing::{Anchor, Drawing, Face, SIZE, Shape, Stroke, TITLE_SIZE};
+use super::super::logical::{self, Item, TracedItem};
+use super::diagram::ExamDiagram;
+use super::drawing::{Anchor, ExamDrawing, ExamShape, Face, SIZE, Stroke, TITLE_SIZE};
 use crate::writing::{names, notes, text};
 use crate::{Size, Stretch, at_most};
 use quorumscope_engine::analysis::logical_time::format_vector;
@@ -23,12 +23,12 @@ const ROW: f64 = 26.0;
 const PADDING: f64 = 8.0;
 
 /// The sheet of a time range. Notes appear only in the solution, as they may give answers away.
-pub(super) fn of(
+pub(super) fn draw_sheet(
     world: &dyn World,
     stretch: Stretch,
     solved: bool,
     size: Option<Size>,
-) -> Result<Drawing, Problem> {
+) -> Result<ExamDrawing, Problem> {
     let timeline = logical::timeline(world)?;
     let mut entries = logical::entries(world, &timeline, stretch);
     entries.retain(|entry| !matches!(entry.item, Item::Sign(_)));
@@ -53,12 +53,12 @@ pub(super) fn of(
     page.paragraph("description", &scenario.description(), Face::Plain);
 
     let corner = (MARGIN, page.y);
-    let diagram = Diagram::new(world, &timeline, &entries, &events, corner, measure);
+    let diagram = ExamDiagram::new(world, &timeline, &entries, &events, corner, measure);
     let (right, bottom) = diagram.far_corner();
     page.parts.push(("diagram", diagram.shapes(solved)));
     (page.right, page.y) = (page.right.max(right), bottom);
 
-    let lost = |entry: &Entry<'_>| matches!(entry.item, Item::Loss(..));
+    let lost = |entry: &TracedItem<'_>| matches!(entry.item, Item::Loss(..));
     if is_slide {
         (page.left, page.y, page.measure) = (page.right + MARGIN, corner.1, measure);
     } else if size.is_some() {
@@ -67,13 +67,13 @@ pub(super) fn of(
     page.paragraph("key", &key(world, entries.iter().any(lost)), Face::Plain);
     page.table(world, &events, solved);
     if solved {
-        let notes = notes::of(world, stretch);
+        let notes = notes::notes_in(world, stretch);
         let texts = Vec::from_iter(notes.iter().map(|note| note.text.as_str()));
         page.paragraph("notes", &texts.join("\n"), Face::Plain);
     }
     let or = |own: &str, other: String| if own.is_empty() { other } else { own.into() };
     let counts = format!("{} nodes, {} events.", world.nodes(), events.len());
-    Ok(Drawing {
+    Ok(ExamDrawing {
         title: or(&scenario.title(), names::title(world)),
         description: or(&scenario.description(), counts),
         size: (page.right + MARGIN, page.y.max(bottom) + MARGIN / 2.0),
@@ -105,7 +105,7 @@ struct Page {
     /// Whether the table must save width.
     is_narrow: bool,
     right: f64,
-    parts: Vec<(&'static str, Vec<Shape>)>,
+    parts: Vec<(&'static str, Vec<ExamShape>)>,
 }
 
 impl Page {
@@ -117,7 +117,7 @@ impl Page {
         let mut shapes = Vec::new();
         for line in text::wrap(words, size, self.measure) {
             let at = (self.left, self.y + size);
-            shapes.push(Shape::Text(at, line, face, Anchor::Start));
+            shapes.push(ExamShape::Text(at, line, face, Anchor::Start));
             self.y += 1.4 * size;
         }
         if !shapes.is_empty() {
@@ -157,7 +157,7 @@ impl Page {
         edges[head.len()] = right;
         let top = self.y;
         let bottom = self.y + ROW * rows.len() as f64;
-        let rule = |from, to| Shape::Line(from, to, Stroke::Rule);
+        let rule = |from, to| ExamShape::Line(from, to, Stroke::Rule);
         let mut shapes = Vec::from_iter(edges.iter().map(|x| rule((*x, top), (*x, bottom))));
         shapes.push(rule((self.left, top), (right, top)));
         for (row, cells) in rows.into_iter().enumerate() {
@@ -172,7 +172,7 @@ impl Page {
                     _ => Face::Plain,
                 };
                 let at = (edges[column] + PADDING, y - 9.0);
-                shapes.push(Shape::Text(at, cell, face, Anchor::Start));
+                shapes.push(ExamShape::Text(at, cell, face, Anchor::Start));
             }
         }
         self.parts.push(("table", shapes));

@@ -1,11 +1,11 @@
 //! Writes an exam sheet as SVG.
 
-use super::drawing::{Anchor, DOT, Drawing, Face, SIZE, Shape, Stroke, TITLE_SIZE};
+use super::drawing::{Anchor, DOT, ExamDrawing, ExamShape, Face, SIZE, Stroke, TITLE_SIZE};
 use crate::{FONT, escape};
 use std::fmt::Write;
 
 /// The image, enlarged by `zoom`.
-pub(super) fn write(drawing: &Drawing, zoom: f64) -> String {
+pub(super) fn write(drawing: &ExamDrawing, zoom: f64) -> String {
     let (width, height) = drawing.size;
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{:.0}\" height=\"{:.0}\" \
@@ -31,9 +31,9 @@ pub(super) fn write(drawing: &Drawing, zoom: f64) -> String {
     svg + "</svg>\n"
 }
 
-fn element(shape: &Shape) -> String {
+fn element(shape: &ExamShape) -> String {
     match shape {
-        Shape::Line((x1, y1), (x2, y2), stroke) => {
+        ExamShape::Line((x1, y1), (x2, y2), stroke) => {
             let style = match stroke {
                 Stroke::Process => "stroke=\"#666666\" stroke-width=\"1.4\"",
                 Stroke::Message => "stroke=\"#000000\" marker-end=\"url(#head)\"",
@@ -53,13 +53,13 @@ fn element(shape: &Shape) -> String {
             }
             line
         }
-        Shape::Dot((x, y)) => format!("<circle cx=\"{x:.1}\" cy=\"{y:.1}\" r=\"{DOT}\"/>"),
-        Shape::Ground((left, top), (right, bottom)) => format!(
+        ExamShape::Dot((x, y)) => format!("<circle cx=\"{x:.1}\" cy=\"{y:.1}\" r=\"{DOT}\"/>"),
+        ExamShape::Ground((left, top), (right, bottom)) => format!(
             "<rect x=\"{left:.1}\" y=\"{top:.1}\" width=\"{:.1}\" height=\"{:.1}\" fill=\"#ffffff\"/>",
             right - left,
             bottom - top
         ),
-        Shape::Text((x, y), text, face, anchor) => {
+        ExamShape::Text((x, y), text, face, anchor) => {
             let face = match face {
                 Face::Title => &format!(" font-size=\"{TITLE_SIZE}\" font-weight=\"bold\""),
                 Face::Plain => "",

@@ -1,7 +1,7 @@
 //! Writes an exam sheet as a standalone TikZ document.
 
 use super::super::latex::{self, document, escape};
-use super::drawing::{DOT, Drawing, Face, SIZE, Shape, Stroke};
+use super::drawing::{DOT, ExamDrawing, ExamShape, Face, SIZE, Stroke};
 use quorumscope_engine::base::problem::Problem;
 use std::fmt::Write;
 
@@ -20,7 +20,7 @@ const STYLES: &str = r"  >=latex, inner sep=0pt, font=\sffamily\fontsize{10}{12}
 ";
 
 /// The document, in which a unit of the drawing is `unit` PostScript points long.
-pub(super) fn write(drawing: &Drawing, unit: f64) -> Result<String, Problem> {
+pub(super) fn write(drawing: &ExamDrawing, unit: f64) -> Result<String, Problem> {
     if drawing.size.0.max(drawing.size.1) > LARGEST {
         let message = "makes a sheet that is too large for TeX: export a shorter time range";
         return Err(Problem::new("span", message));
@@ -41,9 +41,9 @@ pub(super) fn write(drawing: &Drawing, unit: f64) -> Result<String, Problem> {
     Ok(document(&tex))
 }
 
-fn command(shape: &Shape) -> String {
+fn command(shape: &ExamShape) -> String {
     match shape {
-        Shape::Line((x1, y1), (x2, y2), stroke) => {
+        ExamShape::Line((x1, y1), (x2, y2), stroke) => {
             let (style, end) = match stroke {
                 Stroke::Process => ("process", ""),
                 Stroke::Message => ("message", ""),
@@ -53,11 +53,11 @@ fn command(shape: &Shape) -> String {
             };
             format!("\\draw[{style}] ({x1:.1},{y1:.1}) -- ({x2:.1},{y2:.1}){end}")
         }
-        Shape::Dot((x, y)) => format!("\\fill ({x:.1},{y:.1}) circle ({DOT})"),
-        Shape::Ground((left, top), (right, bottom)) => {
+        ExamShape::Dot((x, y)) => format!("\\fill ({x:.1},{y:.1}) circle ({DOT})"),
+        ExamShape::Ground((left, top), (right, bottom)) => {
             format!("\\fill[white] ({left:.1},{top:.1}) rectangle ({right:.1},{bottom:.1})")
         }
-        Shape::Text((x, y), text, face, anchor) => {
+        ExamShape::Text((x, y), text, face, anchor) => {
             let face = match face {
                 Face::Title => "title,",
                 Face::Plain => "",

@@ -3,7 +3,7 @@
 use super::labels::Label;
 use super::shapes::Point;
 use crate::diagram::{Diagram, MarkKind};
-use quorumscope_engine::analysis::space_time::{Grid, Kind};
+use quorumscope_engine::analysis::space_time::{Grid, MarkerKind};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::EventId;
@@ -126,11 +126,14 @@ impl Axis {
                 let free = free.entry(label.node).or_default();
                 let half = label.size.0 / 2.0;
                 let wanted = usize::from(label.prefers_below);
-                let row = match rows == 2 && label.node.is_some() {
-                    false => 0,
-                    true if diagram.timeline.is_some() && label.copies.is_empty() => wanted,
-                    true if free[wanted] + half <= x => wanted,
-                    true => usize::from(free[1] < free[0]),
+                let row = if rows != 2 || label.node.is_none() {
+                    0
+                } else if (diagram.timeline.is_some() && label.copies.is_empty())
+                    || free[wanted] + half <= x
+                {
+                    wanted
+                } else {
+                    usize::from(free[1] < free[0])
                 };
                 // The first label moves its event, and a further one moves itself.
                 if order == 0 {
@@ -223,7 +226,7 @@ fn stops(diagram: &Diagram<'_>, labels: &[Label]) -> BTreeMap<EventId, Stop> {
     for mark in &diagram.marks {
         let stop = stops.entry(mark.event).or_default();
         stop.at = mark.at;
-        let is_small = mark.is_minor() || mark.kind == MarkKind::Sign(Kind::Timeout);
+        let is_small = mark.is_minor() || mark.kind == MarkKind::Sign(MarkerKind::Timeout);
         stop.symbol = mark.node.filter(|_| !is_small);
     }
     for (index, label) in labels.iter().enumerate() {

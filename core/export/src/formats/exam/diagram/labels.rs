@@ -10,14 +10,14 @@ pub(super) const HEIGHT: f64 = 3.0 * LINE;
 
 /// A rectangle.
 #[derive(Clone, Copy)]
-pub(super) struct Area {
+pub(super) struct LabelArea {
     pub(super) left: f64,
     pub(super) top: f64,
     pub(super) right: f64,
     pub(super) bottom: f64,
 }
 
-impl Area {
+impl LabelArea {
     fn around((x, y): Point, width: f64, height: f64) -> Self {
         Self {
             left: x - width / 2.0,
@@ -59,7 +59,7 @@ impl Area {
 /// The labels that are placed so far, and what they must avoid.
 pub(super) struct Labels {
     lines: Vec<[Point; 2]>,
-    taken: Vec<Area>,
+    taken: Vec<LabelArea>,
     /// No label may reach further left.
     left: f64,
     /// How many overlaps could not be avoided.
@@ -69,7 +69,7 @@ pub(super) struct Labels {
 impl Labels {
     /// `lines` are those of processes and messages; `crosses` mark lost messages.
     pub(super) fn new(lines: Vec<[Point; 2]>, crosses: &[Point], left: f64) -> Self {
-        let cross = |at: &Point| Area::around(*at, 10.0, 10.0);
+        let cross = |at: &Point| LabelArea::around(*at, 10.0, 10.0);
         Self {
             lines,
             taken: crosses.iter().map(cross).collect(),
@@ -80,13 +80,13 @@ impl Labels {
 
     /// Counts the messages that pass so close to an event that they seem to touch it.
     pub(super) fn keep_clear(&mut self, dot: Point, messages: &[[Point; 2]]) {
-        let area = Area::around(dot, 8.0 * DOT, 2.0 * DOT);
+        let area = LabelArea::around(dot, 8.0 * DOT, 2.0 * DOT);
         let passes = |line: &&[Point; 2]| !line.contains(&dot) && area.is_cut_by(line);
         self.overlaps += messages.iter().filter(passes).count();
     }
 
     /// Places the label of an event above or below its dot: centred if possible, else to one side.
-    pub(super) fn event(&mut self, (x, y): Point, width: f64) -> (Area, Anchor) {
+    pub(super) fn event(&mut self, (x, y): Point, width: f64) -> (LabelArea, Anchor) {
         let aside = width / 2.0 + DOT;
         let away = CLEAR + HEIGHT / 2.0;
         let spots = [
@@ -97,13 +97,13 @@ impl Labels {
             (-aside, away, Anchor::End),
             (aside, away, Anchor::Start),
         ];
-        let areas = spots.map(|(dx, dy, _)| Area::around((x + dx, y + dy), width, HEIGHT));
+        let areas = spots.map(|(dx, dy, _)| LabelArea::around((x + dx, y + dy), width, HEIGHT));
         let best = self.take(&areas);
         (areas[best], spots[best].2)
     }
 
     /// Places the name of a message beside its arrow.
-    pub(super) fn message(&mut self, arrow: [Point; 2], width: f64) -> Area {
+    pub(super) fn message(&mut self, arrow: [Point; 2], width: f64) -> LabelArea {
         let [(x1, y1), (x2, y2)] = arrow;
         let (dx, dy) = (x2 - x1, y2 - y1);
         let length = libm::hypot(dx, dy).max(1.0);
@@ -112,14 +112,14 @@ impl Labels {
         let beside = |share: f64| {
             [away, -away].map(|away| {
                 let x = x1 + dx * share + normal.0 * away;
-                Area::around((x, y1 + dy * share + normal.1 * away), width, LINE)
+                LabelArea::around((x, y1 + dy * share + normal.1 * away), width, LINE)
             })
         };
         let mut areas = [0.5, 0.4, 0.3, 0.6, 0.7, 0.2, 0.8, 0.12, 0.88].map(beside);
         let areas = areas.as_flattened_mut();
         // Prefer positions away from other arrows, so that it is clear which arrow is labelled.
         areas.sort_by_cached_key(|area| {
-            let near = Area::around(area.centre(), width + 2.0 * LINE, 2.0 * LINE);
+            let near = LabelArea::around(area.centre(), width + 2.0 * LINE, 2.0 * LINE);
             let others = self.lines.iter().filter(|line| **line != arrow);
             others.filter(|line| near.is_cut_by(line)).count()
         });
@@ -127,7 +127,7 @@ impl Labels {
     }
 
     /// Takes the first of the areas with the fewest overlaps, and returns its index.
-    fn take(&mut self, areas: &[Area]) -> usize {
+    fn take(&mut self, areas: &[LabelArea]) -> usize {
         let mut best = (usize::MAX, 0);
         for (index, area) in areas.iter().enumerate() {
             let lines = self.lines.iter().filter(|line| area.is_cut_by(line));
