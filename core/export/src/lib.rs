@@ -128,7 +128,7 @@ pub struct Format {
     /// A title for menus.
     pub title: &'static str,
     /// A one-sentence description of its use.
-    pub says: &'static str,
+    pub description: &'static str,
     /// Its MIME type.
     pub mime: &'static str,
     /// Its file name extension.

@@ -37,7 +37,7 @@ pub struct ReplayComparison {
     /// Whether the replay matches everything that was recorded.
     pub same: bool,
     /// A description of what matches, or of the first difference.
-    pub says: String,
+    pub description: String,
     /// The first event that differs.
     pub event: Option<EventId>,
 }
@@ -144,7 +144,7 @@ fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayCompari
     let differs = difference(recorded, &here, "");
     Ok(ReplayComparison {
         same: differs.is_none(),
-        says: match differs {
+        description: match differs {
             Some(found) => t!("the report differs from its replay here: {found}", found),
             None => t!(
                 "the report and its replay are the same, trace hash {hash}",
@@ -268,10 +268,10 @@ fn against_event(
     next: Option<EventId>,
     world: &dyn World,
 ) -> Option<ReplayComparison> {
-    let differs = |event, says| {
+    let differs = |event, description| {
         Some(ReplayComparison {
             same: false,
-            says,
+            description,
             event,
         })
     };
@@ -286,12 +286,12 @@ fn against_event(
         );
     }
     let Some(event) = world.event_log().event(id) else {
-        let says = t!(
+        let description = t!(
             "the recorded trace goes on with event {id}, and its replay ends with event {last}",
             id,
             last = world.events().saturating_sub(1)
         );
-        return differs(None, says);
+        return differs(None, description);
     };
     let here = trace_json::event(event, world.scenario().spec);
     let found = difference(recorded, &here, "")?;
@@ -322,7 +322,7 @@ fn at_the_end(
     let other = seen.filter(|seen| *seen != here && ends_with(head, world));
     ReplayComparison {
         same: other.is_none(),
-        says: match other {
+        description: match other {
             Some(seen) => t!(
                 "{count} recorded {count:event is|events are} the same in the replay, but the trace \
                  hash was recorded as {seen} and is {here}",

@@ -217,15 +217,15 @@ fn vector_clocks_say_what_happened_before_what() {
     let mut own = std::collections::BTreeMap::new();
     let mut sent: Vec<(String, serde_json::Value)> = Vec::new();
     let mut received = 0;
-    while let (Some(head), Some(says)) = (lines.next(), lines.next()) {
+    while let (Some(head), Some(description)) = (lines.next(), lines.next()) {
         let (host, clock) = head.split_once(' ').unwrap();
         let clock: serde_json::Value = serde_json::from_str(clock).unwrap();
         let count = own.entry(host.to_owned()).or_insert(0_u64);
         *count += 1;
-        assert_eq!(clock[host], *count, "{says}");
-        if says.starts_with("sends") {
+        assert_eq!(clock[host], *count, "{description}");
+        if description.starts_with("sends") {
             sent.push((host.to_owned(), clock));
-        } else if let Some((what, rest)) = says.split_once(" from ") {
+        } else if let Some((what, rest)) = description.split_once(" from ") {
             received += 1;
             let from = rest.split(' ').next().unwrap();
             let what = what.strip_prefix("receives ").unwrap();

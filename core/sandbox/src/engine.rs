@@ -41,7 +41,7 @@ impl From<Trap> for Abort {
 
 /// The functions that `runtime/main.js` exports, in its order.
 #[derive(Clone, Copy)]
-pub(crate) enum Entry {
+pub(crate) enum EntryPoint {
     Define,
     Step,
     TakeOutput,
@@ -190,7 +190,7 @@ impl Engine {
     }
 
     /// Calls a function of the runtime, and frees the argument.
-    fn invoke(&mut self, entry: Entry, argument: Option<Value>) -> Result<Value, Abort> {
+    fn invoke(&mut self, entry: EntryPoint, argument: Option<Value>) -> Result<Value, Abort> {
         let Value(function) = self.entries[entry as usize];
         self.write(SCRATCH, &argument.unwrap_or_default().0.to_le_bytes())?;
         let count = i32::from(argument.is_some());
@@ -202,13 +202,17 @@ impl Engine {
     }
 
     /// Calls a function of the runtime for its effect.
-    pub(crate) fn run(&mut self, entry: Entry, argument: Value) -> Result<(), Abort> {
+    pub(crate) fn run(&mut self, entry: EntryPoint, argument: Value) -> Result<(), Abort> {
         let result = self.invoke(entry, Some(argument))?;
         Ok(self.free(result)?)
     }
 
     /// Calls a function of the runtime that returns a string.
-    pub(crate) fn query(&mut self, entry: Entry, argument: Option<Value>) -> Result<String, Abort> {
+    pub(crate) fn query(
+        &mut self,
+        entry: EntryPoint,
+        argument: Option<Value>,
+    ) -> Result<String, Abort> {
         let result = self.invoke(entry, argument)?;
         let address = self.call("qjs_get_string_len", &[result.0, SCRATCH])?;
         if address == 0 {
@@ -227,7 +231,7 @@ impl Engine {
         loop {
             match self.call("qjs_execute_pending_job", &[])? {
                 0 => {
-                    if self.query(Entry::RunNextTicks, None)? == "idle" {
+                    if self.query(EntryPoint::RunNextTicks, None)? == "idle" {
                         break;
                     }
                 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde_json::json;
 
-use crate::engine::{Abort, Engine, Entry, Image};
+use crate::engine::{Abort, Engine, EntryPoint, Image};
 use crate::output::{self, Cluster};
 use crate::{Failure, FailureKind, Input, Now, Output, Program, Start, Step, Trap};
 use crate::{available, foreign, polyfills, shortage};
@@ -74,7 +74,7 @@ impl Sandbox {
             .begin(COMPILE_TICKS, self.program.limits.memory_mb, 0)?;
         let event = format!("[0,0,0,\"polyfill\",\"{name}\"]\n{text}");
         let event = self.engine.string(&event)?;
-        self.engine.run(Entry::Step, event)
+        self.engine.run(EntryPoint::Step, event)
     }
 
     fn define_modules(&mut self) -> Result<Image, Abort> {
@@ -84,10 +84,10 @@ impl Sandbox {
             let text = text.trim_start_matches('\u{feff}');
             let comment = if text.starts_with("#!") { "//" } else { "" };
             let file = self.engine.string(&format!("{name}\n{comment}{text}"))?;
-            self.engine.run(Entry::Define, file)?;
+            self.engine.run(EntryPoint::Define, file)?;
         }
         let native = self.engine.native_function()?;
-        self.engine.run(Entry::CompileFiles, native)?;
+        self.engine.run(EntryPoint::CompileFiles, native)?;
         Ok(self.engine.save()?)
     }
 
@@ -137,7 +137,7 @@ impl Sandbox {
             }
             Input::Timer(id) => self.deliver(now, &format!(r#""timer",{id}"#), "")?,
         }
-        self.engine.query(Entry::TakeOutput, None)
+        self.engine.query(EntryPoint::TakeOutput, None)
     }
 
     fn start(&mut self, start: &Start, now: Now) -> Result<(), Abort> {
@@ -175,10 +175,14 @@ impl Sandbox {
             "[{},{high},{low},{event}]\n{payload}",
             now.monotonic
         ))?;
-        self.engine.run(Entry::Step, text)?;
+        self.engine.run(EntryPoint::Step, text)?;
         self.engine.run_jobs()?;
         while self.may_hold_messages {
-            match self.engine.query(Entry::ReleaseMessage, None)?.as_str() {
+            match self
+                .engine
+                .query(EntryPoint::ReleaseMessage, None)?
+                .as_str()
+            {
                 "delivered" => self.engine.run_jobs()?,
                 "waiting" => break,
                 _ => self.may_hold_messages = false,
@@ -197,7 +201,7 @@ impl Sandbox {
 
     fn salvage_output(&mut self) -> String {
         self.allow_report()
-            .and_then(|()| self.engine.query(Entry::TakeOutput, None))
+            .and_then(|()| self.engine.query(EntryPoint::TakeOutput, None))
             .unwrap_or_default()
     }
 
@@ -211,9 +215,9 @@ impl Sandbox {
         let report = self
             .allow_report()
             .and_then(|()| match abort {
-                Abort::Thrown(error) => self.engine.query(Entry::Describe, Some(error)),
+                Abort::Thrown(error) => self.engine.query(EntryPoint::Describe, Some(error)),
                 // A trap leaves the frames of QuickJS in memory, so a new call sees them as its callers.
-                Abort::Trapped(_) => self.engine.query(Entry::Backtrace, None),
+                Abort::Trapped(_) => self.engine.query(EntryPoint::Backtrace, None),
             })
             .unwrap_or_default();
         let mut fields = report.splitn(3, '\0');

@@ -12,7 +12,7 @@ use quorumscope_engine::world::World;
 pub(crate) const STAMPS_CSV: Format = Format {
     name: "stamps-csv",
     title: "Timestamps (CSV)",
-    says: "For logical clocks: each event with its Lamport timestamp and vector clock.",
+    description: "For logical clocks: each event with its Lamport timestamp and vector clock.",
     mime: "text/csv",
     extension: "csv",
     write: Way::Whole(write),

@@ -12,7 +12,7 @@ use serde_json::json;
 pub(crate) const TRACE: Format = Format {
     name: "trace",
     title: "Recorded trace (JSON lines)",
-    says: "The scenario and every event; when opened, it is compared with a replay.",
+    description: "The scenario and every event; when opened, it is compared with a replay.",
     mime: "application/jsonl",
     extension: "jsonl",
     write: Way::Lines(head, events_jsonl::line),

@@ -145,7 +145,7 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
         .chain(OF_PAGE.split(','))
         .collect();
     let sentence = |name: String| {
-        if actions::of(spec).any(|it| it.name == name) {
+        if actions::accepted_by(spec).any(|it| it.name == name) {
             return t!(
                 "The link's parameter {name} was ignored: an action needs a scenario file, with a line such as {example}.",
                 name = quoted(&name),

@@ -306,8 +306,10 @@ impl<'a> Reading<'a> {
         if resize != Resize::Always {
             self.apply_list_length();
         }
-        for word in sizes::words(self.scenario.spec) {
-            self.apply(word.0, &|to, text| sizes::apply(to, word, text, resize));
+        for (word, index) in sizes::words(self.scenario.spec) {
+            self.apply(word, &|to, text| {
+                sizes::apply(to, word, index, text, resize)
+            });
         }
     }
 

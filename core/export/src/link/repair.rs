@@ -279,15 +279,14 @@ fn readable_links(text: &str) -> Result<Vec<String>, Problem> {
             Some(query) if ends_in_free_text(query) => (query.replace('\\', ""), true),
             _ => in_prose(&text[at..]),
         };
-        match is_run(&text[..at], &query) {
-            true if is_certain => links.push(query),
-            true => {
+        if is_run(&text[..at], &query) {
+            if !is_certain {
                 let message = t!(
                     "may continue on the next line: put it on a line of its own, with nothing below it"
                 );
                 return Err(Problem::new("link", message));
             }
-            false => {}
+            links.push(query);
         }
     }
     Ok(links)

@@ -5,11 +5,11 @@ use super::query::{read, set};
 use crate::values::number;
 use quorumscope_engine::base::json::Field;
 use quorumscope_engine::declarations::attack::Attacks;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::resize::{self, fitted};
 use quorumscope_engine::scenario::{Scenario, top_level};
-use quorumscope_systems::declared::{Meaning, named};
-use quorumscope_systems::deferred::loaded_attacks;
 use serde_json::Value;
 
 /// When a new size also adapts the script and the settings.
@@ -45,7 +45,8 @@ pub(crate) fn shifts_roles(word: &str, spec: &Spec) -> bool {
 
 /// Whether the size alone would give a node's faults, region, name or weight to another node.
 pub(crate) fn misplaces_nodes(before: &Scenario, role: usize, count: u16) -> bool {
-    let weights = Vec::from_iter(named(before.spec.name, Meaning::Weights));
+    let weights =
+        Vec::from_iter(registry::system(before.spec.name).names_meaning(Meaning::Weights));
     let (after, _) = resize::resized(before, before.membership.with(role, count), &weights);
     let [before, after] = [before, &after].map(Scenario::canonical);
     let differs = |name: &&str| before["settings"][name] != after["settings"][name];
@@ -58,7 +59,8 @@ pub(crate) fn misplaces_nodes(before: &Scenario, role: usize, count: u16) -> boo
 /// Applies one of [`words`] to a document.
 pub(crate) fn apply(
     document: &mut Value,
-    (word, index): (&str, usize),
+    word: &str,
+    index: usize,
     text: &str,
     resize: Resize,
 ) -> Result<(), String> {
@@ -94,8 +96,10 @@ pub(crate) fn apply(
 fn resized(before: &Scenario, role: usize, count: u16) -> Scenario {
     let system = before.spec.name;
     // A system's attacks arrive with its presets, so without them there is no attack to keep.
-    let attacks = loaded_attacks(system).unwrap_or(Attacks::NONE);
-    let weights = Vec::from_iter(named(system, Meaning::Weights));
+    let attacks = registry::system(system)
+        .attacks_if_loaded()
+        .unwrap_or(Attacks::NONE);
+    let weights = Vec::from_iter(registry::system(system).names_meaning(Meaning::Weights));
     let after = attacks
         .with_count(before, role, count, &weights)
         .with_timeouts_following(before);

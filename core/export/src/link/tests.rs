@@ -156,9 +156,9 @@ fn hostile_codes_are_refused_in_words() {
         (&packed("[]"), "must be an object, not a list"),
         (&packed("nonsense"), "not valid JSON"),
     ];
-    for (code, says) in table {
+    for (code, description) in table {
         let refusal = decode(code).unwrap_err().to_string();
-        assert!(refusal.starts_with(says), "{refusal}");
+        assert!(refusal.starts_with(description), "{refusal}");
     }
 }
 
@@ -217,9 +217,9 @@ fn a_bad_value_gives_a_notice_and_the_default() {
         ..Scenario::default()
     };
     assert_eq!(scenario, expected);
-    let says: Vec<String> = notices.iter().map(ToString::to_string).collect();
+    let description: Vec<String> = notices.iter().map(ToString::to_string).collect();
     assert_eq!(
-        says,
+        description,
         [
             "n: must be a whole number from 1 to 1024, not 0",
             "seed: must be a whole number from 0 to 9007199254740991, not \"-1\"",

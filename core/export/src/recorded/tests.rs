@@ -26,7 +26,7 @@ fn a_trace_is_the_same_as_its_replay() {
     assert_eq!(read.scenario.seed, 3);
     let verdict = read.verdict.unwrap();
     assert!(
-        verdict.same && verdict.says.contains("to the end, trace hash"),
+        verdict.same && verdict.description.contains("to the end, trace hash"),
         "{verdict:?}"
     );
 }
@@ -49,7 +49,7 @@ fn a_stretch_of_a_run_that_is_too_long_to_be_replayed_is_read_all_the_same() {
     };
     let verdict = verdict(&text);
     assert!(
-        verdict.same && verdict.says.ends_with("the run goes on after them"),
+        verdict.same && verdict.description.ends_with("the run goes on after them"),
         "{verdict:?}"
     );
     let cut: Vec<&str> = text.lines().take(9).collect();
@@ -66,10 +66,10 @@ fn a_report_is_the_same_as_its_replay_and_a_changed_one_is_not() {
     assert!(!differs.same);
     assert!(
         differs
-            .says
+            .description
             .contains("replicas[1].executed[0].value was recorded as \"c4#9\" and is \"c4#1\""),
         "{}",
-        differs.says
+        differs.description
     );
 }
 
@@ -82,7 +82,7 @@ fn a_report_from_before_outcomes_is_the_same_as_its_replay() {
     assert!(!verdict(&told.to_string()).same);
     told.as_object_mut().unwrap().remove("outcome");
     let replayed = verdict(&told.to_string());
-    assert!(replayed.same, "{}", replayed.says);
+    assert!(replayed.same, "{}", replayed.description);
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn a_report_with_other_causes_and_sentences_is_the_same_as_its_replay() {
         property["why_not_guaranteed"] = "Other words.".into();
     }
     let replayed = verdict(&told.to_string());
-    assert!(replayed.same, "{}", replayed.says);
+    assert!(replayed.same, "{}", replayed.description);
     told["outcome"]["kind"] = "tolerated".into();
     assert!(!verdict(&told.to_string()).same);
 }
@@ -131,14 +131,14 @@ fn the_first_difference_is_named() {
     let verdict = verdict(&lines.join("\n"));
     assert_eq!((verdict.same, verdict.event), (false, Some(12)));
     assert!(
-        verdict.says.contains("first in event 12 at "),
+        verdict.description.contains("first in event 12 at "),
         "{}",
-        verdict.says
+        verdict.description
     );
     assert!(
-        verdict.says.contains("node was recorded as"),
+        verdict.description.contains("node was recorded as"),
         "{}",
-        verdict.says
+        verdict.description
     );
 }
 
@@ -154,7 +154,7 @@ fn what_is_missing_and_what_is_too_much_are_differences() {
     lines.push(&further);
     assert!(
         verdict(&lines.join("\n"))
-            .says
+            .description
             .contains("its replay ends with event")
     );
     lines.remove(7);
@@ -173,9 +173,12 @@ fn another_hash_is_a_difference() {
         .unwrap();
     let differs = verdict(&trace.replace(digits, "0123456789abcdef"));
     assert!(
-        !differs.same && differs.says.contains("was recorded as 0123456789abcdef"),
+        !differs.same
+            && differs
+                .description
+                .contains("was recorded as 0123456789abcdef"),
         "{}",
-        differs.says
+        differs.description
     );
 }
 

@@ -179,7 +179,7 @@ fn misused(spec: &'static Spec, path: &str, entry: &Entry) -> Option<String> {
 
 /// The error for an action that resembles none, with only the actions of this system.
 fn unknown_action(spec: &'static Spec, name: &str) -> Option<String> {
-    let own = Vec::from_iter(actions::of(spec).map(|it| it.name));
+    let own = Vec::from_iter(actions::accepted_by(spec).map(|it| it.name));
     let is_foreign =
         !own.contains(&name) && closest(name, &Vec::from_iter(actions::names())).is_none();
     is_foreign.then(|| unknown(text!("action"), name, &own))

@@ -1,7 +1,7 @@
 //! Parses JSON with comments, trailing commas, single quotes and unquoted keys.
 
 use super::spelling::{CURLY_DOUBLE, curly_quotes, is_curly};
-use super::tree::{Content, Entry, Node, Style, check_depth, check_unique, too_deep};
+use super::tree::{Content, Entry, Node, Quoting, check_depth, check_unique, too_deep};
 use super::{Position, SourceError, numbers, yaml};
 use jsonc_parser::ast::Value;
 use jsonc_parser::common::Ranged;
@@ -161,7 +161,7 @@ impl Cursor<'_> {
         let at = self.advance(value.start());
         check_depth(depth, at)?;
         let content = match value {
-            Value::StringLit(string) => Content::Scalar(string.value.into(), Style::Quoted),
+            Value::StringLit(string) => Content::Scalar(string.value.into(), Quoting::Quoted),
             Value::Array(list) => {
                 let items = list.elements.into_iter();
                 let items = items.map(|item| self.node(item, depth + 1));
@@ -179,7 +179,7 @@ impl Cursor<'_> {
             }
             literal => {
                 let text = &self.text[literal.start()..literal.end()];
-                Content::Scalar(text.into(), Style::Literal)
+                Content::Scalar(text.into(), Quoting::Literal)
             }
         };
         Ok(Node { at, content })

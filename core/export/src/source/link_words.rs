@@ -69,7 +69,7 @@ pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, Sour
             dotted.and_then(|(section, key)| Some((spelling::find(section, &SECTIONS)?, key)));
         let field = name.and_then(|name| query::field_of(name, spec)).or(dotted);
         let is_moved = field
-            .and_then(|field| move_to(root, field, &entry, spec))
+            .and_then(|(section, key)| move_to(root, section, key, &entry, spec))
             .is_some();
         if let Some(all) = root.entries_mut().filter(|_| !is_moved) {
             all.push(entry);
@@ -108,12 +108,7 @@ fn drop_replaced_sizes(root: &mut Node, spec: &Spec) {
 }
 
 /// Adds an entry to a section, where it replaces the value of a preset.
-fn move_to(
-    root: &mut Node,
-    (section, key): (&str, &str),
-    entry: &Entry,
-    spec: &Spec,
-) -> Option<()> {
+fn move_to(root: &mut Node, section: &str, key: &str, entry: &Entry, spec: &Spec) -> Option<()> {
     if section == "cast"
         && spec
             .roles

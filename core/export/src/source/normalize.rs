@@ -5,7 +5,7 @@
 use super::fields::{self, Fields, Type};
 use super::link_words::{self, Faults};
 use super::spelling::{self, bare, curly_quotes, is_curly, is_odd_space};
-use super::tree::{Content, Node, Style, check_unique};
+use super::tree::{Content, Node, Quoting, check_unique};
 use super::{SourceError, numbers, overlay, regions, shorthands};
 use crate::values::{self, shares};
 use quorumscope_engine::base::json::{clipped, is_numeral, quoted};
@@ -233,8 +233,8 @@ fn may_be_one_number(text: &str) -> bool {
 }
 
 /// The value of a scalar in a field of this type; `None` leaves it as it is.
-fn scalar(text: &str, style: Style, of: &Type, path: &str) -> Result<Option<Value>, String> {
-    if style == Style::Plain && *of != Type::Text {
+fn scalar(text: &str, style: Quoting, of: &Type, path: &str) -> Result<Option<Value>, String> {
+    if style == Quoting::Plain && *of != Type::Text {
         check_nothing_follows(text)?;
     }
     let field = field_of(path);
@@ -262,11 +262,11 @@ fn scalar(text: &str, style: Style, of: &Type, path: &str) -> Result<Option<Valu
         Type::Number => numbers::read(text, style, field)?.map(|it| shares::one(text, it, field)),
         Type::Flag => values::flag(text).map(Value::Bool),
         Type::Seed if is_numeral(bare(text)) => numbers::read(text, style, field)?,
-        Type::Seed if style == Style::Plain => Some(bare(text).into()),
-        Type::Seed if style == Style::Literal => {
+        Type::Seed if style == Quoting::Plain => Some(bare(text).into()),
+        Type::Seed if style == Quoting::Literal => {
             return Err(t!("must be a whole number, or a text in quotes").into());
         }
-        Type::NumberOrText if style == Style::Plain => {
+        Type::NumberOrText if style == Quoting::Plain => {
             if text.starts_with(is_curly) {
                 return Err(curly_quotes().into());
             }

@@ -116,8 +116,8 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
             || change.is_some_and(|(before, count)| sizes::misplaces_nodes(&before, role, count))
     };
     if is_retry || words.iter().any(renumbers) {
-        for word in words {
-            sizes::apply(preset, word, text(word.0)?, Resize::IfNeeded).ok()?;
+        for (word, role) in words {
+            sizes::apply(preset, word, role, text(word)?, Resize::IfNeeded).ok()?;
         }
     }
     // A size under `cast` replaces the preset's, which may stand under `nodes` or `clients`.

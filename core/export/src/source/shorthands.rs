@@ -125,7 +125,7 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
         return None;
     };
     rename(entries, "action", "do");
-    let find = |name: &str| actions::of(spec).find(|it| same(it.name, name));
+    let find = |name: &str| actions::accepted_by(spec).find(|it| same(it.name, name));
     let what = &mut entries
         .iter_mut()
         .find(|entry| same(&entry.key, "do"))?

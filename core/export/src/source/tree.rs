@@ -1,7 +1,7 @@
 //! The syntax tree that YAML and JSON share: values with their positions.
 
 use super::{Position, SourceError, numbers, spelling};
-pub(super) use crate::values::numbers::Style;
+pub(super) use crate::values::numbers::Quoting;
 use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::t;
 use serde::{Deserialize, Serialize};
@@ -21,7 +21,7 @@ pub(super) struct Node {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) enum Content {
     /// A scalar as it was written; its type depends on its field.
-    Scalar(String, Style),
+    Scalar(String, Quoting),
     List(Vec<Node>),
     Object(Vec<Entry>),
     /// A scalar whose type is decided, which only validation makes. Serde needs it to be last.
@@ -122,7 +122,7 @@ impl Node {
 
     pub(super) fn is_null(&self) -> bool {
         match &self.content {
-            Content::Scalar(text, Style::Literal | Style::Plain) => {
+            Content::Scalar(text, Quoting::Literal | Quoting::Plain) => {
                 matches!(text.trim(), "" | "~" | "null" | "Null" | "NULL")
             }
             _ => false,
@@ -134,7 +134,7 @@ impl Node {
         match &self.content {
             _ if self.is_null() => Value::Null,
             Content::Typed(value) => value.clone(),
-            Content::Scalar(text, Style::Quoted) => text.as_str().into(),
+            Content::Scalar(text, Quoting::Quoted) => text.as_str().into(),
             Content::Scalar(text, _) => {
                 let flag = text.parse().ok().map(Value::Bool);
                 // A report's metrics must equal those of its replay to the last digit.

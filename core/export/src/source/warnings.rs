@@ -1,7 +1,7 @@
 //! Valid YAML that probably does not mean what its author intended.
 
 use super::detect::{self, Syntax};
-use super::tree::Style;
+use super::tree::Quoting;
 use super::{
     Position, SourceError, node_numbers, numbers, regions, spelling, validated, with_line_feeds,
 };
@@ -97,7 +97,9 @@ fn cut_text(value: &str) -> Option<String> {
 fn text_seed(value: &str) -> Option<String> {
     let number = match value.strip_prefix("0x") {
         Some(digits) => u64::from_str_radix(digits, 16).ok()?,
-        None => numbers::read(value, Style::Plain, "seed").ok()??.as_u64()?,
+        None => numbers::read(value, Quoting::Plain, "seed")
+            .ok()??
+            .as_u64()?,
     };
     (!is_numeral(value)).then(|| t!("the seed {value} is read as a text: write {number} for the number, or put the text in quotes", value = quoted(&clipped(value)), number))
 }

@@ -1,6 +1,6 @@
 //! Parses one YAML document, with a limit on what its aliases may expand to.
 
-use super::tree::{Content, Entry, Node, Style, check_depth, check_unique};
+use super::tree::{Content, Entry, Node, Quoting, check_depth, check_unique};
 use super::{Position, SourceError};
 use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::t;
@@ -81,7 +81,11 @@ impl<'a> Reader<'a> {
         let (content, anchor) = match event {
             Event::Scalar(text, style, anchor, tag) => {
                 let plain = !is_string_tag(tag.as_deref(), at)? && style == ScalarStyle::Plain;
-                let style = if plain { Style::Plain } else { Style::Quoted };
+                let style = if plain {
+                    Quoting::Plain
+                } else {
+                    Quoting::Quoted
+                };
                 (Content::Scalar(text.into(), style), anchor)
             }
             Event::SequenceStart(anchor, _) => (Content::List(self.items(depth + 1)?), anchor),
@@ -126,7 +130,7 @@ impl<'a> Reader<'a> {
             };
             let first = self.next()?;
             let entry = Entry::new(name, key.at, self.node(first, depth)?);
-            if style == Style::Plain {
+            if style == Quoting::Plain {
                 mistakes::check_key(&entry, entries.last())?;
             }
             entries.push(entry);

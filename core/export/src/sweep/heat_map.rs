@@ -1,7 +1,7 @@
 //! Draws a sweep of two fields as a heat map.
 
 use super::scale::labels;
-use super::svg::{ACCENT, Canvas, Figure, INK, MUTED, Mark, shown, width_of};
+use super::svg::{ACCENT, Canvas, Figure, INK, MUTED, ProblemMark, shown, width_of};
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_exploration::sweep::{Point, VIOLATIONS, Varied};
@@ -90,10 +90,10 @@ fn annotate(
     let across = (size.0 / 2.0 - 6.0).max(0.0);
     let up = (size.1 / 2.0 - 6.0).max(0.0);
     for (mark, at) in [
-        (Mark::Missing, (x, y)),
-        (Mark::Rejected, (x, y)),
-        (Mark::Violation, (x + across, y - up)),
-        (Mark::CutShort, (x - across, y - up)),
+        (ProblemMark::Missing, (x, y)),
+        (ProblemMark::Rejected, (x, y)),
+        (ProblemMark::Violation, (x + across, y - up)),
+        (ProblemMark::CutShort, (x - across, y - up)),
     ] {
         if mark.fits(point) {
             mark.draw(canvas, at);

@@ -2,7 +2,7 @@
 //! prediction, with one series per value of the second swept field.
 
 use super::scale::{labels, positions, ticks};
-use super::svg::{ACCENT, Canvas, EDGE, Figure, Ink, LINE, MUTED, Mark, width_of};
+use super::svg::{ACCENT, Canvas, EDGE, Figure, Ink, LINE, MUTED, ProblemMark, width_of};
 use quorumscope_engine::t;
 use quorumscope_exploration::sweep::{Point, VIOLATIONS};
 use std::collections::BTreeSet;
@@ -95,8 +95,8 @@ pub(super) fn draw(figure: &Figure<'_>, canvas: &mut Canvas) -> Vec<(f64, f64)> 
             }
         }
     }
-    for (points, look) in series.iter().zip(SERIES) {
-        line(canvas, &frame, points, look);
+    for (points, (ink, marker)) in series.iter().zip(SERIES) {
+        line(canvas, &frame, points, ink, marker);
     }
     let place = |(cell, point)| (frame.xs[cell / count], frame.height(point));
     figure.points.iter().enumerate().map(place).collect()
@@ -217,7 +217,7 @@ fn band(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink) {
     canvas.fill(&path, ink, BAND_OPACITY);
 }
 
-fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], (ink, marker): (Ink, &str)) {
+fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink, marker: &str) {
     if frame.is_numeric {
         let medians = frame.path(points.iter().map(|point| point.value));
         canvas.stroke(&medians, ink, r#"stroke-width="2""#);
@@ -229,10 +229,10 @@ fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], (ink, marker): (I
             canvas.fill(&format!("M{x:.1} {y:.1}{marker}"), ink, 1.0);
         }
         let marks = [
-            (Mark::Missing, 0.0),
-            (Mark::Rejected, 0.0),
-            (Mark::Violation, 11.0),
-            (Mark::CutShort, -11.0),
+            (ProblemMark::Missing, 0.0),
+            (ProblemMark::Rejected, 0.0),
+            (ProblemMark::Violation, 11.0),
+            (ProblemMark::CutShort, -11.0),
         ];
         for (mark, above) in marks.into_iter().filter(|(mark, _)| mark.fits(point)) {
             mark.draw(canvas, (*x, y - above));

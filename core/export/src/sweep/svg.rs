@@ -208,10 +208,10 @@ impl<'a> Figure<'a> {
     /// Adds the legend entries of the marks that occur, and says if runs are missing.
     pub(super) fn mark_keys(&self, canvas: &mut Canvas) {
         for (mark, name) in [
-            (Mark::Violation, t!("a property is violated")),
-            (Mark::CutShort, t!("cut short")),
-            (Mark::Missing, t!("no value")),
-            (Mark::Rejected, t!("not a valid scenario")),
+            (ProblemMark::Violation, t!("a property is violated")),
+            (ProblemMark::CutShort, t!("cut short")),
+            (ProblemMark::Missing, t!("no value")),
+            (ProblemMark::Rejected, t!("not a valid scenario")),
         ] {
             if self.points.iter().any(|point| mark.fits(point)) {
                 let at = canvas.key(name);
@@ -230,14 +230,14 @@ impl<'a> Figure<'a> {
 
 /// A symbol that flags a problem with a data point.
 #[derive(Clone, Copy)]
-pub(super) enum Mark {
+pub(super) enum ProblemMark {
     Violation,
     CutShort,
     Missing,
     Rejected,
 }
 
-impl Mark {
+impl ProblemMark {
     pub(super) const fn fits(self, point: &Point) -> bool {
         match self {
             Self::Violation => point.violating > 0,
@@ -277,7 +277,8 @@ pub(super) struct Canvas {
 }
 
 impl Canvas {
-    fn colour(&self, (name, fixed): Ink) -> String {
+    fn colour(&self, ink: Ink) -> String {
+        let (name, fixed) = ink;
         if self.themed {
             format!("var(--{name})")
         } else {

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 /// How a scalar was written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Style {
+pub(crate) enum Quoting {
     /// A JSON number, boolean or `null`.
     Literal,
     /// YAML without quotes.
@@ -78,8 +78,8 @@ fn factor(unit: &str, field: &str) -> Option<f64> {
 ///
 /// # Errors
 /// Rejects an ambiguous number, and suggests how to write it.
-pub(crate) fn read(text: &str, style: Style, field: &str) -> Result<Option<Value>, String> {
-    if style == Style::Literal {
+pub(crate) fn read(text: &str, style: Quoting, field: &str) -> Result<Option<Value>, String> {
+    if style == Quoting::Literal {
         return Ok(numeral(text));
     }
     let text = plain(text);
@@ -87,7 +87,7 @@ pub(crate) fn read(text: &str, style: Style, field: &str) -> Result<Option<Value
         return Ok(None);
     };
     // A dot is a decimal point in an unquoted YAML 1.234, or before a larger unit such as seconds.
-    let decimal = scales(factor) || style == Style::Plain && !digits.ends_with('0');
+    let decimal = scales(factor) || style == Quoting::Plain && !digits.ends_with('0');
     check_separator(digits, unit, decimal, style)?;
     Ok(with_unit(&text, field))
 }
@@ -95,7 +95,7 @@ pub(crate) fn read(text: &str, style: Style, field: &str) -> Result<Option<Value
 /// Rejects a number with a comma, and suggests how to write it.
 pub(crate) fn check_comma(text: &str, field: &str) -> Result<(), String> {
     match parts(&plain(text), field) {
-        Some((digits, unit, _)) => check_separator(digits, unit, true, Style::Plain),
+        Some((digits, unit, _)) => check_separator(digits, unit, true, Quoting::Plain),
         None => Ok(()),
     }
 }
@@ -160,7 +160,7 @@ fn check_separator(
     digits: &str,
     unit: &str,
     decimal_point: bool,
-    style: Style,
+    style: Quoting,
 ) -> Result<(), String> {
     let Some((whole, rest)) = digits.split_once(['.', ',']) else {
         return Ok(());
@@ -174,25 +174,30 @@ fn check_separator(
     let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
     let fraction = clipped(&format!("{fraction}{unit}"));
     let thousands = clipped(&format!("{whole}{rest}{unit}"));
-    match are_thousands(&[whole, rest]) {
-        true if style == Style::Plain => Err(t!(
-            "{value} is ambiguous: write {thousands} or {fraction}",
-            value,
-            thousands,
-            fraction
-        )),
-        true => Err(t!(
-            "{value} is ambiguous: write {thousands} or {fraction}, without quotes",
-            value,
-            thousands,
-            fraction
-        )),
-        false if comma => Err(t!(
+    if are_thousands(&[whole, rest]) {
+        if style == Quoting::Plain {
+            Err(t!(
+                "{value} is ambiguous: write {thousands} or {fraction}",
+                value,
+                thousands,
+                fraction
+            ))
+        } else {
+            Err(t!(
+                "{value} is ambiguous: write {thousands} or {fraction}, without quotes",
+                value,
+                thousands,
+                fraction
+            ))
+        }
+    } else if comma {
+        Err(t!(
             "{value} has a decimal comma: write {fraction}",
             value,
             fraction
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }
 

@@ -1,7 +1,7 @@
 //! The events and message arrows in a time range.
 
 use crate::Stretch;
-pub(crate) use quorumscope_engine::analysis::space_time::Arrow;
+pub(crate) use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
 
@@ -14,16 +14,16 @@ pub(crate) fn events(world: &dyn World, stretch: Stretch) -> &[Event] {
 }
 
 /// The messages that were delivered or lost in a time range, in that order.
-pub(crate) fn ended(world: &dyn World, stretch: Stretch) -> Vec<Arrow> {
-    let arrows = events(world, stretch).iter().filter_map(Arrow::of);
+pub(crate) fn ended(world: &dyn World, stretch: Stretch) -> Vec<MessageArrow> {
+    let arrows = events(world, stretch).iter().filter_map(MessageArrow::of);
     arrows.collect()
 }
 
 /// The messages that were in flight at some instant of a time range.
-pub(crate) fn seen(world: &dyn World, stretch: Stretch) -> Vec<Arrow> {
+pub(crate) fn seen(world: &dyn World, stretch: Stretch) -> Vec<MessageArrow> {
     let events = &world.event_log().events;
     let first = events.partition_point(|event| event.at < stretch.from);
-    let arrows = events[first..].iter().filter_map(Arrow::of);
+    let arrows = events[first..].iter().filter_map(MessageArrow::of);
     let seen = arrows.filter(|arrow| arrow.transit.sent <= stretch.to);
     seen.collect()
 }

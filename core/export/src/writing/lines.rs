@@ -3,7 +3,7 @@
 use crate::exercise::reveals_fault;
 use crate::formats::events_csv;
 use crate::{Format, Stretch, Way};
-use quorumscope_engine::analysis::logical_time::timeline::Timeline;
+use quorumscope_engine::analysis::logical_time::timeline::LogicalTimeline;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{EventId, event_index};
 use quorumscope_engine::world::World;
@@ -14,7 +14,7 @@ pub(crate) struct Lines {
     /// The first event that is not read yet.
     next: EventId,
     /// Present if the lines carry logical time and no event was missed.
-    timeline: Option<Timeline>,
+    timeline: Option<LogicalTimeline>,
     /// Whether the lines end with the name of the node.
     named: bool,
     /// Whether faults and violations are left out.
@@ -29,7 +29,7 @@ impl Lines {
             way: format.write,
             next: 0,
             is_exercise: format.is_exercise(),
-            timeline: Timeline::new(scenario).filter(|_| stamped),
+            timeline: LogicalTimeline::new(scenario).filter(|_| stamped),
             named: stamped && events_csv::has_names(scenario),
         }
     }

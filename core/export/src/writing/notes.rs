@@ -6,7 +6,7 @@ use quorumscope_engine::scenario::Note;
 use quorumscope_engine::world::World;
 
 /// The notes in a time range. A range that reaches the end of the run also has those after it.
-pub(crate) fn of(world: &dyn World, stretch: Stretch) -> Vec<Note> {
+pub(crate) fn notes_in(world: &dyn World, stretch: Stretch) -> Vec<Note> {
     let to_the_end = world.ended() && stretch.to >= world.now();
     let mut notes = world.scenario().notes();
     notes.retain(|note| stretch.holds(note.at) || to_the_end && note.at > stretch.to);

@@ -1,7 +1,7 @@
 //! Event markers with their labels, for exported diagrams.
 
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::analysis::space_time::{self, Kind};
+use quorumscope_engine::analysis::space_time::{self, MarkerKind};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::Event;
@@ -13,24 +13,24 @@ pub(crate) struct Sign {
     pub(crate) at: Time,
     /// Its node; `None` if it concerns all nodes.
     pub(crate) node: Option<NodeId>,
-    pub(crate) kind: Kind,
+    pub(crate) kind: MarkerKind,
     /// A label of one word or number.
     pub(crate) word: String,
     /// A short description.
-    pub(crate) says: String,
+    pub(crate) description: String,
 }
 
 /// The marker for an event, if it has one.
 pub(crate) fn sign(world: &dyn World, event: &Event) -> Option<Sign> {
     let scenario = world.scenario();
     let sign = space_time::Marker::of(event, scenario)?;
-    let (word, says) = space_time::marker_texts(event, scenario, world.properties())?;
+    let (word, description) = space_time::marker_texts(event, scenario, world.properties())?;
     let names = Operations::of(world);
     Some(Sign {
         at: sign.at,
         node: sign.node,
         kind: sign.kind,
         word: names.compact(&word),
-        says: names.resolve(&says),
+        description: names.resolve(&description),
     })
 }

@@ -1,5 +1,6 @@
-//! The bound on traitors, found by experiment: a sweep over the numbers of servers and of traitors
-//! that tries several attacks in each cell (see `docs/guides/sweeps.md`).
+//! Finds by experiment how many traitors a system tolerates. The map is a sweep over the numbers of
+//! servers (n) and of traitors (f) that tries several attacks in each cell (see
+//! `docs/guides/sweeps.md`).
 //!
 //! A run is a pure function of the [`BoundMap`] and its number, so workers can share the runs in
 //! any way. Runs are numbered by f, then n, then attack, so that the costly ones come last.
@@ -29,10 +30,18 @@ pub const KIND: &str = "bound-map";
 /// The largest n and the largest f of a whole map.
 pub const WHOLE: Cell = Cell { n: 16, f: 5 };
 
-/// The scenario's bound, if it limits the number of traitors; only then is there a map.
+/// Returns the scenario's bound if it limits the number of traitors. Only such a scenario has a
+/// map.
 #[must_use]
 pub fn traitor_bound(scenario: &Scenario) -> Option<Bound> {
     crate::bound(scenario).filter(|bound| bound.setting == "byzantine")
+}
+
+/// Returns the setting that tells a system's algorithm how many traitors to tolerate, if it has one.
+fn tolerance_setting(system: &str) -> Option<&'static str> {
+    registry::system(system)
+        .names_meaning(Meaning::Tolerance)
+        .next()
 }
 
 /// A place on the map.
@@ -40,7 +49,7 @@ pub fn traitor_bound(scenario: &Scenario) -> Option<Bound> {
 pub struct Cell {
     /// The number of servers.
     pub n: u16,
-    /// How many of them are traitors.
+    /// The number of servers that are traitors.
     pub f: u16,
 }
 
@@ -66,13 +75,13 @@ impl Cost {
         }
     }
 
-    /// The cost with this name.
+    /// Returns the cost with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|cost| cost.name() == name)
     }
 
-    /// The metric by which a sweep measures it in a system, if the system has one.
+    /// Returns the metric that measures this cost in a system, if the system has one.
     #[must_use]
     pub fn metric(self, system: &str) -> Option<&'static Metric> {
         let names: &[&str] = match self {
@@ -93,27 +102,27 @@ impl Cost {
 /// One run of a map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Attempt {
-    /// Its cell.
+    /// The cell to which the run belongs.
     pub cell: Cell,
-    /// The behaviour of its traitors; `None` if f is 0.
+    /// The behaviour of the traitors, or `None` if f is 0.
     pub behaviour: Option<&'static str>,
 }
 
-/// What came of one run.
+/// The result of one run.
 #[derive(Clone, Copy, Debug)]
 pub enum Measurement {
-    /// It violated this safety property, and no more severe one.
+    /// The run violated this safety property, and no more severe one.
     Violated(&'static Property),
-    /// It ended without a safety violation.
+    /// The run ended without a safety violation.
     Ended(OutcomeKind),
-    /// It exceeded the limit on events without a safety violation.
+    /// The run exceeded the limit on events without a safety violation.
     CutShort,
-    /// It was not run, because its scenario is invalid; [`BoundMap::scenario_of`] says why.
+    /// The run did not start, because its scenario is invalid. [`BoundMap::scenario_of`] says why.
     Rejected,
 }
 
 impl Measurement {
-    /// The kind of its outcome, if that is known.
+    /// Returns the kind of the run's outcome, if that is known.
     #[must_use]
     pub const fn kind(self) -> Option<OutcomeKind> {
         match self {
@@ -137,7 +146,8 @@ impl Measurement {
     }
 }
 
-/// The index of the worst of a cell's measurements; of equally bad ones, the first.
+/// Returns the index of the worst of a cell's measurements. Among equally bad ones, the first
+/// counts.
 #[must_use]
 pub fn worst(measurements: &[Measurement]) -> Option<usize> {
     (0..measurements.len()).min_by_key(|index| measurements[*index].rank())
@@ -154,21 +164,18 @@ pub struct BoundMap {
 }
 
 impl BoundMap {
-    /// The whole map for a scenario's settings and other faults.
+    /// Returns the whole map for a scenario's settings and other faults.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
         Self::up_to(scenario, WHOLE)
     }
 
-    /// The part of that map up to the n and the f of a corner.
+    /// Returns the part of the whole map up to the n and the f of `corner`.
     #[must_use]
     pub fn up_to(scenario: &Scenario, corner: Cell) -> Self {
         let spec = scenario.spec;
         let mut base = with_traitors(&scenario.unannotated(), 0, "");
-        if let Some(name) = registry::system(spec.name)
-            .names_meaning(Meaning::Tolerance)
-            .next()
-        {
+        if let Some(name) = tolerance_setting(spec.name) {
             base.settings = spec.with(&base.settings, name, None);
         }
         let mut map = Self {
@@ -210,45 +217,46 @@ impl BoundMap {
         Ok(Self::up_to(&scenario, corner))
     }
 
-    /// The map as a JSON document.
+    /// Returns the map as a JSON document, which the page sends to its workers.
     #[must_use]
     pub fn to_value(&self) -> Value {
         json!({ "scenario": self.base.to_value(), "n": self.corner.n, "f": self.corner.f })
     }
 
-    /// Whether both maps consist of the same runs, whatever cell each was opened from.
+    /// Returns whether both maps consist of the same runs, whatever cell each was opened from.
     #[must_use]
     pub fn has_same_runs(&self, other: &Self) -> bool {
         let is_same = |n| with_servers(&self.base, n) == with_servers(&other.base, n);
         self.corner == other.corner && self.sizes().all(is_same)
     }
 
-    /// The scenario that is varied, without its traitors.
+    /// Returns the scenario that the map varies, without its traitors.
     #[must_use]
     pub const fn scenario(&self) -> &Scenario {
         &self.base
     }
 
-    /// The values of n.
+    /// Returns the values of n.
     #[must_use]
     pub fn sizes(&self) -> RangeInclusive<u16> {
         let (least, most) = self.base.spec.roles[0].bounds;
         least.max(2)..=most.min(self.corner.n)
     }
 
-    /// The values of f.
+    /// Returns the values of f.
     #[must_use]
     pub const fn traitors(&self) -> RangeInclusive<u16> {
         0..=self.corner.f
     }
 
-    /// All runs, in the order of their numbers.
+    /// Returns all runs, in the order of their numbers.
     #[must_use]
     pub fn attempts(&self) -> &[Attempt] {
         &self.attempts
     }
 
-    /// The numbers of a cell's runs; none if it is off the map, or would have no correct server.
+    /// Returns the numbers of a cell's runs. A cell has none if it is off the map, or would have no
+    /// correct server.
     #[must_use]
     pub fn runs_of(&self, cell: Cell) -> Range<usize> {
         let place = |cell: Cell| (cell.f, cell.n);
@@ -257,15 +265,12 @@ impl BoundMap {
             ..all.partition_point(|attempt| place(attempt.cell) <= place(cell))
     }
 
-    /// The most traitors that `n` servers tolerate in theory.
+    /// Returns the most traitors that `n` servers tolerate in theory.
     #[must_use]
     pub fn tolerated_in_theory(&self, n: u16) -> u16 {
         let mut scenario = with_servers(&self.base, n);
-        // Theory knows no limit on the size of a run.
-        if let Some(name) = registry::system(scenario.spec.name)
-            .names_meaning(Meaning::Tolerance)
-            .next()
-        {
+        // The setting's default may be lowered to keep the run small, but theory has no such limit.
+        if let Some(name) = tolerance_setting(scenario.spec.name) {
             let any = Some(parameter::Value::Number(n.into()));
             scenario.settings = scenario.spec.with(&scenario.settings, name, any);
         }
@@ -273,8 +278,9 @@ impl BoundMap {
         bound.and_then(|bound| bound.threshold).unwrap_or(0) as u16
     }
 
-    /// The scenario of a run: what the settings n, f and behaviour give. An algorithm that must be
-    /// told how many traitors to tolerate is configured for at least f.
+    /// Returns the scenario of a run, which is what the page's settings n, f and behaviour would
+    /// give. An algorithm that must be told how many traitors to tolerate is configured for at
+    /// least f.
     ///
     /// # Errors
     /// Says why that scenario is invalid, for example because it exceeds a limit of its system.
@@ -282,9 +288,7 @@ impl BoundMap {
         let spec = self.base.spec;
         let Cell { n, f } = attempt.cell;
         let mut scenario = with_servers(&self.base, n);
-        if let Some(name) = registry::system(spec.name)
-            .names_meaning(Meaning::Tolerance)
-            .next()
+        if let Some(name) = tolerance_setting(spec.name)
             && let Some(parameter::Value::Number(default)) =
                 (spec.derived_default)(name, &scenario.settings, &scenario.membership)
             && default < f.into()
@@ -296,8 +300,8 @@ impl BoundMap {
         Scenario::from_value(&scenario.to_value()).map(|_| scenario)
     }
 
-    /// The task whose jobs are the runs. [`Self::measurement`] and [`Cost::in_result`] read their
-    /// results.
+    /// Returns the task whose jobs are the runs. [`Self::measurement`] and [`Cost::in_result`] read
+    /// their results.
     pub fn into_task(self) -> Task {
         Box::new(move |number| {
             let attempt = self.attempts.get(number as usize);
@@ -325,7 +329,7 @@ impl BoundMap {
     }
 }
 
-/// The result of a run that is over, as data without translated text.
+/// Returns the result of a finished run. It holds no translated text, since a worker computes it.
 fn result_of(execution: &Execution) -> Value {
     let world = execution.world();
     let mut result = outcome_of(execution);
@@ -339,14 +343,13 @@ fn result_of(execution: &Execution) -> Value {
     result
 }
 
-/// The outcome of a run that is over, as a JSON object.
+/// Returns the outcome of a finished run, as a JSON object.
 fn outcome_of(execution: &Execution) -> Value {
     let world = execution.world();
     // A map has many runs, so they are replayed only if the latency alone can cause a timeout.
     let scenario = world.scenario();
-    let kind = if headroom(scenario, registry::system(scenario.spec.name).timeouts())
-        .is_some_and(|headroom| headroom < 1000)
-    {
+    let timeouts = registry::system(scenario.spec.name).timeouts();
+    let kind = if headroom(scenario, timeouts).is_some_and(|headroom| headroom < 1000) {
         kind_of(world)
     } else {
         finish(kind_within(world, &Trials::with_budget(0)))

@@ -3,7 +3,7 @@
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let attacker = fact(violation.node(0)?, t!("attacks"));
     Some(attacker.but(fact(violation.node(1)?, t!("stays"))))
 }

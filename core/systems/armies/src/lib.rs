@@ -45,6 +45,6 @@ pub const SYSTEM: System = System {
     accounts: overview::ACCOUNTS,
     experiments: overview::EXPERIMENTS,
     aliases: &[("two-generals two-armies coordinated-attack", "")],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

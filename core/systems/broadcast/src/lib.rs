@@ -61,6 +61,6 @@ pub const SYSTEM: System = System {
         ),
         ("lamport-broadcast", "algorithm=lamport"),
     ],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

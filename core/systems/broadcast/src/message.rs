@@ -1,5 +1,6 @@
 //! The identifiers of broadcasts, and the messages that carry them.
 
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use quorumscope_engine::{t, text};
@@ -100,13 +101,13 @@ pub enum Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Data(_) => 0,
-            Self::Relay(_) => 1,
-            Self::Submit(_) => 2,
-            Self::Ordered(_) => 3,
-            Self::Ack(_) => 4,
-        }
+        usize::from(match self {
+            Self::Data(_) => index::DATA,
+            Self::Relay(_) => index::RELAY,
+            Self::Submit(_) => index::SUBMIT,
+            Self::Ordered(_) => index::ORDERED,
+            Self::Ack(_) => index::ACK,
+        })
     }
 
     fn label(&self) -> Label {

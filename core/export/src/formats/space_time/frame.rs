@@ -127,7 +127,7 @@ pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
     }
     for overlaps in [false, true] {
         let first = diagram.bars.iter().find(|bar| bar.overlaps == overlaps);
-        lines.extend(first.map(|it| (bar(it), it.says())));
+        lines.extend(first.map(|it| (bar(it), it.description())));
     }
     keys.extend(
         lines

@@ -5,7 +5,7 @@ use super::shapes::{Anchor, Colour, Face, Font, INK, Pen, Picture, Point, SMALL,
 use super::symbols::{Outline, Symbol};
 use crate::FONT;
 use crate::diagram::MarkKind;
-use quorumscope_engine::analysis::space_time::Kind;
+use quorumscope_engine::analysis::space_time::MarkerKind;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -59,15 +59,15 @@ fn id(symbol: Symbol) -> String {
         Symbol::Mark(MarkKind::Receive) => "receive",
         Symbol::Mark(MarkKind::Stamped) => "stamped",
         Symbol::Mark(MarkKind::Sign(kind)) => match kind {
-            Kind::Reached(_) => "sign-reached",
-            Kind::Final(_) => "sign-firm",
-            Kind::Executed(_) => "sign-executed",
-            Kind::Answered => "sign-answered",
-            Kind::Entered(_) => "sign-entered",
-            Kind::Timeout => "sign-timeout",
-            Kind::Action => "sign-order",
-            Kind::Violated => "sign-broken",
-            Kind::Noted => "sign-noted",
+            MarkerKind::Reached(_) => "sign-reached",
+            MarkerKind::Final(_) => "sign-firm",
+            MarkerKind::Executed(_) => "sign-executed",
+            MarkerKind::Answered => "sign-answered",
+            MarkerKind::Entered(_) => "sign-entered",
+            MarkerKind::Timeout => "sign-timeout",
+            MarkerKind::Action => "sign-order",
+            MarkerKind::Violated => "sign-broken",
+            MarkerKind::Noted => "sign-noted",
         },
     };
     name.into()

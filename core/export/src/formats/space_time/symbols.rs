@@ -2,7 +2,7 @@
 
 use super::shapes::{Colour, INK, Pen, Point, RED, WHITE};
 use crate::diagram::MarkKind;
-use quorumscope_engine::analysis::space_time::Kind;
+use quorumscope_engine::analysis::space_time::MarkerKind;
 use quorumscope_engine::t;
 use std::f64::consts::TAU;
 
@@ -47,7 +47,7 @@ pub(super) enum Outline {
 /// An outline with its fill and its pen.
 pub(super) type Look = (Outline, Option<Colour>, Option<Pen>);
 
-fn polygon((corners, radius, turn): (u8, f64, f64)) -> Outline {
+fn polygon(corners: u8, radius: f64, turn: f64) -> Outline {
     let corner = |index: u8| {
         let angle = TAU * (f64::from(index) / f64::from(corners) + turn);
         (radius * libm::sin(angle), -radius * libm::cos(angle))
@@ -71,10 +71,10 @@ impl Symbol {
             return Self::Mark(kind);
         };
         Self::Mark(MarkKind::Sign(match sign {
-            Kind::Reached(_) => Kind::Reached(""),
-            Kind::Final(_) => Kind::Final(""),
-            Kind::Executed(_) => Kind::Executed(""),
-            Kind::Entered(_) => Kind::Entered(""),
+            MarkerKind::Reached(_) => MarkerKind::Reached(""),
+            MarkerKind::Final(_) => MarkerKind::Final(""),
+            MarkerKind::Executed(_) => MarkerKind::Executed(""),
+            MarkerKind::Entered(_) => MarkerKind::Entered(""),
             other => other,
         }))
     }
@@ -91,32 +91,33 @@ impl Symbol {
         };
         let kind = match self {
             Self::Message(kind, _) => {
-                let outline = polygon(POLYGONS[usize::from(kind) % POLYGONS.len()]);
+                let (corners, radius, turn) = POLYGONS[usize::from(kind) % POLYGONS.len()];
+                let outline = polygon(corners, radius, turn);
                 return hollow(outline, colour(kind));
             }
             Self::Lost => return cross(3.5, 1.8),
             Self::Mark(MarkKind::Local) => return hollow(Outline::Circle(3.5), INK),
             Self::Mark(MarkKind::Send) => return solid(Outline::Circle(3.5), INK),
-            Self::Mark(MarkKind::Receive) => return solid(polygon((4, 4.8, 0.0)), INK),
+            Self::Mark(MarkKind::Receive) => return solid(polygon(4, 4.8, 0.0), INK),
             Self::Mark(MarkKind::Stamped) => return solid(Outline::Circle(2.0), INK),
             Self::Mark(MarkKind::Sign(kind)) => kind,
         };
         match kind {
-            Kind::Reached(_) | Kind::Noted => hollow(Outline::Circle(2.8), INK),
-            Kind::Final(_) => solid(Outline::Circle(3.0), INK),
-            Kind::Executed(_) => solid(polygon((4, 5.4, 0.125)), INK),
-            Kind::Answered => stroke(vec![(-4.5, 0.0), (-1.5, 3.5), (5.0, -4.5)]),
-            Kind::Entered(_) => stroke(vec![(0.0, -6.0), (0.0, 6.0)]),
-            Kind::Timeout => {
+            MarkerKind::Reached(_) | MarkerKind::Noted => hollow(Outline::Circle(2.8), INK),
+            MarkerKind::Final(_) => solid(Outline::Circle(3.0), INK),
+            MarkerKind::Executed(_) => solid(polygon(4, 5.4, 0.125), INK),
+            MarkerKind::Answered => stroke(vec![(-4.5, 0.0), (-1.5, 3.5), (5.0, -4.5)]),
+            MarkerKind::Entered(_) => stroke(vec![(0.0, -6.0), (0.0, 6.0)]),
+            MarkerKind::Timeout => {
                 let glass = vec![(-3.2, -4.5), (3.2, -4.5), (-3.2, 4.5), (3.2, 4.5)];
                 hollow(Outline::Polygon(glass), INK)
             }
-            Kind::Action => {
+            MarkerKind::Action => {
                 let half = [(1.5, -7.0), (-4.5, 1.5), (-0.5, 1.5)];
                 let bolt = half.into_iter().chain(half.map(|(x, y): Point| (-x, -y)));
                 solid(Outline::Polygon(bolt.collect()), RED)
             }
-            Kind::Violated => cross(5.0, 3.0),
+            MarkerKind::Violated => cross(5.0, 3.0),
         }
     }
 }

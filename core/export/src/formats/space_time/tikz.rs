@@ -8,7 +8,7 @@ use std::fmt::Write;
 
 /// The document, in which a unit of the picture is `unit` PostScript points long.
 pub(super) fn write(picture: &Picture, unit: f64) -> String {
-    let mut writer = Writer {
+    let mut writer = TikzWriter {
         unit,
         colours: BTreeSet::new(),
         roles: BTreeSet::new(),
@@ -39,19 +39,20 @@ pub(super) fn write(picture: &Picture, unit: f64) -> String {
 }
 
 /// The commands so far, with the colours and styles that they name.
-struct Writer {
+struct TikzWriter {
     unit: f64,
     colours: BTreeSet<Colour>,
     roles: BTreeSet<&'static str>,
     body: String,
 }
 
-fn path(points: &[Point], (left, top): Point) -> String {
+fn path(points: &[Point], origin: Point) -> String {
+    let (left, top) = origin;
     let point = |(x, y): &Point| format!("({:.1},{:.1})", left + x, top + y);
     Vec::from_iter(points.iter().map(point)).join(" -- ")
 }
 
-impl Writer {
+impl TikzWriter {
     fn colour(&mut self, colour: Colour) -> String {
         self.colours.insert(colour);
         format!("c{colour:06x}")

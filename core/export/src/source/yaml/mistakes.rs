@@ -2,7 +2,7 @@
 
 use crate::source::spelling;
 use crate::source::spelling::{CURLY_DOUBLE, curly_quotes, is_odd_space};
-use crate::source::tree::{Content, Entry, Node, Style, too_deep};
+use crate::source::tree::{Content, Entry, Node, Quoting, too_deep};
 use crate::source::warnings::TEXTS;
 use crate::source::{Position, SourceError, numbers};
 use quorumscope_engine::scenario::TOP_LEVEL_FIELDS;
@@ -87,20 +87,20 @@ pub(super) fn check_key(entry: &Entry, previous: Option<&Entry>) -> Result<(), S
         let number = previous.value.text().filter(|text| text.ends_with(digit));
         number.is_some_and(|number| previous.value.at.after(number).after(",") == entry.at)
     });
-    match continues && entry.key.starts_with(digit) && entry.value.is_null() {
-        true => Err(entry.at.refuse(numbers::split_by_comma())),
-        false if previous.is_some_and(|previous| continues_text(entry, previous)) => {
-            Err(entry.at.refuse(t!(
-                "a comma ends a text between braces: put the text in quotes"
-            )))
-        }
-        false => Ok(()),
+    if continues && entry.key.starts_with(digit) && entry.value.is_null() {
+        Err(entry.at.refuse(numbers::split_by_comma()))
+    } else if previous.is_some_and(|previous| continues_text(entry, previous)) {
+        Err(entry.at.refuse(t!(
+            "a comma ends a text between braces: put the text in quotes"
+        )))
+    } else {
+        Ok(())
     }
 }
 
 /// Whether a key without a value follows an unquoted text on the same line.
 fn continues_text(entry: &Entry, previous: &Entry) -> bool {
-    let is_text = matches!(previous.value.content, Content::Scalar(_, Style::Plain))
+    let is_text = matches!(previous.value.content, Content::Scalar(_, Quoting::Plain))
         && spelling::find(&previous.key, &TEXTS).is_some();
     is_text
         && entry.value.is_null()
@@ -124,7 +124,8 @@ pub(super) fn explained(text: &str, at: Position, info: &str) -> SourceError {
     for &(number, line) in near {
         let field = line.trim_start_matches([' ', '-']);
         if let Some(mistake) = in_field(field) {
-            let (line, column) = (number, line.len() - field.len() + 1);
+            let column = line.len() - field.len() + 1;
+            let line = number;
             return invalid(Position { line, column }, mistake);
         }
     }

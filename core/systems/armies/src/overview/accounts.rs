@@ -4,10 +4,10 @@ use crate::kinds::{self, index};
 use crate::node::{FIRST, General, other};
 use crate::presets::{ARMIES_ACK_LOST, ARMIES_ALL_ARRIVE, ARMIES_LAST_LOST};
 use crate::spec::settings::Settings;
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{
-    Moment, Side, Step, Trigger, Twins, Written, WrittenStep,
+    AccountStep, Side, StepContext, Trigger, Twins, WrittenAccount, WrittenStep,
 };
 use quorumscope_engine::fault::{self, Family, FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
@@ -16,9 +16,9 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(crate) const ACCOUNTS: &[Written] = &[
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
     EXCHANGE,
-    Written::of_twins(
+    WrittenAccount::of_twins(
         [ARMIES_ALL_ARRIVE.name, ARMIES_LAST_LOST.name],
         last_sender_cannot_tell,
     ),
@@ -26,7 +26,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 
 /// The page tells the steps before a violation only if they are those of the opening run, so one
 /// account serves with and without a loss.
-const EXCHANGE: Written = Written::new(
+const EXCHANGE: WrittenAccount = WrittenAccount::new(
     &[
         ARMIES_ALL_ARRIVE.name,
         ARMIES_LAST_LOST.name,
@@ -39,7 +39,7 @@ const EXCHANGE: Written = Written::new(
 .concluding();
 
 const STEPS: &[WrittenStep] = &[
-    WrittenStep::at(Trigger::Where(|event, world| added_fault(event, world).is_some()), |Moment { world, event, .. }| {
+    WrittenStep::at(Trigger::Where(|event, world| added_fault(event, world).is_some()), |StepContext { world, event, .. }| {
         let action = added_fault(event, world)?;
         Some(match action.fault.name {
             names::CUT => t!("The enemy lies in wait for a messenger. Neither general is told.").into(),
@@ -47,7 +47,7 @@ const STEPS: &[WrittenStep] = &[
         })
     })
     .optional(),
-    WrittenStep::at(Trigger::Send(kinds::ORDER.name), |Moment { world, .. }| {
+    WrittenStep::at(Trigger::Send(kinds::ORDER.name), |StepContext { world, .. }| {
         let mut script = world.scenario().script.iter();
         let template = if script.any(is_ambush) {
             text!("The enemy lies in wait for a messenger. {Who} sends the order to attack at dawn.")
@@ -56,21 +56,21 @@ const STEPS: &[WrittenStep] = &[
         };
         Some(about(world, FIRST, template))
     }),
-    WrittenStep::at(Trigger::Send(kinds::ACK.name), |Moment { world, event, .. }| {
+    WrittenStep::at(Trigger::Send(kinds::ACK.name), |StepContext { world, event, .. }| {
         let template = text!("{Who} acknowledges the order. Now he is the one who cannot see, so he awaits an acknowledgement too.");
         Some(about(world, event.node, template))
     })
     .optional(),
-    WrittenStep::at(Trigger::Send(kinds::LAST_ACK.name), |Moment { world, event, .. }| {
+    WrittenStep::at(Trigger::Send(kinds::LAST_ACK.name), |StepContext { world, event, .. }| {
         let template = text!("{Who} sends the last acknowledgement. Nothing will tell him whether it arrives.");
         Some(about(world, event.node, template))
     })
     .optional(),
     WrittenStep::at(
         Trigger::Where(|event, _| matches!(event.kind, EventKind::Dropped(..))),
-        |Moment { world, event, .. }| {
+        |StepContext { world, event, .. }| {
             let template = text!("The messenger of {who} is captured, which {who} cannot see.");
-            Some(about(world, Arrow::of(event)?.transit.from, template))
+            Some(about(world, MessageArrow::of(event)?.transit.from, template))
         },
     )
     .optional(),
@@ -101,7 +101,7 @@ fn loses_only_messages(world: &dyn World) -> bool {
         && script.iter().filter(|action| !is_ambush(action)).count() <= 1
 }
 
-fn at_dawn(world: &dyn World) -> Option<Step> {
+fn at_dawn(world: &dyn World) -> Option<AccountStep> {
     let sender = settings(world).last_sender();
     let is_only_late = world.scenario().script.is_empty();
     let template = match (
@@ -141,7 +141,10 @@ fn at_dawn(world: &dyn World) -> Option<Step> {
         }
         _ => return None,
     };
-    Some(Step::new(dawn(world), about(world, sender, template)))
+    Some(AccountStep::new(
+        dawn(world),
+        about(world, sender, template),
+    ))
 }
 
 fn last_sender_cannot_tell([whole, cut]: [&dyn World; 2]) -> Option<Twins> {
@@ -155,7 +158,7 @@ fn last_sender_cannot_tell([whole, cut]: [&dyn World; 2]) -> Option<Twins> {
         && [attacks(whole, other(sender))?, attacks(cut, sender)?] == [true; 2];
     // The first and the last message are enough beside a second run.
     lead.drain(1..lead.len().max(2) - 1);
-    let step = |at, template| Step::new(at, about(cut, sender, template));
+    let step = |at, template| AccountStep::new(at, about(cut, sender, template));
     lead.push(step(
         last.ended,
         text!("In one run that messenger is lost. {Who} has seen exactly the same in both."),
@@ -194,12 +197,12 @@ fn attacks(world: &dyn World, general: NodeId) -> Option<bool> {
     world.node_states::<General>()?[general.index()].attacks
 }
 
-fn arrows(world: &dyn World) -> impl Iterator<Item = Arrow> {
-    world.event_log().events.iter().filter_map(Arrow::of)
+fn arrows(world: &dyn World) -> impl Iterator<Item = MessageArrow> {
+    world.event_log().events.iter().filter_map(MessageArrow::of)
 }
 
 /// The messenger that was lost before dawn. None follows him.
-fn lost(world: &dyn World) -> Option<Arrow> {
+fn lost(world: &dyn World) -> Option<MessageArrow> {
     arrows(world).find(|arrow| arrow.lost.is_some() && arrow.ended <= dawn(world))
 }
 

@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::spec::properties::Integrity;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
@@ -11,7 +11,7 @@ use quorumscope_engine::text::template::{Fields, say};
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let counts = run.world.checker::<Integrity>()?;
     let holds = |node: &NodeId| {
-        Condition::of(run.world, *node).takes_part() && run.node(*node).held.len() > 0
+        NodeCondition::of(run.world, *node).takes_part() && run.node(*node).held.len() > 0
     };
     let holding: Vec<NodeId> = (0..run.membership().total())
         .map(NodeId)

@@ -172,7 +172,12 @@ fn arrow(plot: &Plot<'_>, message: &Message, shapes: &mut Vec<Shape>) {
     let mut ends = ends(plot, message);
     let pen = Pen::new(symbols::colour(message.arrow.transit.kind), 1.0);
     if let Some(reason) = plot.subject.diagram.loss(message) {
-        shapes.push(Shape::Arrow(ends, pen.dashed(), false, message.says()));
+        shapes.push(Shape::Arrow(
+            ends,
+            pen.dashed(),
+            false,
+            message.description(),
+        ));
         shapes.push(Shape::Symbol(ends[1], Symbol::Lost, reason.name().into()));
         return;
     }
@@ -182,5 +187,5 @@ fn arrow(plot: &Plot<'_>, message: &Message, shapes: &mut Vec<Shape>) {
         let length = libm::hypot(ends[1].0 - ends[0].0, ends[1].1 - ends[0].1);
         ends[1] = along(ends, 1.0 - 4.0 / length.max(8.0));
     }
-    shapes.push(Shape::Arrow(ends, pen, arrives, message.says()));
+    shapes.push(Shape::Arrow(ends, pen, arrives, message.description()));
 }

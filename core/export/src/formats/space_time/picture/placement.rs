@@ -36,8 +36,8 @@ pub(super) fn draw(
     for mark in marks {
         let at = (plot.x(Some(mark.event), mark.at), plot.y(mark.node));
         space.take(around(at, MARK));
-        let says = mark.says.clone();
-        shapes.push(Shape::Symbol(at, Symbol::of(mark.kind), says));
+        let description = mark.description.clone();
+        shapes.push(Shape::Symbol(at, Symbol::of(mark.kind), description));
     }
     let kept = |index: usize| {
         let (left, is_below) = plot.axis.kept.get(&index)?;
@@ -104,7 +104,7 @@ fn on_arrow(
                 None => [x - width / 2.0; 2],
             };
             let mut areas = lefts
-                .map(|left| label.area((left, y - height / 2.0)))
+                .map(|left| label.area(left, y - height / 2.0))
                 .into_iter();
             if let Some(area) = areas.find(|area| space.is_free(*area)) {
                 glyph.into_iter().for_each(|it| space.take(it));

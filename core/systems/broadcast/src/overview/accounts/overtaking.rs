@@ -4,7 +4,9 @@ use crate::kinds;
 use crate::message::Id;
 use crate::spec::settings::{self, Algorithm};
 use crate::spec::stages::index::{BROADCAST, DELIVERED, HELD};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::text;
@@ -12,10 +14,11 @@ use quorumscope_engine::text::template::{Fields, Rendered, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
-pub(super) const ACCOUNT: Written = Written::new(&["broadcast-question"], &[order_of_delivery])
-    .given(is_dialogue)
-    .after(STEPS)
-    .concluding();
+pub(super) const ACCOUNT: WrittenAccount =
+    WrittenAccount::new(&["broadcast-question"], &[order_of_delivery])
+        .given(is_dialogue)
+        .after(STEPS)
+        .concluding();
 
 const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::DATA.name), |moment| {
@@ -30,11 +33,11 @@ const STEPS: &[WrittenStep] = &[
     }),
     WrittenStep::showing(
         Trigger::Where(|event, _| id_at(event, HELD).is_some()),
-        |Moment { world, event, at, .. }| {
+        |StepContext { world, event, at, .. }| {
             let template = text!(
                 "The answer reaches {node} first. Its vector shows that the question is missing, so {node} holds it back."
             );
-            let mut step = Step::naming(at, about_recipient(world, template)?);
+            let mut step = AccountStep::naming(at, about_recipient(world, template)?);
             // The question is still on its way, and must not fade.
             let [question, _] = broadcasts(world)?;
             step.nodes.push(question.origin());
@@ -69,11 +72,14 @@ fn about_recipient(world: &dyn World, template: &str) -> Option<Rendered> {
     Some(say(template, &fields))
 }
 
-fn broadcast(Moment { world, event, .. }: Moment<'_>, template: &str) -> Option<Step> {
+fn broadcast(
+    StepContext { world, event, .. }: StepContext<'_>,
+    template: &str,
+) -> Option<AccountStep> {
     let fields = Fields::new(&world.scenario().membership)
         .node("sender", event.node)
         .node("node", recipient(world)?);
-    let mut step = Step::about(event, world.scenario(), say(template, &fields).text);
+    let mut step = AccountStep::about(event, world.scenario(), say(template, &fields).text);
     step.nodes.extend(recipient(world));
     Some(step)
 }
@@ -102,7 +108,7 @@ fn broadcasts(world: &dyn World) -> Option<[Id; 2]> {
 }
 
 /// Claims that the answer arrives first, and tells which is delivered first.
-fn order_of_delivery(world: &dyn World) -> Option<Step> {
+fn order_of_delivery(world: &dyn World) -> Option<AccountStep> {
     let [question, answer] = broadcasts(world)?;
     let node = recipient(world)?;
     let delivered = ids(world, node, DELIVERED);
@@ -115,5 +121,8 @@ fn order_of_delivery(world: &dyn World) -> Option<Step> {
     } else {
         return None;
     };
-    Some(Step::naming(world.now(), about_recipient(world, template)?))
+    Some(AccountStep::naming(
+        world.now(),
+        about_recipient(world, template)?,
+    ))
 }
