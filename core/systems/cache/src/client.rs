@@ -8,7 +8,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::shared::deadlines::Deadlines;
 use quorumscope_engine::shared::deduplication::Deduplicator;
-use quorumscope_engine::shared::table::Table;
+use quorumscope_engine::shared::table::SortedMap;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -20,10 +20,10 @@ pub struct Client {
     pub(super) edges_by_distance: Rc<[NodeId]>,
     /// Edge caches that timed out, and the local time until which each is avoided [7].
     pub(super) avoided: Vec<(NodeId, i64)>,
-    pending: Table<u32, Pending>,
+    pending: SortedMap<u32, Pending>,
     deadlines: Deadlines<u32>,
     dedup: Deduplicator,
-    pub(super) counters: Counters,
+    pub(super) counters: ClientCounters,
     /// The number of the last completed operation, and the version it read; for display only.
     pub(super) last: (u32, u32),
     /// The latest GETs, oldest first.
@@ -42,7 +42,7 @@ pub(super) struct Ended {
 
 /// Counts of the outcomes of this client's operations.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Counters {
+pub(super) struct ClientCounters {
     pub(super) answered: u64,
     pub(super) failed: u64,
     pub(super) failovers: u64,
@@ -65,10 +65,10 @@ impl Client {
             }),
             context,
             avoided: Vec::new(),
-            pending: Table::new(),
+            pending: SortedMap::new(),
             deadlines: Deadlines::new(),
             dedup: Deduplicator::default(),
-            counters: Counters::default(),
+            counters: ClientCounters::default(),
             last: (0, 0),
             reads: Default::default(),
         }
@@ -106,7 +106,7 @@ impl Client {
                 }
             }
             Input::Request(op) => {
-                out.because(rules::ASK, label(op));
+                out.record_rule(rules::ASK, label(op));
                 self.send_request(op, now, out);
             }
             Input::Timer(Timer::Deadline) => {
@@ -175,7 +175,7 @@ impl Client {
         if pending.server == ORIGIN {
             self.counters.failed += 1;
             self.remember(pending, 0);
-            out.because(rules::GIVE_UP, label(op));
+            out.record_rule(rules::GIVE_UP, label(op));
             let degraded = false;
             return out.claim(Claim::Failed { op, degraded });
         }
@@ -183,7 +183,7 @@ impl Client {
         self.avoided.retain(|(edge, _)| *edge != pending.server);
         let until = now.saturating_add_unsigned(self.context.settings.retry.0);
         self.avoided.push((pending.server, until));
-        out.because(rules::NEXT, label(op));
+        out.record_rule(rules::NEXT, label(op));
         self.send_request(op, now, out);
     }
 

@@ -7,14 +7,18 @@ use super::{
 };
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::omission::Fact;
+use quorumscope_engine::model::omission::OmissionDetail;
 use quorumscope_engine::model::protocol::{
-    Cell, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted, op_names, value_name,
+    Input, LogSlot, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted, op_names,
+    value_name,
 };
 use quorumscope_engine::shared::deadlines::Deadlines;
-use quorumscope_engine::shared::table::Table;
+use quorumscope_engine::shared::table::SortedMap;
 use quorumscope_engine::{skipped, skips};
 use quorumscope_engine::{t, text};
+
+/// A client and its request, which waits for a response.
+type Waiter = (NodeId, Op);
 
 /// An edge cache.
 #[derive(Clone, Debug)]
@@ -22,7 +26,7 @@ pub struct Edge {
     pub(super) context: NodeContext,
     pub(super) entries: LruCache,
     /// Origin fetches in progress, by fetch number.
-    pub(super) fetches: Table<u32, Fetch>,
+    pub(super) fetches: SortedMap<u32, Fetch>,
     /// For each key, the number of the fetch that further misses are coalesced with [4].
     coalescing: LiteMap<u32, u32>,
     last_fetch_number: u32,
@@ -31,12 +35,12 @@ pub struct Edge {
     aborted: Vec<u32>,
     /// The local time of the last step, for displaying the age of entries.
     now: i64,
-    pub(super) counters: Counters,
+    pub(super) counters: EdgeCounters,
 }
 
 /// Response counts by outcome. They survive restarts.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Counters {
+pub(super) struct EdgeCounters {
     pub(super) hits: u64,
     pub(super) coalesced: u64,
     pub(super) misses: u64,
@@ -50,7 +54,7 @@ pub(super) struct Fetch {
     sent_at: i64,
     due: i64,
     /// The GETs that wait for the reply, in order of arrival.
-    pub(super) waiters: Vec<(NodeId, Op)>,
+    pub(super) waiters: Vec<Waiter>,
     /// Whether the key was invalidated during the fetch [5].
     invalidated: bool,
     /// Whether this is a background revalidation, in which all waiters count as coalesced [9].
@@ -62,13 +66,13 @@ impl Edge {
         Self {
             entries: LruCache::new(context.settings.capacity),
             context,
-            fetches: Table::new(),
+            fetches: SortedMap::new(),
             coalescing: LiteMap::new(),
             last_fetch_number: 0,
             deadlines: Deadlines::new(),
             aborted: Vec::new(),
             now: 0,
-            counters: Counters::default(),
+            counters: EdgeCounters::default(),
         }
     }
 
@@ -135,7 +139,7 @@ impl Edge {
                 self.context,
                 flaw::HITS_RENEW,
                 [
-                    key = Fact::Key(op.key),
+                    key = OmissionDetail::Key(op.key),
                     left = Span(entry.expires_at.abs_diff(now)),
                     ttl = Span(entry.expires_at.abs_diff(entry.fetched_at))
                 ]
@@ -146,7 +150,7 @@ impl Edge {
                 entry.fetched_at = now;
             }
             self.entries.touch(op.key);
-            out.because(rules::HIT, label(op));
+            out.record_rule(rules::HIT, label(op));
             return self.respond((from, op), object, How::Hit, out);
         }
         let usable = |until| now < self.context.settings.usable_until(until);
@@ -162,10 +166,10 @@ impl Edge {
 
     /// Serves an expired entry at once, and starts a background fetch unless one is in progress [4,
     /// 9].
-    fn revalidate(&mut self, waiter: (NodeId, Op), object: Object, now: i64, out: &mut Out<Cache>) {
+    fn revalidate(&mut self, waiter: Waiter, object: Object, now: i64, out: &mut Out<Cache>) {
         let (_, op) = waiter;
         self.entries.touch(op.key);
-        out.because(rules::REVALIDATE, label(op));
+        out.record_rule(rules::REVALIDATE, label(op));
         self.respond(waiter, object, How::Expired, out);
         if !self.coalescing.contains_key(&op.key) {
             self.start_fetch(op, Vec::new(), now, out);
@@ -173,7 +177,7 @@ impl Edge {
     }
 
     /// Fetches from the origin [1], or coalesces with a fetch in progress [4].
-    fn fetch(&mut self, op: Op, mut waiters: Vec<(NodeId, Op)>, now: i64, out: &mut Out<Cache>) {
+    fn fetch(&mut self, op: Op, mut waiters: Vec<Waiter>, now: i64, out: &mut Out<Cache>) {
         let joined = self.coalescing.get(&op.key);
         if let Some(fetch) = joined.and_then(|number| self.fetches.get_mut(*number)) {
             debug_assert!(
@@ -181,13 +185,13 @@ impl Edge {
                 "a GET joins only a fetch of its key that was not invalidated"
             );
             fetch.waiters.append(&mut waiters);
-            return out.because(rules::JOIN, label(op));
+            return out.record_rule(rules::JOIN, label(op));
         }
-        out.because(rules::MISS, label(op));
+        out.record_rule(rules::MISS, label(op));
         self.start_fetch(op, waiters, now, out);
     }
 
-    fn start_fetch(&mut self, op: Op, waiters: Vec<(NodeId, Op)>, now: i64, out: &mut Out<Cache>) {
+    fn start_fetch(&mut self, op: Op, waiters: Vec<Waiter>, now: i64, out: &mut Out<Cache>) {
         debug_assert!(
             !self.coalescing.contains_key(&op.key),
             "a fetch starts only if there is none to coalesce with"
@@ -209,7 +213,7 @@ impl Edge {
             self.context,
             flaw::HERD,
             pending() > 0,
-            [key = Fact::Key(key), count = pending()]
+            [key = OmissionDetail::Key(key), count = pending()]
         );
         self.fetches.insert(number, fetch);
         if settings.coalesce && !self.context.flawed(flaw::HERD) {
@@ -243,7 +247,7 @@ impl Edge {
             self.context,
             flaw::AGE_FROM_ANSWER,
             [
-                key = Fact::Key(fetch.key),
+                key = OmissionDetail::Key(fetch.key),
                 age = Span(now.abs_diff(fetch.sent_at))
             ]
         );
@@ -259,13 +263,16 @@ impl Edge {
             && !skips!(
                 self.context,
                 flaw::KEEPS_OVERTAKEN,
-                [key = Fact::Key(fetch.key), version = object.version]
+                [
+                    key = OmissionDetail::Key(fetch.key),
+                    version = object.version
+                ]
             );
         let keeps = now < self.context.settings.usable_until(until) && newer && !invalidated;
         if keeps {
             self.entries.insert(fetch.key, object, fetched_at, until);
         } else if fetch.invalidated {
-            out.because(rules::OVERTAKEN, key_label(fetch.key, object));
+            out.record_rule(rules::OVERTAKEN, key_label(fetch.key, object));
         }
         if !fetch.invalidated {
             let stage = if keeps {
@@ -281,11 +288,11 @@ impl Edge {
         {
             self.respond(first, object, How::Miss, out);
         }
-        let joined: Vec<(NodeId, Op)> = waiters.collect();
+        let joined: Vec<Waiter> = waiters.collect();
         match joined.first() {
             // The reply has already expired, so the coalesced GETs need a new fetch.
             Some((_, op)) if now >= until => {
-                out.because(rules::LATE, label(*op));
+                out.record_rule(rules::LATE, label(*op));
                 self.fetch(*op, joined, now, out);
             }
             _ => {
@@ -296,7 +303,8 @@ impl Edge {
         }
     }
 
-    fn respond(&mut self, (to, op): (NodeId, Op), object: Object, how: How, out: &mut Out<Cache>) {
+    fn respond(&mut self, waiter: Waiter, object: Object, how: How, out: &mut Out<Cache>) {
+        let (to, op) = waiter;
         let count = match how {
             How::Hit => &mut self.counters.hits,
             How::Coalesced => &mut self.counters.coalesced,
@@ -324,7 +332,7 @@ impl Edge {
                 claim_stage(stages::CLOSED, key, object, out);
             }
         }
-        out.because(rules::FORGET, key_label(key, object));
+        out.record_rule(rules::FORGET, key_label(key, object));
         out.send(from, Msg::Invalidated { key, object });
     }
 
@@ -348,7 +356,7 @@ impl Edge {
         } else {
             rules::NOTHING
         };
-        out.because(rule, label(*first));
+        out.record_rule(rule, label(*first));
         if let Some(object) = expired {
             self.entries.touch(fetch.key);
             for waiter in fetch.waiters {
@@ -358,7 +366,7 @@ impl Edge {
     }
 
     pub(super) fn summary(&self) -> NodeSummary {
-        let Counters {
+        let EdgeCounters {
             hits,
             coalesced,
             misses,
@@ -386,7 +394,7 @@ impl Edge {
                 .then(|| (entry.expires_at - entry.fetched_at).max(1) as f64);
             let elapsed = (self.now - entry.fetched_at).max(0) as f64;
             let (client, number) = entry.object.write;
-            Cell {
+            LogSlot {
                 slot: u64::from(key) + 1,
                 name: Some(t!("key {key}", key)),
                 stage: Some(stages::CACHED),
@@ -396,7 +404,7 @@ impl Edge {
                     _ => value_name(&[Op::plain(client, number, false)]),
                 }),
                 age: lifetime.map(|lifetime| (elapsed / lifetime * 1000.0) as u16),
-                ..Cell::default()
+                ..LogSlot::default()
             }
         };
         let waiting = self.fetches.values().flat_map(|fetch| &fetch.waiters);

@@ -9,7 +9,7 @@ use quorumscope_engine::model::protocol::{Claim, Op};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::BOUNDED | properties::name::CONVERGES => stale_copy(violation),
         properties::name::ONE_FETCH => {

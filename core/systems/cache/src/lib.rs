@@ -30,11 +30,12 @@ mod stage;
 use labels::{claim_stage, key_label, label};
 pub use message::Msg;
 pub use node::{Cache, Timer};
-use node::{EDGES, NodeContext, ORIGIN, stages};
+use node::{EDGES, NodeContext, ORIGIN};
 pub use object::{How, Object};
 use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::registry::System;
 use quorumscope_engine::vocabulary;
+use spec::stages::index as stages;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
@@ -64,7 +65,7 @@ pub const SYSTEM: System = System {
     experiments: overview::EXPERIMENTS,
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[("caching cdn", "")],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };
 

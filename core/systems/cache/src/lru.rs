@@ -2,7 +2,7 @@
 
 use super::Object;
 use litemap::LiteMap;
-use quorumscope_engine::shared::table::Table;
+use quorumscope_engine::shared::table::SortedMap;
 
 /// A cache entry.
 #[derive(Clone, Copy, Debug)]
@@ -20,7 +20,7 @@ pub(super) struct Entry {
 pub(super) struct LruCache {
     by_key: LiteMap<u32, Entry>,
     /// Keys in LRU order; maintained only if the capacity is limited.
-    by_use: Table<u64, u32>,
+    by_use: SortedMap<u64, u32>,
     capacity: Option<usize>,
     use_counter: u64,
 }
@@ -29,7 +29,7 @@ impl LruCache {
     pub(super) const fn new(capacity: Option<usize>) -> Self {
         Self {
             by_key: LiteMap::new(),
-            by_use: Table::new(),
+            by_use: SortedMap::new(),
             capacity,
             use_counter: 0,
         }

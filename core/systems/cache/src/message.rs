@@ -1,6 +1,7 @@
 //! The messages between clients, edge caches and the origin server.
 
 use super::{How, Object, key_label, label};
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, Op};
 use serde_json::Value;
@@ -68,16 +69,16 @@ pub enum Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Get { .. } => 0,
-            Self::Fetch { .. } => 1,
-            Self::Fetched { .. } => 2,
-            Self::Object { .. } => 3,
-            Self::Put { .. } => 4,
-            Self::Stored { .. } => 5,
-            Self::Invalidate { .. } => 6,
-            Self::Invalidated { .. } => 7,
-        }
+        usize::from(match self {
+            Self::Get { .. } => index::GET,
+            Self::Fetch { .. } => index::FETCH,
+            Self::Fetched { .. } => index::FETCHED,
+            Self::Object { .. } => index::OBJECT,
+            Self::Put { .. } => index::PUT,
+            Self::Stored { .. } => index::STORED,
+            Self::Invalidate { .. } => index::INVALIDATE,
+            Self::Invalidated { .. } => index::INVALIDATED,
+        })
     }
 
     fn label(&self) -> Label {

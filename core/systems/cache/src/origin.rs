@@ -5,7 +5,7 @@ use super::{Cache, How, Msg, NodeContext, Object, Timer, flaw, key_label, label,
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{
-    Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted,
+    Claim, DiskState, Input, LogSlot, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted,
     op_names, value_name,
 };
 use quorumscope_engine::shared::deadlines::Deadlines;
@@ -138,7 +138,7 @@ impl Origin {
     /// Reads the latest version for a GET or fetch.
     fn serve(&mut self, op: Op, out: &mut Out<Cache>) -> Object {
         self.served += 1;
-        out.because(rules::SERVE, label(op));
+        out.record_rule(rules::SERVE, label(op));
         out.claim(Claim::Worked { op });
         self.newest(op.key)
     }
@@ -177,7 +177,7 @@ impl Origin {
         };
         self.served += 1;
         self.disk.put(op.key, Some(object));
-        out.because(rules::CHANGE, label(op));
+        out.record_rule(rules::CHANGE, label(op));
         out.claim(Claim::Worked { op });
         self.send_invalidations(op.key, object, now, out);
         self.puts.push(PendingPut {
@@ -188,7 +188,7 @@ impl Origin {
         });
         self.acknowledge(op.key, now, out);
         if let Some(last) = self.puts.last().filter(|last| last.op == op) {
-            out.because(rules::WAIT, label(last.op));
+            out.record_rule(rules::WAIT, label(last.op));
             let held = self.leases.get(&op.key).into_iter().flatten();
             let until = held.map(|held| held.until).max().unwrap_or(now);
             let span = Span(until.saturating_sub(now).max(0) as u64);
@@ -228,7 +228,7 @@ impl Origin {
         if edges.is_empty() {
             return;
         }
-        out.because(rules::TELL, key_label(key, object));
+        out.record_rule(rules::TELL, key_label(key, object));
         for edge in edges {
             out.send(edge, Msg::Invalidate { key, object });
         }
@@ -286,12 +286,12 @@ impl Origin {
     pub(super) fn details(&self) -> NodeDetails {
         let cell = |(key, object): (&u32, &Object)| {
             let (client, number) = object.write;
-            Cell {
+            LogSlot {
                 slot: u64::from(*key) + 1,
                 name: Some(t!("key {key}", key)),
                 digest: Some(object.version.into()),
                 value: Some(value_name(&[Op::plain(client, number, false)])),
-                ..Cell::default()
+                ..LogSlot::default()
             }
         };
         let copies = self.leases.values().map(Vec::len).sum::<usize>();

@@ -53,6 +53,6 @@ pub const SYSTEM: System = System {
     closed_forms: spec::metrics::CLOSED_FORMS,
     aliases: &[("dht distributed-hash-table", "")],
     starter_fault: Some("crash"),
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

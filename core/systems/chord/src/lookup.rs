@@ -42,7 +42,7 @@ impl Node {
         if self.is_member() {
             self.start_lookup(key, purpose, self.me, out)
         } else {
-            out.because(rules::LOOKUP_FAILED, label(key, None))
+            out.record_rule(rules::LOOKUP_FAILED, label(key, None))
         }
     }
 
@@ -131,7 +131,7 @@ impl Node {
                 (false, true) => rules::CLOSEST_FINGER,
                 (false, false) => rules::NEXT_SUCCESSOR,
             };
-            out.because(rule, label(request.key, Some(hop.to)));
+            out.record_rule(rule, label(request.key, Some(hop.to)));
             out.inform(&Progress::Routed(request, hop));
         }
         if let (Route::Recursive { path }, Some(Hop { to, is_owner })) = (route, hop) {
@@ -277,7 +277,7 @@ impl Node {
             return self.fail(request, out);
         };
         if request.is_reported() {
-            out.because(rules::DEAD_NODE, label(request.key, Some(silent)));
+            out.record_rule(rules::DEAD_NODE, label(request.key, Some(silent)));
         }
         lookup.dead.push(silent);
         lookup.path.retain(|peer| *peer != silent);
@@ -293,7 +293,7 @@ impl Node {
         out.cancel_timer(Timer::Lookup(request.serial));
         match request.purpose {
             Purpose::Application(_) => {
-                out.because(rules::LOOKUP_FAILED, label(request.key, None));
+                out.record_rule(rules::LOOKUP_FAILED, label(request.key, None));
                 out.inform(&Progress::Ended(request, None));
             }
             Purpose::Join => self.on_failed_join(&dead.unwrap_or_default(), out),

@@ -31,7 +31,7 @@ impl Node {
     /// Looks up the node's own identifier, unless it is doing so already [4].
     pub(crate) fn try_to_join(&mut self, out: &mut Out<Self>) {
         if self.status == Status::Joining && self.lookups.is_empty() {
-            out.because(rules::JOIN, label(self.me.id, Some(self.via)));
+            out.record_rule(rules::JOIN, label(self.me.id, Some(self.via)));
             self.start_lookup(self.me.id, Purpose::Join, self.via, out);
         }
     }
@@ -125,7 +125,7 @@ impl Node {
                 flaw::ADOPT_UNASKED,
                 [node = closer.node, from = from.node]
             ) {
-                out.because(rules::CLOSER_SUCCESSOR, label(0, Some(closer)));
+                out.record_rule(rules::CLOSER_SUCCESSOR, label(0, Some(closer)));
                 return self.query(closer, out);
             }
             out.inform(&Change::Omitted(self.successors.clone()));
@@ -141,10 +141,10 @@ impl Node {
         };
         let first = self.successors[0];
         if !query.to_successor {
-            out.because(rules::KEEP_SUCCESSOR, label(0, Some(first)));
+            out.record_rule(rules::KEEP_SUCCESSOR, label(0, Some(first)));
             self.call(first, Msg::Notify, out);
         } else if self.successors.len() > 1 {
-            out.because(rules::DROP_SUCCESSOR, label(0, Some(first)));
+            out.record_rule(rules::DROP_SUCCESSOR, label(0, Some(first)));
             self.set_successors(Peers::from(&self.successors[1..]), out);
             self.stabilize(out);
         }
@@ -192,7 +192,7 @@ impl Node {
         ) {
             let serial = self.next_serial();
             self.rectification = Some(Rectification { serial, candidate });
-            out.because(rules::RECTIFY, label(0, Some(predecessor)));
+            out.record_rule(rules::RECTIFY, label(0, Some(predecessor)));
             out.set_timer(Timer::Ping, self.context.settings.timeout);
             self.call(predecessor, Msg::Ping { serial }, out);
         }

@@ -1,6 +1,7 @@
 //! The messages of lookups and of ring maintenance.
 
 use crate::circle::{Id, Peer, Peers, identifiers};
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::Value;
@@ -123,18 +124,18 @@ pub(crate) fn node_in(digest: u64) -> Option<String> {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Find { .. } => 0,
-            Self::Next { .. } => 1,
-            Self::Found { .. } => 2,
-            Self::Query { .. } => 3,
-            Self::State { .. } => 4,
-            Self::Notify => 5,
-            Self::Ping { .. } => 6,
-            Self::Pong { .. } => 7,
-            Self::Keys(_) => 8,
-            Self::Leave { .. } => 9,
-        }
+        usize::from(match self {
+            Self::Find { .. } => index::FIND,
+            Self::Next { .. } => index::NEXT,
+            Self::Found { .. } => index::FOUND,
+            Self::Query { .. } => index::QUERY,
+            Self::State { .. } => index::STATE,
+            Self::Notify => index::NOTIFY,
+            Self::Ping { .. } => index::PING,
+            Self::Pong { .. } => index::PONG,
+            Self::Keys(_) => index::KEYS,
+            Self::Leave { .. } => index::LEAVING,
+        })
     }
 
     fn label(&self) -> Label {

@@ -60,7 +60,7 @@ pub const SYSTEM: System = System {
         ("ntp", "mode=ntp"),
         ("berkeley", "mode=berkeley"),
     ],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };
 

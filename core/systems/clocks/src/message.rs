@@ -1,5 +1,6 @@
 //! The messages that nodes exchange.
 
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::Value;
@@ -42,13 +43,13 @@ pub enum Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::TimeRequest { .. } => 0,
-            Self::Time { .. } => 1,
-            Self::Poll { .. } => 2,
-            Self::Reading { .. } => 3,
-            Self::Adjust { .. } => 4,
-        }
+        usize::from(match self {
+            Self::TimeRequest { .. } => index::ASK,
+            Self::Time { .. } => index::TIME,
+            Self::Poll { .. } => index::POLL,
+            Self::Reading { .. } => index::READING,
+            Self::Adjust { .. } => index::ADJUST,
+        })
     }
 
     fn label(&self) -> Label {

@@ -58,6 +58,6 @@ pub const SYSTEM: System = System {
         ("2pc two-phase-commit atomic-commit", ""),
         ("3pc three-phase-commit", "phases=3"),
     ],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

@@ -1,5 +1,7 @@
 //! The phases of a node, and the messages of atomic commit.
 
+use crate::kinds::index;
+use crate::spec::stages::index::{ABORTED, COMMITTED, PRECOMMITTED, PREPARED};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message};
 use quorumscope_engine::text;
@@ -21,14 +23,6 @@ pub enum Phase {
 }
 
 impl Phase {
-    const ALL: [Self; 5] = [
-        Self::Working,
-        Self::Prepared,
-        Self::Precommitted,
-        Self::Committed,
-        Self::Aborted,
-    ];
-
     /// Its name in reports.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -54,12 +48,25 @@ impl Phase {
     }
 
     /// The phase's index in `Spec::stages`, which has no entry for [`Self::Working`].
-    pub(super) const fn stage(self) -> u8 {
-        self as u8 - 1
+    pub(super) fn stage(self) -> u8 {
+        match self {
+            Self::Working => unreachable!("a node does not report its initial phase"),
+            Self::Prepared => PREPARED,
+            Self::Precommitted => PRECOMMITTED,
+            Self::Committed => COMMITTED,
+            Self::Aborted => ABORTED,
+        }
     }
 
-    pub(super) const fn of_stage(stage: u8) -> Self {
-        Self::ALL[stage as usize + 1]
+    /// The phase that a node has reported as this stage.
+    pub(super) fn of_stage(stage: u8) -> Self {
+        match stage {
+            PREPARED => Self::Prepared,
+            PRECOMMITTED => Self::Precommitted,
+            COMMITTED => Self::Committed,
+            ABORTED => Self::Aborted,
+            _ => unreachable!("every stage is a phase"),
+        }
     }
 }
 
@@ -92,19 +99,19 @@ pub enum Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Prepare => 0,
-            Self::VoteYes => 1,
-            Self::VoteNo => 2,
-            Self::Commit => 3,
-            Self::Abort => 4,
-            Self::Ack => 5,
-            Self::DecisionRequest => 6,
-            Self::Precommit => 7,
-            Self::PrecommitAck => 8,
-            Self::StateRequest => 9,
-            Self::StateReport(_) => 10,
-        }
+        usize::from(match self {
+            Self::Prepare => index::PREPARE,
+            Self::VoteYes => index::VOTE_YES,
+            Self::VoteNo => index::VOTE_NO,
+            Self::Commit => index::COMMIT,
+            Self::Abort => index::ABORT,
+            Self::Ack => index::ACK,
+            Self::DecisionRequest => index::DECISION_REQUEST,
+            Self::Precommit => index::PRECOMMIT,
+            Self::PrecommitAck => index::PRECOMMIT_ACK,
+            Self::StateRequest => index::STATE_REQUEST,
+            Self::StateReport(_) => index::STATE_REPORT,
+        })
     }
 
     fn label(&self) -> Label {

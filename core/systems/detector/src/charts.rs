@@ -5,9 +5,9 @@ mod gauge;
 
 use super::spec::suspicions;
 pub(crate) use curve::CLOSED_FORMS;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
+    Chart, ChartShape, ChartSource, Head, Key, Lanes, Look, Matrix, Piece, Plot,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
@@ -20,7 +20,7 @@ const fn key(name: &'static str, style: Look) -> Key {
     Key { name, style }
 }
 
-const MATRIX: Chart = Chart::new("whom", Source::Run(matrix))
+const MATRIX: Chart = Chart::new("whom", ChartSource::Run(matrix))
     .title("Suspicion matrix")
     .question("Who suspects whom?");
 
@@ -59,9 +59,9 @@ fn matrix(world: &dyn World) -> Plot {
         let mut state = |node: &NodeId| {
             let cell = log.iter().find(|cell| cell.slot == u64::from(node.0) + 1)?;
             let suspects = cell.stage == Some(1);
-            let up = Condition::of(world, *node).takes_part();
-            wrong += u32::from(suspects && up && Condition::of(world, *by).takes_part());
-            right += u32::from(suspects && !up && Condition::of(world, *by).takes_part());
+            let up = NodeCondition::of(world, *node).takes_part();
+            wrong += u32::from(suspects && up && NodeCondition::of(world, *by).takes_part());
+            right += u32::from(suspects && !up && NodeCondition::of(world, *by).takes_part());
             Some(match (suspects, up) {
                 (false, true) => TRUSTS,
                 (false, false) => UNDETECTED,
@@ -89,7 +89,7 @@ fn matrix(world: &dyn World) -> Plot {
                 wrong
             ),
         },
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("observer"), text!("of")),
             states: STATES,
             rows,
@@ -98,7 +98,7 @@ fn matrix(world: &dyn World) -> Plot {
     }
 }
 
-const TIMELINE: Chart = Chart::new("when", Source::Run(timeline))
+const TIMELINE: Chart = Chart::new("when", ChartSource::Run(timeline))
     .title("Suspicions")
     .question("Which nodes were suspected, and had they crashed?");
 
@@ -150,7 +150,7 @@ fn timeline(world: &dyn World) -> Plot {
                 wrong
             ),
         },
-        shape: Shape::Lanes(Lanes {
+        shape: ChartShape::Lanes(Lanes {
             until: world.now(),
             states: STATES,
             rows,

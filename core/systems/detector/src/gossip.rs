@@ -113,7 +113,7 @@ impl Monitor {
         own.transmissions_left = transmission_limit(all);
         if update.incarnation >= own.incarnation {
             own.incarnation = update.incarnation + u32::from(!keeps_incarnation);
-            out.because(rules::DENIES, super::period_label(own.incarnation));
+            out.record_rule(rules::DENIES, super::period_label(own.incarnation));
         }
         debug_assert!(
             keeps_incarnation || own.incarnation > update.incarnation,

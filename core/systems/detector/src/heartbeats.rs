@@ -172,7 +172,7 @@ impl Monitor {
         }
         if suspected || first {
             if suspected {
-                out.because(rules::MISTAKE, super::period_label(number));
+                out.record_rule(rules::MISTAKE, super::period_label(number));
             }
             self.set_suspected(from, false, out);
         }

@@ -67,7 +67,7 @@ pub const SYSTEM: System = System {
         ("swim", "mode=swim"),
     ],
     starter_fault: Some("crash"),
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };
 

@@ -2,6 +2,7 @@
 
 use crate::gossip;
 use crate::gossip::Gossip;
+use crate::kinds::index;
 use crate::labels::period_label;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId};
@@ -55,12 +56,12 @@ impl Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Heartbeat(_) => 0,
-            Self::Ping { .. } => 1,
-            Self::Ack { .. } => 2,
-            Self::PingReq { .. } => 3,
-        }
+        usize::from(match self {
+            Self::Heartbeat(_) => index::BEAT,
+            Self::Ping { .. } => index::PING,
+            Self::Ack { .. } => index::ACK,
+            Self::PingReq { .. } => index::PING_REQUEST,
+        })
     }
 
     fn label(&self) -> Label {

@@ -95,7 +95,7 @@ impl Monitor {
             debug_assert!(!helpers.contains(&whom), "the target relays no probe");
             probe.helpers = helpers.len();
         }
-        out.because(rules::SECOND_OPINION, super::period_label(self.count));
+        out.record_rule(rules::SECOND_OPINION, super::period_label(self.count));
         for helper in helpers {
             let period = self.count;
             let news = self.gossip(helper);

@@ -2,12 +2,12 @@
 
 use crate::node::Node;
 use crate::spec::properties;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let world = violation.world;
     let first = violation.node(0)?;
     if violation.property == properties::ONE_LEADER.name {
@@ -18,7 +18,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let nodes = world.node_states::<Node>()?;
     let live = nodes
         .iter()
-        .filter(|node| Condition::of(world, node.context.id()).takes_part());
+        .filter(|node| NodeCondition::of(world, node.context.id()).takes_part());
     let highest = live.max_by_key(|it| it.identifier)?.context.id();
     let mistaken = match nodes[first.index()].leader_identifier() {
         Some(id) => fact(first, t!("names {id} as leader", id)).or(t!("names {id}", id)),

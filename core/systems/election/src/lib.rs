@@ -53,6 +53,6 @@ pub const SYSTEM: System = System {
         ("ring-list", "algorithm=ring-list"),
     ],
     starter_fault: Some("crash"),
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

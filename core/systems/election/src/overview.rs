@@ -6,7 +6,7 @@ use crate::spec::settings;
 pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::experiment::Experiment;
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
@@ -18,7 +18,7 @@ pub(super) const OPENING: Opening = Opening {
     preset: Some("election-failover"),
     speed: Some(40.0),
     thumbnail_ms: 925,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         "nodes",
         settings::ALGORITHM.name,

@@ -4,12 +4,14 @@ use super::key;
 use crate::{EDGES, ORIGIN, spec};
 use quorumscope_engine::base::sorted::ascending;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::chart::{Chart, Head, Look, Matrix, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{
+    Chart, ChartShape, ChartSource, Head, Look, Matrix, Plot,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const CONTENTS: Chart = Chart::new("tiles", Source::Run(plot))
+pub(super) const CONTENTS: Chart = Chart::new("tiles", ChartSource::Run(plot))
     .title("Cache contents")
     .question("Which keys does each cache hold, and how old are the entries?");
 
@@ -89,7 +91,7 @@ fn plot(world: &dyn World) -> Plot {
                 )
             }
         },
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("edge cache"), text!("key")),
             states: AGES,
             rows,

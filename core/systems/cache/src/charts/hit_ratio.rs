@@ -7,7 +7,7 @@ use crate::spec::metrics::percentage;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::consistency::{of_run, stale};
 use quorumscope_engine::declarations::chart::{
-    Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke, step,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Look, Plot, Stroke, step,
 };
 use quorumscope_engine::declarations::metric::{Unit, issued_requests};
 
@@ -15,7 +15,7 @@ use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const HIT_RATIO: Chart = Chart::new("shares", Source::Run(plot))
+pub(super) const HIT_RATIO: Chart = Chart::new("shares", ChartSource::Run(plot))
     .title("Hit ratio")
     .question("What share of GETs are cache hits?");
 
@@ -63,7 +63,7 @@ fn plot(world: &dyn World) -> Plot {
     );
     Plot {
         caption: caption(world, stale_reads.len(), expected.is_some()),
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             logarithmic: false,
             x: Axis {
                 title: text!("time"),

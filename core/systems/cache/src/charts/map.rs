@@ -4,7 +4,7 @@ use super::key;
 use crate::{EDGES, How, ORIGIN};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, places, round,
+    Chart, ChartShape, ChartSource, Head, Line, Look, Map, Plot, Spot, places, round,
 };
 use quorumscope_engine::declarations::metric::issued_requests;
 use quorumscope_engine::model::protocol::NodeId;
@@ -13,7 +13,7 @@ use quorumscope_engine::text::template::{filled, list};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const MAP: Chart = Chart::new("map", Source::Run(plot))
+pub(super) const MAP: Chart = Chart::new("map", ChartSource::Run(plot))
     .title("Map")
     .question("How far away is the nearest cache?");
 
@@ -59,7 +59,7 @@ fn regional_map(world: &dyn World, regions: &Regions) -> Plot {
     let spots = places(&regions.names).into_iter().enumerate();
     Plot {
         caption: caption(world),
-        shape: Shape::Map(Map {
+        shape: ChartShape::Map(Map {
             keys: KEYS,
             lines: lines.collect(),
             spots: spots
@@ -127,7 +127,7 @@ fn uniform_map(world: &dyn World) -> Plot {
             "{says} All sites are equally far apart. Set the latency by region to model distance.",
             says = caption(world)
         ),
-        shape: Shape::Map(Map {
+        shape: ChartShape::Map(Map {
             keys: KEYS,
             lines: lines.collect(),
             spots,

@@ -6,14 +6,14 @@ use crate::Settings;
 use crate::route::{Routing, hash, owner};
 use crate::spec::settings;
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, round,
+    Chart, ChartShape, ChartSource, Head, Line, Look, Map, Plot, Spot, round,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::template::list;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const PLACEMENT: Chart = Chart::new("ring", Source::Run(plot))
+pub(super) const PLACEMENT: Chart = Chart::new("ring", ChartSource::Run(plot))
     .title("Key placement")
     .question("Which keys move when an edge cache fails?");
 
@@ -125,7 +125,7 @@ fn plot(world: &dyn World) -> Plot {
                 count
             ),
         },
-        shape: Shape::Map(map),
+        shape: ChartShape::Map(map),
     }
 }
 

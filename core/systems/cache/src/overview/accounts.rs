@@ -1,5 +1,5 @@
 //! The accounts of this system's runs.
 
-use quorumscope_engine::declarations::account::Written;
+use quorumscope_engine::declarations::account::WrittenAccount;
 
-pub(crate) const ACCOUNTS: &[Written] = &[];
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[];

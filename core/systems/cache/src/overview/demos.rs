@@ -5,7 +5,7 @@ use crate::spec::settings;
 use crate::{EDGES, ORIGIN, kinds, rules};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::check::condition::Struck;
+use quorumscope_engine::check::condition::FailedNodes;
 use quorumscope_engine::check::consistency;
 use quorumscope_engine::declarations::account::{
     AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
@@ -108,7 +108,7 @@ fn three_caches(scenario: &Scenario) -> Option<Scenario> {
 
 fn conclusion(world: &dyn World) -> Option<String> {
     let requests = Requests::of(world);
-    let struck = Struck::of(world);
+    let struck = FailedNodes::of(world);
     let stale = consistency::stale(&consistency::of_run(world)).len();
     if struck.has_client() {
         return None;

@@ -5,17 +5,20 @@ use crate::rules;
 use crate::spec::lookups::Lookups;
 use crate::spec::settings::Settings;
 use crate::spec::stages::index::ANSWERED;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["chord-lookup"], &[found_by_halving])
-    .given(has_only_one_lookup)
-    .after(HOPS)
-    .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["chord-lookup"], &[found_by_halving])
+        .given(has_only_one_lookup)
+        .after(HOPS)
+        .concluding()];
 
 const HOPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Rule(rules::CLOSEST_FINGER.name), |moment| {
@@ -53,11 +56,11 @@ fn has_only_one_lookup(world: &dyn World) -> bool {
 
 /// A sentence about a routing step: its node, its key, and the next node as `value`.
 fn hop(
-    Moment {
+    StepContext {
         world, event, at, ..
-    }: Moment<'_>,
+    }: StepContext<'_>,
     template: &str,
-) -> Option<Step> {
+) -> Option<AccountStep> {
     let EventKind::RuleApplied(_, label) = event.kind else {
         return None;
     };
@@ -65,11 +68,11 @@ fn hop(
         .node("node", event.node)
         .number("key", key_in(label))
         .text("value", node_in(label.digest)?);
-    Some(Step::new(at, say(template, &fields).text))
+    Some(AccountStep::new(at, say(template, &fields).text))
 }
 
 /// The lookup has found the owner, and each hop but the last has at least halved the distance to the key.
-fn found_by_halving(world: &dyn World) -> Option<Step> {
+fn found_by_halving(world: &dyn World) -> Option<AccountStep> {
     let trail = world.checker::<Lookups>()?.latest.as_ref()?;
     let owner = trail.owner.filter(|_| !trail.is_wrong)?;
     let (_, approach) = trail.path.split_last()?;
@@ -92,5 +95,5 @@ fn found_by_halving(world: &dyn World) -> Option<Step> {
     let template = text!(
         "{Node} finds the owner, {to}, in {hops:# hop|# hops}. Each finger at least halved the distance to the key, so O(log n) hops suffice among n nodes."
     );
-    Some(Step::new(answer.at, say(template, &fields).text))
+    Some(AccountStep::new(answer.at, say(template, &fields).text))
 }

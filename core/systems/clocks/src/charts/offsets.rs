@@ -6,7 +6,7 @@ use crate::spec::{Mode, error};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{
-    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Key, Look, Plot, Stroke,
 };
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::parameter::Value;
@@ -14,7 +14,7 @@ use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use std::cmp::Reverse;
 
-pub(super) const OFFSETS: Chart = Chart::new("offsets", Source::Run(plot))
+pub(super) const OFFSETS: Chart = Chart::new("offsets", ChartSource::Run(plot))
     .title("Offset over time")
     .question("How do the clocks drift and get corrected?");
 
@@ -25,14 +25,14 @@ const LOOKS: [Look; 5] = [Look::Main, Look::Warn, Look::Good, Look::Second, Look
 const SETTLED_PERIODS: u64 = 3;
 
 /// An instant, and how many microseconds a clock was ahead of true time.
-type Sample = (Time, i64);
+type OffsetReading = (Time, i64);
 
 /// The past offsets of one clock. Samples get sparser as the run goes on, so their number grows
 /// only with the logarithm of its length.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Offsets {
-    kept: PersistentList<Sample>,
-    latest: Sample,
+    kept: PersistentList<OffsetReading>,
+    latest: OffsetReading,
     /// When the clock last made a jump that was kept.
     jumped: Time,
     /// The index of the sample after its first jump since the start, if it has jumped.
@@ -116,7 +116,7 @@ fn plot(world: &dyn World) -> Plot {
     };
     Plot {
         caption: says,
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             x: axis(text!("time")),
             y: axis(text!("ms ahead of true time")),
             logarithmic: false,

@@ -1,6 +1,6 @@
 //! What three-phase commit adds: the precommit round, and the termination protocol.
 
-use super::{Msg, Node, PARTICIPANTS, Phase, Timer, because, rules};
+use super::{Msg, Node, PARTICIPANTS, Phase, Timer, record_rule, rules};
 use quorumscope_engine::model::protocol::{AuthenticatedSender, NodeId, Out, To};
 
 impl Node {
@@ -29,7 +29,7 @@ impl Node {
             !self.is_coordinator() && self.phase.is_in_doubt(),
             "the backup coordinator is a participant in doubt"
         );
-        because(rules::TAKE_OVER, out);
+        record_rule(rules::TAKE_OVER, out);
         let peers = self.participants() - 1;
         if peers == 0 {
             return self.terminate(out);
@@ -51,7 +51,7 @@ impl Node {
     /// coordinator can [9].
     pub(super) fn count_recovered(&mut self, sender: AuthenticatedSender, out: &mut Out<Self>) {
         if self.recovered.insert(sender) && self.recovered.count() == self.participants() {
-            because(rules::TOTAL_FAILURE, out);
+            record_rule(rules::TOTAL_FAILURE, out);
             self.precommit(PARTICIPANTS, self.participants(), out);
         }
     }
@@ -63,14 +63,14 @@ impl Node {
         if let Some(decision) = phases().find(|phase| phase.is_final()) {
             self.decide(decision, out);
         } else if phases().any(|phase| phase == Phase::Precommitted) {
-            because(rules::SOME_PRECOMMITTED, out);
+            record_rule(rules::SOME_PRECOMMITTED, out);
             let participants = self.context.membership.nodes_of(1).map(NodeId);
             let is_behind = |node: &NodeId| reports.contains(&(*node, Phase::Prepared));
             let behind: Vec<NodeId> = participants.filter(is_behind).collect();
             let count = behind.len() as u32;
             self.precommit(To::These(behind.into()), count, out);
         } else {
-            because(rules::NONE_PRECOMMITTED, out);
+            record_rule(rules::NONE_PRECOMMITTED, out);
             self.decide(Phase::Aborted, out);
         }
     }

@@ -1,12 +1,12 @@
 //! The steps in which votes are counted.
 
 use crate::kinds;
-use quorumscope_engine::declarations::overview::{Subject, Voting};
+use quorumscope_engine::declarations::overview::{VoteSubject, Voting};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 
 pub(crate) const ALL: &[Voting] = &[Voting {
-    subject: Subject::Kind(text!("Votes"), &[text!("yes"), text!("no")]),
+    subject: VoteSubject::Kind(text!("Votes"), &[text!("yes"), text!("no")]),
     electorate: Some(|world| {
         let participants = world.scenario().membership.nodes_of(1);
         let all = participants.len();

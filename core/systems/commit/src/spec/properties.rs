@@ -98,16 +98,21 @@ fn terminates(faults: &FaultAssumptions) -> Guarantee {
         faults.down_among(|node| node == COORDINATOR) > 0 || faults.may_have(FaultEffect::Ongoing);
     let may_be_back = faults.may_have(FaultEffect::Restart)
         && faults.may_have_crashed(|node| node != COORDINATOR);
-    match settings::read(&faults.settings).three_phases {
-        true if may_be_back && faults.down_among(|_| true) > 0 => Guarantee::NotNow(
+    if settings::read(&faults.settings).three_phases {
+        if may_be_back && faults.down_among(|_| true) > 0 {
+            Guarantee::NotNow(
             t!("Three-phase commit guarantees a decision to a restarted participant only when all nodes are up.")
                 .into(),
-        ),
-        true => synchronous(faults),
-        false if is_cut_off => Guarantee::NotNow(
+        )
+        } else {
+            synchronous(faults)
+        }
+    } else if is_cut_off {
+        Guarantee::NotNow(
             t!("Two-phase commit blocks while the coordinator is down or unreachable.").into(),
-        ),
-        false => intact_logs(faults),
+        )
+    } else {
+        intact_logs(faults)
     }
 }
 

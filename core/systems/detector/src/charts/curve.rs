@@ -5,7 +5,7 @@ use crate::spec::{self, Mode, false_positives_per_hour, settings};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::chart::sweep::{AdjustableSetting, Sweep, valid};
 use quorumscope_engine::declarations::chart::{
-    Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Look, Plot, Stroke,
 };
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::metric::Unit;
@@ -18,7 +18,7 @@ use serde_json::json;
 
 pub(super) const CURVE: Chart = Chart::new(
     "curve",
-    Source::Sweep(Sweep {
+    ChartSource::Sweep(Sweep {
         adjustable: Some(AdjustableSetting {
             parameter: settings::TIMEOUT_MS.name,
             range: |scenario| [0, TIMEOUTS - 1].map(|step| timeout(scenario, step)),
@@ -149,7 +149,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], results: &[f64]) -> Plot {
                 all = runs.len()
             )
         },
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             logarithmic: true,
             x: Axis {
                 title: "detection time",

@@ -3,14 +3,16 @@
 use super::key;
 use crate::heartbeats::phi;
 use crate::spec::{self, Mode};
-use quorumscope_engine::declarations::chart::{Axis, Bars, Chart, Head, Look, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{
+    Axis, Bars, Chart, ChartShape, ChartSource, Head, Look, Plot,
+};
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::node_view::ArrivalStats;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-pub(super) const GAUGE: Chart = Chart::new("phi", Source::Run(plot))
+pub(super) const GAUGE: Chart = Chart::new("phi", ChartSource::Run(plot))
     .title("Phi")
     .question("How strongly does each node suspect the others?");
 
@@ -58,7 +60,7 @@ fn plot(world: &dyn World) -> Plot {
             ),
             _ => t!("Only the phi accrual detector computes phi.").into(),
         },
-        shape: Shape::Bars(Bars {
+        shape: ChartShape::Bars(Bars {
             axis: Axis {
                 title: "phi",
                 unit: Unit::Count,

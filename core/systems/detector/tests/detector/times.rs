@@ -1,7 +1,8 @@
 //! Detection times, false positive rates and message counts match their closed forms.
 
 use super::run;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
+use quorumscope_engine::registry;
 use quorumscope_exploration::chart::Sweeping;
 use quorumscope_testkit::assertions::metric;
 use serde_json::json;
@@ -81,9 +82,9 @@ fn swim_costs_two_messages_per_node_plus_indirect_probes() {
 #[test]
 fn changing_the_timeout_does_not_restart_the_sweep() {
     let of = |timeout: u32| super::scenario(&json!({ "settings": { "timeout_ms": timeout } }));
-    let mut charts = quorumscope_engine::registry::charts_of("detector").iter();
-    let Some(Source::Sweep(sweep)) = charts.find_map(|chart| match chart.plot {
-        Source::Sweep(_) => Some(chart.plot),
+    let mut charts = registry::system("detector").charts().iter();
+    let Some(ChartSource::Sweep(sweep)) = charts.find_map(|chart| match chart.plot {
+        ChartSource::Sweep(_) => Some(chart.plot),
         _ => None,
     }) else {
         panic!("no curve");

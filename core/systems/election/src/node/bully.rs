@@ -35,7 +35,7 @@ impl Node {
         if self.status != Status::Electing {
             return;
         }
-        out.because(rules::YIELD, label(self.context.settings.identifier(from)));
+        out.record_rule(rules::YIELD, label(self.context.settings.identifier(from)));
         self.status = Status::Waiting;
         out.cancel_timer(Timer::Ok);
         if !skips!(self.context, flaw::WAIT_FOREVER, [from]) {
@@ -49,7 +49,7 @@ impl Node {
             self.status == Status::Electing,
             "only an electing node wins"
         );
-        out.because(rules::UNOPPOSED, label(self.identifier));
+        out.record_rule(rules::UNOPPOSED, label(self.identifier));
         self.adopt(self.context.id(), out);
         let lower = self.context.settings.below(self.context.id());
         send_to_all(lower.collect(), Msg::Coordinator(self.identifier), out);
@@ -72,7 +72,7 @@ impl Node {
     /// Starts again, because the node that took over may have crashed [8].
     pub(super) fn on_coordinator_timeout(&mut self, out: &mut Out<Self>) {
         debug_assert!(self.status == Status::Waiting, "W runs only after an ok");
-        out.because(rules::NO_WINNER, label(self.identifier));
+        out.record_rule(rules::NO_WINNER, label(self.identifier));
         self.status = Status::Idle;
         self.start_if_idle(out);
     }

@@ -43,19 +43,19 @@ impl Node {
         let own = self.identifier;
         match candidate.cmp(&own) {
             Ordering::Greater => {
-                out.because(rules::FORWARD, label(candidate));
+                out.record_rule(rules::FORWARD, label(candidate));
                 self.nominate(lap, candidate, out);
             }
             Ordering::Less if skips!(self.context, flaw::FORWARD_ALL, [lower = candidate, own]) => {
                 self.nominate(lap, candidate, out);
             }
             Ordering::Less => {
-                out.because(rules::DROP, label(candidate));
+                out.record_rule(rules::DROP, label(candidate));
                 self.recent.dropped = Some((candidate, moment.monotonic()));
                 self.start_if_idle(out);
             }
             Ordering::Equal => {
-                out.because(rules::RETURNED, label(own));
+                out.record_rule(rules::RETURNED, label(own));
                 self.announce(lap.announcement(), own, out);
             }
         }

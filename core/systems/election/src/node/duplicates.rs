@@ -1,5 +1,6 @@
 //! Detects repeated ring messages in bounded memory, with a sliding window for each starter.
 
+use crate::kinds::index::COORDINATOR;
 use crate::message::Lap;
 
 /// The serial numbers seen: bit i of `bits` stands for `latest` − i.
@@ -9,7 +10,8 @@ struct Window {
     bits: u64,
 }
 
-/// The laps that have reached a node, by starter and kind.
+/// The laps that have reached a node, by starter. Each starter has one window for its election
+/// messages and one for its coordinator messages.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SeenLaps(Vec<[Window; 2]>);
 
@@ -20,7 +22,7 @@ impl SeenLaps {
         if self.0.len() <= starter {
             self.0.resize(starter + 1, Default::default());
         }
-        let window = &mut self.0[starter][usize::from(lap.kind)];
+        let window = &mut self.0[starter][usize::from(lap.kind == COORDINATOR)];
         if lap.serial > window.latest {
             window.bits = window.bits.unbounded_shl(lap.serial - window.latest);
             window.latest = lap.serial;

@@ -54,12 +54,12 @@ impl Node {
             // The node has restarted since it added itself.
             (ELECTION, false) if list.contains(&self.identifier) => {}
             (ELECTION, false) => {
-                out.because(rules::APPEND, label(self.identifier));
+                out.record_rule(rules::APPEND, label(self.identifier));
                 let longer = list.iter().copied().chain([self.identifier]).collect();
                 self.send_list(self.successor(), lap, longer, out);
             }
             (ELECTION, true) => {
-                out.because(rules::LIST_COMPLETE, label(highest(list)));
+                out.record_rule(rules::LIST_COMPLETE, label(highest(list)));
                 self.announce_list(lap.announcement(), list, out);
             }
             (_, false) => self.announce_list(lap, list, out),
@@ -92,7 +92,7 @@ impl Node {
         if let Some((to, list)) = self.unacknowledged.remove(&lap)
             && !skips!(self.context, flaw::NO_SKIP, [to])
         {
-            out.because(rules::SKIP, label(self.context.settings.identifier(to)));
+            out.record_rule(rules::SKIP, label(self.context.settings.identifier(to)));
             let next = self.context.settings.successor(to);
             self.recent.skipped_to = (next != self.context.id()).then_some(next);
             self.send_list(next, lap, list, out);

@@ -4,7 +4,9 @@ use crate::node::Node;
 use crate::spec::settings::{Algorithm, Settings};
 use crate::spec::stages::index::{ADOPTED, ELECTED};
 use crate::{kinds, rules};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stages::claimed;
@@ -13,20 +15,22 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(crate) const ACCOUNTS: &[Written] =
-    &[Written::new(&["election-failover"], &[next_highest_leads])
-        .given(has_only_one_crash)
-        .after(FAILOVER)
-        .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[
+        WrittenAccount::new(&["election-failover"], &[next_highest_leads])
+            .given(has_only_one_crash)
+            .after(FAILOVER)
+            .concluding(),
+    ];
 
 const FAILOVER: &[WrittenStep] = &[
     WrittenStep::showing(
         Trigger::Send(kinds::ELECTION.name),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let template = text!(
                 "The nodes elect the one with the highest identifier, {node}, as their leader."
             );
-            Some(Step::new(
+            Some(AccountStep::new(
                 at,
                 about(world, crashed_highest(world)?, template),
             ))
@@ -34,26 +38,26 @@ const FAILOVER: &[WrittenStep] = &[
     ),
     WrittenStep::showing(
         Trigger::Action(names::CRASH),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let leader = reaching(world, ELECTED)
                 .next()
                 .filter(|win| win.at < at)?
                 .node;
             let template =
                 text!("The leader, {node}, crashes. The others can only find out by probing it.");
-            Some(Step::new(at, about(world, leader, template)))
+            Some(AccountStep::new(at, about(world, leader, template)))
         },
     ),
     WrittenStep::showing(Trigger::Rule(rules::SUSPECT.name), |moment| {
         let sentence = t!(
             "A probe times out. Each node that notices starts an election: it challenges all higher nodes."
         );
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
     WrittenStep::showing(Trigger::Send(kinds::OK.name), |moment| {
         let sentence =
             t!("A live node replies ok to every lower challenger, which then gives up and waits.");
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
     WrittenStep::at(Trigger::Rule(rules::UNOPPOSED.name), |moment| {
         let template = text!("No higher node replies to {node}, so it announces that it has won.");
@@ -92,7 +96,7 @@ fn crashed_highest(world: &dyn World) -> Option<NodeId> {
 }
 
 /// The highest node has won once, then the next highest, and all live nodes follow that one.
-fn next_highest_leads(world: &dyn World) -> Option<Step> {
+fn next_highest_leads(world: &dyn World) -> Option<AccountStep> {
     let crashed = crashed_highest(world)?;
     let nodes = world.node_states::<Node>()?.iter();
     let mut live = nodes.filter(|node| node.context.id() != crashed);
@@ -106,5 +110,5 @@ fn next_highest_leads(world: &dyn World) -> Option<Step> {
     let template = text!(
         "{Node} replaces the crashed leader. Only the highest live node gets no reply to its challenge, so only it wins."
     );
-    Some(Step::new(at, about(world, winner, template)))
+    Some(AccountStep::new(at, about(world, winner, template)))
 }
