@@ -24,7 +24,7 @@ pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
         name: "double-order",
         title: text!("Double order"),
         pattern: Pattern::Equivocation(&[ORDER]),
-        says: two_orders,
+        describe: two_orders,
     }],
     properties: &[&NO_FALSE_ACCUSATION],
     is_signed: spec::is_signed,

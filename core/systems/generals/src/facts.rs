@@ -5,7 +5,7 @@ use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::UNANIMITY => common::not_unanimous(violation),
         // The stage has the facts of two generals already; here the commander disobeys himself.

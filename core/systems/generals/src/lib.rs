@@ -77,7 +77,7 @@ pub const SYSTEM: System = System {
         ("phase-king king3", "algorithm=king3"),
         ("king2", "algorithm=king2"),
     ],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };
 

@@ -27,7 +27,8 @@ fn is_placeholder(msg: &Msg) -> bool {
 pub(super) fn lie(
     name: &str,
     msg: &Msg,
-    (to, bits): (NodeId, u64),
+    to: NodeId,
+    bits: u64,
     accomplices: &[&General],
 ) -> Vec<Msg> {
     let either = |attack: bool| {

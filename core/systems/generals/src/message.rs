@@ -11,14 +11,14 @@ use std::rc::Rc;
 
 /// The two orders of the binary problem; [`order::Order`] has a third.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Order {
+pub enum BinaryOrder {
     /// To attack.
     Attack,
     /// To retreat: also the default for a missing message [12].
     Retreat,
 }
 
-impl Order {
+impl BinaryOrder {
     /// Both orders.
     pub const BOTH: [Self; 2] = [Self::Attack, Self::Retreat];
 
@@ -56,7 +56,7 @@ impl Order {
     }
 }
 
-impl fmt::Display for Order {
+impl fmt::Display for BinaryOrder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name())
     }
@@ -64,7 +64,7 @@ impl fmt::Display for Order {
 
 /// The content of a signature: an order and its signers so far, including this one [20].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SignedOrder<O = Order> {
+pub struct SignedOrder<O = BinaryOrder> {
     /// The order.
     pub order: O,
     /// The generals that the order passed through, starting with the commander.
@@ -72,11 +72,11 @@ pub struct SignedOrder<O = Order> {
 }
 
 /// The signatures on an order, the commander's first.
-pub type SignatureChain<O = Order> = Rc<[Signed<SignedOrder<O>>]>;
+pub type SignatureChain<O = BinaryOrder> = Rc<[Signed<SignedOrder<O>>]>;
 
 /// An order with its round, relay path and signatures.
 #[derive(Clone, Debug)]
-pub struct Msg<O = Order> {
+pub struct Msg<O = BinaryOrder> {
     /// The order.
     pub order: O,
     /// The round for which it is meant.
@@ -89,10 +89,10 @@ pub struct Msg<O = Order> {
 
 impl<O> Message for Msg<O>
 where
-    O: Copy + fmt::Debug + fmt::Display + From<Order> + Into<order::Order> + 'static,
+    O: Copy + fmt::Debug + fmt::Display + From<BinaryOrder> + Into<order::Order> + 'static,
 {
     fn kind(&self) -> usize {
-        self.order.into().index()
+        usize::from(self.order.into().kind())
     }
 
     fn label(&self) -> Label {

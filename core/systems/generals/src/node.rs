@@ -139,7 +139,7 @@ impl Protocol for General {
         bits: u64,
         accomplices: &[&Self],
     ) -> Vec<Msg> {
-        lies::lie(lie, msg, (to, bits), accomplices)
+        lies::lie(lie, msg, to, bits, accomplices)
     }
 
     fn alternative(&self, choice: &str, msg: &Msg, accomplices: &[&Self]) -> Option<Msg> {
@@ -273,8 +273,14 @@ impl General {
             }
             AlgorithmState::Signed(orders) => {
                 if let Some(signatures) = &msg.signatures {
-                    let signed_order = (msg.order, signatures, self.round);
-                    orders.receive(signed_order, (self.commander, &self.context), out);
+                    orders.receive(
+                        msg.order,
+                        signatures,
+                        self.round,
+                        self.commander,
+                        &self.context,
+                        out,
+                    );
                 }
             }
             AlgorithmState::King(phase_king) => phase_king.receive(from, msg.order),

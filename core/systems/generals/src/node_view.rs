@@ -63,7 +63,7 @@ impl General {
             AlgorithmState::King(subject) => {
                 let phases = subject.phases.iter().zip(0..);
                 phases
-                    .map(|one| phase(one, &self.context.membership))
+                    .map(|(result, number)| phase(result, number, &self.context.membership))
                     .collect()
             }
         };
@@ -133,7 +133,7 @@ fn seen(orders: &Orders) -> Vec<LogSlot> {
 }
 
 /// The result of a phase.
-fn phase((phase, number): (&phase_king::Phase, u64), membership: &Membership) -> LogSlot {
+fn phase(phase: &phase_king::Phase, number: u64, membership: &Membership) -> LogSlot {
     LogSlot {
         slot: number + 1,
         name: Some(t!(

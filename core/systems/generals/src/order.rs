@@ -1,6 +1,8 @@
 //! The orders of a run: the two of the binary problem, and a third for the paper's figure 4.
 
 use super::message;
+use crate::kinds;
+use crate::spec::stages::index as stages;
 use quorumscope_engine::text;
 use std::fmt;
 
@@ -21,14 +23,14 @@ pub(super) type SignedOrder = message::SignedOrder<Order>;
 pub(super) type SignatureChain = message::SignatureChain<Order>;
 
 impl Order {
-    /// All orders, indexed like the message kinds in `KINDS`.
+    /// All orders.
     pub(super) const ALL: [Self; 3] = [Self::Attack, Self::Retreat, Self::Hold];
 
     /// The order that a lie or corruption turns it into.
-    pub(super) const fn other(self) -> message::Order {
+    pub(super) const fn other(self) -> message::BinaryOrder {
         match self {
-            Self::Attack => message::Order::Retreat,
-            Self::Retreat | Self::Hold => message::Order::Attack,
+            Self::Attack => message::BinaryOrder::Retreat,
+            Self::Retreat | Self::Hold => message::BinaryOrder::Attack,
         }
     }
 
@@ -37,14 +39,31 @@ impl Order {
         self as usize
     }
 
+    /// The kind of the messages that carry this order.
+    pub(super) const fn kind(self) -> u8 {
+        match self {
+            Self::Attack => kinds::index::ATTACK,
+            Self::Retreat => kinds::index::RETREAT,
+            Self::Hold => kinds::index::HOLD,
+        }
+    }
+
     /// The index in `Spec::stages` for a general who starts with this order.
     pub(super) const fn initial_stage(self) -> u8 {
-        [0, 1, 4][self.index()]
+        match self {
+            Self::Attack => stages::BEGINS_WITH_ATTACK,
+            Self::Retreat => stages::BEGINS_WITH_RETREAT,
+            Self::Hold => stages::BEGINS_WITH_HOLD,
+        }
     }
 
     /// The index in `Spec::stages` for a general who has decided on this order.
     pub(super) const fn decided_stage(self) -> u8 {
-        [2, 3, 5][self.index()]
+        match self {
+            Self::Attack => stages::OBEYS_ATTACK,
+            Self::Retreat => stages::OBEYS_RETREAT,
+            Self::Hold => stages::OBEYS_HOLD,
+        }
     }
 
     /// Its name on screen and in reports.
@@ -63,8 +82,8 @@ impl Order {
     }
 }
 
-impl From<message::Order> for Order {
-    fn from(order: message::Order) -> Self {
+impl From<message::BinaryOrder> for Order {
+    fn from(order: message::BinaryOrder) -> Self {
         Self::ALL[order.index()]
     }
 }

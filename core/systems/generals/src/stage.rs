@@ -37,9 +37,12 @@ pub(super) const STAGING: Staging<General> = Staging {
     ..Staging::DEFAULT
 };
 
-/// A value is the index of an order, which is also the kind of the messages that carry it.
+/// A value is the index of an order in [`Order::ALL`].
 pub(crate) const VALUES: Values = Values {
-    stated: |_, kind, _| Some(kind.into()),
+    stated: |_, kind, _| {
+        let order = Order::ALL.into_iter().find(|order| order.kind() == kind)?;
+        Some(order.index() as u64)
+    },
     name: |_, index| (index, named(Order::ALL[index as usize])),
     fixed: Some([Order::Attack as u64, Order::Retreat as u64]),
     decision,

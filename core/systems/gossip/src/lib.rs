@@ -60,7 +60,7 @@ pub const SYSTEM: System = System {
         ("or-set", "data_type=or-set"),
     ],
     after_edit: spec::data_type::reconcile,
-    facts: facts::of,
+    facts: facts::for_violation,
     timeline: Timeline {
         step_actions: &["gossip"],
         ..Timeline::PLAIN

@@ -1,5 +1,6 @@
 //! The messages of anti-entropy and rumour mongering.
 
+use crate::kinds::index;
 use crate::state::State;
 use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::{Map, Value};
@@ -15,8 +16,8 @@ pub enum Msg {
     Known,
 }
 
-/// The kinds that carry a state, as indices into [`KINDS`].
-pub(crate) const WITH_STATE: [usize; 4] = [0, 2, 3, 4];
+/// The kinds of message that carry a state.
+pub(crate) const WITH_STATE: [u8; 4] = [index::PUSH, index::PUSH_PULL, index::REPLY, index::RUMOUR];
 
 impl Msg {
     pub(crate) const fn state(&self) -> Option<&Rc<State>> {
@@ -32,14 +33,14 @@ impl Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Push(_) => 0,
-            Self::Pull => 1,
-            Self::PushPull(_) => 2,
-            Self::Reply(_) => 3,
-            Self::Rumour(_) => 4,
-            Self::Known => 5,
-        }
+        usize::from(match self {
+            Self::Push(_) => index::PUSH,
+            Self::Pull => index::PULL,
+            Self::PushPull(_) => index::PUSH_PULL,
+            Self::Reply(_) => index::REPLY,
+            Self::Rumour(_) => index::RUMOUR,
+            Self::Known => index::KNOWN,
+        })
     }
 
     fn label(&self) -> Label {

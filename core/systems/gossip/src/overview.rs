@@ -7,7 +7,7 @@ pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::declarations::experiment::{
     Experiment, has_time_left, is_at_start, last_uncrashed,
 };
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::{Value, json};
@@ -16,7 +16,7 @@ pub(super) const OPENING: Opening = Opening {
     preset: Some("gossip-push"),
     speed: Some(200.0),
     thumbnail_ms: 1230,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         "nodes",
         settings::SPREAD.name,

@@ -7,6 +7,7 @@ use super::content::WORDS;
 use super::spec::settings;
 use super::{DATANODES, stages};
 use crate::namenode::datanodes::rack;
+use crate::names::{MAP_TASK, REDUCE_TASK};
 use crate::spec::properties;
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Time;
@@ -325,7 +326,7 @@ fn shuffle(world: &dyn World) -> Plot {
     let mut states = vec![vec![None; maps]; reduces];
     for event in history {
         match event.annotation {
-            Annotation::Ended(task, true) if Some(task.job) == job && task.kind == 0 => {
+            Annotation::Ended(task, true) if Some(task.job) == job && task.kind == MAP_TASK => {
                 for state in states
                     .iter_mut()
                     .filter_map(|row| row.get_mut(task.number as usize))
@@ -334,7 +335,7 @@ fn shuffle(world: &dyn World) -> Plot {
                 }
             }
             // A new attempt has fetched nothing yet.
-            Annotation::Began(task) if Some(task.job) == job && task.kind == 1 => {
+            Annotation::Began(task) if Some(task.job) == job && task.kind == REDUCE_TASK => {
                 if let Some(row) = states.get_mut(task.number as usize) {
                     row.iter_mut().for_each(|state| *state = state.map(|_| 0));
                 }

@@ -70,12 +70,27 @@ pub(super) struct Workflow {
     closed: bool,
 }
 
-/// Per milestone, the number of workflows and their total latency in local microseconds.
+/// The latencies with which workflows have reached one milestone.
 #[derive(Clone, Copy, Debug, Default)]
-struct Stats {
-    written: (u64, u64),
-    finished: (u64, u64),
-    output_read: (u64, u64),
+struct Latencies {
+    count: u64,
+    /// The total, in microseconds of the client's clock.
+    sum: u64,
+}
+
+impl Latencies {
+    fn record(&mut self, started_at: i64, now: i64) {
+        self.count += 1;
+        self.sum += now.saturating_sub(started_at).max(0) as u64;
+    }
+}
+
+/// The latencies of each milestone of a workflow.
+#[derive(Clone, Copy, Debug, Default)]
+struct ClientStats {
+    written: Latencies,
+    finished: Latencies,
+    output_read: Latencies,
 }
 
 /// A client.
@@ -88,7 +103,7 @@ pub struct Client {
     /// The last job that was completed, and its word counts.
     pub(super) last_result: Option<(Op, WordCounts)>,
     deadlines: Deadlines<u32>,
-    stats: Stats,
+    stats: ClientStats,
 }
 
 impl Client {
@@ -98,7 +113,7 @@ impl Client {
             workflows: Vec::new(),
             last_result: None,
             deadlines: Deadlines::new(),
-            stats: Stats::default(),
+            stats: ClientStats::default(),
             context,
         }
     }
@@ -137,7 +152,7 @@ impl Client {
                 }
             }
             Input::Request(op) => {
-                out.because(rules::WRITE, operation_label(operation_id(op)));
+                out.record_rule(rules::WRITE, operation_label(operation_id(op)));
                 self.workflows.push(Workflow {
                     op,
                     step: Step::Allocating {
@@ -229,13 +244,13 @@ impl Client {
                 excluded.extend(nodes.first());
                 workflow.attempt += 1;
                 workflow.step = Step::Allocating { excluded };
-                out.because(rules::ELSEWHERE, operation_label(operation_id(workflow.op)));
+                out.record_rule(rules::ELSEWHERE, operation_label(operation_id(workflow.op)));
             }
             Step::Reading { .. } => return self.read_next_replicas(index, now, out),
             step => {
                 if matches!(step, Step::AwaitingJob) {
                     workflow.attempt += 1;
-                    out.because(
+                    out.record_rule(
                         rules::SUBMIT_AGAIN,
                         operation_label(operation_id(workflow.op)),
                     );
@@ -267,7 +282,7 @@ impl Client {
             workflow.step = Step::Allocating {
                 excluded: Vec::new(),
             };
-            out.because(rules::ANEW, operation_label(operation_id(workflow.op)));
+            out.record_rule(rules::ANEW, operation_label(operation_id(workflow.op)));
         }
     }
 
@@ -313,7 +328,7 @@ impl Client {
                     |index: &usize| matches!(self.workflows[*index].step, Step::AwaitingJob);
                 if let Some(index) = index.filter(awaits_job) {
                     let started_at = self.workflows[index].started_at;
-                    record_latency(&mut self.stats.finished, started_at, now);
+                    self.stats.finished.record(started_at, now);
                     self.advance(index, Step::Locating, now, out);
                 }
             }
@@ -343,10 +358,10 @@ impl Client {
             return;
         }
         if closing || !workflow.closed {
-            record_latency(&mut self.stats.written, workflow.started_at, now);
+            self.stats.written.record(workflow.started_at, now);
         }
         workflow.closed = true;
-        out.because(rules::SUBMIT, operation_label(operation_id(workflow.op)));
+        out.record_rule(rules::SUBMIT, operation_label(operation_id(workflow.op)));
         self.advance(index, Step::AwaitingJob, now, out);
     }
 
@@ -479,10 +494,10 @@ impl Client {
     fn finish(&mut self, index: usize, sums: WordCounts, now: i64, out: &mut Out<Hadoop>) {
         let workflow = self.workflows.remove(index);
         self.deadlines.cancel(workflow.deadline, workflow.op.number);
-        record_latency(&mut self.stats.output_read, workflow.started_at, now);
+        self.stats.output_read.record(workflow.started_at, now);
         let result = sums.digest();
         self.last_result = Some((workflow.op, sums));
-        out.because(rules::SHOW, operation_label(operation_id(workflow.op)));
+        out.record_rule(rules::SHOW, operation_label(operation_id(workflow.op)));
         out.claim(Claim::Answered {
             op: workflow.op,
             result,
@@ -499,14 +514,14 @@ impl Client {
         });
         NodeSummary {
             phase: step.unwrap_or(text!("idle")),
-            done: self.stats.output_read.0,
+            done: self.stats.output_read.count,
             waiting: self.workflows.len() as u32,
             ..NodeSummary::default()
         }
     }
 
     pub(super) fn details(&self) -> NodeDetails {
-        let mean = |(count, sum): (u64, u64)| match count {
+        let mean = |Latencies { count, sum }| match count {
             0 => t!("none yet").to_owned(),
             count => (sum / count).to_string(),
         };
@@ -538,9 +553,4 @@ impl Client {
             ..NodeDetails::default()
         }
     }
-}
-
-fn record_latency((count, sum): &mut (u64, u64), started_at: i64, now: i64) {
-    *count += 1;
-    *sum += now.saturating_sub(started_at).max(0) as u64;
 }

@@ -15,9 +15,9 @@ use map_task::MapTask;
 use pipeline::BlockWrite;
 use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::node_view::Cell;
+use quorumscope_engine::model::node_view::LogSlot;
 use quorumscope_engine::model::protocol::{
-    DiskState, Facts, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Resource, To,
+    DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Resource, StateFields, To,
 };
 use quorumscope_engine::shared::deadlines::Deadlines;
 use quorumscope_engine::shared::deduplication::Deduplicator;
@@ -31,7 +31,7 @@ pub(super) const TASK_STEPS: u8 = 10;
 
 /// A DataNode's deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Deadline {
+enum DataNodeDeadline {
     /// The downstream acknowledgement of a block.
     Ack(Block),
     /// The timeout of a map's remote read.
@@ -66,7 +66,7 @@ pub struct DataNode {
     block_report: Option<Rc<[Block]>>,
     /// The ID of the latest work item.
     work_id: u32,
-    deadlines: Deadlines<Deadline>,
+    deadlines: Deadlines<DataNodeDeadline>,
     /// Its edit log as a JournalNode [32].
     pub(super) journal: EditLog,
     tasks: u64,
@@ -155,9 +155,11 @@ impl DataNode {
                 let now = self.deadlines.fired(now);
                 while let Some(deadline) = self.deadlines.due(now) {
                     match deadline {
-                        Deadline::Ack(block) => self.on_ack_timeout(block, out),
-                        Deadline::Read(attempt) => self.on_read_timeout(attempt, now, out),
-                        Deadline::Reduce(attempt) => self.on_reduce_timeout(attempt, now, out),
+                        DataNodeDeadline::Ack(block) => self.on_ack_timeout(block, out),
+                        DataNodeDeadline::Read(attempt) => self.on_read_timeout(attempt, now, out),
+                        DataNodeDeadline::Reduce(attempt) => {
+                            self.on_reduce_timeout(attempt, now, out)
+                        }
                     }
                 }
             }
@@ -232,7 +234,17 @@ impl DataNode {
                 needs_ack,
             } => {
                 let upstream = needs_ack.then_some(from);
-                self.on_write_block(*block, (nodes, *index), content, upstream, now, out);
+                self.on_write_block(
+                    *block,
+                    pipeline::Pipeline {
+                        nodes,
+                        index: *index,
+                    },
+                    content,
+                    upstream,
+                    now,
+                    out,
+                );
             }
             Msg::Ack { block } => self.on_ack(*block, out),
             Msg::Read { block } => {
@@ -440,7 +452,7 @@ impl DataNode {
             .reduces
             .iter()
             .map(|reduce| task(&reduce.attempt, reduce.tenths));
-        let cell = |(block, content): &(Block, Rc<Content>)| Cell {
+        let cell = |(block, content): &(Block, Rc<Content>)| LogSlot {
             slot: (*block).into(),
             stage: Some(stages::STORED),
             value: Some(
@@ -451,16 +463,16 @@ impl DataNode {
                 }
                 .into(),
             ),
-            ..Cell::default()
+            ..LogSlot::default()
         };
-        let mut log: Vec<Cell> = self.disk.iter().map(cell).collect();
+        let mut log: Vec<LogSlot> = self.disk.iter().map(cell).collect();
         for block in self.arriving() {
             let slot = u64::from(block);
             let index = log.partition_point(|cell| cell.slot < slot);
-            let cell = Cell {
+            let cell = LogSlot {
                 slot,
                 stage: Some(stages::ALLOCATED),
-                ..Cell::default()
+                ..LogSlot::default()
             };
             log.insert(index, cell);
         }
@@ -473,7 +485,7 @@ impl DataNode {
         }
     }
 
-    pub(super) fn facts(&self) -> Facts {
+    pub(super) fn facts(&self) -> StateFields {
         vec![
             (text!("blocks"), self.disk.len().to_string()),
             ("maps kept for reduces", self.outputs.len().to_string()),

@@ -9,7 +9,7 @@ use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let slot = violation.witness.sequence;
     match violation.property {
         properties::name::DURABLE | properties::name::READABLE => missing_block(violation),

@@ -29,11 +29,12 @@ mod stage;
 mod word_counts;
 
 pub use message::Msg;
-use node::{DATANODES, NAMENODES, NodeContext, STANDBYS, stages};
+use node::{DATANODES, NAMENODES, NodeContext, STANDBYS};
 pub use node::{Hadoop, Timer};
 use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::registry::System;
 use quorumscope_engine::vocabulary;
+use spec::stages::index as stages;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
@@ -62,7 +63,7 @@ pub const SYSTEM: System = System {
     accounts: overview::ACCOUNTS,
     experiments: overview::EXPERIMENTS,
     aliases: &[("mapreduce hdfs", "")],
-    facts: facts::of,
+    facts: facts::for_violation,
     after_edit: spec::standby::reconcile,
     ..System::bare(SPEC)
 };

@@ -7,6 +7,7 @@ use super::names::{
     operation_label, task_label,
 };
 use super::word_counts::WordCounts;
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId, Op};
 use serde_json::{Value, json};
@@ -315,40 +316,46 @@ impl Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::AddBlock { .. } => 0,
-            Self::AddBlockReply { .. } => 1,
-            Self::Block { .. } => 2,
-            Self::Ack { .. } => 3,
-            Self::BlockReceived { .. } => 4,
-            Self::Complete { .. } => 5,
-            Self::Completed { .. } => 6,
-            Self::Submit { .. } => 7,
-            Self::Assign { .. } => 8,
-            Self::MapDone { .. } => 9,
-            Self::MapFailed { .. } => 10,
-            Self::Fetch { .. } => 11,
-            Self::Partition { .. } => 12,
-            Self::FetchFailed { .. } => 13,
-            Self::OutputLocation { .. } => 14,
-            Self::ReduceDone { .. } => 15,
-            Self::Kill { .. } => 16,
-            Self::Finished { .. } => 17,
-            Self::GetBlockLocations { .. } => 18,
-            Self::BlockLocations { .. } => 19,
-            Self::Read { .. } => 20,
-            Self::Data { content, .. } => content.partition.map_or(21, |_| 12),
-            Self::BlockReport { .. } => 22,
-            Self::RegisterAgain => 23,
-            Self::Heartbeat { .. } => 24,
-            Self::Replicate { .. } => 25,
-            Self::Delete { .. } => 26,
-            Self::ReportBadBlocks { .. } => 27,
-            Self::Edit { .. } => 28,
-            Self::EditAck { .. } => 29,
-            Self::NewEpoch { .. } => 30,
-            Self::NewEpochReply { .. } => 31,
-        }
+        usize::from(match self {
+            Self::AddBlock { .. } => index::ALLOCATE,
+            Self::AddBlockReply { .. } => index::PLACED,
+            Self::Block { .. } => index::BLOCK,
+            Self::Ack { .. } => index::ACK,
+            Self::BlockReceived { .. } => index::RECEIVED,
+            Self::Complete { .. } => index::COMPLETE,
+            Self::Completed { .. } => index::COMPLETED,
+            Self::Submit { .. } => index::SUBMIT,
+            Self::Assign { .. } => index::ASSIGN,
+            Self::MapDone { .. } => index::MAP_DONE,
+            Self::MapFailed { .. } => index::MAP_FAILED,
+            Self::Fetch { .. } => index::FETCH,
+            Self::Partition { .. } => index::PARTITION,
+            Self::FetchFailed { .. } => index::FETCH_FAILED,
+            Self::OutputLocation { .. } => index::MOVED,
+            Self::ReduceDone { .. } => index::REDUCE_DONE,
+            Self::Kill { .. } => index::KILL,
+            Self::Finished { .. } => index::FINISHED,
+            Self::GetBlockLocations { .. } => index::LOCATE,
+            Self::BlockLocations { .. } => index::LOCATED,
+            Self::Read { .. } => index::READ,
+            Self::Data { content, .. } => {
+                if content.partition.is_some() {
+                    index::PARTITION
+                } else {
+                    index::DATA
+                }
+            }
+            Self::BlockReport { .. } => index::REGISTER,
+            Self::RegisterAgain => index::REGISTER_AGAIN,
+            Self::Heartbeat { .. } => index::HEARTBEAT,
+            Self::Replicate { .. } => index::REPLICATE,
+            Self::Delete { .. } => index::DELETE,
+            Self::ReportBadBlocks { .. } => index::BAD_COPY,
+            Self::Edit { .. } => index::EDIT,
+            Self::EditAck { .. } => index::EDITED,
+            Self::NewEpoch { .. } => index::EPOCH,
+            Self::NewEpochReply { .. } => index::PROMISED,
+        })
     }
 
     fn label(&self) -> Label {

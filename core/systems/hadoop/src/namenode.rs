@@ -34,7 +34,7 @@ use std::rc::Rc;
 
 /// The NameNode's deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Deadline {
+enum NameNodeDeadline {
     /// A DataNode's heartbeat timeout.
     HeartbeatTimeout(NodeId),
     /// The timeout of a re-replication.
@@ -69,16 +69,24 @@ pub struct NameNode {
     highest_reported: Block,
     /// In safe mode, nothing is written or re-replicated until block reports arrive [7].
     pub(super) safe_mode: bool,
-    deadlines: Deadlines<Deadline>,
+    deadlines: Deadlines<NameNodeDeadline>,
     /// The failover deadline, at a standby.
     failover_deadline: Option<i64>,
-    stats: Stats,
+    stats: NameNodeStats,
     deduplicator: Deduplicator,
+}
+
+/// The block of a file for which an addBlock asks, and the writer's attempt.
+#[derive(Clone, Copy)]
+struct BlockRequest {
+    file: File,
+    index: u32,
+    attempt: u32,
 }
 
 /// Counters that survive restarts.
 #[derive(Clone, Copy, Debug, Default)]
-struct Stats {
+struct NameNodeStats {
     tasks: u64,
     extra_attempts: u64,
     speculative_attempts: u64,
@@ -96,7 +104,8 @@ impl NameNode {
             replicas: ReplicaMap::default(),
             datanodes: DataNodes::new(
                 &context.membership,
-                (settings.racks, settings.slots),
+                settings.racks,
+                settings.slots,
                 shared_slots,
                 true,
             ),
@@ -107,7 +116,7 @@ impl NameNode {
             safe_mode: false,
             deadlines: Deadlines::new(),
             failover_deadline: None,
-            stats: Stats::default(),
+            stats: NameNodeStats::default(),
             deduplicator: Deduplicator::default(),
             context,
         }
@@ -128,7 +137,8 @@ impl NameNode {
             },
             datanodes: DataNodes::new(
                 &self.context.membership,
-                (settings.racks, settings.slots),
+                settings.racks,
+                settings.slots,
                 self.context.flawed(flaw::ONE_KIND_OF_SLOT),
                 remembers,
             ),
@@ -153,16 +163,18 @@ impl NameNode {
             .filter_map(|it| self.datanodes.info(it));
         let last_seen = known.filter(|it| it.live).map(|it| it.last_seen).min();
         let heartbeat = last_seen.map(|at| 1.0 - now.saturating_sub(at).max(0) as f32 / timeout);
-        let failover = self.deadlines.left(now, |it| it == Deadline::Failover);
+        let failover = self
+            .deadlines
+            .left(now, |it| it == NameNodeDeadline::Failover);
         failover.or(heartbeat)
     }
 
     /// Whether its deadline timer is set for a message that it still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         match self.deadlines.awaited() {
-            None | Some((_, Deadline::SafeModeExit)) => false,
+            None | Some((_, NameNodeDeadline::SafeModeExit)) => false,
             // A heartbeat does not move this deadline, which is only checked when it is due.
-            Some((due, Deadline::HeartbeatTimeout(_))) => {
+            Some((due, NameNodeDeadline::HeartbeatTimeout(_))) => {
                 let since = due.saturating_sub_unsigned(self.context.settings.dead_after.0);
                 let mut known = self
                     .datanodes
@@ -201,7 +213,7 @@ impl NameNode {
             self.deadlines.set(
                 now,
                 self.context.settings.dead_after,
-                Deadline::HeartbeatTimeout(datanode),
+                NameNodeDeadline::HeartbeatTimeout(datanode),
             );
         }
         self.reset_failover_timer(now);
@@ -221,22 +233,24 @@ impl NameNode {
 
     fn on_deadline(
         &mut self,
-        deadline: Deadline,
+        deadline: NameNodeDeadline,
         now: i64,
         moment: &Moment,
         out: &mut Out<Hadoop>,
     ) {
         match deadline {
-            Deadline::HeartbeatTimeout(datanode) => self.check_liveness(datanode, now, moment, out),
-            Deadline::Replication(block, to) => {
+            NameNodeDeadline::HeartbeatTimeout(datanode) => {
+                self.check_liveness(datanode, now, moment, out)
+            }
+            NameNodeDeadline::Replication(block, to) => {
                 self.replicas
                     .pending
                     .retain(|pending| (pending.block, pending.to) != (block, to));
                 self.re_replicate(now, moment, out);
             }
-            Deadline::SafeModeExit => {
+            NameNodeDeadline::SafeModeExit => {
                 if std::mem::take(&mut self.safe_mode) {
-                    out.because(
+                    out.record_rule(
                         rules::SAFE,
                         quorumscope_engine::model::protocol::Label::default(),
                     );
@@ -244,7 +258,7 @@ impl NameNode {
                     self.schedule(out);
                 }
             }
-            Deadline::Failover => self.take_over(now, moment, out),
+            NameNodeDeadline::Failover => self.take_over(now, moment, out),
         }
     }
 
@@ -285,7 +299,14 @@ impl NameNode {
                 block_index: index,
                 attempt,
                 excluded,
-            } => self.allocate(from, (*file, *index, *attempt), excluded, moment, out),
+            } => {
+                let request = BlockRequest {
+                    file: *file,
+                    index: *index,
+                    attempt: *attempt,
+                };
+                self.allocate(from, request, excluded, moment, out);
+            }
             Msg::Complete { op_id } => self.complete(from, *op_id, moment, out),
             Msg::GetBlockLocations { op_id } => self.locate(from, *op_id, out),
             _ => self.on_job_message(from, msg, moment, out),
@@ -296,7 +317,7 @@ impl NameNode {
     fn allocate(
         &mut self,
         from: NodeId,
-        (file, index, attempt): (File, u32, u32),
+        request: BlockRequest,
         excluded: &[NodeId],
         moment: &Moment,
         out: &mut Out<Hadoop>,
@@ -304,6 +325,11 @@ impl NameNode {
         if self.safe_mode {
             return;
         }
+        let BlockRequest {
+            file,
+            index,
+            attempt,
+        } = request;
         let cached = self.allocations.get(&file);
         if let Some(cached) =
             cached.filter(|cached| (cached.index, cached.attempt) == (index, attempt))
@@ -335,7 +361,7 @@ impl NameNode {
         }
         let existing = self.namespace.allocated(&file, index, attempt);
         let block = existing.unwrap_or_else(|| self.namespace.next_block_id());
-        out.because(rules::PLACE, block_label(block));
+        out.record_rule(rules::PLACE, block_label(block));
         if existing.is_none() {
             let change = Change::AddBlock {
                 file,
@@ -437,7 +463,8 @@ impl NameNode {
             0 => self.leave_safe_mode(out),
             _ => {
                 let extension = self.context.settings.safe_extension;
-                self.deadlines.set(now, extension, Deadline::SafeModeExit);
+                self.deadlines
+                    .set(now, extension, NameNodeDeadline::SafeModeExit);
             }
         }
     }
@@ -472,7 +499,7 @@ impl NameNode {
 
     pub(super) fn details(&self) -> NodeDetails {
         let count = |name, count: u64| (name, count.to_string());
-        let Stats {
+        let NameNodeStats {
             tasks,
             extra_attempts,
             speculative_attempts,

@@ -147,10 +147,12 @@ impl Setup {
             _ if a == 1 => "n − 1",
             _ => "",
         };
-        let (delays, duration) = match self.starters.contains(&winner) {
-            true if self.live.len() == 1 => (0, "T"),
-            true => (1, "T + d"),
-            false => (2, "T + 2d"),
+        let (delays, duration) = if !self.starters.contains(&winner) {
+            (2, "T + 2d")
+        } else if self.live.len() == 1 {
+            (0, "T")
+        } else {
+            (1, "T + d")
         };
         let end = settings.timeout + self.delay.times(delays);
         (settings.wait > end).then_some(Prediction {

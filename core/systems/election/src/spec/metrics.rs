@@ -1,7 +1,7 @@
 //! The metrics of a run with elections.
 
 use super::properties::{Agreement, OneLeader};
-use crate::kinds::index::ACK;
+use crate::kinds::index::{COORDINATOR, ELECTION, OK};
 use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::world::World;
 
@@ -27,5 +27,6 @@ pub(crate) const ALL: &[&Metric] = &[
 ];
 
 pub(crate) fn protocol_messages(world: &dyn World) -> u64 {
-    world.stats().sent.iter().take(ACK.into()).sum()
+    let sent = |kind| world.stats().sent[usize::from(kind)];
+    sent(ELECTION) + sent(COORDINATOR) + sent(OK)
 }

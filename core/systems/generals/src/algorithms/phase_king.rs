@@ -108,7 +108,7 @@ impl PhaseKing {
             return;
         };
         if step == Step::Proposals {
-            out.because(rules::PROPOSE, label(round, Path::default()));
+            out.record_rule(rules::PROPOSE, label(round, Path::default()));
         }
         // His own vote counts too.
         self.receive(context.sender(), order);
@@ -193,7 +193,7 @@ impl PhaseKing {
 
     /// Without a strong majority, he adopts the king's value.
     fn adopt_king_value(&mut self, king_value: Order, round: u32, out: &mut Out<General>) {
-        out.because(rules::OBEY_KING, label(round, Path::default()));
+        out.record_rule(rules::OBEY_KING, label(round, Path::default()));
         self.value = king_value;
         if let Some(phase) = self.phases.last_mut() {
             phase.value = king_value;

@@ -20,8 +20,11 @@ impl Orders {
     /// Accepts a new order with a valid signature chain [20].
     pub(crate) fn receive(
         &mut self,
-        (order, signatures, round): (Order, &SignatureChain, u32),
-        (commander, context): (NodeId, &NodeContext),
+        order: Order,
+        signatures: &SignatureChain,
+        round: u32,
+        commander: NodeId,
+        context: &NodeContext,
         out: &mut Out<General>,
     ) {
         let Some(path) = verify_chain(order, signatures) else {
@@ -38,7 +41,7 @@ impl Orders {
                 [order = order.name(), round, count = path.len()]
             )
         {
-            return out.because(rules::LATE, label(round, path));
+            return out.record_rule(rules::LATE, label(round, path));
         }
         let known = &mut self.seen[order.index()];
         if known.is_some() {
@@ -49,7 +52,7 @@ impl Orders {
             self.to_relay.push(order);
         }
         if self.seen.iter().flatten().count() == 2 {
-            out.because(rules::EXPOSE, label(0, Path::of(commander)));
+            out.record_rule(rules::EXPOSE, label(0, Path::of(commander)));
         }
     }
 

@@ -4,7 +4,7 @@ use super::key;
 use crate::spec::{self, Algorithm, messages, settings};
 use quorumscope_engine::declarations::chart::sweep::{Sweep, valid};
 use quorumscope_engine::declarations::chart::{
-    Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Look, Plot, Stroke,
 };
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::parameter::Value;
@@ -14,7 +14,7 @@ use quorumscope_engine::{t, text};
 
 pub(super) const GROWTH: Chart = Chart::new(
     "growth",
-    Source::Sweep(Sweep {
+    ChartSource::Sweep(Sweep {
         adjustable: None,
         runs,
         can_stop: |_| false,
@@ -85,7 +85,7 @@ fn plot(_: &Scenario, runs: &[Scenario], measured: &[f64]) -> Plot {
             ),
             _ => t!("Counting messages in runs without traitors.").into(),
         },
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             logarithmic: false,
             x: Axis {
                 title: "traitors tolerated",

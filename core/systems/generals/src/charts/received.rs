@@ -5,7 +5,7 @@ use crate::path::Path;
 use crate::spec::{self, Algorithm};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+    Chart, ChartShape, ChartSource, Head, Key, Look, Matrix, Plot,
 };
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
@@ -15,7 +15,7 @@ use quorumscope_engine::world::{World, open};
 use quorumscope_engine::{t, text};
 use serde_json::json;
 
-pub(super) const TOLD: Chart = Chart::new("told", Source::Run(plot))
+pub(super) const TOLD: Chart = Chart::new("told", ChartSource::Run(plot))
     .title("Orders received")
     .question("Which orders did each general receive?");
 
@@ -104,7 +104,7 @@ fn oral_plot(world: &dyn World) -> Plot {
     }
     Plot {
         caption,
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("general"), text!("sender")),
             states: STATES,
             rows,
@@ -171,7 +171,7 @@ fn indistinguishable_run(world: &dyn World) -> Option<Box<dyn World>> {
 fn matrix_plot(
     world: &dyn World,
     what: &'static str,
-    name: fn(&quorumscope_engine::model::node_view::Cell) -> Option<String>,
+    name: fn(&quorumscope_engine::model::node_view::LogSlot) -> Option<String>,
 ) -> Plot {
     let membership = world.scenario().membership;
     let logs = (0..membership.total()).map(|node| (NodeId(node), world.details(NodeId(node)).log));
@@ -182,7 +182,7 @@ fn matrix_plot(
             columns.push(column);
         }
     }
-    let row = |(node, log): &(NodeId, Vec<quorumscope_engine::model::node_view::Cell>)| {
+    let row = |(node, log): &(NodeId, Vec<quorumscope_engine::model::node_view::LogSlot>)| {
         let cell = |column: &String| {
             let mut log = log.iter();
             let cell = log.find(|cell| name(cell).as_ref() == Some(column))?;
@@ -203,7 +203,7 @@ fn matrix_plot(
     };
     Plot {
         caption: summary(world),
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("general"), what),
             states: STATES,
             rows: logs.iter().map(row).collect(),

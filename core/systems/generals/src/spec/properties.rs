@@ -7,12 +7,26 @@ mod validity;
 
 use super::super::Setup;
 use super::settings::{self, Algorithm};
+use crate::order::Order;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Guarantee, Property};
+use quorumscope_engine::shared::decisions::DecisionValue;
 use quorumscope_engine::{declare, t};
 
-/// The names of the orders.
-const ORDERS: &[&str] = &["ATTACK", "RETREAT", "HOLD"];
+/// The orders as the checkers know them, indexed like [`Order::ALL`].
+const ORDERS: &[DecisionValue] = &[
+    value(Order::Attack),
+    value(Order::Retreat),
+    value(Order::Hold),
+];
+
+const fn value(order: Order) -> DecisionValue {
+    DecisionValue {
+        name: order.name(),
+        initial_stage: order.initial_stage(),
+        decided_stage: order.decided_stage(),
+    }
+}
 
 declare!(
     /// All properties, in the order in which reports list them.

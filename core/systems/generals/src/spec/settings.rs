@@ -72,7 +72,7 @@ pub enum Tie {
 
 /// The settings of one run.
 #[derive(Clone, Debug)]
-pub struct Settings<O = message::Order> {
+pub struct Settings<O = message::BinaryOrder> {
     /// The agreement algorithm.
     pub algorithm: Algorithm,
     /// The number of traitors to tolerate.
@@ -91,14 +91,14 @@ pub struct Settings<O = message::Order> {
     pub initial_attackers: Option<Vec<NodeId>>,
 }
 
-impl<O: Copy + From<message::Order>> Settings<O> {
+impl<O: Copy + From<message::BinaryOrder>> Settings<O> {
     /// A general's order as commander, or his initial value.
     #[must_use]
     pub(crate) fn order_of(&self, node: NodeId) -> O {
         match &self.initial_attackers {
             None => self.order,
-            Some(attack) if attack.contains(&node) => message::Order::Attack.into(),
-            Some(_) => message::Order::Retreat.into(),
+            Some(attack) if attack.contains(&node) => message::BinaryOrder::Attack.into(),
+            Some(_) => message::BinaryOrder::Retreat.into(),
         }
     }
 }

@@ -32,7 +32,7 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Arrows> {
         for (from, order) in told.into_iter().filter(|(from, _)| is_traitor(*from)) {
             arrows
                 .received
-                .extend(order.map(|order| (from, to, order as u8)));
+                .extend(order.map(|order| (from, to, order.kind())));
         }
     }
     Some(arrows)

@@ -31,7 +31,12 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
         AlgorithmState::Oral(tree) => state["received"] = received(tree),
         AlgorithmState::Signed(orders) => state["signed_orders"] = signed(orders),
         AlgorithmState::King(phase_king) => {
-            state["phases"] = phase_king.phases.iter().zip(0..).map(phase).collect();
+            state["phases"] = phase_king
+                .phases
+                .iter()
+                .zip(0..)
+                .map(|(result, king)| phase(result, king))
+                .collect();
         }
     }
     if settings.interactive_consistency {
@@ -73,7 +78,7 @@ fn signed(orders: &Orders) -> Value {
     .collect()
 }
 
-fn phase((phase, king): (&phase_king::Phase, u16)) -> Value {
+fn phase(phase: &phase_king::Phase, king: u16) -> Value {
     object!({
         "king": king,
         "value": phase.value.name(),

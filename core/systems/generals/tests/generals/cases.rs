@@ -3,9 +3,9 @@
 use super::run;
 use quorumscope_engine::analysis::verdict::verdicts;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::registry::charts_of;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
 use quorumscope_testkit::assertions::{guarantee, metric, sent};
@@ -112,7 +112,7 @@ fn three_different_orders_have_no_majority() {
     );
     let card = |node| world.visuals().card(NodeId(node));
     assert_eq!(card(1).rows[1].spoken(), "decides RETREAT, no majority");
-    let Source::Picked(tree) = charts_of("generals")[1].plot else {
+    let ChartSource::Picked(tree) = registry::system("generals").charts()[1].plot else {
         panic!("the tree is of one general");
     };
     let says = tree(

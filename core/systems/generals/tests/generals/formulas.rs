@@ -11,7 +11,7 @@ fn sent(world: &dyn World) -> u64 {
     world.stats().total_sent()
 }
 
-fn of(n: u16, algorithm: &str, m: u32) -> Box<dyn World> {
+fn run_algorithm(n: u16, algorithm: &str, m: u32) -> Box<dyn World> {
     run(&json!({ "nodes": n, "settings": { "algorithm": algorithm, "m": m } }))
 }
 
@@ -26,9 +26,9 @@ fn om_is_exponential_and_sm_quadratic() {
         (13, 4, 108_384),
     ] {
         assert_eq!(messages(Algorithm::Om, n, m), total);
-        assert_eq!(sent(&*of(n, "om", m)), total, "OM({m}) of {n}");
+        assert_eq!(sent(&*run_algorithm(n, "om", m)), total, "OM({m}) of {n}");
         let squared = u64::from(n - 1) * u64::from(n - 1);
-        assert_eq!(sent(&*of(n, "sm", m)), squared, "SM({m}) of {n}");
+        assert_eq!(sent(&*run_algorithm(n, "sm", m)), squared, "SM({m}) of {n}");
     }
     assert_eq!(messages(Algorithm::Om, 16, 5), 3_999_675);
 }
@@ -58,10 +58,15 @@ fn kings_need_few_messages_and_more_rounds() {
     for (n, m, total) in [(4, 1, 57), (7, 2, 276), (10, 3, 765), (13, 4, 1632)] {
         assert_eq!(messages(Algorithm::King3, n, m), total);
         // With equal initial values every general proposes, so the upper bound is reached.
-        assert_eq!(sent(&*of(n, "king3", m)), total, "{n} with {} kings", m + 1);
+        assert_eq!(
+            sent(&*run_algorithm(n, "king3", m)),
+            total,
+            "{n} with {} kings",
+            m + 1
+        );
     }
     for (n, m) in [(5, 1), (9, 2)] {
-        let world = of(n, "king2", m);
+        let world = run_algorithm(n, "king2", m);
         assert_eq!(sent(&*world), messages(Algorithm::King2, n, m));
     }
 }
@@ -69,7 +74,7 @@ fn kings_need_few_messages_and_more_rounds() {
 #[test]
 fn all_decide_when_the_last_round_is_over() {
     for (algorithm, rounds) in [("om", 3), ("sm", 3), ("king3", 10), ("king2", 7)] {
-        let world = of(9, algorithm, 2);
+        let world = run_algorithm(9, algorithm, 2);
         let last = Time::ZERO + Span::from_ms(100 * rounds);
         assert!(world.now() >= last, "{algorithm}");
         let obeys = |node| {

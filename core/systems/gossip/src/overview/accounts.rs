@@ -4,7 +4,9 @@ use crate::rules;
 use crate::spec::delivery::Delivery;
 use crate::spec::settings::{Settings, Spread};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
@@ -13,10 +15,11 @@ use quorumscope_engine::{t, text};
 /// With fewer nodes, an epidemic has no distinct phases.
 const MIN_NODES: u16 = 16;
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["gossip-push"], &[all_converge])
-    .given(spreads_one_update)
-    .after(EPIDEMIC)
-    .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["gossip-push"], &[all_converge])
+        .given(spreads_one_update)
+        .after(EPIDEMIC)
+        .concluding()];
 
 const EPIDEMIC: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Where(|event, _| is_news(event)), |moment| {
@@ -29,7 +32,7 @@ const EPIDEMIC: &[WrittenStep] = &[
         let sentence = t!(
             "In each round, every node calls one random peer. A node that receives a state merges it into its own."
         );
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
     WrittenStep::showing(
         Trigger::Where(|event, world| has_reached(event, world, 1)),
@@ -37,7 +40,7 @@ const EPIDEMIC: &[WrittenStep] = &[
             let sentence = t!(
                 "Every node that has the update passes it on, so at first it spreads exponentially."
             );
-            Some(Step::new(moment.at, sentence))
+            Some(AccountStep::new(moment.at, sentence))
         },
     ),
     WrittenStep::showing(
@@ -76,18 +79,18 @@ fn has_reached(event: &Event, world: &dyn World, eighths: usize) -> bool {
 }
 
 /// How the update gets to the last nodes.
-fn last_phase(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn last_phase(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sentence = match world.checker::<Delivery>()?.settings.spread {
         Spread::Push => t!(
             "Most pushes now reach a node that already has the update, so the spread slows down."
         ),
         _ => t!("Most peers now have the update, so a node that lacks it soon pulls it from one."),
     };
-    Some(Step::new(at, sentence))
+    Some(AccountStep::new(at, sentence))
 }
 
 /// All nodes have the update, and so the same state.
-fn all_converge(world: &dyn World) -> Option<Step> {
+fn all_converge(world: &dyn World) -> Option<AccountStep> {
     let delivery = world.checker::<Delivery>()?;
     let mut states = delivery.live_states();
     let first = states.next()?;
@@ -97,5 +100,5 @@ fn all_converge(world: &dyn World) -> Option<Step> {
         rounds = delivery.rounds().filter(|_| is_converged)?,
         count = delivery.settings.nodes
     );
-    Some(Step::new(infections(delivery).max()?, sentence))
+    Some(AccountStep::new(infections(delivery).max()?, sentence))
 }

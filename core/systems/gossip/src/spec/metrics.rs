@@ -26,6 +26,6 @@ pub(crate) const ALL: &[&Metric] = &[
 pub(crate) fn states_sent(world: &dyn World) -> u64 {
     WITH_STATE
         .iter()
-        .map(|kind| world.stats().sent[*kind])
+        .map(|kind| world.stats().sent[usize::from(*kind)])
         .sum()
 }

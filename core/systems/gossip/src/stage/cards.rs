@@ -54,7 +54,9 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
             )
         })],
         Payload::OrSet(tags) => vec![row(t!("tags"), tags, |(id, tagged)| tag(id, tagged))],
-        Payload::NaiveSet(applied) => vec![row(t!("applied"), applied, operation)],
+        Payload::NaiveSet(applied) => vec![row(t!("applied"), applied, |(id, update)| {
+            operation(id, update)
+        })],
     };
     card.rows.extend(rows.into_iter().map(Row::Cells));
     card
@@ -154,7 +156,7 @@ fn tag(id: UpdateId, tagged: Tagged) -> Cell {
     }
 }
 
-fn operation((id, operation): (UpdateId, Operation)) -> Cell {
+fn operation(id: UpdateId, operation: Operation) -> Cell {
     let (sign, element, description) = match operation {
         Operation::Add(it) => (
             '+',

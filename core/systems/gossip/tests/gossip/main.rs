@@ -104,8 +104,8 @@ fn an_update_that_is_lost_with_its_only_holder_is_not_delivered() {
     ] {
         let script = json!([{ "at_ms": at, "do": "crash", "node": 0 }]);
         let world = run(&read(&json!({ "protocol": "gossip", "script": script })));
-        let outcome = outcome::of(&*world).unwrap();
-        assert_eq!(outcome.kind(), kind, "{}", outcome.says());
-        assert!(outcome.says().contains(says), "{}", outcome.says());
+        let outcome = outcome::explain_blocking(&*world).unwrap();
+        assert_eq!(outcome.kind(), kind, "{}", outcome.text());
+        assert!(outcome.text().contains(says), "{}", outcome.text());
     }
 }

@@ -2,14 +2,14 @@
 
 use super::key;
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+    Chart, ChartShape, ChartSource, Head, Key, Look, Matrix, Plot,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const LAYERS: Chart = Chart::new("layers", Source::Run(layers))
+pub(super) const LAYERS: Chart = Chart::new("layers", ChartSource::Run(layers))
     .title(text!("Layers"))
     .question(text!("Do users see several machines, or one system?"));
 
@@ -75,7 +75,7 @@ fn layers(world: &dyn World) -> Plot {
             t!("The first {drawn} of {all} machines are shown.", drawn, all)
         );
     }
-    let shape = Shape::Matrix(Matrix {
+    let shape = ChartShape::Matrix(Matrix {
         of: (text!("layer"), text!("machine")),
         states: PARTS,
         rows: rows.into(),

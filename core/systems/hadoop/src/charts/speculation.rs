@@ -3,7 +3,7 @@
 use super::super::spec::METRICS;
 use quorumscope_engine::declarations::chart::sweep::{Sweep, valid};
 use quorumscope_engine::declarations::chart::{
-    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Key, Look, Plot, Stroke,
 };
 use quorumscope_engine::declarations::metric::{Unit, issued_requests};
 use quorumscope_engine::model::parameter::Value;
@@ -14,7 +14,7 @@ use quorumscope_engine::world::World;
 
 pub(super) const BACKUPS: Chart = Chart::new(
     "backups",
-    Source::Sweep(Sweep {
+    ChartSource::Sweep(Sweep {
         adjustable: None,
         runs,
         can_stop: all_jobs_done,
@@ -78,7 +78,7 @@ fn plot(_: &Scenario, _: &[Scenario], samples: &[f64]) -> Plot {
     };
     Plot {
         caption: description(&without, &with),
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             logarithmic: false,
             x: Axis {
                 title: "job completion time",

@@ -5,7 +5,7 @@ use super::super::message::Nodes;
 use super::super::names::{Attempt, Block, task_label};
 use super::super::{Hadoop, Msg, rules};
 use super::reads::Read;
-use super::{DataNode, Deadline, TASK_STEPS};
+use super::{DataNode, DataNodeDeadline, TASK_STEPS};
 use crate::namenode::datanodes::rack;
 use quorumscope_engine::base::sorted::ascending;
 use quorumscope_engine::model::protocol::{NodeId, Out};
@@ -85,18 +85,21 @@ impl DataNode {
         let attempt = map.attempt;
         let block = map.block;
         if let Some((_, deadline)) = map.pending_read.take() {
-            self.deadlines.cancel(deadline, Deadline::Read(attempt));
+            self.deadlines
+                .cancel(deadline, DataNodeDeadline::Read(attempt));
         }
         let Some(next) = map.untried.pop() else {
-            out.because(rules::NO_BLOCK, task_label(attempt.task));
+            out.record_rule(rules::NO_BLOCK, task_label(attempt.task));
             out.send(map.namenode, Msg::MapFailed { attempt });
             out.note(Annotation::Ended(attempt.to_task(), false));
             self.maps.remove(index);
             return;
         };
-        let deadline =
-            self.deadlines
-                .set(now, self.context.settings.fetch, Deadline::Read(attempt));
+        let deadline = self.deadlines.set(
+            now,
+            self.context.settings.fetch,
+            DataNodeDeadline::Read(attempt),
+        );
         map.pending_read = Some((next, deadline));
         out.send(next, Msg::Read { block });
     }
@@ -124,7 +127,8 @@ impl DataNode {
             if content.is_intact() {
                 let map = &mut self.maps[index];
                 if let Some((_, deadline)) = map.pending_read.take() {
-                    self.deadlines.cancel(deadline, Deadline::Read(map.attempt));
+                    self.deadlines
+                        .cancel(deadline, DataNodeDeadline::Read(map.attempt));
                 }
                 self.start_counting(index, from, Rc::clone(content), out);
             } else {
@@ -175,7 +179,7 @@ impl DataNode {
         }
         self.tasks += 1;
         Rc::make_mut(&mut self.done).push((attempt, 0));
-        out.because(rules::MAPPED, task_label(attempt.task));
+        out.record_rule(rules::MAPPED, task_label(attempt.task));
         out.note(Annotation::Ended(attempt.to_task(), true));
         out.send(map.namenode, Msg::MapDone { attempt });
     }

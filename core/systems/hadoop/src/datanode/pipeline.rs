@@ -4,9 +4,16 @@ use super::super::content::Content;
 use super::super::message::Nodes;
 use super::super::names::{Attempt, Block, block_label};
 use super::super::{Hadoop, Msg, Timer, flaw, rules, stages};
-use super::{DataNode, Deadline};
+use super::{DataNode, DataNodeDeadline};
 use quorumscope_engine::model::protocol::{NodeId, Out, Resource};
 use std::rc::Rc;
+
+/// The DataNodes that a block passes through, and this DataNode's place among them.
+#[derive(Clone, Copy)]
+pub(super) struct Pipeline<'a> {
+    pub(super) nodes: &'a Nodes,
+    pub(super) index: u8,
+}
 
 /// The recipient of a block's acknowledgement.
 #[derive(Clone, Copy, Debug)]
@@ -39,7 +46,7 @@ impl DataNode {
     pub(super) fn on_write_block(
         &mut self,
         block: Block,
-        (nodes, index): (&Nodes, u8),
+        pipeline: Pipeline<'_>,
         content: &Rc<Content>,
         from: Option<NodeId>,
         now: i64,
@@ -47,7 +54,7 @@ impl DataNode {
     ) {
         if !self.context.settings.unverified_writes && !content.is_intact() {
             // The sender gets no acknowledgement, and recovers as from a lost block [2, 11].
-            return out.because(rules::REJECT, block_label(block));
+            return out.record_rule(rules::REJECT, block_label(block));
         }
         let upstream = from.map_or(Upstream::Nobody, Upstream::Node);
         if self.disk.get(block).is_some() {
@@ -60,19 +67,20 @@ impl DataNode {
             return;
         }
         if !self.writes.contains_key(&block) {
-            self.forward_and_store(block, (nodes, index), content, upstream, now, out);
+            self.forward_and_store(block, pipeline, content, upstream, now, out);
         }
     }
 
     pub(super) fn forward_and_store(
         &mut self,
         block: Block,
-        (nodes, index): (&Nodes, u8),
+        pipeline: Pipeline<'_>,
         content: &Rc<Content>,
         upstream: Upstream,
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
+        let Pipeline { nodes, index } = pipeline;
         let next = nodes.get(usize::from(index) + 1);
         let downstream = next.map(|next| {
             let msg = Msg::Block {
@@ -88,7 +96,8 @@ impl DataNode {
             if self.context.flawed(flaw::PATIENT_PIPELINE) {
                 i64::MAX
             } else {
-                self.deadlines.set(now, timeout, Deadline::Ack(block))
+                self.deadlines
+                    .set(now, timeout, DataNodeDeadline::Ack(block))
             }
         });
         let write = BlockWrite {
@@ -113,7 +122,7 @@ impl DataNode {
         write.stored = true;
         self.disk.insert(block, Rc::clone(&write.content));
         self.block_report = None;
-        out.because(rules::STORE, block_label(block));
+        out.record_rule(rules::STORE, block_label(block));
         super::super::namenode::claim_stage(stages::STORED, block_label(block), out);
         self.send_block_received(block, out);
         self.maybe_ack(block, out);
@@ -124,7 +133,8 @@ impl DataNode {
         if let Some(write) = self.writes.get_mut(&block)
             && let Some(deadline) = write.ack_deadline.take()
         {
-            self.deadlines.cancel(deadline, Deadline::Ack(block));
+            self.deadlines
+                .cancel(deadline, DataNodeDeadline::Ack(block));
             self.maybe_ack(block, out);
         }
     }
@@ -133,7 +143,7 @@ impl DataNode {
     pub(super) fn on_ack_timeout(&mut self, block: Block, out: &mut Out<Hadoop>) {
         if let Some(write) = self.writes.get_mut(&block) {
             write.ack_deadline = None;
-            out.because(rules::ALONE, block_label(block));
+            out.record_rule(rules::ALONE, block_label(block));
             self.maybe_ack(block, out);
         }
     }

@@ -5,9 +5,10 @@ use super::super::message::{Nodes, PENDING};
 use super::super::names::{Attempt, Block, File, Job, task_label};
 use super::super::word_counts::WordCounts;
 use super::super::{Hadoop, Msg, flaw, rules};
+use super::pipeline::Pipeline;
 use super::pipeline::Upstream;
 use super::reads::Read;
-use super::{DataNode, Deadline, TASK_STEPS};
+use super::{DataNode, DataNodeDeadline, TASK_STEPS};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{NodeId, Out};
 use quorumscope_engine::skipped;
@@ -209,7 +210,7 @@ impl DataNode {
     /// Sets or clears a reduce's timeout.
     fn set_reduce_timeout(&mut self, index: usize, now: i64, span: Option<Span>) {
         let reduce = &mut self.reduces[index];
-        let key = Deadline::Reduce(reduce.attempt);
+        let key = DataNodeDeadline::Reduce(reduce.attempt);
         if let Some(deadline) = reduce.deadline.take() {
             self.deadlines.cancel(deadline, key);
         }
@@ -221,7 +222,7 @@ impl DataNode {
         let reduce = &self.reduces[index];
         if reduce.missing.is_empty() && reduce.work_id == 0 {
             let attempt = reduce.attempt;
-            out.because(rules::SHUFFLED, task_label(attempt.task));
+            out.record_rule(rules::SHUFFLED, task_label(attempt.task));
             self.set_reduce_timeout(index, now, None);
             self.reduces[index].work_id =
                 self.start_task_step(self.context.settings.reduce, 0, out);
@@ -249,7 +250,7 @@ impl DataNode {
         if reduce.timeouts.is_multiple_of(TIMEOUTS_PER_REPORT) {
             for map in overdue {
                 let source = reduce.sources[map as usize];
-                out.because(rules::SILENT_SOURCE, task_label(map));
+                out.record_rule(rules::SILENT_SOURCE, task_label(map));
                 out.send(
                     reduce.namenode,
                     Msg::FetchFailed {
@@ -355,7 +356,14 @@ impl DataNode {
             let reduce = &self.reduces[index];
             let content = Content::new(reduce.sums.clone());
             let upstream = Upstream::LocalReduce(attempt);
-            self.forward_and_store(block, (nodes, 0), &content, upstream, now, out);
+            self.forward_and_store(
+                block,
+                Pipeline { nodes, index: 0 },
+                &content,
+                upstream,
+                now,
+                out,
+            );
         }
     }
 
@@ -367,7 +375,7 @@ impl DataNode {
         let reduce = self.reduces.remove(index);
         self.tasks += 1;
         Rc::make_mut(&mut self.done).push((attempt, block));
-        out.because(rules::REDUCED, task_label(attempt.task));
+        out.record_rule(rules::REDUCED, task_label(attempt.task));
         out.note(Annotation::Ended(attempt.to_task(), true));
         out.send(reduce.namenode, Msg::ReduceDone { attempt, block });
     }

@@ -86,7 +86,8 @@ impl DataNodes {
     /// With `registered`, all DataNodes start out live.
     pub(in super::super) fn new(
         membership: &Membership,
-        (racks, slots): (u32, u32),
+        racks: u32,
+        slots: u32,
         shared_slots: bool,
         registered: bool,
     ) -> Self {

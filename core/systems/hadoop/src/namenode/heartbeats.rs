@@ -4,7 +4,7 @@ use super::super::message::HeartbeatStatus;
 use super::super::names::{Attempt, Block};
 use super::super::{Hadoop, Msg, flaw, rules};
 use super::datanodes::Omissions;
-use super::{Deadline, NameNode, kill};
+use super::{NameNode, NameNodeDeadline, kill};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{Claim, Label, Moment, NodeId, Out};
 use quorumscope_engine::skips;
@@ -40,14 +40,14 @@ impl NameNode {
             self.deadlines.set(
                 now,
                 self.context.settings.dead_after,
-                Deadline::HeartbeatTimeout(from),
+                NameNodeDeadline::HeartbeatTimeout(from),
             );
             out.claim(Claim::Suspects {
                 node: from,
                 on: false,
             });
         }
-        out.because(rules::REGISTER, Label::default());
+        out.record_rule(rules::REGISTER, Label::default());
         self.on_blocks_received(from, blocks, moment, out);
         self.check_safe_mode(now, out);
         self.re_replicate(now, moment, out);
@@ -71,12 +71,12 @@ impl NameNode {
             self.deadlines.set(
                 now,
                 Span(timeout.0 - elapsed),
-                Deadline::HeartbeatTimeout(datanode),
+                NameNodeDeadline::HeartbeatTimeout(datanode),
             );
             return;
         }
         self.stats.declared_dead += 1;
-        out.because(rules::DEAD, Label::default());
+        out.record_rule(rules::DEAD, Label::default());
         out.claim(Claim::Suspects {
             node: datanode,
             on: true,

@@ -195,7 +195,7 @@ impl NameNode {
             return;
         }
         self.locality_version += 1;
-        out.because(rules::SPLIT, operation_label(op_id));
+        out.record_rule(rules::SPLIT, operation_label(op_id));
         let maps = input.len() as u32;
         self.jobs.push(JobState {
             id: Job { op_id, submission },
@@ -242,7 +242,7 @@ impl NameNode {
         }
         self.stats.extra_attempts += u64::from(number > 1);
         self.datanodes.add_attempt(datanode, attempt);
-        out.because(
+        out.record_rule(
             if reduce { rules::REDUCE } else { rules::MAP },
             task_label(task),
         );
@@ -364,7 +364,7 @@ impl NameNode {
                 ..attempt
             };
             self.datanodes.remove_attempt(run.datanode, other);
-            out.because(rules::FIRST_COUNTS, task_label(attempt.task));
+            out.record_rule(rules::FIRST_COUNTS, task_label(attempt.task));
             out.send(run.datanode, kill(other));
         }
         if attempt.reduce {
@@ -423,7 +423,7 @@ impl NameNode {
         self.datanodes.forget_job(job_state.id);
         let blocks = job_state.phases[1].tasks.iter();
         let blocks = blocks.filter_map(|task| Some(task.done?.block)).collect();
-        out.because(rules::FINISH, operation_label(op_id));
+        out.record_rule(rules::FINISH, operation_label(op_id));
         self.log_edit(Change::Finish(op_id, blocks), moment, out);
         self.respond(job_state.client, Msg::Finished { op_id }, out);
     }
@@ -436,7 +436,7 @@ impl NameNode {
         block: Block,
         out: &mut Out<Hadoop>,
     ) {
-        out.because(rules::FIRST_COUNTS, task_label(attempt.task));
+        out.record_rule(rules::FIRST_COUNTS, task_label(attempt.task));
         out.send(from, kill(attempt));
         if attempt.reduce {
             self.namespace.set_state(block, super::BlockState::Deleted);
@@ -464,7 +464,7 @@ impl NameNode {
         if let Some(job_state) = self.job_mut(attempt.job) {
             job_state.fail_attempt(&attempt);
         }
-        out.because(rules::AGAIN, task_label(attempt.task));
+        out.record_rule(rules::AGAIN, task_label(attempt.task));
         self.schedule(out);
     }
 
@@ -482,7 +482,7 @@ impl NameNode {
             if keeps && !self.is_running(datanode, &attempt) {
                 continue;
             }
-            out.because(rules::AGAIN, task_label(attempt.task));
+            out.record_rule(rules::AGAIN, task_label(attempt.task));
             self.datanodes.remove_attempt(datanode, attempt);
             if let Some(job_state) = self.job_mut(attempt.job) {
                 job_state.fail_attempt(&attempt);
@@ -518,7 +518,7 @@ impl NameNode {
             task.fetch_failures = 0;
             task.avoid_node = Some(source);
             let lost = job_state.attempt(false, map, done.number);
-            out.because(rules::UNREACHABLE, task_label(map));
+            out.record_rule(rules::UNREACHABLE, task_label(map));
             self.fail_attempt(source, lost, out);
         }
     }

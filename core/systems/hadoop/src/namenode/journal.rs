@@ -4,7 +4,7 @@ use super::super::ledger::{Change, EditLog, Entry};
 use super::super::{
     DATANODES, Hadoop, Msg, NAMENODES, NodeContext, STANDBYS, Timer, rules, stages,
 };
-use super::{Deadline, NameNode, Namespace, claim_stage};
+use super::{NameNode, NameNodeDeadline, Namespace, claim_stage};
 use crate::names::{allocation_label, epoch_label};
 use crate::spec::Standby;
 use quorumscope_engine::base::persistent_list::PersistentList;
@@ -275,9 +275,9 @@ impl NameNode {
             .contains(&self.context.id().0);
         let timeout = self.context.settings.failover.times(1 + u64::from(first));
         if let Some(deadline) = self.failover_deadline.take() {
-            self.deadlines.cancel(deadline, Deadline::Failover);
+            self.deadlines.cancel(deadline, NameNodeDeadline::Failover);
         }
-        self.failover_deadline = Some(self.deadlines.set(now, timeout, Deadline::Failover));
+        self.failover_deadline = Some(self.deadlines.set(now, timeout, NameNodeDeadline::Failover));
     }
 
     /// Handles edit log and epoch messages; returns false for any other.
@@ -307,7 +307,7 @@ impl NameNode {
             Msg::EditAck { epoch, have: acked } => {
                 self.journal.highest_epoch = self.journal.highest_epoch.max(*epoch);
                 if self.is_active() && self.journal.on_edit_ack(from, *epoch, *acked, out) {
-                    out.because(rules::STEP_DOWN, epoch_label(*epoch));
+                    out.record_rule(rules::STEP_DOWN, epoch_label(*epoch));
                     self.become_standby(now);
                 }
             }
@@ -348,7 +348,7 @@ impl NameNode {
         let min_epoch = self.journal.highest_epoch.max(self.journal.epoch()) + 1;
         let epoch = min_epoch + (min_epoch + u32::from(self.context.id().0) + 1) % 2;
         self.journal.highest_epoch = epoch;
-        out.because(rules::TAKE_OVER, epoch_label(epoch));
+        out.record_rule(rules::TAKE_OVER, epoch_label(epoch));
         if self.context.settings.standby == Standby::Quorum {
             self.journal.promises.clear();
             let journals = self.journal.peers.iter().filter(|peer| peer.is_journal);

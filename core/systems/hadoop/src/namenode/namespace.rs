@@ -68,7 +68,7 @@ impl Namespace {
                 block_index: index,
                 attempt,
                 block,
-            } => self.add_block(*file, *index as usize, (*block, *attempt)),
+            } => self.add_block(*file, *index as usize, *block, *attempt),
             Change::Close(op_id) => {
                 let last = self.inputs.get(op_id).and_then(|blocks| blocks.last());
                 let last: Vec<Block> = last.iter().map(|(block, _)| *block).collect();
@@ -83,13 +83,13 @@ impl Namespace {
         }
     }
 
-    fn add_block(&mut self, file: File, index: usize, new: (Block, u32)) -> Vec<Block> {
-        self.set_state(new.0, BlockState::UnderConstruction);
+    fn add_block(&mut self, file: File, index: usize, block: Block, attempt: u32) -> Vec<Block> {
+        self.set_state(block, BlockState::UnderConstruction);
         let File::Input(op_id) = file else {
-            if let Err(place) = self.outputs.binary_search(&new.0) {
-                self.outputs.insert(place, new.0);
+            if let Err(place) = self.outputs.binary_search(&block) {
+                self.outputs.insert(place, block);
             }
-            return vec![new.0];
+            return vec![block];
         };
         if !self.inputs.contains_key(&op_id) {
             self.inputs.insert(op_id, Rc::default());
@@ -103,12 +103,12 @@ impl Namespace {
             .and_then(|previous| blocks.get(previous));
         let previous = previous.map(|(block, _)| *block);
         // A retry discards the block that failed; a rewrite leaves the old blocks in place [31].
-        let replaced = blocks
-            .get(index)
-            .filter(|(_, attempt)| attempt / ATTEMPTS_PER_REWRITE == new.1 / ATTEMPTS_PER_REWRITE);
+        let replaced = blocks.get(index).filter(|(_, earlier)| {
+            earlier / ATTEMPTS_PER_REWRITE == attempt / ATTEMPTS_PER_REWRITE
+        });
         let replaced = replaced.map(|(block, _)| *block);
         blocks.truncate(index);
-        blocks.push(new);
+        blocks.push((block, attempt));
         let transitions = [
             (previous, BlockState::Complete),
             (replaced, BlockState::Deleted),

@@ -4,6 +4,7 @@
 //! failed line as a failed general. That is done here only while the algorithm tolerates them
 //! all: beyond its bound, a bad link excuses nobody.
 
+use super::ORDERS;
 use super::settings;
 use super::tolerated_by_rounds;
 use quorumscope_engine::base::time::{Span, Time};
@@ -159,8 +160,8 @@ impl Checker for AmongCorrect {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        self.has_decision |= decided(claim).is_some();
-        if decided(claim).is_some() && self.faulty.contains(&context.node) {
+        self.has_decision |= decided(ORDERS, claim).is_some();
+        if decided(ORDERS, claim).is_some() && self.faulty.contains(&context.node) {
             self.excused.push(context.node);
         } else {
             self.inner.claim(claim, context);

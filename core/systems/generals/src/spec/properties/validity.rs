@@ -1,5 +1,6 @@
 //! Validity (IC2): every loyal lieutenant obeys a loyal commander's order.
 
+use super::ORDERS;
 use super::faulty::AmongCorrect;
 use super::settings::{self, Algorithm};
 use super::{phase_king_bound, tolerated_by_rounds, too_few_generals, traitors, untolerated_fault};
@@ -85,7 +86,7 @@ impl Checker for Validity {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Some((whose, order)) = decided(claim).filter(|_| self.has_commander()) else {
+        let Some((whose, order)) = decided(ORDERS, claim).filter(|_| self.has_commander()) else {
             return;
         };
         self.decided = true;
