@@ -7,6 +7,11 @@ use quorumscope_engine::trace::annotation::Task;
 /// A block ID, assigned by the NameNode from 1.
 pub type Block = u32;
 
+/// The kind of a map task in the annotations that charts read.
+pub(crate) const MAP_TASK: u8 = 0;
+/// The kind of a reduce task in those annotations.
+pub(crate) const REDUCE_TASK: u8 = 1;
+
 /// Identifies a client's operation, and with it its files and job.
 pub type OperationId = (NodeId, u32);
 
@@ -41,7 +46,7 @@ impl Attempt {
         } = self.job;
         Task {
             job: (client.0 as u32) << 16 | (number & 0xff) << 8 | submission & 0xff,
-            kind: self.reduce as u8,
+            kind: if self.reduce { REDUCE_TASK } else { MAP_TASK },
             number: self.task,
             attempt: self.number as u16,
         }
@@ -68,7 +73,8 @@ pub(super) const fn operation_id(op: Op) -> OperationId {
 }
 
 /// An operation's label in traces.
-pub(super) const fn operation_label((client, number): OperationId) -> Label {
+pub(super) const fn operation_label(id: OperationId) -> Label {
+    let (client, number) = id;
     Label {
         view: 0,
         sequence: number as u64,

@@ -20,7 +20,7 @@ pub(crate) const COMMIT_VOTE: u8 = 5;
 /// Only a vote for a block that follows a gap can break a lock. Such a vote is also filed under one
 /// of these two kinds, so that the auditor need not compare all pairs of votes.
 pub(crate) const GAP_VOTE: u8 = 6;
-const GAP_PREPARE_VOTE: u8 = 7;
+pub(crate) const GAP_PREPARE_VOTE: u8 = 7;
 
 pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
     kinds: &[
@@ -64,13 +64,13 @@ const OFFENCES: &[Offence] = &[
         name: "double-proposal",
         title: text!("Double proposal"),
         pattern: Pattern::Equivocation(&[PROPOSAL, PREPARE]),
-        says: wording::two_blocks,
+        describe: wording::two_blocks,
     },
     Offence {
         name: "double-vote",
         title: text!("Double vote"),
         pattern: Pattern::Equivocation(&[VOTE, PREPARE_VOTE, PRE_COMMIT_VOTE, COMMIT_VOTE]),
-        says: wording::two_blocks,
+        describe: wording::two_blocks,
     },
     broken_lock([VOTE, GAP_VOTE]),
     broken_lock([COMMIT_VOTE, GAP_PREPARE_VOTE]),
@@ -82,7 +82,7 @@ const fn broken_lock(kinds: [u8; 2]) -> Offence {
         name: "broken-lock",
         title: text!("Broken lock"),
         pattern: Pattern::Contradiction(kinds, breaks_lock),
-        says: wording::broken_lock,
+        describe: wording::broken_lock,
     }
 }
 

@@ -10,17 +10,22 @@ use quorumscope_engine::{declare, t, text};
 #[inline]
 pub(crate) const fn asking_for(phase: Phase) -> usize {
     match phase {
-        Phase::Generic => 1,
-        Phase::Prepare => 7,
-        Phase::PreCommit => 9,
-        Phase::Commit => 11,
+        Phase::Generic => index::PROPOSAL,
+        Phase::Prepare => index::PREPARE,
+        Phase::PreCommit => index::PRE_COMMIT,
+        Phase::Commit => index::COMMIT,
     }
 }
 
 /// The kind of a vote of this type.
 #[inline]
 pub(crate) const fn vote(phase: Phase) -> usize {
-    asking_for(phase) + 1
+    match phase {
+        Phase::Generic => index::VOTE,
+        Phase::Prepare => index::PREPARE_VOTE,
+        Phase::PreCommit => index::PRE_COMMIT_VOTE,
+        Phase::Commit => index::COMMIT_VOTE,
+    }
 }
 
 /// The message kinds of a request in chained HotStuff without faults.
@@ -40,7 +45,7 @@ declare!(
     .titled("REQUEST")
     .with_article("a REQUEST")
     .caption(Brief::REQUEST)
-    .because(text!(
+    .reason(text!(
         "The replicas must agree on the order of all operations."
     ));
 
@@ -57,13 +62,13 @@ declare!(
          block, together with the QC of its parent: PROPOSAL.",
     )
     .speech(Speech::Proposal, PREPARE_CAPTION)
-.because(PREPARE_REASON)
+.reason(PREPARE_REASON)
     .caption(PRE_COMMIT_CAPTION)
-    .because(PRE_COMMIT_REASON)
+    .reason(PRE_COMMIT_REASON)
     .caption(COMMIT_CAPTION)
-    .because(COMMIT_REASON)
+    .reason(COMMIT_REASON)
     .caption(DECIDE_CAPTION)
-    .because(DECIDE_REASON)
+    .reason(DECIDE_REASON)
     .purpose(|_| {
         t!(
             "Each proposal carries the QC of the block before it. So one round of votes is the \
@@ -85,7 +90,7 @@ declare!(
          next leader}: VOTE.",
     )
     .speech(Speech::Vote, VOTE_CAPTION)
-    .because(VOTE_REASON)
+    .reason(VOTE_REASON)
     .purpose(|run| {
         t!(
             "Votes go to one collector, not to everybody. It combines {quorum} of them into a \
@@ -103,13 +108,13 @@ declare!(
                  block: DECIDE.",
             )
             .caption(DECIDE_CAPTION)
-            .because(DECIDE_REASON);
+            .reason(DECIDE_REASON);
 
     pub(crate) const REPLY: Kind = Kind::new("reply", 'A', Request, "tells the client the result")
         .titled("REPLY")
         .with_article("a REPLY")
         .caption(text!("{who:a replica sends|replicas send} the result."))
-        .because(text!(
+        .reason(text!(
             "The client compares the results, in case one is false."
         ));
 
@@ -140,7 +145,7 @@ declare!(
     .caption(text!(
         "{who:a replica calls|replicas call} for a new leader."
     ))
-    .because(text!("Otherwise a faulty leader could block all progress."));
+    .reason(text!("Otherwise a faulty leader could block all progress."));
 
     pub(crate) const PREPARE: Kind = Kind::new(
         "prepare",
@@ -155,7 +160,7 @@ declare!(
          block: PREPARE.",
     )
     .speech(Speech::Proposal, PREPARE_CAPTION)
-.because(PREPARE_REASON);
+.reason(PREPARE_REASON);
 
     pub(crate) const PREPARE_VOTE: Kind = Kind::new(
         "prepare-vote",
@@ -170,7 +175,7 @@ declare!(
          leader: PREPARE vote.",
     )
     .speech(Speech::Vote, VOTE_CAPTION)
-    .because(VOTE_REASON);
+    .reason(VOTE_REASON);
 
     pub(crate) const PRE_COMMIT: Kind = Kind::new(
         "pre-commit",
@@ -182,7 +187,7 @@ declare!(
     .with_article("a PRE-COMMIT")
     .narration("{Who} {who:sends|send} {to|all others} the first QC of view {round}: PRE-COMMIT.")
     .caption(PRE_COMMIT_CAPTION)
-    .because(PRE_COMMIT_REASON);
+    .reason(PRE_COMMIT_REASON);
 
     pub(crate) const PRE_COMMIT_VOTE: Kind = Kind::new(
         "pre-commit-vote",
@@ -197,7 +202,7 @@ declare!(
          PRE-COMMIT vote.",
     )
     .speech(Speech::Confirmation, VOTE_CAPTION)
-    .because(VOTE_REASON);
+    .reason(VOTE_REASON);
 
     pub(crate) const COMMIT: Kind = Kind::new(
         "commit",
@@ -209,7 +214,7 @@ declare!(
     .with_article("a COMMIT")
     .narration("{Who} {who:sends|send} {to|all others} the QC of view {round} to lock on: COMMIT.")
     .caption(COMMIT_CAPTION)
-    .because(COMMIT_REASON);
+    .reason(COMMIT_REASON);
 
     pub(crate) const COMMIT_VOTE: Kind = Kind::new(
         "commit-vote",
@@ -224,7 +229,7 @@ declare!(
          COMMIT vote.",
     )
     .speech(Speech::Confirmation, VOTE_CAPTION)
-    .because(VOTE_REASON);
+    .reason(VOTE_REASON);
 );
 
 const PREPARE_CAPTION: &str = text!("the leader proposes {first}.");

@@ -7,7 +7,7 @@ use crate::spec::stages::index::{CERTIFIED, COMMITTED, LOCKED, PROPOSED};
 use crate::stage::EMPTY;
 use quorumscope_bft::request::hex;
 use quorumscope_engine::model::protocol::{
-    Cell, NodeDetails, NodeSummary, Votes, counted, op_names, value_name,
+    LogSlot, NodeDetails, NodeSummary, Votes, counted, op_names, value_name,
 };
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
@@ -128,7 +128,7 @@ pub(crate) fn stage(replica: &Replica, block: &Rc<Block>) -> u8 {
     }
 }
 
-fn cell(replica: &Replica, block: &Block, stage: u8) -> Cell {
+fn cell(replica: &Replica, block: &Block, stage: u8) -> LogSlot {
     let tallies = replica
         .tallies
         .iter()
@@ -137,7 +137,7 @@ fn cell(replica: &Replica, block: &Block, stage: u8) -> Cell {
         let voters = tally.voters.iter().map(|voter| (voter, block.digest));
         (KINDS[kinds::vote(tally.phase)].name, voters.collect())
     });
-    Cell {
+    LogSlot {
         slot: block.height,
         round: block.view,
         stage: Some(stage),
@@ -147,6 +147,6 @@ fn cell(replica: &Replica, block: &Block, stage: u8) -> Cell {
             _ => value_name(&block.batch),
         }),
         votes: votes.collect(),
-        ..Cell::default()
+        ..LogSlot::default()
     }
 }

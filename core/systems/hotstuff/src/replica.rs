@@ -132,7 +132,7 @@ impl Replica {
             _ if !self.is_well_formed(sender, msg) => {}
             Msg::Vote(phase, block, _) => self.on_vote(from, *phase, block, out),
             Msg::Propose(_, block) => match self.objection(block) {
-                Some(rule) => out.because(rule, block.label()),
+                Some(rule) => out.record_rule(rule, block.label()),
                 None => self.on_proposal(block, out),
             },
             Msg::Advance(phase, qc) => self.on_advance(*phase, qc, out),
@@ -179,13 +179,13 @@ impl Replica {
         let phase = self.first_phase();
         if block.view != self.view || self.has_voted(block.view, phase) {
             if block.view == self.voted.0 && self.history.has_rival(block) {
-                out.because(rules::SECOND_PROPOSAL, block.label());
+                out.record_rule(rules::SECOND_PROPOSAL, block.label());
             }
         } else if self.is_safe(block) || self.ignores_lock(block) {
-            out.because(rules::SAFE_NODE, block.label());
+            out.record_rule(rules::SAFE_NODE, block.label());
             self.vote(phase, block, out);
         } else {
-            out.because(rules::REFUSE, self.lock.label());
+            out.record_rule(rules::REFUSE, self.lock.label());
             self.history.refused = Some((block.clone(), self.lock.clone()));
         }
         if let Some(justify) = block.justify.as_ref().filter(|_| self.is_chained()) {

@@ -2,16 +2,16 @@
 
 use super::spec::pairs;
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+    Chart, ChartShape, ChartSource, Head, Key, Look, Matrix, Plot,
 };
-use quorumscope_engine::model::protocol::{Cell, NodeId};
+use quorumscope_engine::model::protocol::{LogSlot, NodeId};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
 /// All charts, in the order of their tabs.
 pub(super) const ALL: &[&Chart] = &[&STAMPS];
 
-const STAMPS: Chart = Chart::new("stamps", Source::Run(plot))
+const STAMPS: Chart = Chart::new("stamps", ChartSource::Run(plot))
     .title("Timestamps")
     .question("Which events are ordered by happened-before?");
 
@@ -34,7 +34,7 @@ const STATES: &[Key] = &[
 const MAX_EVENTS: usize = 40;
 
 /// The events that are shown, node by node.
-fn latest(world: &dyn World) -> Vec<(NodeId, Cell)> {
+fn latest(world: &dyn World) -> Vec<(NodeId, LogSlot)> {
     let mut all = Vec::new();
     for node in (0..world.scenario().membership.total()).map(NodeId) {
         let log = world.details(node).log.into_iter();
@@ -47,7 +47,7 @@ fn latest(world: &dyn World) -> Vec<(NodeId, Cell)> {
 }
 
 /// A label suffix for each event: a space and its name, or empty if it is unnamed.
-fn names(world: &dyn World, events: &[(NodeId, Cell)]) -> Vec<String> {
+fn names(world: &dyn World, events: &[(NodeId, LogSlot)]) -> Vec<String> {
     let mut names = Vec::new();
     for own in events.chunk_by(|one, other| one.0 == other.0) {
         let state = world.visuals().state(own[0].0);
@@ -66,7 +66,7 @@ fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let all = latest(world);
     let names = names(world, &all);
-    let head = |(index, (node, cell)): (usize, &(NodeId, Cell))| Head {
+    let head = |(index, (node, cell)): (usize, &(NodeId, LogSlot))| Head {
         name: format!("{}:{}{}", membership.short(*node), cell.round, names[index]),
         node: Some(*node),
         group: node.0.into(),
@@ -74,9 +74,9 @@ fn plot(world: &dyn World) -> Plot {
         is_lost: false,
     };
     let in_causal_past =
-        |of: &Cell, (node, cell): &(NodeId, Cell)| of.votes[0].1[node.index()].1 >= cell.slot;
+        |of: &LogSlot, (node, cell): &(NodeId, LogSlot)| of.votes[0].1[node.index()].1 >= cell.slot;
     let rows = all.iter().enumerate().map(|(row, one)| {
-        let state = |(column, other): (usize, &(NodeId, Cell))| {
+        let state = |(column, other): (usize, &(NodeId, LogSlot))| {
             Some(
                 match (
                     row == column,
@@ -108,7 +108,7 @@ fn plot(world: &dyn World) -> Plot {
                 misled
             ),
         },
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("event"), text!("compared with")),
             states: STATES,
             rows: rows.collect(),

@@ -8,7 +8,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let (node, claim) = violation.cause()?;
     let event = StampedEvent::in_claim(claim)?;
     match violation.property {

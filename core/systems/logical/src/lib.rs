@@ -56,6 +56,6 @@ pub const SYSTEM: System = System {
     experiments: overview::EXPERIMENTS,
     attacks: overview::ATTACKS,
     aliases: &[("logical-clocks lamport-clocks vector-clocks", "")],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

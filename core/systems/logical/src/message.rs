@@ -1,5 +1,6 @@
 //! The messages that nodes exchange.
 
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::Value;
@@ -21,7 +22,7 @@ pub struct Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        0
+        usize::from(index::MESSAGE)
     }
 
     fn label(&self) -> Label {

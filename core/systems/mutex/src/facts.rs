@@ -7,7 +7,7 @@ use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let first = violation.node(0)?;
     let last = violation.last_node()?;
     Some(match violation.property {

@@ -59,6 +59,6 @@ pub const SYSTEM: System = System {
         ("lease", "algorithm=lease"),
     ],
     starter_fault: Some("slow"),
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

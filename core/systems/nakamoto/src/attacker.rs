@@ -72,15 +72,15 @@ impl Attacker {
                     own,
                     rival: self.public.clone(),
                 });
-                out.because(rules::BEGIN, own.label());
+                out.record_rule(rules::BEGIN, own.label());
             } else if !self.try_end_attack(miner, give_up, out) {
-                out.because(rules::WITHHOLD, own.label());
+                out.record_rule(rules::WITHHOLD, own.label());
             }
         } else if std::mem::take(&mut self.is_racing) {
-            out.because(rules::OVERRIDE, own.label());
+            out.record_rule(rules::OVERRIDE, own.label());
             self.publish_up_to(miner, own.height, out);
         } else {
-            out.because(rules::WITHHOLD, own.label());
+            out.record_rule(rules::WITHHOLD, own.label());
         }
     }
 
@@ -114,11 +114,11 @@ impl Attacker {
         let public = self.public.height();
         let confirmations = public + 1 - conflict.own.height;
         if confirmations >= miner.context.settings.confirmations && own > public {
-            out.because(rules::DOUBLE_SPEND, miner.tip.label());
+            out.record_rule(rules::DOUBLE_SPEND, miner.tip.label());
             self.publish_up_to(miner, own, out);
             self.double_spends += 1;
         } else if public >= own + give_up {
-            out.because(rules::GIVE_UP, miner.tip.label());
+            out.record_rule(rules::GIVE_UP, miner.tip.label());
             self.abandon(miner);
         } else {
             return false;
@@ -142,7 +142,7 @@ impl Attacker {
         };
         self.is_racing = own == public;
         let last = self.withheld.iter().find(|it| it.height() == height);
-        out.because(rule, last.unwrap_or(&miner.tip).label());
+        out.record_rule(rule, last.unwrap_or(&miner.tip).label());
         self.publish_up_to(miner, height, out);
     }
 

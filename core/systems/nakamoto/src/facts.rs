@@ -5,7 +5,7 @@ use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let confirmed = |node, block: &str| fact(node, t!("confirmed {block}", block)).or(block);
     let first = confirmed(node, violation.value(0)?);

@@ -59,7 +59,7 @@ pub const SYSTEM: System = System {
         "",
     )],
     attacks: overview::ATTACKS,
-    facts: facts::of,
+    facts: facts::for_violation,
     timeline: Timeline {
         rules: rules::ATTACKS,
         stages: &[stages::index::REORGANIZED],

@@ -1,6 +1,7 @@
 //! The messages between miners.
 
 use crate::block::{Block, BlockId};
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::Value;
@@ -22,10 +23,10 @@ impl Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Block(_) => 0,
-            Self::GetBlock(_) => 1,
-        }
+        usize::from(match self {
+            Self::Block(_) => index::BLOCK,
+            Self::GetBlock(_) => index::GET_BLOCK,
+        })
     }
 
     fn label(&self) -> Label {

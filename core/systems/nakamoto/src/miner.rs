@@ -74,7 +74,7 @@ impl Miner {
             flaw::NO_FETCH,
             [from, block = &*missing.to_string()]
         ) {
-            out.because(rules::FETCH, missing.label());
+            out.record_rule(rules::FETCH, missing.label());
             out.send(from, Msg::GetBlock(missing));
         }
         Vec::new()
@@ -97,7 +97,7 @@ impl Miner {
         } else if skips!(self.context, flaw::NEWEST_WINS, [height, own]) {
             self.adopt(block, out);
         } else {
-            out.because(rules::KEEP, block.label());
+            out.record_rule(rules::KEEP, block.label());
         }
     }
 

@@ -7,7 +7,7 @@ pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::declarations::experiment::{Experiment, has_time_left, is_violated};
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::{Opening, OpeningPanel};
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
@@ -17,7 +17,7 @@ pub(super) const OPENING: Opening = Opening {
     preset: Some("nakamoto-attacker"),
     speed: Some(800.0),
     thumbnail_ms: 6100,
-    panel: Panel::SpaceTime,
+    panel: OpeningPanel::SpaceTime,
     settings: &[
         "miners",
         settings::ATTACKER_PERCENT.name,

@@ -25,7 +25,7 @@ const LOCK_PAUSE: Span = Span::from_ms(100);
 
 /// A client's timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Timer {
+pub(crate) enum ClientTimer {
     /// The timeout of the operation with this index.
     Timeout(usize),
     Probe,
@@ -35,7 +35,7 @@ pub(crate) enum Timer {
     Lock,
 }
 
-impl Timer {
+impl ClientTimer {
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Timeout(_) => text!("request"),
@@ -118,15 +118,15 @@ impl Client {
                 let reply = parsed(&msg.body);
                 let mut pending = self.pending.iter().map(|(index, _)| *index);
                 if let Some(index) = pending.find(|index| reply["in_reply_to"] == index + 1) {
-                    out.cancel_timer(node::Timer::Client(Timer::Timeout(index)));
+                    out.cancel_timer(node::Timer::Client(ClientTimer::Timeout(index)));
                     self.end(context, index, Some((from.sender(), reply)), out);
                 }
             }
             Input::Timer(node::Timer::Client(timer)) => match timer {
-                Timer::Timeout(index) => self.end(context, index, None, out),
-                Timer::Probe => self.probe(context, moment, out),
-                Timer::Update(key) => self.probe_with_update(context, key, moment, out),
-                Timer::Lock => self.send_lock_request(context, out),
+                ClientTimer::Timeout(index) => self.end(context, index, None, out),
+                ClientTimer::Probe => self.probe(context, moment, out),
+                ClientTimer::Update(key) => self.probe_with_update(context, key, moment, out),
+                ClientTimer::Lock => self.send_lock_request(context, out),
             },
             _ => {}
         }
@@ -188,7 +188,7 @@ impl Client {
     /// A client keeps its state in a crash, and loses only its timers.
     fn start_timers(&self, context: &Context, out: &mut Out<Node>) {
         for (index, _) in &self.pending {
-            Timer::Timeout(*index).set(context.settings.timeout, out);
+            ClientTimer::Timeout(*index).set(context.settings.timeout, out);
         }
         if !self.sections.is_empty()
             && self
@@ -196,15 +196,15 @@ impl Client {
                 .iter()
                 .all(|(_, origin)| *origin == Origin::Call)
         {
-            Timer::Lock.set(LOCK_PAUSE, out);
+            ClientTimer::Lock.set(LOCK_PAUSE, out);
         }
         if self.is_probing {
-            Timer::Probe.set(PROBE_INTERVAL, out);
+            ClientTimer::Probe.set(PROBE_INTERVAL, out);
         }
     }
 
     fn probe(&mut self, context: &Context, moment: &Moment, out: &mut Out<Node>) {
-        Timer::Probe.set(PROBE_INTERVAL, out);
+        ClientTimer::Probe.set(PROBE_INTERVAL, out);
         if self.sections.is_empty() {
             let key = below(moment.bits(0), context.settings.keys.into()) as u32;
             self.issue(
@@ -218,7 +218,7 @@ impl Client {
                 out,
             );
             if context.settings.probes_update && self.workload.has_reads() {
-                Timer::Update(key).set(UPDATE_OFFSET, out);
+                ClientTimer::Update(key).set(UPDATE_OFFSET, out);
             }
         }
     }
@@ -295,7 +295,7 @@ impl Client {
         };
         out.inform(&Event::Began(operation.clone()));
         out.send(operation.server, Msg::of(&operation.request));
-        Timer::Timeout(index).set(context.settings.timeout, out);
+        ClientTimer::Timeout(index).set(context.settings.timeout, out);
         self.history.push(operation);
         self.pending.push((index, origin));
     }
@@ -349,7 +349,7 @@ impl Client {
                 });
                 if op.number >= context.settings.requests && !self.is_probing {
                     self.is_probing = true;
-                    Timer::Probe.set(PROBE_INTERVAL, out);
+                    ClientTimer::Probe.set(PROBE_INTERVAL, out);
                 }
             }
             _ => {
@@ -376,7 +376,7 @@ impl Client {
             self.sections.pop_front();
         }
         if !self.sections.is_empty() {
-            Timer::Lock.set(LOCK_PAUSE, out);
+            ClientTimer::Lock.set(LOCK_PAUSE, out);
         }
         is_complete
     }

@@ -9,7 +9,7 @@ use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     if violation.property == properties::NO_ERRORS.name {
         return violation.at_each(Text::from(t!("stopped with an error")).or(t!("error")));
     }

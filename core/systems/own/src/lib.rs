@@ -55,6 +55,6 @@ pub const SYSTEM: System = System {
     attacks: overview::ATTACKS,
     scenario_opening: stage::byzantine_opening,
     aliases: &[("maelstrom", "")],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

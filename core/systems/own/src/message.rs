@@ -47,7 +47,7 @@ impl Msg {
 impl Message for Msg {
     /// Unused: the run numbers the kinds by their names.
     fn kind(&self) -> usize {
-        0
+        usize::from(crate::kinds::index::ECHO)
     }
 
     fn kind_name(&self) -> Option<&str> {

@@ -27,7 +27,7 @@ pub(crate) enum Timer {
     Program(u32),
     /// The arrival of a server's message to itself.
     Loopback(usize),
-    Client(client::Timer),
+    Client(client::ClientTimer),
 }
 
 #[derive(Clone, Debug)]
@@ -130,12 +130,12 @@ impl Protocol for Node {
         let correct = nodes[node.index()]
             .server()
             .filter(|it| it.traitor.is_none());
-        if let Some(step) = correct.and_then(Server::last_step)
+        if let Some((input, step)) = correct.and_then(Server::last_step)
             && let Some(Self {
                 context,
                 role: Role::Server(first),
             }) = nodes.first_mut()
-            && let Some(failure) = first.supervise(context, now, &step)
+            && let Some(failure) = first.supervise(context, now, &input, &step)
         {
             for node in nodes.iter_mut() {
                 if let Role::Server(server) = &mut node.role {

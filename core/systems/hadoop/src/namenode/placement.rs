@@ -4,7 +4,7 @@ use super::super::names::Block;
 use super::super::spec::Placement;
 use super::super::{flaw, rules};
 use super::node_set::NodeSet;
-use super::{BlockState, Deadline, NameNode, PendingReplication};
+use super::{BlockState, NameNode, NameNodeDeadline, PendingReplication};
 use crate::{Hadoop, Msg, names::block_label};
 use quorumscope_engine::model::protocol::{Moment, NodeId, Out};
 use std::rc::Rc;
@@ -95,7 +95,7 @@ impl NameNode {
                 else {
                     break;
                 };
-                out.because(rules::MEND, block_label(block));
+                out.record_rule(rules::MEND, block_label(block));
                 self.start_replication(replication, now, out);
             }
         }
@@ -104,7 +104,7 @@ impl NameNode {
             if let Some(from) = self.choose_source(block)
                 && let Some(to) = self.in_another_rack(block, bits)
             {
-                out.because(rules::SPREAD, block_label(block));
+                out.record_rule(rules::SPREAD, block_label(block));
                 self.start_replication(PendingReplication { block, from, to }, now, out);
             }
         }
@@ -121,7 +121,7 @@ impl NameNode {
         let timeout = self.context.settings.ack.times(5);
         if !self.context.flawed(flaw::WAITS_FOR_EVER) {
             self.deadlines
-                .set(now, timeout, Deadline::Replication(block, to));
+                .set(now, timeout, NameNodeDeadline::Replication(block, to));
         }
     }
 
@@ -235,7 +235,7 @@ impl NameNode {
         );
         self.replicas.remove(block, node);
         self.replicas.corrupt.retain(|bad| *bad != (block, node));
-        out.because(rules::TOO_MANY, block_label(block));
+        out.record_rule(rules::TOO_MANY, block_label(block));
         self.datanodes.schedule_delete(node, block);
         let sequence = self.deduplicator.next(node);
         out.send(node, Msg::Delete { block, sequence });
@@ -251,7 +251,7 @@ impl NameNode {
         out: &mut Out<Hadoop>,
     ) {
         if self.replicas.has(block, at) && !self.replicas.corrupt.contains(&(block, at)) {
-            out.because(rules::BAD, block_label(block));
+            out.record_rule(rules::BAD, block_label(block));
             self.replicas.corrupt.push((block, at));
             self.check_replication(block);
             self.re_replicate(now, moment, out);

@@ -30,7 +30,7 @@ impl NameNode {
             };
             if let Some((task, _)) = chosen {
                 self.stats.speculative_attempts += 1;
-                out.because(rules::BACK_UP, task_label(task));
+                out.record_rule(rules::BACK_UP, task_label(task));
                 return self.assign(job, reduce, task, datanode, out);
             }
         }

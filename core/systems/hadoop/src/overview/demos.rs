@@ -7,7 +7,7 @@ use crate::{DATANODES, NAMENODES, kinds, rules};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::obstacle;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::check::condition::Struck;
+use quorumscope_engine::check::condition::FailedNodes;
 use quorumscope_engine::declarations::account::{
     AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
 };
@@ -119,7 +119,7 @@ fn four_datanodes(scenario: &Scenario) -> Option<Scenario> {
 fn conclusion(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let jobs = Requests::of(world);
-    let struck = Struck::of(world);
+    let struck = FailedNodes::of(world);
     if jobs.answered < jobs.asked {
         return stall(world, &struck).map(String::from);
     }
@@ -154,7 +154,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
 }
 
 /// Why a job is left undone.
-fn stall(world: &dyn World, struck: &Struck<'_>) -> Option<&'static str> {
+fn stall(world: &dyn World, struck: &FailedNodes<'_>) -> Option<&'static str> {
     obstacle(world)?;
     if struck.has(NAMENODES) {
         return Some(t!("Without the NameNode, the job cannot finish"));
@@ -163,7 +163,7 @@ fn stall(world: &dyn World, struck: &Struck<'_>) -> Option<&'static str> {
 }
 
 /// How a job was done in spite of a fault.
-fn despite_fault(world: &dyn World, struck: &Struck<'_>, time: &str) -> Option<String> {
+fn despite_fault(world: &dyn World, struck: &FailedNodes<'_>, time: &str) -> Option<String> {
     let backups = (BACKUPS.measure)(world)?;
     // The time is that of the last job, so its reason must be too.
     let start = issued_requests(world).map(|job| job.at).max()?;
@@ -202,7 +202,7 @@ fn despite_fault(world: &dyn World, struck: &Struck<'_>, time: &str) -> Option<S
 }
 
 /// Whether the fault that has struck a node is a slow CPU.
-fn is_weakened(scenario: &Scenario, struck: &Struck<'_>, node: NodeId) -> bool {
+fn is_weakened(scenario: &Scenario, struck: &FailedNodes<'_>, node: NodeId) -> bool {
     scenario.script.iter().any(|action| {
         action.fault.name == names::WEAKEN
             && Some(action.at) == struck.since(node)

@@ -4,11 +4,11 @@ use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::{declare, text};
 
 declare!(
-    /// The stages of a block, indexed by the constants in `stages`.
+    /// The stages of a block.
     pub(crate) const STAGES: &[Stage];
     type Index = u8;
 
-    pub(crate) const PLACED: Stage = Stage::new(text!("placed"))
+    pub(crate) const ALLOCATED: Stage = Stage::new(text!("placed"))
         .description("{Who} {who:allocates|allocate} block {slot}.")
         .title(text!("allocated"))
         .caption(text!("Store: the NameNode places each block."));
@@ -24,7 +24,7 @@ declare!(
         .is_final(true)
         .untold();
 
-    pub(crate) const COUNTED: Stage = Stage::new(text!("counted"))
+    pub(crate) const COMMITTED: Stage = Stage::new(text!("counted"))
         .description("{Who} commits block {slot} as the output of a reduce task.")
         .is_final(true)
         .title(text!("output committed"))

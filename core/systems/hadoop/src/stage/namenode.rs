@@ -59,7 +59,8 @@ pub(super) fn progress(run: &Run<'_>, namenode: &NameNode, reduce: bool) -> (usi
 }
 
 /// Whether a job's client has begun another, of which a NameNode that is down hears nothing.
-fn is_superseded(run: &Run<'_>, (client, number): OperationId) -> bool {
+fn is_superseded(run: &Run<'_>, job: OperationId) -> bool {
+    let (client, number) = job;
     let Hadoop::Client(client) = run.node(client) else {
         return false;
     };

@@ -3,9 +3,9 @@
 
 use super::{metric, recorded, rule_times, sent};
 use quorumscope_engine::analysis::verdict::{Status, verdicts};
-use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::registry::charts_of;
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::broken;
@@ -182,13 +182,14 @@ fn a_custom_text_is_counted_in_the_report_and_the_chart() {
         assert_eq!(metric(&*world, "tasks"), f64::from(2 + reduces));
         assert_eq!(sent(&*world, "partition"), sent(&*world, "fetch"));
         assert_eq!(broken(&*world), [""; 0]);
-        let chart = charts_of("hadoop")
+        let chart = registry::system("hadoop")
+            .charts()
             .iter()
             .find(|chart| chart.name == "words");
-        let Source::Run(plot) = chart.unwrap().plot else {
+        let ChartSource::Run(plot) = chart.unwrap().plot else {
             panic!("not a chart of one run");
         };
-        let Shape::Bars(bars) = plot(&*world).shape else {
+        let ChartShape::Bars(bars) = plot(&*world).shape else {
             panic!("not a bar chart");
         };
         assert_eq!(bars.rows.len(), 8);

@@ -1,6 +1,6 @@
 //! The charts of a job whose first DataNode crashes during a map task.
 
-use quorumscope_engine::declarations::chart::{Lanes, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource, Lanes, Plot};
 use quorumscope_engine::world::{World, open};
 use quorumscope_hadoop::SYSTEM;
 use quorumscope_testkit::inspect::advance;
@@ -10,14 +10,14 @@ use serde_json::json;
 fn plot(world: &dyn World, name: &str) -> Plot {
     let chart = SYSTEM.charts.iter().find(|chart| chart.name == name);
     match chart.expect(name).plot {
-        Source::Run(plot) => plot(world),
+        ChartSource::Run(plot) => plot(world),
         _ => panic!("{name} is no chart of one run"),
     }
 }
 
 fn tasks(world: &dyn World) -> Lanes {
     match plot(world, "tasks").shape {
-        Shape::Lanes(lanes) => lanes,
+        ChartShape::Lanes(lanes) => lanes,
         other => panic!("{other:?}"),
     }
 }

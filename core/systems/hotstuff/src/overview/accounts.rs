@@ -4,17 +4,20 @@ use crate::kinds::index::{NEW_VIEW, REPLY, REQUEST, TIMEOUT};
 use crate::kinds::{self, KINDS};
 use crate::stage::EMPTY;
 use quorumscope_bft::stage::batch_name;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests};
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["hotstuff-phases"], &[linear_cost])
-    .given(is_basic_without_faults)
-    .after(PHASES)
-    .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["hotstuff-phases"], &[linear_cost])
+        .given(is_basic_without_faults)
+        .after(PHASES)
+        .concluding()];
 
 const FIRST_VIEW: u32 = 1;
 
@@ -74,16 +77,16 @@ fn fields(world: &dyn World) -> Option<Fields<'_>> {
 }
 
 /// A step about the first view's messages of some kinds, and about those who exchange them.
-fn phase(moment: Moment<'_>, kinds: &[&str], template: &str) -> Option<Step> {
+fn phase(moment: StepContext<'_>, kinds: &[&str], template: &str) -> Option<AccountStep> {
     let fields = fields(moment.world)?.node("node", moment.event.node);
-    let step = Step::new(moment.at, say(template, &fields).text);
+    let step = AccountStep::new(moment.at, say(template, &fields).text);
     Some(step.with_messages(moment.world, &|transit| {
         transit.label.view == FIRST_VIEW && kinds.contains(&KINDS[usize::from(transit.kind)].name)
     }))
 }
 
 /// The first request is answered without a timeout, and its view has seven messages per follower.
-fn linear_cost(world: &dyn World) -> Option<Step> {
+fn linear_cost(world: &dyn World) -> Option<AccountStep> {
     let (at, _) = issued_requests(world).next()?.response?;
     let mut count = 0;
     for event in &world.event_log().events {
@@ -101,7 +104,7 @@ fn linear_cost(world: &dyn World) -> Option<Step> {
     let template = text!(
         "Agreeing on {request} took {count} messages, each to or from the leader. Certificates replace all-to-all voting, so that number grows only linearly with the replicas."
     );
-    let point = Step::new(at, say(template, &fields).text);
+    let point = AccountStep::new(at, say(template, &fields).text);
     is_linear.then(|| {
         point.with_messages(world, &|transit| {
             is_counted(transit.kind, transit.label.view)

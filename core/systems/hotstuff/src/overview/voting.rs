@@ -2,7 +2,7 @@
 
 use crate::node::Node;
 use crate::{kinds, rules};
-use quorumscope_engine::declarations::overview::{Subject, Vote, Voting};
+use quorumscope_engine::declarations::overview::{Vote, VoteSubject, Voting};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
@@ -20,7 +20,7 @@ pub(crate) const ALL: &[Voting] = &[
     Voting::new(&[kinds::PRE_COMMIT_VOTE.name, kinds::PRE_COMMIT.name], &[]),
     Voting::new(&[kinds::COMMIT_VOTE.name, kinds::COMMIT.name], &[]),
     Voting {
-        subject: Subject::View,
+        subject: VoteSubject::View,
         ..Voting::new(&[kinds::TIMEOUT.name], &[])
     },
 ];

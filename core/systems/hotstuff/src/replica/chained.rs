@@ -23,7 +23,7 @@ impl Replica {
         if is_consecutive || self.context.flawed(flaw::IGNORES_GAPS) {
             self.commit(&oldest.block, qc, rules::CHAIN, out);
         } else if oldest.block.height > self.executed() {
-            out.because(rules::GAP, oldest.block.label());
+            out.record_rule(rules::GAP, oldest.block.label());
         }
     }
 }

@@ -15,7 +15,7 @@ impl Replica {
     pub(super) fn on_request(&mut self, op: Op, out: &mut Out<Node>) {
         match self.service.stored_reply(op) {
             Some(result) => {
-                out.because(rules::RESEND_REPLY, request_label(op));
+                out.record_rule(rules::RESEND_REPLY, request_label(op));
                 out.send(op.client, Msg::Reply(op, result));
             }
             None => self.hold(op),
@@ -41,7 +41,7 @@ impl Replica {
         if block.height <= executed {
             return;
         }
-        out.because(rule, block.label());
+        out.record_rule(rule, block.label());
         if block.height > executed + 1 && !self.context.flawed(flaw::SKIPS_ANCESTORS) {
             let ancestors = Vec::from_iter(block.branch_above(executed).skip(1));
             for ancestor in ancestors.into_iter().rev() {

@@ -73,7 +73,7 @@ impl Replica {
         let block = self.attack.marked(block);
         self.proposed = self.view;
         let rule = if is_fork { rules::FORK } else { rules::PROPOSE };
-        out.because(rule, block.label());
+        out.record_rule(rule, block.label());
         out.multicast(Msg::Propose(self.first_phase(), block.clone()));
         self.on_proposal(&block, out);
     }

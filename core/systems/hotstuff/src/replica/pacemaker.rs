@@ -115,7 +115,7 @@ impl Replica {
         self.attack.recover();
         let node = self.leader();
         let view = self.view;
-        out.because(rules::TIME_OUT, view_label(view));
+        out.record_rule(rules::TIME_OUT, view_label(view));
         out.inform(&Suspects { node, view });
         self.ask(true, out);
         self.synchronize(out);
@@ -165,7 +165,7 @@ impl Replica {
     ) {
         let lags = timeout.executed < self.executed();
         if let Some(qc) = self.commit_qc.as_ref().filter(|_| lags) {
-            out.because(rules::CATCH_UP, view_label(qc.view()));
+            out.record_rule(rules::CATCH_UP, view_label(qc.view()));
             out.send(from.sender(), Msg::Decide(qc.clone()));
         }
         self.learn_from(timeout, out);
@@ -177,7 +177,7 @@ impl Replica {
         let askers = self.askers();
         askers.insert(from);
         if askers.count() >= weak && !askers.contains(own) {
-            out.because(rules::JOIN, view_label(timeout.view));
+            out.record_rule(rules::JOIN, view_label(timeout.view));
             self.ask(false, out);
         }
         self.synchronize(out);
@@ -218,7 +218,7 @@ impl Replica {
         pacemaker.failures += u32::from(after_failure > pacemaker.after_failure);
         (pacemaker.certificate, pacemaker.after_failure) = (certificate, after_failure);
         self.enter(round);
-        out.because(rules::NEXT_VIEW, view_label(round));
+        out.record_rule(rules::NEXT_VIEW, view_label(round));
         let leader = Some(self.leader_of(round));
         out.claim(Claim::Entered { round, leader });
         self.send_new_view(round, out);

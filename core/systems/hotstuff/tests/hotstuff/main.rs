@@ -81,8 +81,8 @@ fn applications(world: &dyn World, name: &str) -> Vec<(u64, u16, u32)> {
 
 #[track_caller]
 fn assert_outcome(world: &dyn World, kind: &str, part: &str) {
-    let outcome = outcome::of(world).expect("an outcome");
+    let outcome = outcome::explain_blocking(world).expect("an outcome");
     let found = outcome.kind().name();
-    let says = outcome.says();
+    let says = outcome.text();
     assert!(found == kind && says.contains(part), "{found}: {says}");
 }

@@ -71,7 +71,10 @@ fn broken_locks_let_0_and_3_disagree() {
     assert_eq!([&log(&*world, 0)[0], &log(&*world, 3)[0]], ["1:c4#1", "2:"]);
     assert_outcome(&*world, "violated", "only traitors are in both");
     let quorums = [[0, 1, 2], [1, 2, 3]].map(|it| it.map(NodeId).to_vec());
-    assert_eq!(outcome::of(&*world).unwrap().quorums(), Some(&quorums));
+    assert_eq!(
+        outcome::explain_blocking(&*world).unwrap().quorums(),
+        Some(&quorums)
+    );
 }
 
 #[test]
@@ -152,7 +155,10 @@ fn two_equivocators_let_2_and_3_disagree() {
     assert_eq!(world.properties()[0].witnesses[0].at.ms(), 80.0);
     assert_outcome(&*world, "violated", "Replica 2 executed m1 at height 1");
     let quorums = [[0, 1, 2], [0, 1, 3]].map(|it| it.map(NodeId).to_vec());
-    assert_eq!(outcome::of(&*world).unwrap().quorums(), Some(&quorums));
+    assert_eq!(
+        outcome::explain_blocking(&*world).unwrap().quorums(),
+        Some(&quorums)
+    );
 }
 
 #[test]
@@ -165,7 +171,7 @@ fn a_timeout_that_ties_with_a_repeated_request_is_told_at_its_full_length() {
 #[track_caller]
 fn assert_timeout(world: &dyn World, title: &str) {
     assert_outcome(world, "timeout-too-short", "was replaced");
-    let outcome = outcome::of(world).expect("an outcome");
+    let outcome = outcome::explain_blocking(world).expect("an outcome");
     assert!(
         matches!(outcome.figure(), Some(Figure::Timeline(timeline)) if timeline.deadline_title == title),
         "{outcome:?}"
@@ -193,5 +199,10 @@ fn a_slowed_leader_is_not_blamed_for_its_own_timer() {
     let slow = json!({ "at_ms": 1489, "do": "slow", "from": 2, "extra_ms": 1000 });
     let world = recorded(&json!({ "protocol": "hotstuff", "seed": 941, "script": [slow] }));
     assert_outcome(&*world, "timeout-too-short", "from replica 2 were delayed");
-    assert!(!outcome::of(&*world).unwrap().says().contains("itself"));
+    assert!(
+        !outcome::explain_blocking(&*world)
+            .unwrap()
+            .text()
+            .contains("itself")
+    );
 }

@@ -17,8 +17,8 @@ fn a_stall_names_the_leader_that_the_replicas_wait_for() {
     ] {
         let document = json!({ "protocol": "hotstuff", "nodes": 7, "until_ms": until_ms,
             "script": [fault, silent(0), silent(1)] });
-        let outcome = outcome::of(&*run(&read(&document))).expect("an outcome");
-        let says = outcome.says();
+        let outcome = outcome::explain_blocking(&*run(&read(&document))).expect("an outcome");
+        let says = outcome.text();
         assert!(says.contains("wait for their leader"), "{says}");
     }
 }

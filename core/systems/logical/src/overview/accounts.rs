@@ -4,24 +4,27 @@ use crate::kinds;
 use crate::labels::StampedEvent;
 use crate::message::format_vector;
 use crate::stage::SHORT_VECTOR;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
-use quorumscope_engine::model::protocol::{Cell, NodeId};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
+use quorumscope_engine::model::protocol::{LogSlot, NodeId};
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["vector-tells"], &[last_events])
-    .given(|world| {
-        let scenario = world.scenario();
-        let mut script = scenario.script.iter();
-        script.all(|action| action.fault.name == "event")
-            && removed(&scenario.settings).is_none()
-            && scenario.membership.total() <= SHORT_VECTOR
-    })
-    .after(STEPS)
-    .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["vector-tells"], &[last_events])
+        .given(|world| {
+            let scenario = world.scenario();
+            let mut script = scenario.script.iter();
+            script.all(|action| action.fault.name == "event")
+                && removed(&scenario.settings).is_none()
+                && scenario.membership.total() <= SHORT_VECTOR
+        })
+        .after(STEPS)
+        .concluding()];
 
 const STEPS: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Where(|event, _| stamp(event).is_some()), first),
@@ -42,7 +45,7 @@ fn is_receipt(event: &Event) -> bool {
     stamp(event).is_some_and(|stamp| stamp.send.is_some())
 }
 
-fn entries(cell: &Cell) -> Vec<u32> {
+fn entries(cell: &LogSlot) -> Vec<u32> {
     let (_, vector) = &cell.votes[0];
     Vec::from_iter(vector.iter().map(|(_, count)| *count as u32))
 }
@@ -59,7 +62,7 @@ fn fields(world: &dyn World, node: NodeId, number: u64) -> Option<Fields<'_>> {
     Some(fields.text("vector", format_vector(&vector(world, node, number)?)))
 }
 
-fn first(Moment { world, event, .. }: Moment<'_>) -> Option<String> {
+fn first(StepContext { world, event, .. }: StepContext<'_>) -> Option<String> {
     let template = text!(
         "{Node} has an event, and counts it in its vector clock: {vector}, with one entry for each node."
     );
@@ -68,34 +71,34 @@ fn first(Moment { world, event, .. }: Moment<'_>) -> Option<String> {
 
 /// Claims that the run's second event is at another node, and no receipt.
 fn second(
-    Moment {
+    StepContext {
         world, event, at, ..
-    }: Moment<'_>,
-) -> Option<Step> {
+    }: StepContext<'_>,
+) -> Option<AccountStep> {
     let mut events = world.event_log().events.iter();
     let first = events.find(|earlier| stamp(earlier).is_some())?;
     let template = text!(
         "{Node} has an event too: {vector}. No message links the two, so no node can tell which came first."
     );
-    let mut step = Step::naming(at, say(template, &fields(world, event.node, 1)?));
+    let mut step = AccountStep::naming(at, say(template, &fields(world, event.node, 1)?));
     step.nodes.push(first.node);
     (first.node != event.node && !is_receipt(event)).then_some(step)
 }
 
-fn send(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
+fn send(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let EventKind::Sent { label, .. } = event.kind else {
         return None;
     };
     let template = text!("{Node} sends a message, which carries its vector clock: {vector}.");
     let sentence = say(template, &fields(world, event.node, label.sequence)?);
-    Some(Step::about(event, world.scenario(), sentence.text))
+    Some(AccountStep::about(event, world.scenario(), sentence.text))
 }
 
 fn receipt(
-    Moment {
+    StepContext {
         world, event, at, ..
-    }: Moment<'_>,
-) -> Option<Step> {
+    }: StepContext<'_>,
+) -> Option<AccountStep> {
     let stamp = stamp(event)?;
     let (sender, number) = stamp.send?;
     let sent = format_vector(&vector(world, sender, number.into())?);
@@ -103,13 +106,13 @@ fn receipt(
     let template = text!(
         "{Node} takes the maximum of each entry, and counts the receipt. Its {vector} now shows that {sent} came first."
     );
-    let mut step = Step::naming(at, say(template, &fields));
+    let mut step = AccountStep::naming(at, say(template, &fields));
     step.nodes.push(sender);
     Some(step)
 }
 
 /// A message, and those that were sent in its causal past.
-fn chain(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
+fn chain(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let EventKind::Sent { label, .. } = event.kind else {
         return None;
     };
@@ -117,7 +120,7 @@ fn chain(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
     let sentence = t!(
         "Each message passes on all that its sender knows, so a chain of messages orders events too."
     );
-    let step = Step::new(event.at, sentence);
+    let step = AccountStep::new(event.at, sentence);
     Some(step.with_messages(world, &|transit| {
         transit.label.sequence <= u64::from(sent[transit.from.index()])
     }))
@@ -125,7 +128,7 @@ fn chain(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
 
 /// One node's last event, which precedes a second node's and is concurrent with a third's. The
 /// cards show these three vectors at the end.
-fn last_events(world: &dyn World) -> Option<Step> {
+fn last_events(world: &dyn World) -> Option<AccountStep> {
     let nodes = (0..world.scenario().membership.total()).map(NodeId);
     let last_of = |node| world.details(node).log.last().map(entries);
     let last = Vec::from_iter(nodes.clone().filter_map(last_of));
@@ -145,7 +148,7 @@ fn last_events(world: &dyn World) -> Option<Step> {
         );
         // A last event precedes another node's only by the message that it sends.
         let sender = nodes.clone().find(|node| last_of(*node).as_ref() == Some(one))?;
-        let mut point = Step::new(world.now(), sentence).with_messages(world, &|transit| {
+        let mut point = AccountStep::new(world.now(), sentence).with_messages(world, &|transit| {
             transit.from == sender && transit.label.sequence == u64::from(one[sender.index()])
         });
         // The concurrent event is at a third node, which must not fade.

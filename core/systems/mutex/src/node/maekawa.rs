@@ -94,7 +94,7 @@ impl Node {
         let Some(granted) = self.granted else {
             return self.grant_vote(out);
         };
-        out.because(rules::VOTE_TAKEN, label(request.timestamp));
+        out.record_rule(rules::VOTE_TAKEN, label(request.timestamp));
         if skips!(
             self.context,
             flaw::NO_INQUIRE,
@@ -132,7 +132,7 @@ impl Node {
         if self.voting.has_failed {
             for voter in std::mem::take(&mut self.voting.inquirers) {
                 self.permissions &= !bit(voter);
-                out.because(rules::RETURN_VOTE, label(self.timestamp));
+                out.record_rule(rules::RETURN_VOTE, label(self.timestamp));
                 self.tell(voter, Body::Relinquish, out);
             }
         }

@@ -19,7 +19,7 @@ impl Node {
                     Status::Held => rules::DEFER_INSIDE,
                     _ => rules::DEFER,
                 };
-                out.because(rule, label(from.timestamp));
+                out.record_rule(rule, label(from.timestamp));
                 self.queue.push_back(from);
             }
             Body::Request => out.send(from.node, self.stamp(Body::Reply)),

@@ -63,7 +63,7 @@ impl Node {
             Body::Request => {
                 self.queue.push_back(from);
                 match self.granted {
-                    Some(_) => out.because(rules::QUEUE, label(from.timestamp)),
+                    Some(_) => out.record_rule(rules::QUEUE, label(from.timestamp)),
                     None => self.grant_lock(moment, out),
                 }
             }
@@ -71,7 +71,7 @@ impl Node {
                 out.cancel_timer(Timer::Lease);
                 self.grant_lock(moment, out);
             }
-            Body::Release(Some(token)) => out.because(rules::OLD_RELEASE, label(token)),
+            Body::Release(Some(token)) => out.record_rule(rules::OLD_RELEASE, label(token)),
             Body::Grant(token) if self.status == Status::Wanted => {
                 *self.held_token_mut() = token;
                 self.enter(out);
@@ -102,7 +102,7 @@ impl Node {
 
     pub(super) fn expire_lease(&mut self, moment: &Moment, out: &mut Out<Self>) {
         debug_assert!(self.granted.is_some(), "only a granted lease expires");
-        out.because(rules::EXPIRE, label(self.fencing_token.unwrap_or(0)));
+        out.record_rule(rules::EXPIRE, label(self.fencing_token.unwrap_or(0)));
         self.grant_lock(moment, out);
     }
 

@@ -4,7 +4,7 @@ mod deferred_replies;
 
 use crate::spec::metrics::record;
 use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::declarations::account::{Step, Written};
+use quorumscope_engine::declarations::account::{AccountStep, WrittenAccount};
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::{World, open};
@@ -12,9 +12,9 @@ use quorumscope_engine::world::{World, open};
 /// The replay up to the first entry does not pause, so it gets only this many steps.
 const MAX_STEPS: u64 = 5_000;
 
-pub(crate) const ACCOUNTS: &[Written] = &[
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
     deferred_replies::ACCOUNT,
-    Written::new(
+    WrittenAccount::new(
         &[
             "mutex-central",
             "mutex-token-ring",
@@ -35,7 +35,7 @@ fn is_faultless(world: &dyn World) -> bool {
 }
 
 /// The first entry. At the end of the run, the critical section and all queues are empty.
-fn first_entry(world: &dyn World) -> Option<Step> {
+fn first_entry(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let entries = &record(world)?.entries;
     let at = entries.iter().map(|(_, at)| *at).min()?;
@@ -59,7 +59,7 @@ fn first_entry(world: &dyn World) -> Option<Step> {
          {messages} messages for {count:one entry|# entries}."
     );
     let algorithm = world.visuals().headline().title.full;
-    let mut point = Step::naming(at, say(template, &fields));
+    let mut point = AccountStep::naming(at, say(template, &fields));
     point.sentence = format!("{algorithm}. {}", point.sentence);
     (!waiting.is_empty()).then_some(point)
 }

@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::spec::metrics::record;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
@@ -20,7 +20,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         .nodes("who", &waiting);
     // At the time limit, a permission may still be on its way, and a paused node may yet send one.
     let mut nodes = (0..run.membership().total()).map(NodeId);
-    let has_paused = nodes.any(|node| Condition::of(run.world, node) == Condition::Paused);
+    let has_paused = nodes.any(|node| NodeCondition::of(run.world, node) == NodeCondition::Paused);
     let is_final = run.world.ended() && run.now() < run.world.scenario().until && !has_paused;
     let template = match is_final {
         _ if waiting.is_empty() => {

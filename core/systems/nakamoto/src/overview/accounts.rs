@@ -4,15 +4,17 @@ use crate::spec::metrics;
 use crate::spec::settings::{Settings, percent};
 use crate::{kinds, rules};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(crate) const ACCOUNTS: &[Written] =
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
     &[
-        Written::new(&["nakamoto-attacker"], &[attacker_falls_behind])
+        WrittenAccount::new(&["nakamoto-attacker"], &[attacker_falls_behind])
             .given(|world| weak_attacker(world).is_some())
             .after(RACE)
             .concluding(),
@@ -23,22 +25,22 @@ const RACE: &[WrittenStep] = &[
         let sentence = t!(
             "Nobody votes. Proof of work picks the miner of each block at random, in proportion to its computing power."
         );
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
     WrittenStep::showing(
         Trigger::Rule(rules::BEGIN.name),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let template = text!(
                 "{Node} tries to spend a coin twice: it pays a merchant, and mines a secret branch without that payment."
             );
-            Some(Step::new(at, about_attacker(world, template)?))
+            Some(AccountStep::new(at, about_attacker(world, template)?))
         },
     ),
     WrittenStep::showing(Trigger::Send(kinds::BLOCK.name), |moment| {
         let sentence = t!(
             "Honest miners extend the longest chain that they know, whoever mined it. To win, the secret branch must grow longer."
         );
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
 ];
 
@@ -60,7 +62,7 @@ fn about_attacker(world: &dyn World, template: &str) -> Option<String> {
 
 /// No attempt succeeds. The point is just before the block that ends the first, so that the secret
 /// branch still exists.
-fn attacker_falls_behind(world: &dyn World) -> Option<Step> {
+fn attacker_falls_behind(world: &dyn World) -> Option<AccountStep> {
     let events = &world.event_log().events;
     let end = events
         .iter()
@@ -72,5 +74,5 @@ fn attacker_falls_behind(world: &dyn World) -> Option<Step> {
         "The longest chain wins, so power counts, not identities. With {share} % of the power, {node} falls behind, and its double spend fails."
     );
     let sentence = about_attacker(world, template)?;
-    (metrics::double_spends(world) == 0).then(|| Step::new(at, sentence))
+    (metrics::double_spends(world) == 0).then(|| AccountStep::new(at, sentence))
 }

@@ -87,7 +87,7 @@ pub(super) struct ReplicaChecker {
     requires_live: bool,
     down: Vec<NodeId>,
     /// Indexed by block ID.
-    blocks: PersistentList<Holders>,
+    blocks: PersistentList<BlockRecord>,
     /// Whether any block has been acknowledged.
     any_acknowledged: bool,
     /// Acknowledged or committed blocks without a replica.
@@ -97,7 +97,7 @@ pub(super) struct ReplicaChecker {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Holders {
+struct BlockRecord {
     nodes: Vec<NodeId>,
     acknowledged: bool,
     /// Whether it was committed as the output of a reduce.
@@ -120,7 +120,7 @@ impl ReplicaChecker {
     }
 
     /// Whether an acknowledged block has no replica.
-    fn is_missing(&self, holders: &Holders) -> bool {
+    fn is_missing(&self, holders: &BlockRecord) -> bool {
         let is_usable = |node: &NodeId| !self.requires_live || !self.down.contains(node);
         let needed = holders.acknowledged || holders.committed && !holders.abandoned;
         needed && !holders.nodes.iter().any(is_usable)
@@ -137,7 +137,8 @@ impl ReplicaChecker {
             return None;
         };
         let block = block_in(label);
-        self.blocks.pad_to(block as usize + 1, &Holders::default());
+        self.blocks
+            .pad_to(block as usize + 1, &BlockRecord::default());
         let holders = self.blocks.get_mut(block as usize)?;
         let by_datanode = self.membership.role_index(by) == DATANODES;
         match *stage {

@@ -4,6 +4,7 @@ use super::indexed;
 use crate::Hadoop;
 use crate::datanode::TASK_STEPS;
 use crate::datanode::reads::Read;
+use crate::names::REDUCE_TASK;
 use crate::names::is_of;
 use crate::stage::{Run, datanode, is_up, settings, task_name};
 use crate::word_counts::WordCounts;
@@ -20,7 +21,7 @@ struct Record {
 
 impl Record {
     const fn is_reduce(&self) -> bool {
-        self.id.kind == 1
+        self.id.kind == REDUCE_TASK
     }
 
     fn reads<'a>(&self, run: &'a Run<'_>) -> impl Iterator<Item = &'a Read> {

@@ -5,7 +5,9 @@ use crate::spec::metrics::record;
 use crate::spec::settings::Algorithm;
 use crate::spec::stages::index::{ENTERED, EXITED};
 use crate::{kinds, rules};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::text::template::{Fields, say};
@@ -13,15 +15,16 @@ use quorumscope_engine::trace::{Event, EventKind, Recipients, event_index};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const ACCOUNT: Written = Written::new(&["mutex-contention"], &[one_at_a_time])
-    .given(|world| {
-        let settings = &world.scenario().settings;
-        Algorithm::of(settings) == Algorithm::RicartAgrawala
-            && removed(settings).is_none()
-            && is_faultless(world)
-    })
-    .after(STEPS)
-    .concluding();
+pub(super) const ACCOUNT: WrittenAccount =
+    WrittenAccount::new(&["mutex-contention"], &[one_at_a_time])
+        .given(|world| {
+            let settings = &world.scenario().settings;
+            Algorithm::of(settings) == Algorithm::RicartAgrawala
+                && removed(settings).is_none()
+                && is_faultless(world)
+        })
+        .after(STEPS)
+        .concluding();
 
 const STEPS: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Where(is_winning_request), |moment| {
@@ -42,20 +45,20 @@ const STEPS: &[WrittenStep] = &[
         let template = text!(
             "{From} wants the lock too, but must wait: {node} defers its reply while it is inside."
         );
-        Some(Step::naming(moment.at, say(template, &fields)))
+        Some(AccountStep::naming(moment.at, say(template, &fields)))
     }),
     WrittenStep::showing(Trigger::Rule(rules::DEFER.name), |moment| {
         let fields = fields(moment).node("from", requester(moment)?);
         let template = text!(
             "The earlier request wins: {node} is ahead of {from} in timestamp order, so it defers its reply too."
         );
-        Some(Step::naming(moment.at, say(template, &fields)))
+        Some(AccountStep::naming(moment.at, say(template, &fields)))
     })
     .optional(),
     WrittenStep::showing(Trigger::Where(|event, _| reaches(event, EXITED)), handover),
 ];
 
-fn fields(moment: Moment<'_>) -> Fields<'_> {
+fn fields(moment: StepContext<'_>) -> Fields<'_> {
     Fields::new(&moment.world.scenario().membership).node("node", moment.event.node)
 }
 
@@ -75,7 +78,7 @@ fn is_winning_request(event: &Event, world: &dyn World) -> bool {
 }
 
 /// The sender of the request that a rule defers.
-fn requester(Moment { world, event, .. }: Moment<'_>) -> Option<NodeId> {
+fn requester(StepContext { world, event, .. }: StepContext<'_>) -> Option<NodeId> {
     let events = &world.event_log().events;
     match &events.get(event_index(events, event.cause))?.kind {
         EventKind::Delivered(request) => Some(request.from),
@@ -84,12 +87,12 @@ fn requester(Moment { world, event, .. }: Moment<'_>) -> Option<NodeId> {
 }
 
 /// Claims that the node which leaves has deferred a reply.
-fn handover(moment: Moment<'_>) -> Option<Step> {
+fn handover(moment: StepContext<'_>) -> Option<AccountStep> {
     let events = moment.world.event_log().events.iter();
     let effects = events.filter(|effect| effect.cause == moment.event.cause);
     let template =
         text!("{Node} leaves the critical section, and sends the replies that it has deferred.");
-    let mut step = Step::naming(moment.at, say(template, &fields(moment)));
+    let mut step = AccountStep::naming(moment.at, say(template, &fields(moment)));
     for effect in effects {
         if let EventKind::Sent {
             message,
@@ -106,12 +109,12 @@ fn handover(moment: Moment<'_>) -> Option<Step> {
 
 /// Claims that every request is served, one at a time. It rests on the second entry, since the
 /// critical section is empty at the end.
-fn one_at_a_time(world: &dyn World) -> Option<Step> {
+fn one_at_a_time(world: &dyn World) -> Option<AccountStep> {
     let record = record(world)?;
     let is_served = record.occupancy.waiting().next().is_none();
     let second = entries(world).nth(1)?;
     let sentence = t!(
         "Replies take the place of shared memory: a node enters only when all others have replied, so two are never inside at once."
     );
-    (is_served && record.most_inside == 1).then(|| Step::new(second.at, sentence))
+    (is_served && record.most_inside == 1).then(|| AccountStep::new(second.at, sentence))
 }
