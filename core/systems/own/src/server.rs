@@ -125,7 +125,8 @@ impl Server {
         &mut self,
         context: &Context,
         now: Time,
-        (input, step): &(sandbox::Input, Rc<Step>),
+        input: &sandbox::Input,
+        step: &Step,
     ) -> Option<Failure> {
         if let Some(failure) = &step.failure {
             return (failure.kind == FailureKind::Machine).then(|| failure.clone());
@@ -147,10 +148,10 @@ impl Server {
 
     /// Accounts for a traitor's last step, and returns what the checkers must know of it.
     pub(crate) fn supervise_traitor(&mut self, context: &Context, now: Time) -> Vec<Event> {
-        let (Some(traitor), Some(step)) = (&mut self.traitor, &self.last_step) else {
+        let (Some(traitor), Some((input, step))) = (&mut self.traitor, &self.last_step) else {
             return Vec::new();
         };
-        if let Some(failure) = traitor.supervise(context, now, step) {
+        if let Some(failure) = traitor.supervise(context, now, input, step) {
             self.halt = Some(failure);
         }
         std::mem::take(&mut traitor.events)

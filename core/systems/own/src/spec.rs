@@ -59,8 +59,8 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("own")
             .with_reliable_links(settings::reliable_links)
             .tested(properties::applies, first_unanswered)
             .with_workload_default(scripted::workload_default)
-            .with_account(account::of)
-            .with_diagnosis(diagnosis::of)
+            .with_account(account::summarize_run)
+            .with_diagnosis(diagnosis::diagnose)
             .with_story(crate::stage::story::changes),
     ));
 

@@ -144,7 +144,8 @@ impl Traitor {
         &mut self,
         context: &Context,
         now: Time,
-        (input, step): &(Input, Rc<Step>),
+        input: &Input,
+        step: &Step,
     ) -> Option<Failure> {
         if self.program.is_some() {
             self.events.push(Event::ArbitraryRequests);

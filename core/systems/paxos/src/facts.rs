@@ -5,7 +5,7 @@ use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let value = |index| violation.value(index).map(t);
     let chose = |value: &str| fact(node, t!("had {value} chosen", value)).or(value);

@@ -17,7 +17,7 @@ declare!(
     )
     .with_article("a prepare message")
     .caption(text!("{who} {who:opens|open} ballot {round}."))
-    .because(text!(
+    .reason(text!(
         "A value may already be chosen, so a proposer must ask first."
     ))
     .purpose(|_| {
@@ -38,7 +38,7 @@ declare!(
     .caption(text!(
         "{who:an acceptor|acceptors} will refuse ballots below {round}."
     ))
-    .because(text!("That keeps older proposals from interfering."));
+    .reason(text!("That keeps older proposals from interfering."));
 
     pub(crate) const ACCEPT: Kind = Kind::new(
         text!("accept"),
@@ -49,7 +49,7 @@ declare!(
     .with_article("an accept request")
     .narration("{Who} {who:asks|ask} the acceptors to accept {value} in ballot {round}.")
     .caption(text!("{who} {who:proposes|propose} {value}."))
-    .because(text!(
+    .reason(text!(
         "A value is chosen only once a quorum has voted for it."
     ))
     .purpose(|_| {
@@ -68,7 +68,7 @@ declare!(
     )
     .with_article("an acceptance")
     .caption(text!("{who:an acceptor votes|acceptors vote} for {value}."))
-    .because(text!(
+    .reason(text!(
         "Only by counting such votes can a node tell that a value is chosen."
     ));
 
@@ -91,5 +91,5 @@ declare!(
     .caption(text!(
         "{who} {who:announces|announce} that {value} is chosen."
     ))
-    .because(text!("The other nodes cannot see that for themselves."));
+    .reason(text!("The other nodes cannot see that for themselves."));
 );

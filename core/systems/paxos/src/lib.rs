@@ -69,6 +69,6 @@ pub const SYSTEM: System = System {
         ("synod basic-paxos single-decree-paxos", ""),
         ("multi-paxos", "multi=true"),
     ],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

@@ -7,6 +7,7 @@ use super::quorums::Quorums;
 use super::spec::{ACCEPTORS, LEARNERS, PROPOSERS};
 use super::{Ballot, Msg, Node, Proposal, Value, flaw, rules};
 use crate::kinds::KINDS;
+use crate::kinds::index::{ACCEPTED, PROMISE};
 use crate::spec::stages::index::{DECIDED, PREPARING, PROPOSED};
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Span;
@@ -174,7 +175,7 @@ impl Proposer {
 
     /// Starts a higher ballot, with all acceptors [7].
     pub(super) fn retry(&mut self, step: Step<'_>, out: &mut Out<Node>) {
-        out.because(rules::RETRY, self.ballot.unwrap_or_default().label());
+        out.record_rule(rules::RETRY, self.ballot.unwrap_or_default().label());
         self.pending
             .iter_mut()
             .for_each(|it| it.accept_to = ALL_ACCEPTORS);
@@ -228,7 +229,7 @@ impl Proposer {
             Msg::Nack(promised) => {
                 self.refused_for = self.refused_for.max(promised.number);
                 if Some(*promised) > self.ballot && self.next_slot.take().is_some() {
-                    out.because(rules::DEPOSED, promised.label());
+                    out.record_rule(rules::DEPOSED, promised.label());
                 }
             }
             _ => {}
@@ -276,7 +277,7 @@ impl Proposer {
             return;
         };
         if prepared.reported.is_empty() {
-            out.because(rules::FREE, self.ballot.unwrap_or_default().label());
+            out.record_rule(rules::FREE, self.ballot.unwrap_or_default().label());
         }
         if context.settings.multi {
             self.lead(&prepared, out)
@@ -302,7 +303,7 @@ impl Proposer {
         for slot in 1..=highest {
             if self.decided.get(slot).is_none() {
                 let value = adopt(reported.get(&slot), out).unwrap_or_else(|| {
-                    out.because(
+                    out.record_rule(
                         rules::GAP,
                         Proposal {
                             slot,
@@ -402,9 +403,10 @@ impl Proposer {
         let promises = self
             .preparing
             .as_ref()
-            .map(|it| (1, it.promises.count(), quorums.prepare));
+            .map(|it| (usize::from(PROMISE), it.promises.count(), quorums.prepare));
         let first = self.open.front();
-        promises.or(first.map(|(_, voters)| (3, voters.count(), quorums.accept)))
+        promises
+            .or(first.map(|(_, voters)| (usize::from(ACCEPTED), voters.count(), quorums.accept)))
     }
 
     pub(super) fn sketch(&self, context: &Context, idle: NodeSummary) -> NodeSummary {
@@ -432,7 +434,7 @@ impl Proposer {
 
 /// The reported value, which replaces the proposer's own [3].
 fn adopt(reported: Option<&Proposal>, out: &mut Out<Node>) -> Option<Value> {
-    out.because(rules::ADOPT, reported?.label());
+    out.record_rule(rules::ADOPT, reported?.label());
     Some(reported?.value)
 }
 
@@ -463,7 +465,8 @@ fn send(to: To, msg: Msg, out: &mut Out<Node>) {
 }
 
 /// Starts the retry timer anew [7].
-fn wait((context, moment): Step<'_>, out: &mut Out<Node>) {
+fn wait(step: Step<'_>, out: &mut Out<Node>) {
+    let (context, moment) = step;
     if let Some(retry) = context.settings.retry {
         out.set_timer(
             (),

@@ -66,25 +66,25 @@ const OFFENCES: &[Offence] = &[
         name: "double-proposal",
         title: text!("Double proposal"),
         pattern: Pattern::Equivocation(&[PRE_PREPARE]),
-        says: wording::two_values,
+        describe: wording::two_values,
     },
     Offence {
         name: "double-vote",
         title: text!("Double vote"),
         pattern: Pattern::Equivocation(&[PREPARE, COMMIT]),
-        says: wording::two_values,
+        describe: wording::two_values,
     },
     Offence {
         name: "hidden-certificate",
         title: text!("Hidden certificate"),
         pattern: Pattern::Contradiction([COMMIT, VIEW_CHANGE], hides_certificate),
-        says: wording::hidden_certificate,
+        describe: wording::hidden_certificate,
     },
     Offence {
         name: "invalid-new-view",
         title: text!("Invalid NEW-VIEW"),
         pattern: Pattern::Invalid(NEW_VIEW, does_not_follow),
-        says: wording::invalid_new_view,
+        describe: wording::invalid_new_view,
     },
 ];
 

@@ -28,7 +28,7 @@ declare!(
     .titled("REQUEST")
     .with_article("a REQUEST")
     .caption(Brief::REQUEST)
-    .because(text!(
+    .reason(text!(
         "The replicas must agree on the order of all operations."
     ));
 
@@ -45,7 +45,7 @@ declare!(
          {who:tells|tell} {to|all others}: PRE-PREPARE.",
     )
     .speech(Speech::Proposal, text!("the primary proposes sequence number {slot} for {first}."))
-.because(text!("One replica must choose its position in the order."))
+.reason(text!("One replica must choose its position in the order."))
     .purpose(|_| {
         t!(
             "The primary assigns the request a sequence number and proposes it to all backups. Why \
@@ -71,7 +71,7 @@ declare!(
         Speech::Vote,
         text!("{who:a backup votes|backups vote} for {first}."),
     )
-.because(text!("They tell each other, because the primary might be lying."))
+.reason(text!("They tell each other, because the primary might be lying."))
     .purpose(|run| {
         let votes = run.votes();
         t!(
@@ -99,7 +99,7 @@ declare!(
         Speech::Confirmation,
         text!("replicas confirm that {first|a request} got a quorum of {quorum} votes."),
     )
-.because(text!("Then no later primary can move it."))
+.reason(text!("Then no later primary can move it."))
     .purpose(|run| {
         t!(
             "Why a second round? A prepared replica does not know whether the others are prepared \
@@ -113,7 +113,7 @@ declare!(
             .titled("REPLY")
             .with_article("a REPLY")
             .caption(text!("{who:a replica has executed the operation, and sends|replicas have executed the operation, and send} the result."))
-.because(text!("The client compares the results, in case one is false."))
+.reason(text!("The client compares the results, in case one is false."))
             .purpose(|run| {
                 t!(
                     "Each replica executes the request and replies. The client accepts a result \
@@ -146,7 +146,7 @@ declare!(
     .caption(text!(
         "{who:a replica calls|replicas call} for a new primary."
     ))
-    .because(text!(
+    .reason(text!(
         "Otherwise a faulty primary could block all progress."
     ));
 
@@ -163,7 +163,7 @@ declare!(
          what carries over: NEW-VIEW.",
     )
     .caption(text!("{who} takes over."))
-    .because(text!(
+    .reason(text!(
         "It shows which requests are prepared, so that none loses its position."
     ));
 

@@ -63,7 +63,7 @@
 //! `replica/lies.rs`. A reader of the protocol can skip these calls:
 //!
 //! - `out.claim` reports a state change to the property checkers, which call a view a round.
-//! - `out.because` names the rule behind a step, for the trace. `rules.rs` describes each rule.
+//! - `out.record_rule` names the rule behind a step, for the trace. `rules.rs` describes each rule.
 //! - `journal_write` and `journal_view` let a simulated restart lose the latest disk writes.
 //! - `skips!` and `flawed` guard the deliberate bugs in `flaw.rs`. Both are false in correct pBFT.
 //!
@@ -135,7 +135,7 @@ pub const SYSTEM: System = System {
     accountability: Some(&audit::ACCOUNTABILITY),
     timeouts: outcome::TIMEOUTS,
     aliases: &[("bft practical-bft practical-byzantine-fault-tolerance", "")],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };
 

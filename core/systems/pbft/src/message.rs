@@ -4,6 +4,7 @@ mod size;
 
 use super::certificate::{CheckpointProof, Committed, Prepared};
 use super::kinds::KINDS;
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId, Op, Signed, value_name};
 use quorumscope_engine::model::sizes::Sizes;
@@ -146,20 +147,20 @@ pub struct StateReply {
 impl Message for Msg {
     #[inline]
     fn kind(&self) -> usize {
-        match self {
-            Self::Request(_) | Self::Read(_) => 0,
-            Self::PrePrepare(..) => 1,
-            Self::Prepare(_) => 2,
-            Self::Commit(_) => 3,
-            Self::Reply { .. } => 4,
-            Self::Checkpoint { .. } => 5,
-            Self::ViewChange(_) => 6,
-            Self::NewView(_) => 7,
-            Self::StateRequest(_) => 8,
-            Self::StateReply(_) => 9,
-            Self::Relay(_) => 10,
-            Self::Status(_) => 11,
-        }
+        usize::from(match self {
+            Self::Request(_) | Self::Read(_) => index::REQUEST,
+            Self::PrePrepare(..) => index::PRE_PREPARE,
+            Self::Prepare(_) => index::PREPARE,
+            Self::Commit(_) => index::COMMIT,
+            Self::Reply { .. } => index::REPLY,
+            Self::Checkpoint { .. } => index::CHECKPOINT,
+            Self::ViewChange(_) => index::VIEW_CHANGE,
+            Self::NewView(_) => index::NEW_VIEW,
+            Self::StateRequest(_) => index::STATE_REQUEST,
+            Self::StateReply(_) => index::STATE_REPLY,
+            Self::Relay(_) => index::RELAY,
+            Self::Status(_) => index::STATUS,
+        })
     }
 
     #[inline]
@@ -193,7 +194,7 @@ impl Message for Msg {
     }
 
     fn size(&self, sizes: &Sizes) -> u64 {
-        size::of(self, sizes)
+        size::in_bytes(self, sizes)
     }
 
     fn client(&self) -> Option<NodeId> {

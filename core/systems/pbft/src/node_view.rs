@@ -5,7 +5,7 @@ use super::replica::log::{Slot, Stage, Tally};
 use super::replica::{Replica, primary};
 use super::spec;
 use crate::spec::stages;
-use quorumscope_engine::model::node_view::{Cell, NodeDetails, NodeSummary, Votes, value_name};
+use quorumscope_engine::model::node_view::{LogSlot, NodeDetails, NodeSummary, Votes, value_name};
 use quorumscope_engine::model::protocol::{NodeId, counted};
 use quorumscope_engine::{t, text};
 
@@ -112,7 +112,7 @@ pub(super) fn details(replica: &Replica) -> NodeDetails {
     }
 }
 
-fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> Cell {
+fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> LogSlot {
     let executed = sequence <= replica.last_executed;
     let stage = match slot.stage {
         _ if executed => Some(stages::index::EXECUTED),
@@ -130,7 +130,7 @@ fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> Cell {
     let value = committed
         .map(|c| (c.label().digest, c.batch()))
         .or(accepted);
-    Cell {
+    LogSlot {
         slot: sequence,
         round: committed.map_or(replica.view, |certificate| certificate.label().view),
         stage,
@@ -140,7 +140,7 @@ fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> Cell {
             ("prepare", votes(&slot.prepares)),
             ("commit", votes(&slot.commits)),
         ],
-        ..Cell::default()
+        ..LogSlot::default()
     }
 }
 

@@ -81,7 +81,7 @@ impl Effects {
     /// The names of the rules applied, in order.
     pub(super) fn rules(&self) -> Vec<&'static str> {
         let rule = |effect: &Effect<Pbft>| match effect {
-            Effect::Because(rule, _) => Some(rule.name),
+            Effect::RecordRule(rule, _) => Some(rule.name),
             _ => None,
         };
         self.0.iter().filter_map(rule).collect()

@@ -52,7 +52,7 @@ impl Client {
         self.current = self.queue.pop_front();
         if let Some(op) = self.current {
             self.redirects = 0;
-            out.because(rules::SEND_REQUEST, label(op));
+            out.record_rule(rules::SEND_REQUEST, label(op));
             self.send_request(op, out);
         }
     }
@@ -124,7 +124,7 @@ impl Sequential<Raft> for Client {
                 if let Some(op) = self.current {
                     self.leader.try_next(self.context.membership.servers());
                     self.redirects = 0;
-                    out.because(rules::RETRY_REQUEST, label(op));
+                    out.record_rule(rules::RETRY_REQUEST, label(op));
                     self.send_request(op, out);
                 }
             }

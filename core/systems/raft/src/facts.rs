@@ -1,13 +1,13 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
-use crate::server::WRITTEN;
 use crate::spec::properties;
+use crate::spec::stages::index::WRITTEN;
 use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let slot = violation.witness.sequence;
     let deleted = || {
         let text = t!("deleted entry {slot}", slot);

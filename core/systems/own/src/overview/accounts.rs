@@ -5,13 +5,15 @@ use crate::presets::OWN_SET;
 use crate::spec::metrics::operations;
 use crate::spec::stages::index::COMPLETED;
 use crate::spec::workload::Workload;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["own-set"], &[converged])
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[WrittenAccount::new(&["own-set"], &[converged])
     .given(is_first_program_without_faults)
     .after(REPLICATION)
     .concluding()];
@@ -23,7 +25,7 @@ const REPLICATION: &[WrittenStep] = &[
         let sentence = t!(
             "Every server runs the program in the editor: a replicated set. Clients add elements to it, and read it."
         );
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
     WrittenStep::showing(MERGE, |moment| {
         let sentence =
@@ -34,7 +36,7 @@ const REPLICATION: &[WrittenStep] = &[
         let sentence = t!(
             "The clients keep adding and reading. A checker tests that every acknowledged element shows up in later reads."
         );
-        Some(Step::new(moment.at, sentence))
+        Some(AccountStep::new(moment.at, sentence))
     }),
 ];
 
@@ -57,8 +59,8 @@ const fn completes_probe(event: &Event, _: &dyn World) -> bool {
 }
 
 /// A step about the servers, and all their merge messages.
-fn about_merges(Moment { world, at, .. }: Moment<'_>, sentence: &str) -> Step {
-    let mut step = about_servers(world, Step::new(at, sentence));
+fn about_merges(StepContext { world, at, .. }: StepContext<'_>, sentence: &str) -> AccountStep {
+    let mut step = about_servers(world, AccountStep::new(at, sentence));
     for event in &world.event_log().events {
         if let EventKind::Sent { message, .. } = event.kind
             && MERGE.is(event, world)
@@ -69,14 +71,14 @@ fn about_merges(Moment { world, at, .. }: Moment<'_>, sentence: &str) -> Step {
     step
 }
 
-fn about_servers(world: &dyn World, mut step: Step) -> Step {
+fn about_servers(world: &dyn World, mut step: AccountStep) -> AccountStep {
     step.nodes
         .extend((0..world.scenario().servers()).map(NodeId));
     step
 }
 
 /// At the end, every server shows as many elements as the clients have added.
-fn converged(world: &dyn World) -> Option<Step> {
+fn converged(world: &dyn World) -> Option<AccountStep> {
     let nodes = world.node_states::<Node>()?;
     let additions = operations(nodes).filter(|operation| operation.request_type() == "add");
     let count = additions.count().to_string();
@@ -87,5 +89,6 @@ fn converged(world: &dyn World) -> Option<Step> {
         "Without faults, every server ends with {count:the one element|all # elements}. But the program never resends, so one lost merge would keep the sets apart forever.",
         count
     );
-    (world.ended() && is_complete).then(|| about_servers(world, Step::new(world.now(), sentence)))
+    (world.ended() && is_complete)
+        .then(|| about_servers(world, AccountStep::new(world.now(), sentence)))
 }

@@ -20,7 +20,7 @@ const MAX_BYTES: usize = 32_000;
 pub(crate) type Json = Rc<str>;
 
 /// What a request does to a key.
-pub(super) enum Operation {
+pub(super) enum KeyOperation {
     Read,
     Write(Json),
     Cas { from: Json, to: Json, creates: bool },
@@ -52,7 +52,7 @@ pub(super) fn is_equal(one: &str, other: &str) -> bool {
     one == other || parsed(one) == parsed(other)
 }
 
-impl Operation {
+impl KeyOperation {
     /// Its reply if the key has this value, and the value that it then stores, if any.
     pub(super) fn on(&self, value: Option<&Json>) -> (Reply, Option<&Json>) {
         match (self, value) {
@@ -121,10 +121,10 @@ impl<'a> Request<'a> {
     }
 
     /// Its key, with the fields of objects in order, and its operation; or the error to reply with.
-    pub(super) fn operation(&self, service: Service) -> Result<(Json, Operation), Reply> {
+    pub(super) fn operation(&self, service: Service) -> Result<(Json, KeyOperation), Reply> {
         let operation = match self.kind {
-            "read" => Operation::Read,
-            "write" => Operation::Write(self.required("value")?),
+            "read" => KeyOperation::Read,
+            "write" => KeyOperation::Write(self.required("value")?),
             "cas" => {
                 let flag = self.field("create_if_not_exists");
                 let creates = !matches!(flag, None | Some("false" | "null"));
@@ -134,7 +134,7 @@ impl<'a> Request<'a> {
                     _ => self.required("from")?,
                 };
                 let to = self.required("to")?;
-                Operation::Cas { from, to, creates }
+                KeyOperation::Cas { from, to, creates }
             }
             _ => return Err(self.unsupported(service, "read, write and cas")),
         };

@@ -1,6 +1,6 @@
 //! The keys and values of a service, under each of the three consistency models.
 
-use super::request::{ABORTED, Json, Operation, Reply, is_equal};
+use super::request::{ABORTED, Json, KeyOperation, Reply, is_equal};
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::model::protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -55,12 +55,12 @@ impl Store {
     }
 
     /// Whether an operation that had this reply would have another on the latest value.
-    fn is_stale(&self, key: &Json, operation: &Operation, reply: &Reply) -> bool {
+    fn is_stale(&self, key: &Json, operation: &KeyOperation, reply: &Reply) -> bool {
         operation.on(self.latest.get(key)).0.result() != reply.result()
     }
 
     /// Every operation takes effect on the latest state, when it arrives.
-    pub(super) fn linearizable(&mut self, key: &Json, operation: &Operation) -> Reply {
+    pub(super) fn linearizable(&mut self, key: &Json, operation: &KeyOperation) -> Reply {
         match operation.on(self.latest.get(key)) {
             (reply, None) => reply,
             (reply, Some(value)) => self.put(key, value).err().unwrap_or(reply),
@@ -74,7 +74,7 @@ impl Store {
     pub(super) fn sequential(
         &mut self,
         key: &Json,
-        operation: &Operation,
+        operation: &KeyOperation,
         caller: NodeId,
         bits: u64,
     ) -> (Reply, bool) {
@@ -111,7 +111,7 @@ impl Store {
     pub(super) fn last_write_wins(
         &mut self,
         key: &Json,
-        operation: &Operation,
+        operation: &KeyOperation,
         bits: [u64; 2],
     ) -> (Reply, bool) {
         if let from @ (0 | 1) = below(bits[0], 4) {

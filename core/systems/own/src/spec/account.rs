@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// The first error of a program, or else what the traitors' programs have sent and the last
 /// result of each correct server. The time is one at which their first message is in flight.
-pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
+pub(super) fn summarize_run(world: &dyn World) -> Option<(Time, String)> {
     if let Some(error) = errors(world).first() {
         let server = Address::Server(error.node.0.into());
         let file = error.file.as_deref();

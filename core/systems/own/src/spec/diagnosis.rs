@@ -17,7 +17,7 @@ use quorumscope_sandbox::Address;
 type Clue = (Time, String);
 
 /// The diagnosis of the first violation of the property with this index.
-pub(crate) fn of(world: &dyn World, property: usize) -> Option<Diagnosis> {
+pub(crate) fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> {
     let violation = Violation::new(world, property, 0)?;
     let clash = operations(&violation)?;
     let witness = violation.witness;

@@ -50,7 +50,8 @@ pub(super) fn progress<'a>(nodes: impl Iterator<Item = &'a Node>) -> (usize, usi
     each.fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1))
 }
 
-fn answered((done, asked): (usize, usize)) -> Row {
+fn answered(progress: (usize, usize)) -> Row {
+    let (done, asked) = progress;
     Row::line(
         Text::from(t!("{done} of {asked} answered", done, asked)).or(format!("{done}/{asked}")),
     )

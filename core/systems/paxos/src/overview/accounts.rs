@@ -5,7 +5,9 @@ use crate::spec::properties::Agreement;
 use crate::spec::settings;
 use crate::spec::stages::index::{DECIDED, PREPARING, PROPOSED};
 use crate::{Proposal, rules};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::text::template::{Fields, say};
@@ -13,10 +15,11 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["paxos-two-values"], &[kept])
-    .given(has_only_two_proposals)
-    .after(TWO_BALLOTS)
-    .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["paxos-two-values"], &[kept])
+        .given(has_only_two_proposals)
+        .after(TWO_BALLOTS)
+        .concluding()];
 
 const TWO_BALLOTS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
@@ -99,7 +102,12 @@ fn proposals(world: &dyn World, stage: u8) -> impl Iterator<Item = Proposal> {
 }
 
 /// A step about the ballot with this index: its messages of some kinds, and who exchanges them.
-fn in_ballot(moment: Moment<'_>, index: usize, kinds: &[&str], template: &str) -> Option<Step> {
+fn in_ballot(
+    moment: StepContext<'_>,
+    index: usize,
+    kinds: &[&str],
+    template: &str,
+) -> Option<AccountStep> {
     let world = moment.world;
     let ballot = proposals(world, PREPARING).nth(index)?.ballot;
     let wanted = |index| Some(proposals(world, PROPOSED).nth(index)?.value.shown());
@@ -108,7 +116,7 @@ fn in_ballot(moment: Moment<'_>, index: usize, kinds: &[&str], template: &str) -
         .number("round", ballot.number)
         .text("value", wanted(index)?)
         .text("first", wanted(0)?);
-    let step = Step::new(moment.at, say(template, &fields).text);
+    let step = AccountStep::new(moment.at, say(template, &fields).text);
     Some(step.with_messages(world, &|transit| {
         Proposal::of(transit.label).ballot == ballot
             && kinds.contains(&KINDS[usize::from(transit.kind)].name)
@@ -116,7 +124,7 @@ fn in_ballot(moment: Moment<'_>, index: usize, kinds: &[&str], template: &str) -
 }
 
 /// The second of two ballots wanted another value, and has adopted the first one's.
-fn kept(world: &dyn World) -> Option<Step> {
+fn kept(world: &dyn World) -> Option<AccountStep> {
     let observer = world.checker::<Agreement>()?;
     let value = observer.first_value?;
     let mut wanted = proposals(world, PROPOSED).map(|proposal| proposal.value);
@@ -128,5 +136,5 @@ fn kept(world: &dyn World) -> Option<Step> {
         "{value} was chosen once a majority had accepted it, before any node knew. Any two majorities overlap, so every later ballot finds {value} and keeps it.",
         value = value.shown()
     );
-    (is_contested && is_kept).then_some(Step::new(world.now(), sentence))
+    (is_contested && is_kept).then_some(AccountStep::new(world.now(), sentence))
 }

@@ -13,7 +13,7 @@ use crate::Settings;
 use quorumscope_engine::model::protocol::Protocol;
 
 /// The name of the phase that a displayed log slot has reached, such as `prepared`.
-fn stage(cell: &Cell) -> &'static str {
+fn stage(cell: &LogSlot) -> &'static str {
     spec::SPEC.stage(cell).map_or("", |stage| stage.name)
 }
 
@@ -69,7 +69,7 @@ fn details_show_each_slot_with_value_and_votes() {
     propose(&mut backup, 2, &batch(2));
     let log = details(&backup).log;
     let votes = |ids: &[u16]| ids.iter().map(|id| (NodeId(*id), label.digest)).collect();
-    let first = Cell {
+    let first = LogSlot {
         slot: 1,
         name: None,
         round: 0,

@@ -103,7 +103,7 @@ const GUARDS: &[Guard] = &[
 
 /// What the replay has seen.
 #[derive(Default)]
-struct Reader {
+struct DefenceReader {
     /// The PRE-PREPAREs and PREPAREs sent.
     contests: Contests,
     /// Each kind of deviation in the order of its first occurrence, with its senders and its count.
@@ -121,9 +121,9 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let now = world.now();
     let mut traitors = scenario.byzantine_by(now);
     let has_liars = traitors.any(|node| scenario.behaviour_of(node, now) != Some(SILENT.name));
-    let mut reader = Reader {
+    let mut reader = DefenceReader {
         slow_read: SplitRead::of_slowest(world),
-        ..Reader::default()
+        ..DefenceReader::default()
     };
     if !has_liars && reader.slow_read.is_none() {
         return None;
@@ -194,7 +194,7 @@ fn of_split_read(world: &dyn World, read: &SplitRead) -> Reason {
     Reason::new(say(fact, &fields).text, say(cause, &fields).text)
 }
 
-impl Reader {
+impl DefenceReader {
     fn read(&mut self, past: &dyn World, event: &Event) {
         if let Some(vote) = voting::PREPARE.cast(past, event) {
             self.contests.count(vote);

@@ -33,7 +33,7 @@ struct Certificate {
 }
 
 /// What the replay has seen of one sequence number.
-struct Reader {
+struct ForkReader {
     sequence: u64,
     sizes: Quorums,
     holders: [NodeId; 2],
@@ -58,7 +58,7 @@ pub(super) async fn explain(
         [first, .., last] if is_executed || property.name == PREPARED_UNIQUENESS => [first, last],
         _ => return None,
     };
-    let mut reader = Reader {
+    let mut reader = ForkReader {
         sequence: witness.sequence,
         sizes: world.scenario().votes(),
         holders,
@@ -151,7 +151,7 @@ fn voters(votes: &[Vote], stage: u8, label: Label) -> Vec<NodeId> {
     distinct.into_iter().collect()
 }
 
-impl Reader {
+impl ForkReader {
     fn read(&mut self, event: &Event) {
         let side = self.holders.iter().position(|node| *node == event.node);
         match event.kind {

@@ -4,15 +4,17 @@ use super::voting::PREPARE;
 use crate::kinds;
 use crate::spec::properties;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Side, Step, Trigger, Twins, Written};
+use quorumscope_engine::declarations::account::{
+    AccountStep, Side, Trigger, Twins, WrittenAccount,
+};
 use quorumscope_engine::declarations::overview::VoteCount;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_engine::{t, text};
 
-pub(super) const TWO_TESTS: Written =
-    Written::of_twins(["votes-for-both", "stays-silent"], two_tests);
+pub(super) const TWO_TESTS: WrittenAccount =
+    WrittenAccount::of_twins(["votes-for-both", "stays-silent"], two_tests);
 
 /// The view and the sequence number that the payments compete for.
 const FIRST_SLOT: (u32, u64) = (0, 1);
@@ -74,28 +76,28 @@ fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
         Side::new(t!("The traitor stays silent"), is_live, liveness),
     ];
     let lead = lead(lying, quorum)?;
-    Some(Twins::new(lead, Step::new(rest, sentence), sides))
+    Some(Twins::new(lead, AccountStep::new(rest, sentence), sides))
 }
 
-fn lead(lying: &dyn World, quorum: usize) -> Option<Vec<Step>> {
+fn lead(lying: &dyn World, quorum: usize) -> Option<Vec<AccountStep>> {
     let first = |kind| {
         let is_sent = |event: &&Event| Trigger::Send(kind).is(event, lying);
         Some(before_timeouts(lying).iter().find(is_sent)?.at)
     };
     Some(vec![
-        Step::new(
+        AccountStep::new(
             Time::ZERO,
             t!(
                 "One replica is a traitor. A coin must not be spent twice, and a single payment must go through."
             ),
         ),
-        Step::new(
+        AccountStep::new(
             first(kinds::PRE_PREPARE.name)?,
             t!(
                 "In one run, the traitor votes for two payments of the same coin. In the other, it does not vote at all."
             ),
         ),
-        Step::new(
+        AccountStep::new(
             first(kinds::PREPARE.name)?,
             t!(
                 "Each honest replica votes only once. A payment needs a quorum of {quorum:# vote|# votes}.",

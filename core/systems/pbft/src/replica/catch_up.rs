@@ -146,7 +146,7 @@ impl Replica {
         if skips!(self.context, flaw::NEVER_ASKS, [slot = self.last_executed]) {
             return;
         }
-        out.because(
+        out.record_rule(
             rules::BEHIND,
             self.label(self.last_executed, self.service.state),
         );
@@ -155,7 +155,7 @@ impl Replica {
 
     /// After a restart: requests state from all replicas.
     pub(crate) fn broadcast_state_request(&mut self, out: &mut Out<Pbft>) {
-        out.because(
+        out.record_rule(
             rules::BEHIND,
             self.label(self.last_executed, self.service.state),
         );
@@ -199,7 +199,7 @@ impl Replica {
             batches: self.batches_for(requester),
             new_view: self.new_view.clone().filter(|_| lacks_new_view),
         };
-        out.because(
+        out.record_rule(
             rules::RETRANSMIT,
             self.label(self.last_executed, self.service.state),
         );
@@ -258,11 +258,11 @@ impl Replica {
         };
         if snapshot.sequence != proof.sequence() || snapshot.digest() != proof.digest() {
             let label = self.label(snapshot.sequence, snapshot.digest());
-            out.because(rules::REFUSE_STATE, label);
+            out.record_rule(rules::REFUSE_STATE, label);
             return;
         }
         let label = self.label(proof.sequence(), proof.digest());
-        out.because(rules::TRANSFERRED, label);
+        out.record_rule(rules::TRANSFERRED, label);
         self.last_executed = snapshot.sequence;
         snapshot.restore(&mut self.service);
         self.pending.retain(|op| self.service.is_unexecuted(*op));

@@ -166,7 +166,7 @@ impl Replica {
         };
         let digest = snapshot.digest();
         self.checkpoints.unstable.push(Rc::new(snapshot));
-        out.because(rules::CHECKPOINT, self.label(sequence, digest));
+        out.record_rule(rules::CHECKPOINT, self.label(sequence, digest));
         out.multicast(Msg::Checkpoint { sequence, digest });
         let own = self.context.sender();
         self.checkpoints.add_vote(sequence, digest, own);
@@ -179,7 +179,7 @@ impl Replica {
         for snapshot in &self.checkpoints.unstable {
             let sequence = snapshot.sequence;
             let digest = snapshot.digest();
-            out.because(rules::CHECKPOINT, self.label(sequence, digest));
+            out.record_rule(rules::CHECKPOINT, self.label(sequence, digest));
             out.multicast(Msg::Checkpoint { sequence, digest });
         }
     }
@@ -259,7 +259,7 @@ impl Replica {
         if proof.sequence() <= self.log.low_watermark() {
             return;
         }
-        out.because(rules::STABLE, self.label(proof.sequence(), proof.digest()));
+        out.record_rule(rules::STABLE, self.label(proof.sequence(), proof.digest()));
         self.log.collect_garbage(proof.sequence());
         self.next_sequence = self.next_sequence.max(proof.sequence() + 1);
         self.checkpoints.collect_garbage(proof);

@@ -38,7 +38,7 @@ impl Replica {
             label.sequence == self.last_executed + 1,
             "execution follows sequence numbers without gaps"
         );
-        out.because(rules::EXECUTED, label);
+        out.record_rule(rules::EXECUTED, label);
         let undo = Write::Executed(self.service.state, self.service.store.clone());
         self.last_executed = label.sequence;
         let already_replied = self.context.settings.tentative && self.tentative == Some(label);
@@ -70,7 +70,7 @@ impl Replica {
     /// Replies before commit (section 5.1). The paper changes the state, and rolls it back if a view
     /// change aborts the request. Here the results are computed on a copy.
     pub(super) fn execute_tentatively(&mut self, label: Label, batch: &Batch, out: &mut Out<Pbft>) {
-        out.because(rules::TENTATIVE, label);
+        out.record_rule(rules::TENTATIVE, label);
         for (op, result) in self.service.preview(&self.service.unexecuted(batch)) {
             self.reply_tentatively(op, result, out);
         }

@@ -96,7 +96,7 @@ impl Replica {
             changes,
             proposals,
         });
-        out.because(rules::NEW_VIEW, self.label(0, 0));
+        out.record_rule(rules::NEW_VIEW, self.label(0, 0));
         out.multicast(Msg::NewView(new_view.clone()));
         self.enter_view(&new_view, out);
     }
@@ -114,12 +114,12 @@ impl Replica {
             return;
         }
         if is_valid_new_view(body, quorums, self.context.settings.window) {
-            out.because(rules::ENTER, view_label(body.view));
+            out.record_rule(rules::ENTER, view_label(body.view));
             self.journal_view();
             self.enter_view(new_view, out);
         } else {
             // If the timer waits for this view, it runs on, and replaces this primary too.
-            out.because(rules::REJECT_VIEW, view_label(body.view));
+            out.record_rule(rules::REJECT_VIEW, view_label(body.view));
             self.rejected_view = Some(new_view.clone());
         }
     }
@@ -188,7 +188,7 @@ impl Replica {
     /// some backups. Their timers would depose the new primary for a request that it never got.
     fn relay_pending(&self, requests: &[Op], out: &mut Out<Pbft>) {
         for op in requests.iter().filter(|op| self.pending.contains(op)) {
-            out.because(rules::RELAY, request_label(*op));
+            out.record_rule(rules::RELAY, request_label(*op));
             out.send(self.primary(), Msg::Relay(*op));
         }
     }

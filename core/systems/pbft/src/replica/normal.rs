@@ -10,7 +10,7 @@ use crate::certificate::{Committed, Prepared};
 use crate::message::{Batch, Msg, digest};
 use crate::spec::stages::index::{COMMITTED, PREPARED};
 use crate::{Pbft, flaw, rules};
-use quorumscope_engine::model::omission::Fact;
+use quorumscope_engine::model::omission::OmissionDetail;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, Label, Op, Out, Voters};
 use quorumscope_engine::skips;
 use smallvec::SmallVec;
@@ -64,7 +64,7 @@ impl Replica {
         let label = self.label(self.next_sequence, digest(&batch));
         self.next_sequence += 1;
         self.log.store(label, &batch);
-        out.because(rules::PROPOSE, label);
+        out.record_rule(rules::PROPOSE, label);
         out.multicast(Msg::PrePrepare(label, batch.clone()));
         if self.context.flawed(flaw::COUNTS_PRIMARY) {
             out.multicast(Msg::Prepare(label));
@@ -112,14 +112,14 @@ impl Replica {
             None if batch.iter().all(|op| op.verified_by(self.id())) => {
                 self.accept_pre_prepare(label, batch, out);
             }
-            None => out.because(rules::UNPROVED, label),
+            None => out.record_rule(rules::UNPROVED, label),
             // A duplicate.
             Some(accepted) if accepted == label.digest => {}
             Some(accepted) if self.ignores_digest(flaw::TAKES_SECOND, from, label, accepted) => {
                 self.accept_pre_prepare(label, batch, out);
             }
             // The primary equivocates. Safety within a view rests on this refusal (section 4.5.1).
-            Some(_) => out.because(rules::CONFLICT, label),
+            Some(_) => out.record_rule(rules::CONFLICT, label),
         }
     }
 
@@ -134,7 +134,7 @@ impl Replica {
     /// As backup: multicasts PREPARE(v, n, d, i), and logs it with its PRE-PREPARE.
     pub(crate) fn send_prepare(&mut self, label: Label, batch: &Batch, out: &mut Out<Pbft>) {
         self.log_pre_prepare(label, batch.clone());
-        out.because(rules::PRE_PREPARED, label);
+        out.record_rule(rules::PRE_PREPARED, label);
         let sender = self.context.sender();
         if let Some(slot) = self.log.slot(label.sequence) {
             slot.prepares.add(label.digest, sender);
@@ -178,7 +178,7 @@ impl Replica {
                 [
                     from = from.sender(),
                     slot = label.sequence,
-                    value = Fact::Digest(label.digest)
+                    value = OmissionDetail::Digest(label.digest)
                 ]
             );
         if from_primary || !self.is_replica(from.sender()) {
@@ -226,7 +226,7 @@ impl Replica {
                 flaw::EXECUTES_EARLY,
                 [
                     slot = label.sequence,
-                    value = Fact::Digest(label.digest),
+                    value = OmissionDetail::Digest(label.digest),
                     count = slot.commits.count(label.digest) + 1
                 ]
             );
@@ -238,7 +238,7 @@ impl Replica {
         let previous_certificate = slot.prepared.replace(certificate);
         slot.commits.add(label.digest, sender);
         self.journal_write(Write::Prepared(label.sequence, previous_certificate));
-        out.because(rules::PREPARED, label);
+        out.record_rule(rules::PREPARED, label);
         out.claim(Claim::Reached {
             stage: PREPARED,
             label,
@@ -326,7 +326,7 @@ impl Replica {
             slot.committed = Some(Committed::new(label, batch.clone(), voters));
             self.journal_write(Write::Committed(label.sequence));
         }
-        out.because(rules::COMMITTED, label);
+        out.record_rule(rules::COMMITTED, label);
         out.claim(Claim::Reached {
             stage: COMMITTED,
             label,
@@ -434,8 +434,8 @@ impl Replica {
             [
                 from = from.sender(),
                 slot = label.sequence,
-                value = Fact::Digest(label.digest),
-                own = Fact::Digest(accepted)
+                value = OmissionDetail::Digest(label.digest),
+                own = OmissionDetail::Digest(accepted)
             ]
         )
     }

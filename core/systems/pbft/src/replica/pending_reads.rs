@@ -53,7 +53,7 @@ impl Replica {
                 continue;
             }
             self.pending_reads.remove(index);
-            out.because(rules::READ, request_label(op));
+            out.record_rule(rules::READ, request_label(op));
             self.reply_tentatively(op, self.service.read(op), out);
         }
     }

@@ -37,7 +37,7 @@ impl Replica {
             return;
         }
         if !op.verified_by(self.id()) {
-            out.because(rules::UNVERIFIED, request_label(op));
+            out.record_rule(rules::UNVERIFIED, request_label(op));
             return;
         }
 
@@ -45,7 +45,7 @@ impl Replica {
         let last_reply = self.service.last_replies[client];
         if op.number <= last_reply.number {
             if op.number == last_reply.number && from_client {
-                out.because(rules::RESEND_REPLY, request_label(op));
+                out.record_rule(rules::RESEND_REPLY, request_label(op));
                 self.reply(op, last_reply.result, out);
             }
             return;
@@ -69,7 +69,7 @@ impl Replica {
             } else if self.is_primary() {
                 self.propose_pending(out);
             } else if from_client {
-                out.because(rules::RELAY, request_label(op));
+                out.record_rule(rules::RELAY, request_label(op));
                 out.send(self.primary(), Msg::Relay(op));
             }
         }

@@ -18,7 +18,7 @@ impl Replica {
 
     pub(crate) fn send_status(&mut self, out: &mut Out<Pbft>) {
         self.last_status = self.last_executed;
-        out.because(
+        out.record_rule(
             rules::STATUS,
             self.label(self.last_executed, self.service.state),
         );

@@ -52,7 +52,7 @@ impl Replica {
     /// replica that timed out alone waits for the others, and does not run ahead (section 4.5.2).
     pub(super) fn start_new_view_timer(&mut self, out: &mut Out<Pbft>) {
         self.awaiting_new_view = true;
-        out.because(rules::WAIT_VIEW, self.label(0, 0));
+        out.record_rule(rules::WAIT_VIEW, self.label(0, 0));
         out.set_timer(Timer::View, self.view_timeout());
     }
 
@@ -80,7 +80,7 @@ impl Replica {
     pub(super) fn extend_timer(&mut self, out: &mut Out<Pbft>) {
         self.queue_advanced = false;
         self.timer_extensions += 1;
-        out.because(rules::EXTEND_TIMER, self.label(self.last_executed, 0));
+        out.record_rule(rules::EXTEND_TIMER, self.label(self.last_executed, 0));
         out.set_timer(Timer::View, self.view_timeout());
     }
 

@@ -80,7 +80,7 @@ declare!(
         .checker(|scenario| {
             Box::new(CommittedLocal {
                 quorums: scenario.votes(),
-                prepared: Prepared::default(),
+                prepared: CertificateHolders::default(),
                 equivocators: Voters::default(),
             })
         })
@@ -128,13 +128,13 @@ const MAX_CERTIFICATES: usize = 4096;
 
 /// Who holds a prepared certificate, by sequence number, view and digest.
 #[derive(Clone, Debug, Default)]
-struct Prepared {
+struct CertificateHolders {
     certificates: PersistentMap<(u64, u32, u64), Voters>,
     /// Certificates up to this sequence number have been dropped.
     floor: u64,
 }
 
-impl Prepared {
+impl CertificateHolders {
     /// Records a certificate, and returns whether this replica is its only holder.
     fn record(&mut self, label: Label, sender: AuthenticatedSender) -> bool {
         if self.certificates.len() > MAX_CERTIFICATES
@@ -162,7 +162,7 @@ impl Prepared {
 /// Checks that prepared certificates do not conflict.
 #[derive(Clone, Debug, Default)]
 struct PreparedUniqueness {
-    prepared: Prepared,
+    prepared: CertificateHolders,
     /// Whether any conflict has been seen.
     contested: bool,
 }
@@ -220,7 +220,7 @@ impl Checker for PreparedUniqueness {
 #[derive(Clone, Debug)]
 struct CommittedLocal {
     quorums: Quorums,
-    prepared: Prepared,
+    prepared: CertificateHolders,
     equivocators: Voters,
 }
 

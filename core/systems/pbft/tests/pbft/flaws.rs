@@ -190,7 +190,7 @@ fn each_offence_exposes_a_planted_bug_of_a_replica_that_is_not_byzantine() {
         assert_flaw_detected(REMOVABLE, flaw, "no-false-accusation", &scenario);
         scenario.flaw = Some(flaw);
         let world = quorumscope_testkit::run(&scenario);
-        let audit = audit::of(&*world).unwrap();
+        let audit = audit::run_audit(&*world).unwrap();
         let mut proofs = audit.proofs(audit.correct()).into_iter();
         assert!(
             proofs.any(|it| it.offence.name == offence && audit.correct().contains(it.culprit)),

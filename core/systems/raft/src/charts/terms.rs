@@ -4,14 +4,14 @@ use super::key;
 use crate::history::ElectionEvent;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source,
+    Chart, ChartShape, ChartSource, Head, Key, Lanes, Look, Piece, Plot,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const TERMS: Chart = Chart::new("terms", Source::Run(plot))
+pub(super) const TERMS: Chart = Chart::new("terms", ChartSource::Run(plot))
     .title("Terms")
     .question("Who was leader in each term, and which terms had none?");
 
@@ -71,7 +71,7 @@ fn plot(world: &dyn World) -> Plot {
                 none
             ),
         },
-        shape: Shape::Lanes(Lanes {
+        shape: ChartShape::Lanes(Lanes {
             until: world.now(),
             states: STATES,
             rows,

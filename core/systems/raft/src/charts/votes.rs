@@ -3,13 +3,13 @@
 use super::key;
 use crate::history::{ElectionEvent, VoteOutcome};
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+    Chart, ChartShape, ChartSource, Head, Key, Look, Matrix, Plot,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const VOTES: Chart = Chart::new("votes", Source::Run(plot))
+pub(super) const VOTES: Chart = Chart::new("votes", ChartSource::Run(plot))
     .title("Votes")
     .question("Which votes were granted, and why were others denied?");
 
@@ -86,7 +86,7 @@ fn plot(world: &dyn World) -> Plot {
                 no
             ),
         },
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("voter"), text!("candidate")),
             states: STATES,
             rows: (0..membership.servers().min(ROWS))

@@ -58,7 +58,7 @@ pub(super) enum Rejection {
 }
 
 #[derive(Clone, Copy)]
-enum Event {
+enum RegisterEvent {
     Invoke {
         id: u64,
         update: Option<Access>,
@@ -73,13 +73,13 @@ pub(super) struct Register {
     /// The possible states before `recent`.
     frontier: Frontier,
     /// The events since the oldest invocation that awaits its reply.
-    recent: VecDeque<Event>,
+    recent: VecDeque<RegisterEvent>,
 }
 
 impl Register {
     /// Begins an operation; `update` is its effect if it succeeds, and `None` for a read.
     pub(super) fn invoke(&mut self, id: u64, update: Option<Access>) {
-        self.recent.push_back(Event::Invoke {
+        self.recent.push_back(RegisterEvent::Invoke {
             id,
             update,
             completion: None,
@@ -89,14 +89,14 @@ impl Register {
     /// Ends an operation, and checks the history so far. After an error, discard the register.
     pub(super) fn complete(&mut self, operation: u64, how: Completion) -> Result<(), Rejection> {
         for event in &mut self.recent {
-            if let Event::Invoke { id, completion, .. } = event
+            if let RegisterEvent::Invoke { id, completion, .. } = event
                 && *id == operation
             {
                 *completion = Some(how);
             }
         }
         match how {
-            Completion::Done(_) => self.recent.push_back(Event::Return(operation)),
+            Completion::Done(_) => self.recent.push_back(RegisterEvent::Return(operation)),
             Completion::NoEffect => {}
             Completion::Unknown => return Ok(()),
         }
@@ -104,7 +104,7 @@ impl Register {
         while let Some(&event) = self.recent.front()
             && !matches!(
                 event,
-                Event::Invoke {
+                RegisterEvent::Invoke {
                     completion: None,
                     ..
                 }
@@ -163,9 +163,9 @@ impl Default for Frontier {
 }
 
 impl Frontier {
-    fn advance(&mut self, event: Event, work: &mut Work) -> Result<(), Rejection> {
+    fn advance(&mut self, event: RegisterEvent, work: &mut Work) -> Result<(), Rejection> {
         match event {
-            Event::Invoke {
+            RegisterEvent::Invoke {
                 id,
                 update,
                 completion,
@@ -179,7 +179,7 @@ impl Frontier {
                 (None | Some(Completion::Unknown), Some(update)) => self.add_unknown(update),
                 _ => {}
             },
-            Event::Return(id) => {
+            RegisterEvent::Return(id) => {
                 if let Some(index) = self.open.iter().position(|(open, _)| *open == id) {
                     self.linearize(index, work)?;
                 }

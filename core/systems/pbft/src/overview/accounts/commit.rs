@@ -7,7 +7,7 @@ use super::reading::{
 };
 use crate::spec::settings;
 use crate::{kinds, rules};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
+use quorumscope_engine::declarations::account::{AccountStep, StepContext, Trigger, WrittenStep};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::text;
@@ -74,7 +74,7 @@ fn about(world: &dyn World) -> Option<Fields<'_>> {
     Some(fields)
 }
 
-fn proposal(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn proposal(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let (_, own) = lone(world)?;
     let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
         .map(|kind| sent(world, kind, &|label| label == own));
@@ -90,7 +90,7 @@ fn proposal(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     is_true.then_some(step)
 }
 
-fn alone(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn alone(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let (_, own) = lone(world)?;
     let template = if has_commit(world) {
         text!(
@@ -105,7 +105,7 @@ fn alone(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     Some(step(world, at, template, &about(world)?, &commits))
 }
 
-fn unheard(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn unheard(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let (node, _) = lone(world)?;
     let opened = opening(world)?;
     let reporters = Vec::from_iter(received(world)?.iter().map(|call| call.from));
@@ -116,7 +116,7 @@ fn unheard(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     (!reporters.contains(&node) && node != opened.from).then(|| including(step, &reporters))
 }
 
-fn reused(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn reused(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let slot = (opening(world)?.label.view, lone(world)?.1.sequence);
     let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
         .map(|kind| sent(world, kind, &|label| (label.view, label.sequence) == slot));
@@ -134,7 +134,7 @@ fn reused(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// All replicas have executed the number, and only COMMIT has kept them in agreement.
-pub(super) fn lost_number(world: &dyn World) -> Option<Step> {
+pub(super) fn lost_number(world: &dyn World) -> Option<AccountStep> {
     let (node, label) = lone(world)?;
     for replica in servers(world, &|_| true) {
         let entry = entry(world, replica, label.sequence)?;

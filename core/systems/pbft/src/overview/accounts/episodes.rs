@@ -7,7 +7,7 @@ use crate::replica::primary;
 use crate::rules;
 use quorumscope_bft::request::NULL;
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::declarations::account::AccountStep;
 use quorumscope_engine::model::protocol::{Label, Rule};
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::text;
@@ -29,7 +29,7 @@ fn applied<'a>(
 }
 
 /// The replies to a read-only request differ, so its client has it ordered.
-pub(super) fn split_read(world: &dyn World) -> Option<Vec<Step>> {
+pub(super) fn split_read(world: &dyn World) -> Option<Vec<AccountStep>> {
     let mut read = SplitRead::of_slowest(world)?;
     for event in &world.event_log().events {
         read.read(event);
@@ -56,7 +56,7 @@ pub(super) fn split_read(world: &dyn World) -> Option<Vec<Step>> {
 }
 
 /// The first VIEW-CHANGE that a replica ignores for its false certificate.
-pub(super) fn false_report(world: &dyn World) -> Option<Step> {
+pub(super) fn false_report(world: &dyn World) -> Option<AccountStep> {
     let (event, label) = applied(world, rules::REJECT_CHANGE).next()?;
     let EventKind::Delivered(report) = world.event_log().event(event.cause)?.kind else {
         return None;
@@ -74,7 +74,7 @@ pub(super) fn false_report(world: &dyn World) -> Option<Step> {
 }
 
 /// The first null request of an honest primary, and what becomes of the requests around it.
-pub(super) fn gap(world: &dyn World) -> Option<Vec<Step>> {
+pub(super) fn gap(world: &dyn World) -> Option<Vec<AccountStep>> {
     let mut accepted = applied(world, rules::PRE_PREPARED);
     let (event, null) = accepted.find(|(_, label)| label.digest == NULL)?;
     // An honest primary proposes a null request only in its NEW-VIEW, below a prepared number.
@@ -100,7 +100,7 @@ pub(super) fn gap(world: &dyn World) -> Option<Vec<Step>> {
 }
 
 /// The request whose number a null request has taken is executed under a later one.
-fn ordered_again(world: &dyn World, null: Label) -> Option<Step> {
+fn ordered_again(world: &dyn World, null: Label) -> Option<AccountStep> {
     let mut proposals = applied(world, rules::PROPOSE);
     let (_, lost) =
         proposals.find(|(_, label)| label.sequence == null.sequence && label.view < null.view)?;

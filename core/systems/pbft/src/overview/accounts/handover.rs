@@ -8,7 +8,7 @@ use super::reading::{
 use crate::replica::primary;
 use crate::{kinds, rules};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
+use quorumscope_engine::declarations::account::{AccountStep, StepContext, Trigger, WrittenStep};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{Label, NodeId, Rule};
 use quorumscope_engine::text;
@@ -135,7 +135,7 @@ fn about(world: &dyn World) -> Option<Fields<'_>> {
     Some(fields)
 }
 
-fn prepared(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+fn prepared(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let stake = Stake::of(world)?;
     let template = text!(
         "{count} replicas prepare {request} at sequence number {slot}. That is a quorum, so no later primary may give that number to another request."
@@ -145,7 +145,7 @@ fn prepared(Moment { world, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// The step at which enough replicas call for the second view to make all others join.
-fn calls(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+fn calls(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sizes = world.scenario().votes();
     let opened = opening(world)?;
     let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
@@ -159,7 +159,7 @@ fn calls(Moment { world, .. }: Moment<'_>) -> Option<Step> {
     Some(step(world, at, template, &fields, &calls))
 }
 
-fn hidden(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn hidden(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let lie = received(world)?.into_iter().find(|call| call.forged)?;
     let fields = about(world)?.node("who", lie.from);
     let template = text!(
@@ -171,7 +171,7 @@ fn hidden(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// The backups vote for the request again, under its old number.
-pub(super) fn kept(world: &dyn World) -> Option<Step> {
+pub(super) fn kept(world: &dyn World) -> Option<AccountStep> {
     let stake = Stake::of(world)?;
     let again = Label {
         view: 1,
@@ -186,7 +186,7 @@ pub(super) fn kept(world: &dyn World) -> Option<Step> {
     Some(including(point, &servers(world, &|_| true)))
 }
 
-fn bound(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn bound(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let witnesses = Stake::of(world)?.witnesses(world)?;
     let template = text!(
         "{Primary} has {quorum} reports. Any {quorum} include an honest replica that prepared {request}, so {request} must keep number {slot}."
@@ -196,7 +196,7 @@ fn bound(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// Every honest backup that runs has rejected the NEW-VIEW.
-pub(super) fn rejected(world: &dyn World) -> Option<Step> {
+pub(super) fn rejected(world: &dyn World) -> Option<AccountStep> {
     let rejections = applied(world, rules::REJECT_VIEW, 1);
     let mut backups = honest(world);
     backups.retain(|backup| world.node_status(*backup).up);

@@ -5,7 +5,7 @@ use super::reading::{
     servers, settled, step,
 };
 use crate::kinds;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
+use quorumscope_engine::declarations::account::{AccountStep, StepContext, Trigger, WrittenStep};
 use quorumscope_engine::declarations::overview::byzantine_count;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Op};
 use quorumscope_engine::text;
@@ -85,7 +85,7 @@ fn naming<'a>(world: &'a dyn World, first: &Rival, second: &Rival) -> Fields<'a>
         .text("second", name(world, second.op))
 }
 
-fn lie(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn lie(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [first, second] = rivals(world)?;
     let who = first.deceived(world);
     let peer = second.deceived(world);
@@ -99,7 +99,7 @@ fn lie(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     (!who.is_empty() && !peer.is_empty()).then(|| step(world, at, template, &fields, &proposals))
 }
 
-fn votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [first, second] = rivals(world)?;
     let traitors = servers(world, &|node| !is_honest(world, node));
     let backs_both = |node| first.voters.contains(node) && second.voters.contains(node);
@@ -116,12 +116,12 @@ fn votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     is_true.then(|| including(step, &traitors))
 }
 
-fn is_vote_heard(event: &Event, world: &dyn World) -> bool {
+fn is_vote_heard(event: &Event, _: &dyn World) -> bool {
     matches!(event.kind, EventKind::Delivered(transit)
-        if world.kinds()[usize::from(transit.kind)].name == "prepare")
+        if transit.kind == kinds::index::PREPARE)
 }
 
-fn quorum(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn quorum(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [mut first, mut second] = rivals(world)?;
     if !first.has_quorum(world) && second.has_quorum(world) {
         std::mem::swap(&mut first, &mut second);
@@ -164,7 +164,7 @@ fn is_complaint(event: &Event, world: &dyn World) -> bool {
 }
 
 /// What comes of the first timeout: a view change, or else the deceived replicas catch up.
-fn complaint(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn complaint(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [mut won, mut lost] = rivals(world)?;
     if lost.has_quorum(world) {
         std::mem::swap(&mut won, &mut lost);
@@ -197,7 +197,7 @@ fn complaint(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// The proposal with which a rival is executed, if it had no quorum at first.
-fn next_turn(Moment { world, at, .. }: Moment<'_>, index: usize) -> Option<Step> {
+fn next_turn(StepContext { world, at, .. }: StepContext<'_>, index: usize) -> Option<AccountStep> {
     let rival = &rivals(world)?[index];
     let entry = first_execution(world, rival.op).filter(|_| !rival.has_quorum(world))?;
     let is_own = |label: Label| label.digest == entry.digest && label.sequence == entry.sequence;
@@ -223,7 +223,7 @@ fn next_turn(Moment { world, at, .. }: Moment<'_>, index: usize) -> Option<Step>
 }
 
 /// A later view change replaces an honest primary, which the verdict then names.
-fn honest_replaced(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+fn honest_replaced(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let openings = sent(world, kinds::NEW_VIEW.name, &|_| true);
     let (old, new) = openings.iter().find_map(|old| {
         let is_later = |new: &&Sent| new.label.view > old.label.view;
@@ -247,7 +247,7 @@ fn honest_replaced(Moment { world, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// The clients have more requests than the two rivals.
-fn others(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+fn others(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [first, second] = rivals(world)?;
     let answer = |op| {
         issued_requests(world)

@@ -5,11 +5,11 @@ use super::reading::{count, fields, including, is_honest, sent, servers, step};
 use crate::kinds;
 use crate::spec::settings;
 use quorumscope_engine::analysis::operations::{Operations, key_name};
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::consistency::write_id;
 use quorumscope_engine::declarations::account::{
-    Moment, Side, Step, Trigger, Twins, Written, WrittenStep,
+    AccountStep, Side, StepContext, Trigger, Twins, WrittenAccount, WrittenStep,
 };
 use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
 use quorumscope_engine::model::removable::removed;
@@ -18,17 +18,18 @@ use quorumscope_engine::trace::{Event, EventKind, Transit};
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_engine::{t, text};
 
-pub(super) const ORDERED: Written = Written::new(&["wrong-answers"], &[outvoted, fooled])
-    .given(|world| world.scenario().stores_keys() && !is_read_only(world))
-    .after(STEPS)
-    .concluding();
+pub(super) const ORDERED: WrittenAccount =
+    WrittenAccount::new(&["wrong-answers"], &[outvoted, fooled])
+        .given(|world| world.scenario().stores_keys() && !is_read_only(world))
+        .after(STEPS)
+        .concluding();
 
-pub(super) const READ_ONLY: Written = Written::new(&PRESETS, &[overlap])
+pub(super) const READ_ONLY: WrittenAccount = WrittenAccount::new(&PRESETS, &[overlap])
     .given(|world| world.scenario().stores_keys() && is_read_only(world))
     .after(STEPS)
     .concluding();
 
-pub(super) const THREE_AND_FOUR: Written = Written::of_twins(PRESETS, three_and_four);
+pub(super) const THREE_AND_FOUR: WrittenAccount = WrittenAccount::of_twins(PRESETS, three_and_four);
 
 const PRESETS: [&str; 2] = ["read-among-three", "read-among-four"];
 
@@ -36,7 +37,7 @@ const PRESETS: [&str; 2] = ["read-among-three", "read-among-four"];
 const READ: u64 = 3;
 
 const STEPS: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::EndOfRequest, |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::EndOfRequest, |StepContext { world, at, .. }| {
         let run = Reading::of(world)?;
         let template = text!("The client writes {key} = {old}, and the replicas store it.");
         let step = run.step(at, template);
@@ -47,7 +48,7 @@ const STEPS: &[WrittenStep] = &[
     }),
     WrittenStep::showing(
         Trigger::Where(answers_read),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let run = Reading::of(world)?;
             let replies = sent(world, kinds::REPLY.name, &|label| label.sequence == READ);
             let first = Vec::from_iter(replies.into_iter().filter(|reply| reply.at < run.lie.at));
@@ -55,7 +56,7 @@ const STEPS: &[WrittenStep] = &[
             Some(including(step, &[run.read.client]))
         },
     ),
-    WrittenStep::showing(Trigger::Send(kinds::REQUEST.name), |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::Send(kinds::REQUEST.name), |StepContext { world, at, .. }| {
         let run = Reading::of(world)?;
         let template = text!(
             "No value has {quorum} equal replies. So the client asks again, and now the replicas order the read like a write."
@@ -139,8 +140,8 @@ impl<'a> Reading<'a> {
             None
         })?;
         // Of the replies of one instant, the lie may come just after the deciding one.
-        let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
-        let Arrow { transit, ended, .. } = arrows.find(|arrow| {
+        let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
+        let MessageArrow { transit, ended, .. } = arrows.find(|arrow| {
             let Transit { to, label, .. } = arrow.transit;
             let is_reply = (to, label.sequence) == (read.op.client, READ);
             is_reply && arrow.transit.forged && arrow.lost.is_none() && arrow.ended <= accepted_at
@@ -204,11 +205,11 @@ impl<'a> Reading<'a> {
     }
 
     /// A step about all nodes.
-    fn step(&self, at: Time, template: &str) -> Step {
-        Step::new(at, say(template, &self.fields()).text)
+    fn step(&self, at: Time, template: &str) -> AccountStep {
+        AccountStep::new(at, say(template, &self.fields()).text)
     }
 
-    fn overwriting(&self) -> Step {
+    fn overwriting(&self) -> AccountStep {
         let template = match self.behind()[..] {
             [] => text!("Then it writes {key} = {new}. From now on, a read must return {new}."),
             _ => text!(
@@ -255,7 +256,7 @@ const fn result_of(write: Op) -> u64 {
 }
 
 /// The traitors are too few to convince the client.
-fn outvoted(world: &dyn World) -> Option<Step> {
+fn outvoted(world: &dyn World) -> Option<AccountStep> {
     let run = Reading::of(world)?;
     let is_guarded =
         run.by == world.scenario().votes().weak() && run.traitors().len() < run.by as usize;
@@ -266,7 +267,7 @@ fn outvoted(world: &dyn World) -> Option<Step> {
 }
 
 /// The client waits for no more replies than there are traitors.
-fn fooled(world: &dyn World) -> Option<Step> {
+fn fooled(world: &dyn World) -> Option<AccountStep> {
     let run = Reading::of(world)?;
     let is_fooled = run.accepted == result_of(run.writes[0]) && run.behind().is_empty();
     let tolerated = world.scenario().votes().f as usize;
@@ -282,7 +283,7 @@ fn fooled(world: &dyn World) -> Option<Step> {
     is_fooled.then(|| run.step(run.accepted_at, template))
 }
 
-fn overlap(world: &dyn World) -> Option<Step> {
+fn overlap(world: &dyn World) -> Option<AccountStep> {
     let run = Reading::of(world)?;
     let template = if run.shares_honest()? {
         text!(

@@ -84,7 +84,7 @@ struct Response {
 
 /// An outstanding read, and the responses that it must reflect.
 #[derive(Clone, Debug)]
-struct PendingRead {
+struct OutstandingRead {
     op: Op,
     /// The latest state returned to any client before the read began.
     floor: Option<(Position, Response)>,
@@ -98,7 +98,7 @@ struct Reads {
     states: VecDeque<(u64, Position)>,
     floor: Option<(Position, Response)>,
     unordered: Vec<Response>,
-    open: Vec<PendingRead>,
+    open: Vec<OutstandingRead>,
     /// Completed reads, each with an earlier response whose position is not known yet.
     deferred_checks: Vec<(Response, Position, Response)>,
 }
@@ -110,7 +110,7 @@ impl Checker for Reads {
 
     fn on_request(&mut self, op: Op, _: Time) {
         if op.read {
-            self.open.push(PendingRead {
+            self.open.push(OutstandingRead {
                 op,
                 floor: self.floor,
                 unordered: self.unordered.clone(),
