@@ -21,7 +21,7 @@ declare!(
     )
     .with_article("a request")
     .caption(Brief::REQUEST)
-    .because(text!(
+    .reason(text!(
         "The servers must agree on the order of all operations."
     ));
 
@@ -38,7 +38,7 @@ declare!(
          {who:replicates|replicate} it to {to|all followers}.",
     )
     .caption(text!("the leader sends {value|its entries}."))
-    .because(text!(
+    .reason(text!(
         "An entry must be on several servers to survive a crash."
     ))
     .purpose(|_| {
@@ -60,7 +60,7 @@ declare!(
     .caption(text!(
         "{who:a follower answers|followers answer} the leader."
     ))
-    .because(text!(
+    .reason(text!(
         "An entry is committed only once a majority has stored it."
     ))
     .purpose(|scenario| {
@@ -82,7 +82,7 @@ declare!(
     )
     .with_article("a reply")
     .caption(text!("the leader sends the result."))
-    .because(text!(
+    .reason(text!(
         "One answer is enough, because servers may crash but never lie."
     ))
     .purpose(|_| {
@@ -110,7 +110,7 @@ declare!(
     .titled("RequestVote")
     .with_article("a RequestVote")
     .caption(text!("{who} {who:asks|ask} for votes."))
-    .because(text!(
+    .reason(text!(
         "Only a server with the votes of a majority may lead."
     ));
 
@@ -118,7 +118,7 @@ declare!(
         .titled(text!("RequestVote reply"))
         .with_article("a RequestVote reply")
         .caption(text!("{who:a server answers|servers answer} {to}."))
-        .because(text!(
+        .reason(text!(
             "Each has one vote per term, so two candidates cannot both win."
         ));
 

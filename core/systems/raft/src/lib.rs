@@ -7,7 +7,7 @@
 //!
 //! - `out.claim` reports a state change to the property checkers, which call a term a round.
 //!   `Claim::RoundChangeRequested` reports a new candidacy.
-//! - `out.because` names the rule behind a step, for the trace. `rules.rs` describes each rule.
+//! - `out.record_rule` names the rule behind a step, for the trace. `rules.rs` describes each rule.
 //! - `out.note` records an event for the charts.
 //! - `skips!` and `flawed` guard the deliberate bugs in `flaw.rs`. Both are false in correct Raft.
 //!
@@ -76,7 +76,7 @@ pub const SYSTEM: System = System {
     failover: Some(comparable::FAILOVER),
     explainer: Some(&outcome::EXPLAINER),
     timeouts: outcome::TIMEOUTS,
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };
 

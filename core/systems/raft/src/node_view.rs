@@ -1,10 +1,11 @@
 //! A server as observers see it: its log, its commit index and what it knows of its peers.
 
-use super::server::{APPLIED, Role, Server, WRITTEN};
+use super::server::{Role, Server};
+use crate::spec::stages::index::{APPLIED, WRITTEN};
 use quorumscope_engine::base::sorted::ascending;
-use quorumscope_engine::model::node_view::Progress;
+use quorumscope_engine::model::node_view::FollowerProgress;
 use quorumscope_engine::model::protocol::{
-    Cell, NodeDetails, NodeId, NodeSummary, Votes, counted, value_name,
+    LogSlot, NodeDetails, NodeId, NodeSummary, Votes, counted, value_name,
 };
 use quorumscope_engine::{t, text};
 
@@ -80,13 +81,13 @@ impl Server {
     }
 
     /// A leader's match index and next index for each follower [12].
-    fn follower_progress(&self) -> Vec<Progress> {
+    fn follower_progress(&self) -> Vec<FollowerProgress> {
         let Role::Leader(lead) = &self.role else {
             return Vec::new();
         };
         let progress = |node: &NodeId| {
             let peer = &lead.peers[node.index()];
-            Progress {
+            FollowerProgress {
                 node: *node,
                 match_index: peer.match_index,
                 next: peer.next_index,
@@ -102,7 +103,7 @@ impl Server {
         )
     }
 
-    fn cell(&self, index: u64) -> Option<Cell> {
+    fn cell(&self, index: u64) -> Option<LogSlot> {
         let entry = self.log.get(index)?;
         let digest = entry.digest;
         let holders = match &self.role {
@@ -121,7 +122,7 @@ impl Server {
             }
             _ => Vec::new(),
         };
-        Some(Cell {
+        Some(LogSlot {
             slot: index,
             round: entry.term,
             stage: Some(if index <= self.commit_index {
@@ -132,7 +133,7 @@ impl Server {
             digest: Some(digest),
             value: Some(value_name(&entry.ops)),
             votes: holders,
-            ..Cell::default()
+            ..LogSlot::default()
         })
     }
 }

@@ -15,6 +15,7 @@ pub(super) mod snapshot;
 use super::message::{AppendEntries, Msg};
 use super::{NodeContext, Raft, Timer, rules, term_label};
 use crate::history::ElectionEvent;
+use crate::spec::stages::index::WRITTEN;
 use leader::LeaderState;
 use log::Log;
 use machine::StateMachine;
@@ -22,11 +23,6 @@ use members::Configuration;
 use quorumscope_engine::model::protocol::{Claim, Input, Label, Moment, NodeId, Op, Out, Voters};
 use std::collections::VecDeque;
 use std::rc::Rc;
-
-/// The status code, for checkers and the UI, of a log entry that is appended but not committed.
-pub(super) const WRITTEN: u8 = 0;
-/// The status code, for checkers and the UI, of a log entry that is committed and applied.
-pub(super) const APPLIED: u8 = 1;
 
 /// A snapshot of the state machine, which replaces a prefix of the log [25].
 #[derive(Debug)]
@@ -243,7 +239,7 @@ impl Server {
     /// Adopts `term` and becomes a follower if it is higher than the current term [1].
     pub(super) fn observe_term(&mut self, term: u32, moment: &Moment, out: &mut Out<Raft>) {
         if term > self.term {
-            out.because(rules::HIGHER_TERM, term_label(term));
+            out.record_rule(rules::HIGHER_TERM, term_label(term));
             self.become_follower(None, moment, out);
             self.term = term;
             self.voted_for = None;

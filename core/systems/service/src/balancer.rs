@@ -18,7 +18,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::shared::deadlines::Deadlines;
 use quorumscope_engine::shared::deduplication::Deduplicator;
-use quorumscope_engine::shared::table::Table;
+use quorumscope_engine::shared::table::SortedMap;
 use quorumscope_engine::text;
 use std::collections::VecDeque;
 
@@ -42,7 +42,7 @@ struct PendingRequest {
 
 /// A request, or one part of a fan-out request, that has been dispatched to a server.
 #[derive(Clone, Copy, Debug)]
-struct Job {
+struct DispatchedJob {
     request: u32,
     /// The index of the server, and of the fan-out part.
     server: u16,
@@ -56,8 +56,8 @@ struct Job {
 #[derive(Clone, Debug)]
 pub struct Balancer {
     pub(super) context: NodeContext,
-    requests: Table<u32, PendingRequest>,
-    jobs: Table<u32, Job>,
+    requests: SortedMap<u32, PendingRequest>,
+    jobs: SortedMap<u32, DispatchedJob>,
     pool: Pool,
     /// The central queue: requests with their arrival times.
     pub(super) queue: VecDeque<(u32, i64)>,
@@ -71,12 +71,12 @@ pub struct Balancer {
     counted_from: u32,
     /// The deadline of the next check for overdue jobs, while the central queue is not empty.
     expiry_check: Option<i64>,
-    pub(super) stats: Stats,
+    pub(super) stats: BalancerStats,
 }
 
 /// Counters that survive restarts.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Stats {
+pub(super) struct BalancerStats {
     pub(super) answered: u64,
     pub(super) rejected: u64,
     pub(super) hedges: u64,
@@ -88,8 +88,8 @@ impl Balancer {
         let servers = context.membership.count(SERVERS);
         let autoscaler = Autoscaler::new(&context.settings, servers);
         let mut balancer = Self {
-            requests: Table::new(),
-            jobs: Table::new(),
+            requests: SortedMap::new(),
+            jobs: SortedMap::new(),
             pool: Pool::new(servers),
             queue: VecDeque::new(),
             probes: HealthChecks::new(servers),
@@ -100,7 +100,7 @@ impl Balancer {
             next_job: 0,
             counted_from: 0,
             expiry_check: None,
-            stats: Stats::default(),
+            stats: BalancerStats::default(),
             context,
         };
         balancer.update_rotation();
@@ -219,21 +219,24 @@ impl Balancer {
                 if full && self.pool.idle_server(self.context.settings.cores).is_none() {
                     return self.reject(&request, rules::BUSY, out);
                 }
-                out.because(rules::LINE_UP, label(op));
+                out.record_rule(rules::LINE_UP, label(op));
                 self.requests.insert(number, request);
                 self.queue.push_back((number, now));
             }
             Policy::FanOut => {
-                out.because(rules::CHOOSE, label(op));
+                out.record_rule(rules::CHOOSE, label(op));
                 for server in self.pool.ready.clone() {
                     self.dispatch(number, &mut request, server, server, now, out);
                 }
                 self.requests.insert(number, request);
             }
             _ => {
-                out.because(rules::CHOOSE, label(op));
-                let salt = (attempt, self.context.id().0);
-                if let Some(server) = self.pool.choose(&self.context.settings, op, salt, None) {
+                out.record_rule(rules::CHOOSE, label(op));
+                let part = self.context.id().0;
+                if let Some(server) =
+                    self.pool
+                        .choose(&self.context.settings, op, attempt, part, None)
+                {
                     self.dispatch(number, &mut request, server, server, now, out);
                 }
                 self.requests.insert(number, request);
@@ -256,7 +259,7 @@ impl Balancer {
                 self.reject(&request, rules::TOO_OLD, out);
                 continue;
             }
-            out.because(rules::CHOOSE, label(request.op));
+            out.record_rule(rules::CHOOSE, label(request.op));
             self.dispatch(number, &mut request, server, server, now, out);
             self.requests.insert(number, request);
         }
@@ -282,12 +285,12 @@ impl Balancer {
             Policy::FanOut => self
                 .context
                 .service_time
-                .sample(random_bits(op, (0, part), server)),
+                .sample(random_bits(op, 0, part, server)),
             _ if first => op.work,
             _ => self
                 .context
                 .service_time
-                .sample(random_bits(op, (request.attempt, part), server)),
+                .sample(random_bits(op, request.attempt, part, server)),
         };
         let to = NodeId(self.context.membership.nodes_of(SERVERS).start + server);
         let line = self.dedup.next(to);
@@ -306,7 +309,7 @@ impl Balancer {
         self.pool.outstanding[usize::from(server)] += 1;
         self.jobs.insert(
             job,
-            Job {
+            DispatchedJob {
                 request: number,
                 server,
                 part,
@@ -326,20 +329,23 @@ impl Balancer {
         let Some(mut request) = self.requests.remove(job.request) else {
             return;
         };
-        let salt = (request.attempt, job.part);
-        let other = self
-            .pool
-            .choose(&self.context.settings, request.op, salt, Some(job.server));
+        let other = self.pool.choose(
+            &self.context.settings,
+            request.op,
+            request.attempt,
+            job.part,
+            Some(job.server),
+        );
         if let Some(other) = other {
             self.stats.hedges += 1;
-            out.because(rules::HEDGE, label(request.op));
+            out.record_rule(rules::HEDGE, label(request.op));
             self.dispatch(job.request, &mut request, other, job.part, now, out);
         }
         self.requests.insert(job.request, request);
     }
 
     /// Removes an outstanding job.
-    fn remove_job(&mut self, number: u32) -> Option<Job> {
+    fn remove_job(&mut self, number: u32) -> Option<DispatchedJob> {
         let job = self.jobs.remove(number)?;
         if number >= self.counted_from {
             self.pool.outstanding[usize::from(job.server)] -= 1;
@@ -374,7 +380,7 @@ impl Balancer {
         let degraded = request.degraded;
         self.requests.remove(job.request);
         self.stats.answered += 1;
-        out.because(rules::PASS_ON, label(op));
+        out.record_rule(rules::PASS_ON, label(op));
         out.send(client, Msg::Response { op, degraded });
     }
 
@@ -399,7 +405,7 @@ impl Balancer {
 
     fn reject(&mut self, request: &PendingRequest, rule: &'static Rule, out: &mut Out<Service>) {
         self.stats.rejected += u64::from(rule != rules::PASS_BUSY);
-        out.because(rule, label(request.op));
+        out.record_rule(rule, label(request.op));
         out.send(
             request.client,
             Msg::Rejection {

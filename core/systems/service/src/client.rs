@@ -8,7 +8,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::shared::deadlines::Deadlines;
 use quorumscope_engine::shared::deduplication::Deduplicator;
-use quorumscope_engine::shared::table::Table;
+use quorumscope_engine::shared::table::SortedMap;
 use quorumscope_engine::skips;
 use quorumscope_engine::text;
 use recent::RecentStats;
@@ -25,17 +25,17 @@ pub struct Client {
     pub(super) context: NodeContext,
     /// The node that it sends requests to.
     pub(super) target: NodeId,
-    pending: Table<u32, Outstanding>,
+    pending: SortedMap<u32, Outstanding>,
     deadlines: Deadlines<u32>,
     tokens: u32,
     dedup: Deduplicator,
-    pub(super) stats: Stats,
+    pub(super) stats: ClientStats,
     pub(super) recent: RecentStats,
 }
 
 /// Counters that survive restarts.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Stats {
+pub(super) struct ClientStats {
     pub(super) answered: u64,
     pub(super) degraded: u64,
     pub(super) failed: u64,
@@ -69,11 +69,11 @@ impl Client {
         Self {
             context,
             target,
-            pending: Table::new(),
+            pending: SortedMap::new(),
             deadlines: Deadlines::new(),
             tokens: 0,
             dedup: Deduplicator::default(),
-            stats: Stats::default(),
+            stats: ClientStats::default(),
             recent: RecentStats::default(),
         }
     }
@@ -116,7 +116,7 @@ impl Client {
             Input::Request(op) => {
                 let earned = self.context.settings.budget.unwrap_or(0);
                 self.tokens = (self.tokens + earned).min(MAX_TOKENS);
-                out.because(rules::ASK, label(op));
+                out.record_rule(rules::ASK, label(op));
                 self.send_attempt(op, 1, now, out);
             }
             Input::Timer(Timer::Deadline) => {
@@ -171,7 +171,7 @@ impl Client {
             return;
         };
         if pending.backing_off {
-            out.because(rules::AGAIN, label(pending.op));
+            out.record_rule(rules::AGAIN, label(pending.op));
             return self.send_attempt(pending.op, pending.attempt + 1, now, out);
         }
         // Fail over only if the attempt that timed out went to the current balancer [12].
@@ -185,7 +185,7 @@ impl Client {
     fn fail_over(&mut self, op: Op, out: &mut Out<Service>) {
         let balancers = self.context.membership.nodes_of(BALANCERS);
         if !self.context.settings.by_name && balancers.len() > 1 {
-            out.because(rules::OTHER_DOOR, label(op));
+            out.record_rule(rules::OTHER_DOOR, label(op));
             self.target = NodeId(
                 balancers.start + (self.target.0 - balancers.start + 1) % balancers.len() as u16,
             );
@@ -216,7 +216,7 @@ impl Client {
             self.stats.failed += 1;
             self.recent.count(Count::Failed, now);
             self.recent.complete(op.number);
-            out.because(rules::GIVE_UP, label(op));
+            out.record_rule(rules::GIVE_UP, label(op));
             let degraded = false;
             return out.claim(Claim::Failed { op, degraded });
         }
@@ -225,7 +225,7 @@ impl Client {
         }
         let backoff = settings.backoff.times(1 << (attempt - 1).min(31));
         if backoff.0 == 0 {
-            out.because(rules::AGAIN, label(op));
+            out.record_rule(rules::AGAIN, label(op));
             return self.send_attempt(op, attempt + 1, now, out);
         }
         let due = self.deadlines.set(now, backoff, op.number);
@@ -252,12 +252,12 @@ impl Client {
         self.recent.complete(op.number);
         if degraded {
             self.stats.degraded += 1;
-            out.because(rules::DEFAULT, label(op));
+            out.record_rule(rules::DEFAULT, label(op));
             return out.claim(Claim::Failed { op, degraded });
         }
         self.stats.answered += 1;
         self.recent.count(Count::Answered, now);
-        out.because(rules::ACCEPT, label(op));
+        out.record_rule(rules::ACCEPT, label(op));
         out.claim(Claim::Answered {
             op,
             result: result_of(op),
@@ -291,7 +291,7 @@ impl Client {
     }
 
     pub(super) fn details(&self) -> NodeDetails {
-        let Stats {
+        let ClientStats {
             answered,
             degraded,
             failed,

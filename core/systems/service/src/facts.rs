@@ -7,7 +7,7 @@ use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::ONCE => {
             let node = violation.node(0)?;

@@ -63,7 +63,7 @@ pub const SYSTEM: System = System {
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[("load-balancing load-balancer rpc", "")],
     scenario_opening: overview::scenario_opening,
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };
 

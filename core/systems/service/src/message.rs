@@ -2,6 +2,7 @@
 
 use super::labels::{attempt_label, probe_label};
 use super::{NO_LABEL, label};
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{Label, Message, Op};
@@ -95,20 +96,20 @@ pub enum Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Request { .. } => 0,
-            Self::Dispatch { .. } => 1,
-            Self::Result { .. } => 2,
-            Self::Response { .. } => 3,
-            Self::Rejection { .. } => 4,
-            Self::Probe { .. } => 5,
-            Self::Alive { .. } => 6,
-            Self::Call { .. } => 7,
-            Self::CallReply { .. } => 8,
-            Self::StateUpdate { .. } => 9,
-            Self::Start => 10,
-            Self::Ready => 11,
-        }
+        usize::from(match self {
+            Self::Request { .. } => index::REQUEST,
+            Self::Dispatch { .. } => index::DISPATCH,
+            Self::Result { .. } => index::RESULT,
+            Self::Response { .. } => index::ANSWER,
+            Self::Rejection { .. } => index::BUSY,
+            Self::Probe { .. } => index::PROBE,
+            Self::Alive { .. } => index::ALIVE,
+            Self::Call { .. } => index::CALL,
+            Self::CallReply { .. } => index::RETURNED,
+            Self::StateUpdate { .. } => index::SHARE,
+            Self::Start => index::START,
+            Self::Ready => index::READY,
+        })
     }
 
     fn label(&self) -> Label {

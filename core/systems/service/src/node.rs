@@ -150,7 +150,7 @@ pub(crate) fn result_of(op: Op) -> u64 {
 
 /// Random bits for one choice, derived from the random seed that the operation carries
 /// (`op.ticket`) [2].
-pub(crate) const fn random_bits(op: Op, (attempt, part): (u32, u16), stream: u16) -> u64 {
+pub(crate) const fn random_bits(op: Op, attempt: u32, part: u16, stream: u16) -> u64 {
     let salt = (attempt as u64) << 32 | (part as u64) << 16 | stream as u64;
     mix(op.random_bits ^ mix(salt.wrapping_add(1)))
 }

@@ -10,13 +10,13 @@ use quorumscope_engine::shared::deduplication::Deduplicator;
 use quorumscope_engine::text;
 
 /// A call's server, number and operation.
-type Call = (NodeId, u32, Op);
+type ReceivedCall = (NodeId, u32, Op);
 
 /// A provider.
 #[derive(Clone, Debug)]
 pub struct Provider {
     pub(super) context: NodeContext,
-    pub(super) cores: Cores<Call>,
+    pub(super) cores: Cores<ReceivedCall>,
     dedup: Deduplicator,
     processed: u64,
 }
@@ -52,7 +52,7 @@ impl Provider {
             Input::Done(timer) => {
                 if let Some((server, call, op)) = self.cores.finish(timer) {
                     self.processed += 1;
-                    out.because(rules::RETURN, label(op));
+                    out.record_rule(rules::RETURN, label(op));
                     out.send(server, Msg::CallReply { call, op });
                 }
                 self.start_waiting(out);

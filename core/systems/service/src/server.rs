@@ -190,7 +190,7 @@ impl Server {
             && queued() >= capacity as usize
         {
             self.counters.rejected += 1;
-            out.because(rules::BUSY, label(job.op));
+            out.record_rule(rules::BUSY, label(job.op));
             return reject(job, out);
         }
         self.enqueue(Task::Serve(job), now, out);
@@ -215,7 +215,7 @@ impl Server {
             if let Task::Serve(job) = task
                 && self.is_in_progress(job.op)
             {
-                out.because(rules::AWAIT_CALL, label(job.op));
+                out.record_rule(rules::AWAIT_CALL, label(job.op));
                 self.retries.push(job);
                 continue;
             }
@@ -223,7 +223,7 @@ impl Server {
                 && self.has_expired(&job, now)
             {
                 self.counters.dropped += 1;
-                out.because(rules::TOO_OLD, label(job.op));
+                out.record_rule(rules::TOO_OLD, label(job.op));
                 reject(job, out);
                 continue;
             }
@@ -259,7 +259,7 @@ impl Server {
             Task::Serve(job) => {
                 self.execute(job.op);
                 self.counters.processed += 1;
-                out.because(rules::WORKED, label(job.op));
+                out.record_rule(rules::WORKED, label(job.op));
                 out.claim(Claim::Worked { op: job.op });
                 if self.context.settings.shares_updates {
                     self.share_update(job.op, true, out);
@@ -272,12 +272,12 @@ impl Server {
             }
             Task::ApplyUpdate { op, direct } => {
                 if direct && self.context.settings.relays_updates {
-                    out.because(rules::TELL_ON, label(op));
+                    out.record_rule(rules::TELL_ON, label(op));
                     self.share_update(op, false, out);
                 }
             }
             Task::Boot(balancer) => {
-                out.because(rules::READY, super::NO_LABEL);
+                out.record_rule(rules::READY, super::NO_LABEL);
                 out.send(balancer, Msg::Ready);
             }
         }
@@ -300,7 +300,7 @@ impl Server {
 
     /// Answers a call that is in the duplicate table, without executing it [22].
     fn resend_reply(&mut self, job: Job, now: i64, out: &mut Out<Service>) {
-        out.because(rules::RESEND_REPLY, label(job.op));
+        out.record_rule(rules::RESEND_REPLY, label(job.op));
         self.call_provider_or_reply(job, now, out);
     }
 

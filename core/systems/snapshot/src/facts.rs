@@ -12,7 +12,7 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventKind, Recipients};
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::CONSISTENT_CUT => {
             let sender = violation.node(0)?;

@@ -52,6 +52,6 @@ pub const SYSTEM: System = System {
         ("snapshots", ""),
         ("chandy-lamport", "algorithm=chandy-lamport"),
     ],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

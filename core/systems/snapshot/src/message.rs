@@ -1,5 +1,6 @@
 //! The messages of the snapshot algorithms.
 
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use serde_json::Value;
@@ -59,11 +60,11 @@ pub(crate) const fn transfers_in(label: Label) -> u64 {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Transfer { .. } => 0,
-            Self::Marker(_) => 1,
-            Self::Record(_) => 2,
-        }
+        usize::from(match self {
+            Self::Transfer { .. } => index::TRANSFER,
+            Self::Marker(_) => index::MARKER,
+            Self::Record(_) => index::RECORD,
+        })
     }
 
     fn label(&self) -> Label {

@@ -1,7 +1,9 @@
 //! The account of a leader that crashes, is replaced and comes back.
 
 use crate::rules;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::{Label, NodeId, Rule};
 use quorumscope_engine::model::removable;
@@ -10,10 +12,11 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["raft-failover"], &[caught_up])
-    .given(|world| outage(world).is_some())
-    .after(FAILOVER)
-    .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["raft-failover"], &[caught_up])
+        .given(|world| outage(world).is_some())
+        .after(FAILOVER)
+        .concluding()];
 
 const FAILOVER: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Rule(rules::BECOME_CANDIDATE.name), |moment| {
@@ -82,12 +85,12 @@ fn leaders(world: &dyn World) -> Option<[(NodeId, u32); 2]> {
 
 /// A step about all servers, if the leader with this index acts in the term that it wins.
 fn by_leader(
-    Moment {
+    StepContext {
         world, event, at, ..
-    }: Moment<'_>,
+    }: StepContext<'_>,
     index: usize,
     template: &str,
-) -> Option<Step> {
+) -> Option<AccountStep> {
     let EventKind::RuleApplied(_, label) = event.kind else {
         return None;
     };
@@ -97,26 +100,26 @@ fn by_leader(
         .number("round", label.view)
         .number("quorum", scenario.quorums()?.quorum)
         .number("count", scenario.servers());
-    let mut step = Step::new(at, say(template, &fields).text);
+    let mut step = AccountStep::new(at, say(template, &fields).text);
     step.nodes.extend((0..scenario.servers()).map(NodeId));
     (leaders(world)?[index] == (event.node, label.view)).then_some(step)
 }
 
-fn leader_crashes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn leader_crashes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [(leader, _), _] = leaders(world)?;
     let [crash, _] = outage(world)?;
     let fields = Fields::new(&world.scenario().membership).node("node", leader);
     let template = text!(
         "The leader ({node}) crashes. Its heartbeats stop, so nothing resets the followers' election timers."
     );
-    let mut step = Step::new(at, say(template, &fields).text);
+    let mut step = AccountStep::new(at, say(template, &fields).text);
     step.nodes
         .extend((0..world.scenario().servers()).map(NodeId));
     (crash.args.node("node") == Some(leader)).then_some(step)
 }
 
 /// The first leader ends with the same committed log as its successor, and no request waits.
-fn caught_up(world: &dyn World) -> Option<Step> {
+fn caught_up(world: &dyn World) -> Option<AccountStep> {
     let [(old, _), (new, _)] = leaders(world)?;
     let [_, restart] = outage(world)?;
     let log = |node| world.executed(node).into_iter().map(|entry| entry.digest);
@@ -129,5 +132,5 @@ fn caught_up(world: &dyn World) -> Option<Step> {
     let template = text!(
         "{Node} is back as a follower, and has caught up. No committed entry is lost: the majority that stores it overlaps any majority of voters."
     );
-    is_whole.then(|| Step::new(at, say(template, &fields).text))
+    is_whole.then(|| AccountStep::new(at, say(template, &fields).text))
 }

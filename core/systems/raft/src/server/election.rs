@@ -54,7 +54,7 @@ impl Server {
         let own_vote = self.own_vote();
         let wins_alone = self.is_quorum(&own_vote);
         self.role = Role::PreCandidate(own_vote);
-        out.because(rules::PRE_VOTE, term_label(self.term.saturating_add(1)));
+        out.record_rule(rules::PRE_VOTE, term_label(self.term.saturating_add(1)));
         self.broadcast_request_vote(self.term.saturating_add(1), true, false, out);
         if wins_alone {
             self.start_election(false, moment, out);
@@ -77,9 +77,9 @@ impl Server {
         }
         self.term = self.term.saturating_add(1);
         self.leader = None;
-        out.because(rules::BECOME_CANDIDATE, term_label(self.term));
+        out.record_rule(rules::BECOME_CANDIDATE, term_label(self.term));
         if !self.is_member() {
-            out.because(rules::STILL_NEEDED, term_label(self.term));
+            out.record_rule(rules::STILL_NEEDED, term_label(self.term));
         }
         out.claim(Claim::RoundChangeRequested {
             round: self.term,
@@ -148,7 +148,7 @@ impl Server {
             return out.send(from, Msg::RequestVoteReply(vote));
         }
         if settings.check_quorum && has_live_leader && !request.is_transfer {
-            out.because(rules::LEADER_ALIVE, term_label(request.term));
+            out.record_rule(rules::LEADER_ALIVE, term_label(request.term));
             return self.annotate_vote(from, VoteOutcome::LeaderAlive, out);
         }
         self.observe_term(request.term, moment, out);
@@ -161,7 +161,7 @@ impl Server {
         } else {
             VoteOutcome::Granted
         };
-        out.because(outcome.rule(), term_label(self.term));
+        out.record_rule(outcome.rule(), term_label(self.term));
         let granted = outcome == VoteOutcome::Granted;
         if granted {
             self.grant_vote(from, out);

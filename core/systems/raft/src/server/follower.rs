@@ -69,12 +69,12 @@ impl Server {
                 Some(term) => (term, self.log.first_of_term(prev_index)),
                 None => (0, self.log.last_index() + 1),
             };
-            out.because(rules::LOG_MISMATCH, self.log.label(prev_index));
+            out.record_rule(rules::LOG_MISMATCH, self.log.label(prev_index));
             return out.send(from, rejection(self.term, conflict));
         }
         let could_campaign = self.can_campaign();
         let upto = self.accept_entries(from, append, out);
-        self.acknowledge(from, (upto, append.number), could_campaign, moment, out);
+        self.acknowledge(from, upto, append.number, could_campaign, moment, out);
     }
 
     /// Keeps a pipelined message until its predecessors arrive. Returns false if they are overdue,
@@ -99,7 +99,8 @@ impl Server {
     pub(super) fn acknowledge(
         &mut self,
         leader: NodeId,
-        (mut upto, mut number): (u64, u32),
+        mut upto: u64,
+        mut number: u32,
         could_campaign: bool,
         moment: &Moment,
         out: &mut Out<Raft>,
@@ -204,7 +205,7 @@ impl Server {
             "compacted entries are never truncated"
         );
         let label = self.log.label(first);
-        out.because(rules::OVERWRITE, label);
+        out.record_rule(rules::OVERWRITE, label);
         out.claim(Claim::Truncated { label });
         self.log.truncate(first - 1);
         self.configurations.retain(|(index, _)| *index < first);

@@ -73,7 +73,7 @@ impl Server {
         let term = self.term;
         out.note(ElectionEvent::CandidacyEnded { term, won: true }.encode());
         out.note(ElectionEvent::BecameLeader { term }.encode());
-        out.because(rules::BECOME_LEADER, term_label(self.term));
+        out.record_rule(rules::BECOME_LEADER, term_label(self.term));
         out.claim(Claim::Entered {
             round: self.term,
             leader: Some(me),
@@ -92,7 +92,7 @@ impl Server {
         }));
         let settings = Rc::clone(&self.context.settings);
         if settings.no_op {
-            out.because(rules::APPEND_NO_OP, self.next_label());
+            out.record_rule(rules::APPEND_NO_OP, self.next_label());
             self.append_entry(Rc::new([]), None, out);
         }
         self.broadcast_append(moment, out);
@@ -154,13 +154,13 @@ impl Server {
             role => {
                 // During a leadership transfer, requests are rejected without a leader hint.
                 let leader = leader.filter(|_| !matches!(role, Role::Leader(_)));
-                out.because(rules::REDIRECT, crate::label(op));
+                out.record_rule(rules::REDIRECT, crate::label(op));
                 return out.send(from, Msg::Redirect(op, leader));
             }
         };
         leader_state.transferee = None;
         if let Some(result) = self.machine.cached_result(op) {
-            out.because(rules::DUPLICATE_REQUEST, crate::label(op));
+            out.record_rule(rules::DUPLICATE_REQUEST, crate::label(op));
             return out.send(from, Msg::Reply(op, result));
         }
         if op.read && self.context.settings.reads != crate::spec::Reads::Log {
@@ -177,7 +177,7 @@ impl Server {
         }
         leader_state.last_appended.insert(op.session(), op.number);
         let others = Rc::clone(&leader_state.others);
-        out.because(rules::APPEND, self.next_label());
+        out.record_rule(rules::APPEND, self.next_label());
         self.append_entry(Rc::new([op]), None, out);
         self.send_append(others, Occasion::Command, moment, out);
         self.advance_commit_index(moment, out);
@@ -221,10 +221,11 @@ impl Server {
         leader_state.last_rpc += 1;
         let term = leader_state.term;
         let number = leader_state.last_rpc;
-        let rpc = (number, moment.monotonic());
+        let now = moment.monotonic();
         let settings = &self.context.settings;
-        let send =
-            |node: &NodeId| leader_state.peers[node.index()].send(occasion, extent, rpc, settings);
+        let send = |node: &NodeId| {
+            leader_state.peers[node.index()].send(occasion, extent, number, now, settings)
+        };
         let payloads: Vec<Payload> = to.iter().map(send).collect();
         let message = |payload| match payload {
             Payload::Entries {
@@ -258,7 +259,7 @@ impl Server {
         }
         for (node, payload) in to.iter().zip(payloads) {
             if payload == Payload::Snapshot {
-                out.because(rules::SEND_SNAPSHOT, self.log.label(extent.snapshot_index));
+                out.record_rule(rules::SEND_SNAPSHOT, self.log.label(extent.snapshot_index));
             }
             out.send(*node, message(payload));
         }
@@ -375,7 +376,7 @@ impl Server {
                 };
                 let next_index = next.clamp(1, (peer.next_index - 1).max(1));
                 peer.rewind(next_index, leader_state.last_rpc);
-                out.because(rules::LOWER_NEXT_INDEX, self.log.label(next_index - 1));
+                out.record_rule(rules::LOWER_NEXT_INDEX, self.log.label(next_index - 1));
                 self.send_append(Rc::new([from]), Occasion::Update, moment, out);
             }
             None => {}
@@ -443,7 +444,7 @@ impl Server {
                 quorum_index <= last,
                 "a leader commits only entries that it stores"
             );
-            out.because(rules::COMMIT, self.log.label(quorum_index));
+            out.record_rule(rules::COMMIT, self.log.label(quorum_index));
             self.commit_and_apply(quorum_index, out);
             if self.context.settings.broadcast_commit {
                 self.broadcast_append(moment, out);

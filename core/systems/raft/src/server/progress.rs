@@ -101,7 +101,8 @@ impl FollowerProgress {
         &mut self,
         occasion: Occasion,
         log: Extent,
-        (rpc, now): (u32, i64),
+        rpc: u32,
+        now: i64,
         settings: &Settings,
     ) -> Payload {
         debug_assert!(

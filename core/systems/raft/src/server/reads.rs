@@ -42,7 +42,7 @@ impl Server {
         // ReadIndex needs a committed entry of this term. Append a no-op, since a client write may
         // never arrive [15].
         if self.log.term(self.log.last_index()) != Some(self.term) {
-            out.because(rules::APPEND_NO_OP, self.next_label());
+            out.record_rule(rules::APPEND_NO_OP, self.next_label());
             self.append_entry(Rc::new([]), None, out);
             self.broadcast_append(moment, out);
             self.advance_commit_index(moment, out);
@@ -68,7 +68,7 @@ impl Server {
         first.confirming_rpc = Some(next);
         let op = first.op;
         waiting.for_each(|read| read.confirming_rpc = Some(next));
-        out.because(rules::READ_INDEX, label(op));
+        out.record_rule(rules::READ_INDEX, label(op));
         self.broadcast_append(moment, out);
     }
 

@@ -48,7 +48,7 @@ impl Server {
             && leader_state.peers[transferee.node.index()].match_index == self.log.last_index()
         {
             transferee.timeout_now_sent = true;
-            out.because(rules::TRANSFER_LEADERSHIP, term_label(self.term));
+            out.record_rule(rules::TRANSFER_LEADERSHIP, term_label(self.term));
             out.send(transferee.node, Msg::TimeoutNow { term: self.term });
         }
     }
@@ -75,7 +75,7 @@ impl Server {
                 [term = self.term, old = &*now.current, new = &**nodes]
             );
         if (in_progress || no_commit_in_term) && !self.context.flawed(flaw::CHANGES_EARLY) {
-            out.because(rules::NO_CHANGE, term_label(self.term));
+            out.record_rule(rules::NO_CHANGE, term_label(self.term));
             return;
         }
         let members = if self.context.settings.joint {
@@ -87,7 +87,7 @@ impl Server {
             match single_server_change(&now, nodes) {
                 Some(next) => next,
                 None => {
-                    out.because(rules::ONE_BY_ONE, term_label(self.term));
+                    out.record_rule(rules::ONE_BY_ONE, term_label(self.term));
                     return;
                 }
             }
@@ -102,7 +102,7 @@ impl Server {
         moment: &Moment,
         out: &mut Out<Raft>,
     ) {
-        out.because(rules::CHANGE, self.next_label());
+        out.record_rule(rules::CHANGE, self.next_label());
         self.append_entry(Rc::new([]), Some(Rc::new(members)), out);
         let others = self.other_members();
         if let Role::Leader(leader_state) = &mut self.role {
@@ -136,7 +136,7 @@ impl Server {
         if !members.contains(self.context.id()) {
             // Broadcast the commit index first, since there will be no leader for a while.
             self.broadcast_append(moment, out);
-            out.because(rules::LEAVE, term_label(self.term));
+            out.record_rule(rules::LEAVE, term_label(self.term));
             self.become_follower(None, moment, out);
         }
     }
@@ -161,7 +161,7 @@ impl Server {
             }
         });
         if remaining == 0 {
-            out.because(rules::CHECK_QUORUM, term_label(self.term));
+            out.record_rule(rules::CHECK_QUORUM, term_label(self.term));
             return self.become_follower(None, moment, out);
         }
         out.set_timer(Timer::CheckQuorum, Span(remaining).max(MIN_TIMER));

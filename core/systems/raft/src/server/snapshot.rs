@@ -66,7 +66,7 @@ impl Server {
             return;
         }
         let label = self.log.label(self.commit_index);
-        out.because(rules::COMPACT, label);
+        out.record_rule(rules::COMPACT, label);
         let members = self.configurations.iter().rev();
         let mut members = members.filter(|(index, _)| *index <= self.commit_index);
         let members = members.next().map(|(_, members)| Rc::clone(members));
@@ -105,8 +105,14 @@ impl Server {
         if accepted && !is_stale {
             let could_campaign = self.can_campaign();
             self.restore_snapshot(snapshot, out);
-            let installed = (snapshot.last_index, number);
-            return self.acknowledge(from, installed, could_campaign, moment, out);
+            return self.acknowledge(
+                from,
+                snapshot.last_index,
+                number,
+                could_campaign,
+                moment,
+                out,
+            );
         }
         let reply = AppendEntriesReply {
             term: self.term,

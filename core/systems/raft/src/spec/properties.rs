@@ -87,10 +87,12 @@ fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let too_small =
         fixed.is_some_and(|quorum| 2 * quorum <= i64::from(assumptions.membership.servers()));
     let unchanged = voided_by_byzantine(assumptions).unwrap_or_else(|| assumptions.agreement());
-    match assumptions.changed {
-        true if assumptions.state_loss_count > 0 => Guarantee::NotNow(t(state_lost).into()),
-        true if too_small && unchanged.is_guaranteed() => Guarantee::NotNow(t(disjoint).into()),
-        _ => unchanged,
+    if assumptions.changed && assumptions.state_loss_count > 0 {
+        Guarantee::NotNow(t(state_lost).into())
+    } else if assumptions.changed && too_small && unchanged.is_guaranteed() {
+        Guarantee::NotNow(t(disjoint).into())
+    } else {
+        unchanged
     }
 }
 

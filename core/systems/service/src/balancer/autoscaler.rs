@@ -140,10 +140,10 @@ impl Balancer {
             .unwrap_or(current);
         self.retry_overdue_starts(interval, out);
         if recommendation > current {
-            out.because(rules::GROW, NO_LABEL);
+            out.record_rule(rules::GROW, NO_LABEL);
             self.autoscaler.provisioned = recommendation;
         } else if largest < current {
-            out.because(rules::SHRINK, NO_LABEL);
+            out.record_rule(rules::SHRINK, NO_LABEL);
             self.autoscaler.provisioned = largest;
         }
         self.choose_servers(out);

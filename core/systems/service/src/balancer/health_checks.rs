@@ -79,7 +79,7 @@ impl Balancer {
         }
         self.probes.round += 1;
         let beat = self.probes.round;
-        out.because(rules::PROBE, probe_label(beat));
+        out.record_rule(rules::PROBE, probe_label(beat));
         out.send_to(To::Role(SERVERS as u8), Msg::Probe { round: beat });
         out.set_timer(Timer::Probe, interval);
     }
@@ -122,7 +122,7 @@ impl Balancer {
         suspected: bool,
         out: &mut Out<Service>,
     ) {
-        out.because(rule, NO_LABEL);
+        out.record_rule(rule, NO_LABEL);
         let node = NodeId(self.context.membership.nodes_of(SERVERS).start + index);
         out.claim(Claim::Suspects {
             node,

@@ -3,7 +3,7 @@
 //! Otherwise a lost dispatch or result would make its server look busy for ever. The job itself is
 //! kept, so a late result is still forwarded.
 
-use super::{Balancer, Job};
+use super::{Balancer, DispatchedJob};
 use quorumscope_engine::base::time::Span;
 
 /// The deadline key of the check for overdue jobs; no job has this number.
@@ -12,7 +12,7 @@ pub(super) const EXPIRY_CHECK: u32 = u32::MAX;
 impl Balancer {
     /// How much longer a job counts as outstanding. A clock that was set back does not prolong this
     /// indefinitely.
-    fn time_left(&self, job: &Job, now: i64) -> Span {
+    fn time_left(&self, job: &DispatchedJob, now: i64) -> Span {
         let timeout = self.context.settings.timeout;
         Span(timeout.0.saturating_sub(now.abs_diff(job.sent_at)))
     }

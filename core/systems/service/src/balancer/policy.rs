@@ -43,8 +43,8 @@ impl Policy {
     ];
 
     /// Parses an identifier; an unknown one gives round robin.
-    pub(crate) fn from_name(salt: &str) -> Self {
-        match salt {
+    pub(crate) fn from_name(name: &str) -> Self {
+        match name {
             "by-name" => Self::ByName,
             "central" => Self::Central,
             "random" => Self::Random,
@@ -79,12 +79,13 @@ impl Pool {
 
     /// Chooses a server for a request, other than `exclude`.
     ///
-    /// `salt` keys the random draw: the attempt, and the balancer or fan-out part.
+    /// `attempt` and `part` key the random draw. `part` is the balancer or the part of a fan-out.
     pub(super) fn choose(
         &mut self,
         settings: &Settings,
         op: Op,
-        salt: (u32, u16),
+        attempt: u32,
+        part: u16,
         exclude: Option<u16>,
     ) -> Option<u16> {
         let candidates = Candidates {
@@ -96,7 +97,8 @@ impl Pool {
         if count == 0 {
             return None;
         }
-        let draw = |stream, bound| below(random_bits(op, salt, stream), bound as u64) as usize;
+        let draw =
+            |stream, bound| below(random_bits(op, attempt, part, stream), bound as u64) as usize;
         let outstanding = |index: u16| self.outstanding[usize::from(index)];
         Some(match settings.policy {
             Policy::RoundRobin => {

@@ -4,14 +4,14 @@
 use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+    Chart, ChartShape, ChartSource, Head, Key, Look, Matrix, Plot,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const LAYERS: Chart = Chart::new("layers", Source::Run(layers))
+pub(super) const LAYERS: Chart = Chart::new("layers", ChartSource::Run(layers))
     .title(text!("Layers"))
     .question(text!("Do users see several machines, or one system?"));
 
@@ -74,11 +74,14 @@ fn layers(world: &dyn World) -> Plot {
     let machines = Vec::from_iter(nodes(BALANCERS).chain(nodes(SERVERS)).take(MAX_MACHINES));
     let running = Vec::from_iter(machines.iter().copied().filter(is_up));
     let serves = |balancer| nodes(SERVERS).any(|server| network.connected(balancer, server));
-    let (view, system) = match settings(&scenario.settings, membership).by_name {
-        true => (Part::Machine, Part::Os),
-        false if nodes(BALANCERS).any(serves) => (Part::Image, Part::Balancing),
-        false if nodes(BALANCERS).any(|node| is_up(&node)) => (Part::BrokenImage, Part::Balancing),
-        false => (Part::BrokenImage, Part::NoBalancer),
+    let (view, system) = if settings(&scenario.settings, membership).by_name {
+        (Part::Machine, Part::Os)
+    } else if nodes(BALANCERS).any(serves) {
+        (Part::Image, Part::Balancing)
+    } else if nodes(BALANCERS).any(|node| is_up(&node)) {
+        (Part::BrokenImage, Part::Balancing)
+    } else {
+        (Part::BrokenImage, Part::NoBalancer)
     };
     let switch = switch(&network, &running);
     let row = |name: &str, part: Part| {
@@ -111,7 +114,7 @@ fn layers(world: &dyn World) -> Plot {
     let all = nodes(BALANCERS).count() + nodes(SERVERS).count();
     Plot {
         caption: describe(view, switch, machines.len(), all),
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("layer"), text!("machine")),
             states: PARTS,
             rows: vec![

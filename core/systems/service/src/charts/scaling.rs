@@ -3,7 +3,7 @@
 use super::super::SERVERS;
 use quorumscope_engine::declarations::chart::sweep::{Sweep, valid};
 use quorumscope_engine::declarations::chart::{
-    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
+    Axis, Chart, ChartShape, ChartSource, Curve, Curves, Key, Look, Plot, Stroke,
 };
 use quorumscope_engine::declarations::metric::{THROUGHPUT, Unit};
 use quorumscope_engine::scenario::Scenario;
@@ -11,7 +11,7 @@ use quorumscope_engine::{t, text};
 
 pub(super) const SCALING: Chart = Chart::new(
     "scaling",
-    Source::Sweep(Sweep {
+    ChartSource::Sweep(Sweep {
         adjustable: None,
         runs,
         can_stop: |_| false,
@@ -52,7 +52,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], rates: &[f64]) -> Plot {
     let current = scenario.membership.count(SERVERS);
     Plot {
         caption: describe(&points, sizes.len()),
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             logarithmic: false,
             x: Axis {
                 title: text!("servers"),

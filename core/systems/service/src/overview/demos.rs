@@ -9,7 +9,7 @@ use crate::spec::{metrics, settings};
 use crate::{BALANCERS, PROVIDERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::check::condition::Struck;
+use quorumscope_engine::check::condition::FailedNodes;
 use quorumscope_engine::declarations::account::{AccountStep, Trigger, WrittenStep};
 use quorumscope_engine::declarations::demo::Demo;
 use quorumscope_engine::declarations::experiment::{Experiment, is_under_way, on_spare};
@@ -111,7 +111,7 @@ fn short_timeout(world: &dyn World) -> Option<String> {
 }
 
 /// What a fault of the load balancer, or of servers, has done to the requests.
-fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
+fn after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> Option<String> {
     let requests = Requests::of(world);
     let n = struck.healthy(SERVERS);
     let asked = requests.asked;
@@ -175,7 +175,7 @@ fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
 }
 
 /// Whether no server was left when a load balancer was struck, so that its fault changed nothing.
-fn lost_servers_first(world: &dyn World, struck: &Struck<'_>) -> bool {
+fn lost_servers_first(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
     let membership = &world.scenario().membership;
     let balancers = membership.nodes_of(BALANCERS).map(NodeId);
     let since = balancers.filter_map(|node| struck.since(node)).min();
@@ -186,7 +186,7 @@ fn lost_servers_first(world: &dyn World, struck: &Struck<'_>) -> bool {
 }
 
 /// Whether each server has a fault of its links, which leaves the server itself healthy.
-fn has_only_network_faults(world: &dyn World, struck: &Struck<'_>) -> bool {
+fn has_only_network_faults(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
     const NETWORK: [&str; 5] = [
         names::OMIT,
         names::SLOW,
@@ -209,7 +209,7 @@ fn has_only_network_faults(world: &dyn World, struck: &Struck<'_>) -> bool {
 }
 
 /// Whether a request has failed since the first server was struck.
-fn fails_after_fault(world: &dyn World, struck: &Struck<'_>) -> bool {
+fn fails_after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
     let servers = world.scenario().membership.nodes_of(SERVERS).map(NodeId);
     let since = servers.filter_map(|server| struck.since(server)).min();
     let mut failures = issued_requests(world).filter_map(|request| request.failed);

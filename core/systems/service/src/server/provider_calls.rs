@@ -3,13 +3,13 @@
 use super::super::{PROVIDERS, label, rules};
 use super::{Job, Msg, Server, Service, reject};
 use quorumscope_engine::model::protocol::{NodeId, Out, counted};
-use quorumscope_engine::shared::table::Table;
+use quorumscope_engine::shared::table::SortedMap;
 use quorumscope_engine::{t, text};
 
 /// A server's calls to external providers.
 #[derive(Clone, Debug)]
 pub(crate) struct Calls {
-    pending: Table<u32, Call>,
+    pending: SortedMap<u32, PendingCall>,
     next: u32,
     /// One circuit breaker for each provider.
     pub(crate) breakers: Vec<Breaker>,
@@ -18,7 +18,7 @@ pub(crate) struct Calls {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Call {
+struct PendingCall {
     job: Job,
     /// The provider's index.
     provider: u16,
@@ -39,7 +39,7 @@ pub(crate) enum Breaker {
 impl Calls {
     pub(super) fn new(providers: u16) -> Self {
         Self {
-            pending: Table::new(),
+            pending: SortedMap::new(),
             next: 0,
             breakers: vec![Breaker::Closed(0); providers.into()],
             timeouts: 0,
@@ -103,7 +103,7 @@ impl Server {
         self.calls.next += 1;
         let to = NodeId(self.context.membership.nodes_of(PROVIDERS).start + provider);
         let line = self.dedup.next(to);
-        out.because(rules::CALL, label(job.op));
+        out.record_rule(rules::CALL, label(job.op));
         out.send(
             to,
             Msg::Call {
@@ -114,7 +114,7 @@ impl Server {
         );
         let span = self.context.settings.call_timeout;
         let due = self.deadlines.set(now, span, number);
-        let call = Call { job, provider, due };
+        let call = PendingCall { job, provider, due };
         self.calls.pending.insert(number, call);
     }
 
@@ -140,7 +140,7 @@ impl Server {
         match breaker {
             Breaker::HalfOpen(trial) if *trial == number => {
                 *breaker = Breaker::Closed(0);
-                out.because(rules::CLOSE, label(call.job.op));
+                out.record_rule(rules::CLOSE, label(call.job.op));
             }
             Breaker::Closed(timeouts) => *timeouts = 0,
             Breaker::HalfOpen(_) | Breaker::Open(_) => {}
@@ -167,7 +167,7 @@ impl Server {
         };
         if opens {
             *breaker = Breaker::Open(until);
-            out.because(rules::OPEN, label(call.job.op));
+            out.record_rule(rules::OPEN, label(call.job.op));
         }
         self.call(call.job, call.provider + 1, now, out);
     }
@@ -176,11 +176,11 @@ impl Server {
     fn fall_back(&mut self, job: Job, out: &mut Out<Service>) {
         if self.context.settings.fallback {
             self.calls.degraded += 1;
-            out.because(rules::FALL_BACK, label(job.op));
+            out.record_rule(rules::FALL_BACK, label(job.op));
             self.reply(&job, true, out);
         } else {
             self.counters.rejected += 1;
-            out.because(rules::NO_PROVIDER, label(job.op));
+            out.record_rule(rules::NO_PROVIDER, label(job.op));
             reject(job, out);
         }
     }

@@ -1,7 +1,7 @@
 //! The card of one or more clients: their request rates and outcomes.
 
 use super::super::Service;
-use super::super::client::{Count, Stats};
+use super::super::client::{ClientStats, Count};
 use super::{Run, per_second, settings};
 use quorumscope_engine::declarations::common_charts::LoadPeriod;
 use quorumscope_engine::drawing::stage::{Card, Row, Text, Tone};
@@ -37,7 +37,7 @@ pub(super) struct Traffic {
     /// Requests that are outstanding.
     pub(super) outstanding: usize,
     /// The counters since the start of the run.
-    pub(super) total: Stats,
+    pub(super) total: ClientStats,
 }
 
 impl Traffic {
@@ -113,7 +113,7 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
             meter(t(text!("card" | "retries")), retries, Tone::Bad),
         ];
     }
-    let Stats {
+    let ClientStats {
         degraded, failed, ..
     } = traffic.total;
     let served = served(&traffic.total);
@@ -133,7 +133,7 @@ pub(super) fn waiting(count: usize) -> Text {
         .toned(Tone::Active)
 }
 
-pub(super) fn served(stats: &Stats) -> Text {
+pub(super) fn served(stats: &ClientStats) -> Text {
     let answered = stats.answered;
     Text::from(t!("{answered} served", answered)).or(answered.to_string())
 }

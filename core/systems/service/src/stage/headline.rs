@@ -44,7 +44,7 @@ fn load_headline(run: &Run<'_>) -> Headline {
     };
     Headline {
         title,
-        figures: figures::of(run, &clients),
+        figures: figures::headline_metrics(run, &clients),
         alert: alert(run, &clients, &Traffic::of(run, &clients)),
     }
 }

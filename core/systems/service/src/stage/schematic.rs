@@ -78,7 +78,7 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<ServiceQueues> 
         }
         queues.machines.push(machine);
     }
-    queues.uptime = super::uptime::of(run);
+    queues.uptime = super::uptime::uptime_history(run);
     Some(queues)
 }
 

@@ -19,7 +19,7 @@ const MAX_REQUESTS: u64 = 4000;
 const MAX_CRASHES: u64 = 2000;
 
 /// The history of a run whose subject is availability.
-pub(super) fn of(run: &Run<'_>) -> Option<Uptime> {
+pub(super) fn uptime_history(run: &Run<'_>) -> Option<Uptime> {
     if !is_about_availability(run) {
         return None;
     }

@@ -1,7 +1,7 @@
 //! The charts of layers, of the latency over time and of rented servers.
 
 use super::{recorded, scenario};
-use quorumscope_engine::declarations::chart::{Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource, Plot};
 use quorumscope_engine::declarations::metric::response_times;
 use quorumscope_engine::world::{World, open};
 use quorumscope_service::SYSTEM;
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 fn plot(world: &dyn World, name: &str) -> Plot {
     let chart = SYSTEM.charts.iter().find(|chart| chart.name == name);
-    let Source::Run(plot) = chart.expect(name).plot else {
+    let ChartSource::Run(plot) = chart.expect(name).plot else {
         panic!("{name} is no chart of one run");
     };
     plot(world)
@@ -88,7 +88,7 @@ fn the_curves_give_the_bill_and_the_highest_latency() {
         "until_ms": 15000,
     }));
     let points = |name| match plot(&*world, name).shape {
-        Shape::Curves(mut curves) => curves.curves.remove(0).points,
+        ChartShape::Curves(mut curves) => curves.curves.remove(0).points,
         other => panic!("{other:?}"),
     };
     let sizes = points("rented");

@@ -3,7 +3,7 @@
 
 use super::{latencies, metric, near, scenario, sent};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::run;
@@ -356,7 +356,7 @@ fn the_latency_chart_has_a_model_of_a_central_queue_only_on_a_fast_network() {
         ));
         let mut charts = quorumscope_service::SYSTEM.charts.iter();
         let is_drawn = charts.any(|chart| match chart.plot {
-            Source::Run(plot) => format!("{:?}", plot(&*world)).contains("M/M/c"),
+            ChartSource::Run(plot) => format!("{:?}", plot(&*world)).contains("M/M/c"),
             _ => false,
         });
         assert_eq!(is_drawn, has_model, "{ms} ms");

@@ -1,7 +1,7 @@
 //! One hand-computed run for each rule. The latency is 1 ms and the service time 10 ms.
 
 use super::{latencies, metric, near, recorded, rule_times, send_times, sent};
-use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource};
 use quorumscope_engine::declarations::common_charts::RATES;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::trace::EventKind;
@@ -434,10 +434,10 @@ fn the_load_chart_tells_fallbacks_from_failures() {
             "settings": { "timeout_ms": 1000, "fallback": fallback },
             "script": [{ "do": "crash", "node": 2 }],
         }));
-        let Source::Run(plot) = RATES.plot else {
+        let ChartSource::Run(plot) = RATES.plot else {
             panic!("the chart plots a run")
         };
-        let Shape::Curves(chart) = plot(&*world).shape else {
+        let ChartShape::Curves(chart) = plot(&*world).shape else {
             panic!("the chart has curves")
         };
         let has = |name| chart.curves.iter().any(|curve| curve.key.name == name);

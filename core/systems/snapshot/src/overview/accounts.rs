@@ -5,7 +5,9 @@ use crate::message::amount_in;
 use crate::spec::properties::Conservation;
 use crate::spec::stages::index::{IN_CHANNEL, RECORDED};
 use crate::spec::{money, settings};
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::text::template::{Fields, say};
@@ -13,16 +15,17 @@ use quorumscope_engine::trace::{Event, EventKind, MessageId, event_index};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["snapshot-in-flight"], &[whole_total])
-    .given(has_one_transfer)
-    .after(STEPS)
-    .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["snapshot-in-flight"], &[whole_total])
+        .given(has_one_transfer)
+        .after(STEPS)
+        .concluding()];
 
 const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::TRANSFER.name), departure),
     WrittenStep::at(
         Trigger::Send(kinds::MARKER.name),
-        |Moment { world, event, .. }| {
+        |StepContext { world, event, .. }| {
             let mut events = world.event_log().events.iter();
             let balance = events.find_map(|recording| amount_at(recording, RECORDED))?;
             let fields = Fields::new(&world.scenario().membership)
@@ -36,11 +39,11 @@ const STEPS: &[WrittenStep] = &[
     ),
     WrittenStep::showing(
         Trigger::Where(|event, _| amount_at(event, IN_CHANNEL).is_some()),
-        |Moment { world, at, .. }| {
+        |StepContext { world, at, .. }| {
             let template = text!(
                 "The {amount} arrives after {to} has recorded, but before the marker from {from}. So it counts as channel state."
             );
-            Some(Step::naming(at, say(template, &transfer(world)?)))
+            Some(AccountStep::naming(at, say(template, &transfer(world)?)))
         },
     ),
     WrittenStep::showing(Trigger::Send(kinds::MARKER.name), other_markers),
@@ -68,20 +71,20 @@ fn transfer(world: &dyn World) -> Option<Fields<'_>> {
     Some(fields)
 }
 
-fn departure(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
+fn departure(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let template =
         text!("{From} sends {amount} to {to}. In flight, the money is in neither balance.");
-    let mut step = Step::naming(event.at, say(template, &transfer(world)?));
+    let mut step = AccountStep::naming(event.at, say(template, &transfer(world)?));
     step.messages.extend(message(event));
     Some(step)
 }
 
 /// It is about all messages from this one on, which are markers.
-fn other_markers(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
+fn other_markers(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sentence = t!(
         "On its first marker, each other node records its balance and sends markers too. A marker ends the recording of its channel."
     );
-    let mut step = Step::new(event.at, sentence);
+    let mut step = AccountStep::new(event.at, sentence);
     let events = &world.event_log().events;
     let later = events.get(event_index(events, event.id)..)?;
     step.messages.extend(later.iter().filter_map(message));
@@ -105,7 +108,7 @@ fn amount_at(event: &Event, wanted: u8) -> Option<u64> {
 }
 
 /// Claims that the total is right only with the channel states.
-fn whole_total(world: &dyn World) -> Option<Step> {
+fn whole_total(world: &dyn World) -> Option<AccountStep> {
     let observer = world.checker::<Conservation>()?;
     let snapshot = observer.complete().next()?;
     let is_whole = snapshot.in_balances + snapshot.in_channels == observer.total;
@@ -115,5 +118,5 @@ fn whole_total(world: &dyn World) -> Option<Step> {
         amount = money(snapshot.in_channels),
         total = money(observer.total)
     );
-    (is_whole && snapshot.in_channels > 0).then(|| Step::new(world.now(), sentence))
+    (is_whole && snapshot.in_channels > 0).then(|| AccountStep::new(world.now(), sentence))
 }

@@ -8,6 +8,14 @@ use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
+/// The leader of a term, and the end of its log when it was elected.
+#[derive(Clone, Copy, Debug)]
+struct Leader {
+    term: u32,
+    node: NodeId,
+    log: EntryId,
+}
+
 pub(super) const COMPLETENESS: Property = Property::builder(text!("leader-completeness"))
     .title(text!("Leader Completeness"))
     .description("An entry committed in one term is in the log of every leader of a later term.")
@@ -40,7 +48,7 @@ struct Completeness {
     /// be elected or commit after the leader of a later term.
     committed: LiteMap<u32, EntryId>,
     /// Each leader so far, by term: its term, its ID and its last entry when it was elected.
-    leaders: Vec<(u32, NodeId, EntryId)>,
+    leaders: Vec<Leader>,
 }
 
 impl Checker for Completeness {
@@ -82,20 +90,24 @@ impl Completeness {
         self.committed.insert(term, entry);
         // Leaders of later terms may have been elected before this commit.
         let later = self.leaders.iter().rev();
-        for leader in later.take_while(|leader| leader.0 > term) {
-            self.check_leader(*leader, (term, entry), context);
+        for leader in later.take_while(|leader| leader.term > term) {
+            self.check_leader(*leader, term, entry, context);
         }
     }
 
     fn on_elected(&mut self, term: u32, context: &mut CheckContext<'_>) {
-        let leader = (term, context.node, self.logs.end(context.node));
-        let place = self.leaders.partition_point(|other| other.0 <= term);
+        let leader = Leader {
+            term,
+            node: context.node,
+            log: self.logs.end(context.node),
+        };
+        let place = self.leaders.partition_point(|other| other.term <= term);
         self.leaders.insert(place, leader);
-        if let Some(commit) = term
+        if let Some((in_term, committed)) = term
             .checked_sub(1)
             .and_then(|before| self.committed_by(before))
         {
-            self.check_leader(leader, commit, context);
+            self.check_leader(leader, in_term, committed, context);
         }
     }
 
@@ -108,10 +120,12 @@ impl Completeness {
     /// Checks that the leader of a later term had all committed entries when it was elected.
     fn check_leader(
         &self,
-        (term, node, log): (u32, NodeId, EntryId),
-        (in_term, committed): (u32, EntryId),
+        leader: Leader,
+        in_term: u32,
+        committed: EntryId,
         context: &mut CheckContext<'_>,
     ) {
+        let Leader { term, node, log } = leader;
         let label = self.logs.label(committed);
         if self.logs.upto(log, label.sequence) == committed {
             return;

@@ -12,7 +12,7 @@ pub(super) type EntryId = u32;
 
 /// An entry of some log.
 #[derive(Clone, Copy, Debug)]
-struct Entry {
+struct ObservedEntry {
     label: Label,
     parent: EntryId,
     /// A skip pointer to a distant ancestor, for logarithmic lookup.
@@ -23,7 +23,7 @@ struct Entry {
 }
 
 /// The root: the empty log, and the fallback for unknown IDs.
-const EMPTY: Entry = Entry {
+const EMPTY: ObservedEntry = ObservedEntry {
     label: Label {
         view: 0,
         sequence: 0,
@@ -38,7 +38,7 @@ const EMPTY: Entry = Entry {
 /// The logs of all servers.
 #[derive(Clone, Debug)]
 pub(super) struct Histories {
-    entries: PersistentList<Entry>,
+    entries: PersistentList<ObservedEntry>,
     /// The last entry of each server's log.
     ends: Vec<EntryId>,
     /// The first entry with each term and index.
@@ -54,7 +54,7 @@ impl Histories {
         }
     }
 
-    fn entry(&self, id: EntryId) -> &Entry {
+    fn entry(&self, id: EntryId) -> &ObservedEntry {
         self.entries.get(id as usize).unwrap_or(&EMPTY)
     }
 
@@ -108,7 +108,7 @@ impl Histories {
         let skip = self.entry(parent.skip);
         let equal_skips =
             self.index(before) - skip.label.sequence == skip.label.sequence - self.index(skip.skip);
-        let entry = Entry {
+        let entry = ObservedEntry {
             label,
             parent: before,
             skip: if equal_skips && before != 0 {

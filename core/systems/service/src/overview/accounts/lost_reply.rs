@@ -2,14 +2,16 @@
 
 use crate::spec::settings;
 use crate::{kinds, rules};
-use quorumscope_engine::analysis::space_time::Arrow;
-use quorumscope_engine::declarations::account::{Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::analysis::space_time::MessageArrow;
+use quorumscope_engine::declarations::account::{
+    AccountStep, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::applies_rule;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::t;
 use quorumscope_engine::world::{World, issued_requests};
 
-pub(super) const ONE_CALL: Written = Written::new(&["rpc-lost-reply"], &[ending])
+pub(super) const ONE_CALL: WrittenAccount = WrittenAccount::new(&["rpc-lost-reply"], &[ending])
     .given(adds_over_a_failing_link)
     .after(&[
         WrittenStep::at(Trigger::Send(kinds::REQUEST.name), |_| {
@@ -38,12 +40,12 @@ fn adds_over_a_failing_link(world: &dyn World) -> bool {
         && matches!(&scenario.script[..], [action] if action.fault.name == names::CUT)
 }
 
-fn ending(world: &dyn World) -> Option<Step> {
+fn ending(world: &dyn World) -> Option<AccountStep> {
     let [call] = Vec::from_iter(issued_requests(world))[..] else {
         return None;
     };
     let events = &world.event_log().events;
-    let arrows = events.iter().filter_map(Arrow::of);
+    let arrows = events.iter().filter_map(MessageArrow::of);
     let [lost] = Vec::from_iter(arrows.filter(|arrow| arrow.lost.is_some()))[..] else {
         return None;
     };
@@ -67,5 +69,5 @@ fn ending(world: &dyn World) -> Option<Step> {
         && !call.op.read
         && lost.ended <= call.end()?
         && uses(rules::AGAIN.name).all(|retry| retry.at >= lost.ended);
-    is_cause.then_some(Step::new(call.end()?, sentence))
+    is_cause.then_some(AccountStep::new(call.end()?, sentence))
 }

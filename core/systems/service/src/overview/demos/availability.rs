@@ -8,8 +8,10 @@ use crate::stage::outages;
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::check::condition::Struck;
-use quorumscope_engine::declarations::account::{Moment, Trigger, Written, WrittenStep};
+use quorumscope_engine::check::condition::FailedNodes;
+use quorumscope_engine::declarations::account::{
+    StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::{Demo, Slider};
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::metric::{LATENCY_MEAN, MESSAGES_PER_ANSWER};
@@ -76,13 +78,13 @@ pub(super) const DEMO: Demo = Demo {
         .promises("availability > before.availability"),
         CRASH_BALANCER,
     ],
-    account: Written::new(
+    account: WrittenAccount::new(
         &["availability"],
         &[|world| super::point(world, conclusion)],
     )
     .after(&[
         first_request(40),
-        WrittenStep::at(Trigger::EndOfRequest, |Moment { world, .. }| {
+        WrittenStep::at(Trigger::EndOfRequest, |StepContext { world, .. }| {
             let scenario = world.scenario();
             let text = match (wear(scenario), scenario.membership.count(SERVERS)) {
                 (None, _) => t!("Each request goes to a server."),
@@ -97,7 +99,7 @@ pub(super) const DEMO: Demo = Demo {
 };
 
 fn conclusion(world: &dyn World) -> Option<String> {
-    let struck = Struck::of(world);
+    let struck = FailedNodes::of(world);
     if struck.has_client() {
         return None;
     } else if struck.has(BALANCERS) || struck.has(SERVERS) {

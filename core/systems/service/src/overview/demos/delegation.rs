@@ -5,8 +5,10 @@ use crate::spec::metrics::DEGRADED;
 use crate::spec::settings;
 use crate::{BALANCERS, PROVIDERS, SERVERS, kinds};
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::check::condition::Struck;
-use quorumscope_engine::declarations::account::{Moment, Trigger, Written, WrittenStep};
+use quorumscope_engine::check::condition::FailedNodes;
+use quorumscope_engine::declarations::account::{
+    StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::{Demo, Slider, applies_rule};
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::metric::LATENCY_MEAN;
@@ -48,7 +50,7 @@ pub(super) const DEMO: Demo = Demo {
         })
         .promises("all_answered and rule(name = open)"),
     ],
-    account: Written::new(&["provider"], &[|world| super::point(world, conclusion)])
+    account: WrittenAccount::new(&["provider"], &[|world| super::point(world, conclusion)])
         .after(&[
             WrittenStep::at(Trigger::Start, |_| {
                 Some(t!("For each request, your server calls the provider.").into())
@@ -60,7 +62,7 @@ pub(super) const DEMO: Demo = Demo {
             .passage(500),
             WrittenStep::at(
                 Trigger::Loss(kinds::CALL.name),
-                |Moment { world, .. }| {
+                |StepContext { world, .. }| {
                     let scenario = world.scenario();
                     let text = match (
                         scenario.membership.count(PROVIDERS),
@@ -86,7 +88,7 @@ fn are_providers_down(world: &dyn World) -> bool {
 }
 
 fn conclusion(world: &dyn World) -> Option<String> {
-    let struck = Struck::of(world);
+    let struck = FailedNodes::of(world);
     let Requests {
         asked,
         answered,

@@ -5,8 +5,10 @@ use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::check::condition::Struck;
-use quorumscope_engine::declarations::account::{Moment, Trigger, Written, WrittenStep};
+use quorumscope_engine::check::condition::FailedNodes;
+use quorumscope_engine::declarations::account::{
+    StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::{self, Demo, Slider};
 use quorumscope_engine::declarations::experiment::{Experiment, is_under_way, on_spare};
 use quorumscope_engine::declarations::metric::{LATENCY_MEAN, Metric, Unit};
@@ -37,7 +39,7 @@ pub(super) const DEMO: Demo = Demo {
             .promises("failed > 0 and not failure(time_ms < at_ms) and not response(time_ms > at_ms + 100)"),
         CRASH_BALANCER,
     ],
-    account: Written::new(&["scaling"], &[|world| super::point(world, conclusion)]).after(&[
+    account: WrittenAccount::new(&["scaling"], &[|world| super::point(world, conclusion)]).after(&[
         first_request(100),
         WrittenStep::at(Trigger::EndOfRequest, load_and_capacity).passage(550),
     ]).concluding(),
@@ -53,16 +55,18 @@ const CORES: Metric = Metric::new("cores", Unit::Count, |world| {
 .title("Cores to pay for")
 .description("");
 
-fn load_and_capacity(Moment { world, at, .. }: Moment<'_>) -> Option<String> {
+fn load_and_capacity(StepContext { world, at, .. }: StepContext<'_>) -> Option<String> {
     let scenario = world.scenario();
     let mut faults = scenario.script.iter().filter(|action| action.is_failure());
-    let n = match faults.any(|fault| fault.at <= at) {
-        false => scenario.membership.count(SERVERS),
+    let n = if !faults.any(|fault| fault.at <= at) {
+        scenario.membership.count(SERVERS)
+    } else if at == world.now() {
         // The run tells only which servers are healthy at its present.
-        true if at == world.now() => Struck::of(world).healthy(SERVERS),
-        true => return None,
+        FailedNodes::of(world).healthy(SERVERS)
+    } else {
+        return None;
     };
-    let Some(load) = Load::of(scenario, n) else {
+    let Some(load) = Rates::of(scenario, n) else {
         return Some(t!("Each request goes to a server.").into());
     };
     Some(t!(
@@ -88,14 +92,14 @@ fn crash_server(scenario: &Scenario) -> Option<Value> {
 }
 
 /// The arrival rate and the capacity of some servers, in requests per second.
-struct Load {
+struct Rates {
     rate: u64,
     capacity: u64,
     /// The fewest servers that keep up.
     needed: u64,
 }
 
-impl Load {
+impl Rates {
     /// `None` unless the rate is set, and equal servers take one mean time for each request.
     fn of(scenario: &Scenario, servers: u16) -> Option<Self> {
         let workload = &scenario.workload;
@@ -125,11 +129,11 @@ impl Load {
 /// In this demo, the condition that the servers keep up with the load.
 pub(crate) fn capacity_bound(scenario: &Scenario) -> Option<Bound> {
     let is_demo = scenario.settings.name(demo::SETTING) == Some(DEMO.name);
-    let Load {
+    let Rates {
         rate,
         capacity,
         needed,
-    } = Load::of(scenario, scenario.membership.count(SERVERS)).filter(|_| is_demo)?;
+    } = Rates::of(scenario, scenario.membership.count(SERVERS)).filter(|_| is_demo)?;
     Some(Bound {
         setting: "servers",
         threshold: u32::try_from(needed - 1).ok(),
@@ -140,7 +144,7 @@ pub(crate) fn capacity_bound(scenario: &Scenario) -> Option<Bound> {
 
 fn conclusion(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
-    let struck = Struck::of(world);
+    let struck = FailedNodes::of(world);
     let Requests {
         asked,
         failed,
@@ -148,7 +152,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
         ..
     } = Requests::of(world);
     let n = struck.healthy(SERVERS);
-    let load = Load::of(scenario, n)?;
+    let load = Rates::of(scenario, n)?;
     let is_overloaded = load.capacity < load.rate;
     if struck.has_client() {
         None
@@ -172,7 +176,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
 }
 
 /// An overload that is too brief to fill the queues.
-fn only_queues(scenario: &Scenario, load: &Load) -> Option<String> {
+fn only_queues(scenario: &Scenario, load: &Rates) -> Option<String> {
     let is_calm = !scenario.script.iter().any(FaultInjection::is_failure);
     is_calm.then(|| {
         t!(

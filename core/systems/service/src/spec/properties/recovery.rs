@@ -189,7 +189,7 @@ impl Checker for Recovery {
             _ => all.answered > all.failed,
         };
         let failure = self.failure(context, faults_end, all);
-        let violation = failure.and_then(|failure| witness(failure, self.can_storm));
+        let violation = failure.and_then(|(from, tally)| witness(from, tally, self.can_storm));
         Some(Evaluation {
             checked: recovered || violation.is_some(),
             violations: violation.into_iter().collect(),
@@ -208,7 +208,7 @@ impl Checker for Recovery {
     }
 }
 
-fn witness((from, tally): (Time, Tally), is_storm: bool) -> Option<Witness> {
+fn witness(from: Time, tally: Tally, is_storm: bool) -> Option<Witness> {
     let op = tally.first_failed?;
     let failed = tally.failed;
     let answered = tally.answered;

@@ -56,7 +56,7 @@ fn topic(run: &Run<'_>) -> [Measure; 2] {
     }
 }
 
-pub(super) fn of(run: &Run<'_>, clients: &[NodeId]) -> Vec<HeadlineMetric> {
+pub(super) fn headline_metrics(run: &Run<'_>, clients: &[NodeId]) -> Vec<HeadlineMetric> {
     let traffic = Traffic::for_display(run, clients);
     let ended = LoadPeriod::is_over(run.world);
     let answered = HeadlineMetric::new(t!("answered"), traffic.total.answered.to_string());
