@@ -3,7 +3,7 @@
 //! This is a separate binary with serialized tests, because allocations are counted per process.
 
 use cap::Cap;
-use quorumscope::fuzz::heavy::{Outcome, heavy, play};
+use quorumscope::fuzz::heavy::{HeavyOutcome, heavy, play};
 use quorumscope_engine::analysis::budget::Budget;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
@@ -26,14 +26,18 @@ const BYTES: usize = 64 << 20;
 fn heavy_scenarios_stay_within_their_budget() {
     let _guard = SERIAL.lock();
     let budget = Budget::new(|| MEMORY.allocated()).of(BYTES);
-    let outcomes: Vec<Outcome> = sample::seeds(sample::MIXED, 0..60)
+    let outcomes: Vec<HeavyOutcome> = sample::seeds(sample::MIXED, 0..60)
         .map(|number| {
             let (outcome, _) = play(&heavy(number), budget, 50_000)
                 .unwrap_or_else(|error| panic!("scenario {number}: {error}"));
             outcome
         })
         .collect();
-    for outcome in [Outcome::Ended, Outcome::Outgrew, Outcome::Interrupted] {
+    for outcome in [
+        HeavyOutcome::Ended,
+        HeavyOutcome::Outgrew,
+        HeavyOutcome::Interrupted,
+    ] {
         assert!(outcomes.contains(&outcome), "{outcome:?}: {outcomes:?}");
     }
 }
@@ -80,7 +84,7 @@ fn cost_of_script(system: &str, fault: &str, count: u64) -> usize {
     let scenario = quorumscope_tests::read(&document);
     let before = MEMORY.total_allocated();
     let world = quorumscope_tests::run(&scenario);
-    assert!(outcome::of(&*world).is_some());
+    assert!(outcome::explain_blocking(&*world).is_some());
     MEMORY.total_allocated() - before
 }
 

@@ -172,7 +172,8 @@ fn settings(
 }
 
 /// Adds a setting to the document, unless that makes it invalid.
-fn with_setting(document: Value, ((object, name), value): (FieldPath, Value)) -> Value {
+fn with_setting(document: Value, setting: (FieldPath, Value)) -> Value {
+    let ((object, name), value) = setting;
     let mut changed = document.clone();
     match object {
         "" => changed[name] = value,

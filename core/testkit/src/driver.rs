@@ -98,7 +98,7 @@ impl<P: Protocol> Reaction<P> {
     #[must_use]
     pub fn rules(&self) -> String {
         let names = self.0.iter().filter_map(|it| match it {
-            Effect::Because(rule, _) => Some(rule.name),
+            Effect::RecordRule(rule, _) => Some(rule.name),
             _ => None,
         });
         Vec::from_iter(names).join(" ")

@@ -4,7 +4,7 @@
 use crate::channels::with;
 use crate::{read, run};
 use quorumscope_engine::model::protocol::{NodeId, Protocol};
-use quorumscope_engine::simulation::plain::Plain;
+use quorumscope_engine::simulation::plain::PlainRun;
 use serde_json::{Value, json};
 
 /// Runs the scenario with these JSON fields on both simulators, with and without FIFO channels and
@@ -35,7 +35,7 @@ fn documents(system: &str, fields: &str) -> Vec<Value> {
 
 fn compare<P: Protocol>(document: &Value) {
     let scenario = read(document);
-    let mut plain = Plain::<P>::new(&scenario);
+    let mut plain = PlainRun::<P>::new(&scenario);
     while plain.step() {}
     let world = run(&scenario);
     assert!(plain.sent() > 100, "{document}");

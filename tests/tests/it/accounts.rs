@@ -23,7 +23,7 @@ fn linked(query: &str) -> Scenario {
 
 /// The steps of a run's account. The last is its point.
 fn steps(scenario: &Scenario) -> Vec<AccountStep> {
-    let told = finish(account::of(scenario, Focus::default()));
+    let told = finish(account::build(scenario, Focus::default()));
     told.lead.into_iter().chain([told.point]).collect()
 }
 
@@ -36,14 +36,14 @@ fn told(scenario: &Scenario) -> String {
 
 /// The beats of a run's stories, each on a line.
 fn beats(scenario: &Scenario) -> String {
-    let stories = finish(story::of(scenario));
+    let stories = finish(story::stories_of(scenario));
     let all = stories.iter().flat_map(|story| &story.beats);
-    all.map(|beat| format!("{}\n", beat.says)).collect()
+    all.map(|beat| format!("{}\n", beat.sentence)).collect()
 }
 
 fn reason(scenario: &Scenario) -> String {
-    let outcome = outcome::of(&*run(scenario));
-    outcome.expect("the run has ended").says()
+    let outcome = outcome::explain_blocking(&*run(scenario));
+    outcome.expect("the run has ended").text()
 }
 
 #[track_caller]

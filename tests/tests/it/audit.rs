@@ -7,6 +7,7 @@ use quorumscope_engine::audit::{self, Audit, Servers, Statement};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 use quorumscope_export::link;
@@ -119,12 +120,12 @@ fn the_findings_follow_from_the_given_transcripts_alone() {
     let mut accused = 0;
     let presets = offered()
         .into_iter()
-        .flat_map(|spec| systems::presets_of(spec.name));
+        .flat_map(|spec| registry::system(spec.name).presets());
     let presets = presets.filter_map(|preset| audit::enabled(&preset.scenario()).ok());
     let with_locks = presets.filter(|preset| preset.spec.behaviour("amnesia").is_some());
     for scenario in scenarios(25).chain(with_locks) {
         let world = run(&scenario);
-        let audit = audit::of(&*world).unwrap();
+        let audit = audit::run_audit(&*world).unwrap();
         let all: Vec<_> = (0..scenario.servers()).map(NodeId).collect();
         let is_odd = |node: &NodeId| node.0 % 2 == 1;
         let odd: Servers = all.iter().copied().filter(is_odd).collect();

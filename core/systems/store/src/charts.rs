@@ -3,7 +3,7 @@
 use super::spec::settings;
 use quorumscope_engine::check::consistency::{has_siblings, of_run, stale};
 use quorumscope_engine::declarations::chart::{
-    Axis, Bars, Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+    Axis, Bars, Chart, ChartShape, ChartSource, Head, Key, Look, Matrix, Plot,
 };
 use quorumscope_engine::declarations::common_charts::{HISTORY, LATENCIES, RATES};
 use quorumscope_engine::declarations::metric::{Unit, issued_requests};
@@ -14,7 +14,7 @@ use quorumscope_engine::{t, text};
 /// The charts, in tab order.
 pub(super) const ALL: &[&Chart] = &[&COPIES, &CONSISTENCY, &ANSWERS, &LATENCIES, &RATES];
 
-const CONSISTENCY: Chart = HISTORY.plot(Source::Run(consistency));
+const CONSISTENCY: Chart = HISTORY.plot(ChartSource::Run(consistency));
 
 /// Plots the history of operations. Once a read has returned siblings (concurrent versions), the
 /// caption omits the verdicts of the consistency models, which assume a single value.
@@ -46,7 +46,7 @@ fn converged(world: &dyn World) -> bool {
     states.all(|state| Some(state) == first)
 }
 
-const COPIES: Chart = Chart::new("copies", Source::Run(replica_contents))
+const COPIES: Chart = Chart::new("copies", ChartSource::Run(replica_contents))
     .title("Replica contents")
     .question("Which replica stores which version?");
 
@@ -66,7 +66,7 @@ const AGES: &[Key] = &[
 /// The versions that a replica stores, by key.
 fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, i32)> {
     let log = world.details(node).log;
-    let version = |cell: &quorumscope_engine::model::node_view::Cell| {
+    let version = |cell: &quorumscope_engine::model::node_view::LogSlot| {
         Some((cell.slot, (cell.digest? as u32).cast_signed()))
     };
     log.iter().filter_map(version).collect()
@@ -126,7 +126,7 @@ fn replica_contents(world: &dyn World) -> Plot {
             (_, 1) => t!("One replica lacks the latest version of a key.").into(),
             (_, some) => t!("{some} replicas lack the latest version of a key.", some),
         },
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("replica"), text!("key")),
             states: AGES,
             rows,
@@ -135,7 +135,7 @@ fn replica_contents(world: &dyn World) -> Plot {
     }
 }
 
-const ANSWERS: Chart = Chart::new("answers", Source::Run(responses))
+const ANSWERS: Chart = Chart::new("answers", ChartSource::Run(responses))
     .title("Responses")
     .question("Up to date, stale or timed out?");
 
@@ -190,7 +190,7 @@ fn responses(world: &dyn World) -> Plot {
                 refused = timed_out
             ),
         },
-        shape: Shape::Bars(Bars {
+        shape: ChartShape::Bars(Bars {
             axis: Axis {
                 title: text!("operations"),
                 unit: Unit::Count,

@@ -20,7 +20,7 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::shared::deadlines::Deadlines;
 use quorumscope_engine::shared::deduplication::Deduplicator;
 use quorumscope_engine::shared::leader_search::LeaderSearch;
-use quorumscope_engine::shared::table::Table;
+use quorumscope_engine::shared::table::SortedMap;
 use quorumscope_engine::skips;
 use quorumscope_engine::text;
 use std::rc::Rc;
@@ -39,7 +39,7 @@ pub struct Client {
     pub(super) contexts: Rc<LiteMap<u32, Clock>>,
     /// The presumed primary [24].
     pub(super) primary: LeaderSearch,
-    pub(super) pending: Table<u32, Pending>,
+    pub(super) pending: SortedMap<u32, Pending>,
     deadlines: Deadlines<DeadlineKey>,
     dedup: Deduplicator,
     pub(super) counters: Counters,
@@ -112,7 +112,7 @@ impl Client {
             max_counter: 0,
             contexts: Rc::default(),
             primary: LeaderSearch::default(),
-            pending: Table::new(),
+            pending: SortedMap::new(),
             deadlines: Deadlines::new(),
             dedup: Deduplicator::default(),
             counters: Counters::default(),
@@ -245,7 +245,7 @@ impl Client {
 
     fn send_reads(&mut self, op: Op, out: &mut Out<Store>) {
         let targets = self.choose_targets(op, self.context.settings.r, 0);
-        out.because(rules::ASK, label(op));
+        out.record_rule(rules::ASK, label(op));
         for replica in targets.iter() {
             out.send(*replica, Msg::Read { op }.into());
         }
@@ -257,7 +257,7 @@ impl Client {
     fn write(&mut self, op: Op, stored: Stored, now: i64, out: &mut Out<Store>) {
         let targets = self.choose_targets(op, self.context.settings.w, 1);
         if !op.read {
-            out.because(rules::WRITE, label(op));
+            out.record_rule(rules::WRITE, label(op));
         }
         let Some(pending) = self.pending.get_mut(op.number) else {
             return;
@@ -328,7 +328,7 @@ impl Client {
         }
         let replies = std::mem::take(&mut pending.responses);
         pending.read_from = members(&replies);
-        out.because(rules::NEWEST, label(op));
+        out.record_rule(rules::NEWEST, label(op));
         let newest = self.newest(op, &replies);
         let counter = newest.map_or(0, |stored| stored.version.counter);
         self.max_counter = if self.context.flawed(flaw::NUMBER_AGAIN) {
@@ -347,7 +347,7 @@ impl Client {
             self.repair(op, newest, &replies, out);
         }
         if settings.write_back {
-            out.because(rules::HAND_ON, label(op));
+            out.record_rule(rules::HAND_ON, label(op));
             return self.write(op, newest, now, out);
         }
         self.complete_read(op, Some(newest), replies, out);
@@ -401,7 +401,7 @@ impl Client {
         if stale.is_empty() {
             return;
         }
-        out.because(rules::REPAIR, label(op));
+        out.record_rule(rules::REPAIR, label(op));
         self.counters.repairs += stale.len() as u64;
         for node in stale {
             let updates = Rc::new([(op.key, newest)]);
@@ -445,7 +445,7 @@ impl Client {
         if pending.responses.len() >= quorum {
             let stored = pending.stored;
             let by = pending.responses.len() as u32;
-            out.because(rules::ENOUGH, label(op));
+            out.record_rule(rules::ENOUGH, label(op));
             self.complete(op, stored, by, out);
         }
     }
@@ -462,7 +462,7 @@ impl Client {
             let replies = pending.responses.iter().filter_map(|(_, stored)| *stored);
             let counters = replies.map(|stored| stored.version.counter);
             self.max_counter = counters.fold(self.max_counter, u32::max);
-            out.because(rules::NO_VERSION, label(op));
+            out.record_rule(rules::NO_VERSION, label(op));
             let stored = self.next_version(op);
             return self.write(op, stored, now, out);
         };
@@ -472,7 +472,7 @@ impl Client {
         if unacked.is_empty() {
             return;
         }
-        out.because(rules::STAND_IN, label(op));
+        out.record_rule(rules::STAND_IN, label(op));
         for (index, home) in (0..).zip(unacked) {
             let fallback = NodeId(settings.replicas + index % settings.fallbacks.max(1));
             let msg = Msg::Hint { op, stored, home };
@@ -496,7 +496,7 @@ impl Client {
             self.primary.try_next(self.context.settings.replicas);
         }
         self.counters.failed += 1;
-        out.because(rules::GIVE_UP, label(pending.op));
+        out.record_rule(rules::GIVE_UP, label(pending.op));
         out.claim(Claim::Failed {
             op: pending.op,
             degraded: false,

@@ -6,7 +6,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let lacks = |node| fact(node, t!("does not store it")).or(t!("missing"));
     match violation.property {
         properties::name::KEPT => {

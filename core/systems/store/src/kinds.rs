@@ -39,18 +39,20 @@ declare!(
     )
     .purpose(|scenario| {
         let settings = spec::settings(&scenario.settings, &scenario.membership);
-        match settings.primary {
-            true => t!("The primary orders all writes, so it also serves the reads.").into(),
-            false if settings.vectors() => t!(
+        if settings.primary {
+            t!("The primary orders all writes, so it also serves the reads.").into()
+        } else if settings.vectors() {
+            t!(
                 "Replicas may differ, so the client waits for a read quorum (R = {r}) and returns \
                  every version that no other supersedes.",
                 r = settings.r
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "Replicas may differ, so the client waits for a read quorum (R = {r}) and takes \
                  the highest version. The smaller R is, the more crashes a read tolerates.",
                 r = settings.r
-            ),
+            )
         }
     });
 

@@ -68,6 +68,6 @@ pub const SYSTEM: System = System {
         ("dynamo quorum-replication", "mode=quorum"),
         ("primary-backup", "mode=primary"),
     ],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

@@ -2,6 +2,7 @@
 
 use super::siblings::{Clock, Sibling};
 use super::{Stored, Table, Updates, epoch_label, label};
+use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, NodeId, Op};
 use serde_json::Value;
@@ -165,21 +166,21 @@ pub enum Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match self {
-            Self::Read { .. } => 0,
-            Self::Value { .. } => 1,
-            Self::Write { .. } => 2,
-            Self::Ack { .. } => 3,
-            Self::Hint { .. } => 4,
-            Self::Repair { .. } => 5,
-            Self::AntiEntropy { .. } => 6,
-            Self::Redirect { .. } => 7,
-            Self::Append { .. } => 8,
-            Self::Appended { .. } => 9,
-            Self::Heartbeat { .. } => 10,
-            Self::TakeOver { .. } => 11,
-            Self::State { .. } => 12,
-        }
+        usize::from(match self {
+            Self::Read { .. } => index::READ,
+            Self::Value { .. } => index::VALUE,
+            Self::Write { .. } => index::WRITE,
+            Self::Ack { .. } => index::ACK,
+            Self::Hint { .. } => index::HINT,
+            Self::Repair { .. } => index::REPAIR,
+            Self::AntiEntropy { .. } => index::COMPARE,
+            Self::Redirect { .. } => index::ELSEWHERE,
+            Self::Append { .. } => index::APPEND,
+            Self::Appended { .. } => index::APPENDED,
+            Self::Heartbeat { .. } => index::BEAT,
+            Self::TakeOver { .. } => index::TAKE_OVER,
+            Self::State { .. } => index::STATE,
+        })
     }
 
     fn label(&self) -> Label {

@@ -89,10 +89,12 @@ pub(crate) fn bound(scenario: &Scenario) -> Option<Bound> {
         .max(1);
     let quorums = ReadWrite::of(n, size(settings::R.name)?, size(settings::W.name)?);
     let holds = quorums.reads_see_writes();
-    let description = match holds {
-        true if fallbacks > 0 => t!("R + W > N holds, but a sloppy quorum can still miss a write."),
-        true => t!("R + W > N holds: read and write quorums intersect."),
-        false => t!("R + W > N fails: a read can miss the last write."),
+    let description = if !holds {
+        t!("R + W > N fails: a read can miss the last write.")
+    } else if fallbacks > 0 {
+        t!("R + W > N holds, but a sloppy quorum can still miss a write.")
+    } else {
+        t!("R + W > N holds: read and write quorums intersect.")
     };
     Some(Bound {
         setting: settings::W.name,

@@ -124,7 +124,7 @@ impl Replica {
         if !self.context.settings.primary || self.is_primary() {
             return true;
         }
-        out.because(rules::ELSEWHERE, label(op));
+        out.record_rule(rules::ELSEWHERE, label(op));
         let primary = self.replication.primary;
         // While this replica is itself taking over, there is no primary to redirect to.
         if primary != self.context.id() {
@@ -213,7 +213,7 @@ impl Replica {
         debug_assert!(self.is_primary(), "only the primary orders writes");
         let sequence = self.replication.position.1 + 1;
         self.replication.position.1 = sequence;
-        out.because(rules::ORDER, label(op));
+        out.record_rule(rules::ORDER, label(op));
         let version = Version {
             counter: sequence,
             writer: self.context.id(),
@@ -415,7 +415,7 @@ impl Replica {
             out.claim(Claim::Worked { op });
         }
         if dropped {
-            out.because(rules::STEP_BACK, epoch_label(self.replication.epoch));
+            out.record_rule(rules::STEP_BACK, epoch_label(self.replication.epoch));
         }
     }
 
@@ -491,7 +491,7 @@ impl Replica {
         let Some(epoch) = later else { return };
         self.replication.epoch = epoch;
         self.replication.primary = own;
-        out.because(rules::TAKE_OVER, epoch_label(epoch));
+        out.record_rule(rules::TAKE_OVER, epoch_label(epoch));
         self.replication.transfers = Some(vec![(
             own,
             self.replication.position,

@@ -10,7 +10,7 @@ use super::{
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::check::consistency::write_id;
 use quorumscope_engine::model::protocol::{
-    Cell, Claim, DiskState, Input, NodeDetails, NodeId, NodeSummary, Op, Out, counted, op_names,
+    Claim, DiskState, Input, LogSlot, NodeDetails, NodeId, NodeSummary, Op, Out, counted, op_names,
     value_name,
 };
 use quorumscope_engine::shared::deduplication::Deduplicator;
@@ -220,12 +220,12 @@ impl Replica {
                 });
         if !wins {
             if differs {
-                out.because(rules::OLDER, label(op));
+                out.record_rule(rules::OLDER, label(op));
             }
             return;
         }
         self.disk.put(key, Some(stored));
-        out.because(rules::STORE, label(op));
+        out.record_rule(rules::STORE, label(op));
         out.claim(Claim::Worked { op });
     }
 
@@ -252,7 +252,7 @@ impl Replica {
         let offset = 1 + self.next_peer % (replicas - 1);
         self.next_peer = (self.next_peer + 1) % (replicas - 1);
         let other = NodeId((self.context.id().0 + offset) % replicas);
-        out.because(rules::COMPARE, epoch_label(0));
+        out.record_rule(rules::COMPARE, epoch_label(0));
         let table = Rc::clone(&self.disk.table);
         let all = self.siblings.table.iter();
         let versions = all.flat_map(|(key, siblings)| siblings.keyed(*key));
@@ -303,7 +303,7 @@ impl Replica {
         let Some(first) = self.hints.first() else {
             return;
         };
-        out.because(rules::HAND_OVER, label(first.op));
+        out.record_rule(rules::HAND_OVER, label(first.op));
         for hint in &self.hints {
             let Hint {
                 home, op, stored, ..
@@ -360,12 +360,12 @@ impl Replica {
             let versions = self.versions(key).into_iter();
             versions.map(|stored| stored.op(key)).collect()
         };
-        let cell = |(key, stored): (&u32, &Stored)| Cell {
+        let cell = |(key, stored): (&u32, &Stored)| LogSlot {
             slot: u64::from(*key) + 1,
             name: Some(t!("key {key}", key)),
             digest: Some(u64::from(stored.version.counter)),
             value: Some(value_name(&writes(*key))),
-            ..Cell::default()
+            ..LogSlot::default()
         };
         let mut facts = vec![
             counted("versions stored", self.disk.written),

@@ -12,14 +12,19 @@ use quorumscope_engine::model::protocol::{Label, NodeId, Signed, Voters};
 use quorumscope_engine::{t, text};
 use std::any::Any;
 
-/// The kind of statement for a kind of message.
-const fn of_message(kind: u8) -> u8 {
-    kind - kinds::index::PROPOSAL
-}
+// The kinds of statement, as indices into `ACCOUNTABILITY.kinds`.
+const PROPOSAL: u8 = 0;
+const PREVOTE: u8 = 1;
+pub(crate) const PRECOMMIT: u8 = 2;
 
-const PROPOSAL: u8 = of_message(kinds::index::PROPOSAL);
-const PREVOTE: u8 = of_message(kinds::index::PREVOTE);
-pub(crate) const PRECOMMIT: u8 = of_message(kinds::index::PRECOMMIT);
+/// The kind of statement in a proposal, a prevote or a precommit.
+const fn of_message(kind: u8) -> u8 {
+    match kind {
+        kinds::index::PROPOSAL => PROPOSAL,
+        kinds::index::PREVOTE => PREVOTE,
+        _ => PRECOMMIT,
+    }
+}
 
 pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
     kinds: &[
@@ -50,13 +55,13 @@ const OFFENCES: &[Offence] = &[
         name: "double-proposal",
         title: text!("Double proposal"),
         pattern: Pattern::Equivocation(&[PROPOSAL]),
-        says: two_values,
+        describe: two_values,
     },
     Offence {
         name: "double-vote",
         title: text!("Double vote"),
         pattern: Pattern::Equivocation(&[PREVOTE, PRECOMMIT]),
-        says: two_values,
+        describe: two_values,
     },
     Offence {
         name: "amnesia",
@@ -64,7 +69,7 @@ const OFFENCES: &[Offence] = &[
         pattern: Pattern::Unjustified([PRECOMMIT, PREVOTE], |locked, prevote| {
             locked.value != NIL && prevote.value != NIL && prevote.value != locked.value
         }),
-        says: amnesia,
+        describe: amnesia,
     },
 ];
 

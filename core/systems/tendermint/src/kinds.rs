@@ -19,7 +19,7 @@ declare!(
     .titled("REQUEST")
     .with_article("a REQUEST")
     .caption(Brief::REQUEST)
-    .because(text!(
+    .reason(text!(
         "The validators must agree on the order of all operations."
     ));
 
@@ -39,7 +39,7 @@ declare!(
         Speech::Proposal,
         text!("{who} {who:offers|offer} {first|a value}."),
     )
-    .because(text!(
+    .reason(text!(
         "The validators take turns, so that a faulty one cannot block progress."
     ))
     .purpose(|_| {
@@ -66,7 +66,7 @@ declare!(
         Speech::Vote,
         text!("{who:a validator votes|validators vote} for {first|nil}."),
     )
-    .because(text!(
+    .reason(text!(
         "They tell each other, because the proposer might be lying."
     ))
     .purpose(|run| {
@@ -93,7 +93,7 @@ declare!(
         Speech::Confirmation,
         text!("{who:a validator locks|validators lock} {first|no value}."),
     )
-    .because(text!(
+    .reason(text!(
         "The locks of a quorum keep later rounds from deciding another value."
     ))
     .purpose(|run| {
@@ -110,7 +110,7 @@ declare!(
             .titled("REPLY")
             .with_article("a REPLY")
             .caption(text!("{who:a validator sends|validators send} the result."))
-            .because(text!(
+            .reason(text!(
                 "The client compares the results, in case one is false."
             ));
 

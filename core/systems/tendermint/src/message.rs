@@ -184,12 +184,12 @@ impl Message for Msg {
     #[inline]
     fn kind(&self) -> usize {
         usize::from(match self {
-            Self::Request(_) => 0,
+            Self::Request(_) => kinds::index::REQUEST,
             Self::Proposal(_) => kinds::index::PROPOSAL,
             Self::Vote(kind, _) => kind.index(),
-            Self::Reply(..) => 4,
-            Self::Gossip(..) => 5,
-            Self::Decision(..) => 6,
+            Self::Reply(..) => kinds::index::REPLY,
+            Self::Gossip(..) => kinds::index::GOSSIP,
+            Self::Decision(..) => kinds::index::DECISION,
         })
     }
 
@@ -246,7 +246,10 @@ impl Message for Msg {
             Self::Gossip(height, gossip) => {
                 let rounds = &gossip.rounds;
                 let earlier = (rounds.end() as usize).saturating_sub(MAX_LISTED);
-                let last = rounds.iter().skip(earlier).map(describe_round);
+                let last = rounds
+                    .iter()
+                    .skip(earlier)
+                    .map(|(number, round)| describe_round(number, round));
                 object!({ "height": height, "rounds": last.collect::<Vec<_>>() })
             }
             Self::Decision(first, body) => {
@@ -268,7 +271,7 @@ fn listed(voters: &Voters) -> Vec<NodeId> {
     voters.iter().collect()
 }
 
-fn describe_round((number, round): (u32, &Round)) -> Json {
+fn describe_round(number: u32, round: &Round) -> Json {
     let votes = |tally: &Tally| {
         let each = tally.iter();
         let each =

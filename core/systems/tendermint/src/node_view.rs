@@ -6,7 +6,7 @@ use crate::message::{Value, VoteKind};
 use crate::spec::stages::index::{DECIDED, LOCKED, PROPOSED};
 use crate::validator::{Step, Validator};
 use quorumscope_bft::request::hex;
-use quorumscope_engine::model::node_view::{Cell, NodeDetails, NodeSummary, Votes, value_name};
+use quorumscope_engine::model::node_view::{LogSlot, NodeDetails, NodeSummary, Votes, value_name};
 use quorumscope_engine::model::protocol::{NodeId, counted};
 use quorumscope_engine::{t, text};
 
@@ -80,24 +80,24 @@ pub(crate) fn details(validator: &Validator) -> NodeDetails {
     }
 }
 
-fn cell(slot: u64, round: u32, held: Option<(u8, &Value)>) -> Cell {
-    Cell {
+fn cell(slot: u64, round: u32, held: Option<(u8, &Value)>) -> LogSlot {
+    LogSlot {
         slot,
         round,
         stage: held.map(|it| it.0),
         digest: held.map(|it| it.1.digest),
         value: held.map(|it| value_name(&it.1.batch)),
-        ..Cell::default()
+        ..LogSlot::default()
     }
 }
 
-fn decided_cell(decided: &Decided) -> Cell {
+fn decided_cell(decided: &Decided) -> LogSlot {
     let proposal = decided.proposal.body();
     let votes = decided
         .voters
         .iter()
         .map(|voter| (voter, proposal.value.digest));
-    Cell {
+    LogSlot {
         votes: vec![(name(decided.kind), votes.collect())],
         ..cell(
             proposal.height,
@@ -108,7 +108,7 @@ fn decided_cell(decided: &Decided) -> Cell {
 }
 
 /// The current height: the lock, or else the round's proposal, with the votes of the round.
-fn open_cell(validator: &Validator) -> Option<Cell> {
+fn open_cell(validator: &Validator) -> Option<LogSlot> {
     let round = validator.current()?;
     let locked = validator.locked.as_ref().map(|it| (LOCKED, &it.value));
     let proposed = round
@@ -116,7 +116,7 @@ fn open_cell(validator: &Validator) -> Option<Cell> {
         .next()
         .map(|proposal| (PROPOSED, &proposal.value));
     let row = |kind| (name(kind), votes(round.votes(kind)));
-    Some(Cell {
+    Some(LogSlot {
         votes: vec![row(VoteKind::Prevote), row(VoteKind::Precommit)],
         ..cell(validator.height, validator.round, locked.or(proposed))
     })

@@ -147,7 +147,7 @@ impl Validator {
 
     fn on_request(&mut self, op: Op, out: &mut Out<Node>) {
         if let Some(result) = self.service.stored_reply(op) {
-            out.because(rules::RESEND_REPLY, request_label(op));
+            out.record_rule(rules::RESEND_REPLY, request_label(op));
             out.send(op.client, Msg::Reply(op, result));
         } else if self.service.is_unexecuted(op)
             && is_authentic(&[op])
@@ -162,13 +162,13 @@ impl Validator {
         let height = proposal.height;
         let round = proposal.round;
         if !self.is_in_turn(signed) {
-            return out.because(rules::OUT_OF_TURN, proposal.label());
+            return out.record_rule(rules::OUT_OF_TURN, proposal.label());
         }
         if let Some(log) = self.log_of(height) {
             log.add_proposal(signed);
         }
         if height == self.height && !self.is_justified(proposal) {
-            out.because(rules::FALSE_POLKA, proposal.label());
+            out.record_rule(rules::FALSE_POLKA, proposal.label());
         }
         let first = proposal.valid_round().map_or(round, |it| it.min(round));
         self.on_logged(height, first..round + 1, out);

@@ -1,8 +1,9 @@
 //! The vote's charts: each process's estimate by round, and bivalence.
 
 use crate::spec::settings;
+use crate::spec::stages::index::BEGINS_FOR_1;
 use quorumscope_engine::declarations::chart::{
-    Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+    Chart, ChartShape, ChartSource, Head, Key, Look, Matrix, Plot,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
@@ -11,7 +12,7 @@ use quorumscope_engine::{t, text};
 /// The vote's charts, in the order of their tabs.
 pub(super) const ALL: &[&Chart] = &[&ROUNDS];
 
-const ROUNDS: Chart = Chart::new("rounds", Source::Run(plot))
+const ROUNDS: Chart = Chart::new("rounds", ChartSource::Run(plot))
     .title("Bivalence")
     .question("Bivalence: which values can still be decided?");
 
@@ -36,7 +37,10 @@ fn plot(world: &dyn World) -> Plot {
     let votes: Vec<_> = nodes
         .map(|node| {
             let log = world.details(node).log;
-            (node, log.iter().map(|cell| cell.stage).collect::<Vec<_>>())
+            let estimates = log
+                .iter()
+                .map(|cell| Some(u8::from(cell.stage? == BEGINS_FOR_1)));
+            (node, estimates.collect::<Vec<_>>())
         })
         .collect();
     let last = votes
@@ -92,7 +96,7 @@ fn plot(world: &dyn World) -> Plot {
     };
     Plot {
         caption: caption(decided, votes.len(), now, last),
-        shape: Shape::Matrix(Matrix {
+        shape: ChartShape::Matrix(Matrix {
             of: (text!("process"), text!("round")),
             states: STATES,
             rows,

@@ -4,7 +4,7 @@ use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common};
 
 /// The facts of a violation of any property.
-pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::VALIDITY => common::not_unanimous(violation),
         _ => None,

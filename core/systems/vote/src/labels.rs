@@ -1,5 +1,6 @@
 //! How steps and messages are encoded in the labels of the trace.
 
+use crate::spec::stages::index::{BEGINS_FOR_0, BEGINS_FOR_1, DECIDES_0, DECIDES_1};
 use quorumscope_engine::model::protocol::{Claim, Label};
 
 pub(crate) const fn round_label(round: u32) -> Label {
@@ -8,6 +9,16 @@ pub(crate) const fn round_label(round: u32) -> Label {
         sequence: 0,
         digest: 0,
     }
+}
+
+/// The stage of a node that begins a round with this estimate.
+pub(crate) const fn initial_stage(estimate: bool) -> u8 {
+    if estimate { BEGINS_FOR_1 } else { BEGINS_FOR_0 }
+}
+
+/// The stage of a node that has decided on this value.
+pub(crate) const fn decided_stage(value: bool) -> u8 {
+    if value { DECIDES_1 } else { DECIDES_0 }
 }
 
 pub(crate) const fn reached(stage: u8, votes: u32, round: u32) -> Claim {

@@ -56,6 +56,6 @@ pub const SYSTEM: System = System {
     accounts: overview::ACCOUNTS,
     experiments: overview::EXPERIMENTS,
     aliases: &[("flp", ""), ("ben-or", "coin=true")],
-    facts: facts::of,
+    facts: facts::for_violation,
     ..System::bare(SPEC)
 };

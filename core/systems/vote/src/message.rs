@@ -1,5 +1,6 @@
 //! The messages that nodes exchange.
 
+use crate::kinds::index;
 use crate::labels::round_label;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message};
@@ -18,11 +19,13 @@ pub struct Msg {
 
 impl Message for Msg {
     fn kind(&self) -> usize {
-        match (self.proposes, self.value) {
-            (false, value) => usize::from(value == Some(true)),
-            (true, Some(value)) => 2 + usize::from(value),
-            (true, None) => 4,
-        }
+        usize::from(match (self.proposes, self.value) {
+            (false, Some(true)) => index::REPORT_1,
+            (false, _) => index::REPORT_0,
+            (true, Some(false)) => index::PROPOSE_0,
+            (true, Some(true)) => index::PROPOSE_1,
+            (true, None) => index::PROPOSE_NONE,
+        })
     }
 
     fn label(&self) -> Label {

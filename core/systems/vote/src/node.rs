@@ -196,7 +196,8 @@ impl Voter {
         }
     }
 
-    fn tally_mut(&mut self, (round, proposals): (u32, bool)) -> &mut Tally {
+    fn tally_mut(&mut self, phase_key: (u32, bool)) -> &mut Tally {
+        let (round, proposals) = phase_key;
         let known = self
             .tallies
             .iter()

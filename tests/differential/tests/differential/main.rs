@@ -135,7 +135,8 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
     let mut cluster = Cluster::new(scenario.servers());
     let mut seen = 0;
     while world.step() {
-        let (world, now) = (world.as_ref(), world.now());
+        let world = world.as_ref();
+        let now = world.now();
         let events = &world.event_log().events[seen..];
         seen += events.len();
         let responds = events

@@ -2,15 +2,15 @@
 
 use super::beginning;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::{Pick, Source};
+use quorumscope_engine::declarations::chart::{ChartSource, Pick};
 use quorumscope_engine::fault::sentence;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::{catalogue, load_catalogue};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
-use quorumscope_systems::charts_of;
 use quorumscope_tests::sample;
 use quorumscope_tests::{read, systems};
 use serde_json::json;
@@ -59,11 +59,11 @@ fn texts(world: &dyn World) -> String {
     let mut all = vec![format!("{:?}", visuals.headline())];
     let nodes = (0..scenario.total_nodes()).map(NodeId);
     all.extend(nodes.map(|node| format!("{:?}", visuals.card(node))));
-    for chart in charts_of(scenario.spec.name) {
+    for chart in registry::system(scenario.spec.name).charts() {
         let plot = match chart.plot {
-            Source::Run(plot) => plot(world),
-            Source::Picked(plot) => plot(world, Pick::default()),
-            Source::Sweep(_) => continue,
+            ChartSource::Run(plot) => plot(world),
+            ChartSource::Picked(plot) => plot(world, Pick::default()),
+            ChartSource::Sweep(_) => continue,
         };
         all.push(format!("{} {:?}", plot.caption, plot.table()));
     }

@@ -14,11 +14,11 @@ impl Client {
             write: (op.client, op.number),
         };
         if op.read {
-            out.because(rules::ASK, label(op));
+            out.record_rule(rules::ASK, label(op));
             out.send(to, Msg::Read { op }.into());
         } else {
             let sequence = self.dedup.next(to);
-            out.because(rules::WRITE, label(op));
+            out.record_rule(rules::WRITE, label(op));
             out.send(
                 to,
                 Msg::Write {

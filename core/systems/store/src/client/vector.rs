@@ -55,9 +55,9 @@ impl Client {
             0 | 1 => rules::NEWEST,
             _ => rules::SIBLINGS,
         };
-        out.because(rule, label(op));
+        out.record_rule(rule, label(op));
         if self.context.settings.repair && !stale.is_empty() {
-            out.because(rules::REPAIR, label(op));
+            out.record_rule(rules::REPAIR, label(op));
             self.counters.repairs += stale.len() as u64;
             for node in stale {
                 out.send(node, Packet::repair(siblings.keyed(op.key).collect()));

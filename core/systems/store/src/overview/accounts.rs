@@ -9,8 +9,10 @@ use crate::kinds;
 use crate::spec::properties;
 use crate::stage::schematic;
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::analysis::space_time::Arrow;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::analysis::space_time::MessageArrow;
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::text;
@@ -18,8 +20,8 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests};
 
-pub(crate) const ACCOUNTS: &[Written] = &[
-    Written::new(
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
+    WrittenAccount::new(
         &["read-after-restart"],
         &[repaired_after_restart, read_after_restart],
     )
@@ -56,14 +58,14 @@ fn crash(world: &dyn World) -> Option<&FaultInjection> {
 }
 
 /// A sentence about the replica that crashes.
-fn about_crashed(Moment { world, .. }: Moment<'_>, template: &str) -> Option<String> {
+fn about_crashed(StepContext { world, .. }: StepContext<'_>, template: &str) -> Option<String> {
     let node = crash(world)?.args.node("node")?;
     let fields = Fields::new(&world.scenario().membership).node("node", node);
     Some(say(template, &fields).text)
 }
 
 /// Claims that the request which ends is a successful write that began after the crash.
-fn write_without_it(moment: Moment<'_>) -> Option<Step> {
+fn write_without_it(moment: StepContext<'_>) -> Option<AccountStep> {
     let EventKind::Claimed(Claim::Answered { op, .. }) = moment.event.kind else {
         return None;
     };
@@ -71,15 +73,15 @@ fn write_without_it(moment: Moment<'_>) -> Option<Step> {
     let is_missed = !op.read && request.at >= crash(moment.world)?.at;
     let template = text!("A write completes without {node}: the others are a write quorum.");
     let sentence = about_crashed(moment, template).filter(|_| is_missed)?;
-    Some(Step::new(moment.at, sentence))
+    Some(AccountStep::new(moment.at, sentence))
 }
 
 /// The same read as in [`read_after_restart`], if it has sent the latest value to that replica.
-fn repaired_after_restart(world: &dyn World) -> Option<Step> {
+fn repaired_after_restart(world: &dyn World) -> Option<AccountStep> {
     let read_at = read_after_restart(world)?.at;
     let node = crash(world)?.args.node("node")?;
     let read = issued_requests(world).find(|request| request.op.read)?;
-    let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     let repair = arrows.find(|arrow| {
         let transit = arrow.transit;
         world.kinds()[usize::from(transit.kind)].name == kinds::REPAIR.name
@@ -95,13 +97,13 @@ fn repaired_after_restart(world: &dyn World) -> Option<Step> {
     let template = text!(
         "Read repair: the client sends the latest value to {node}, whose answer was stale. {Node} has caught up, and stores {value}."
     );
-    let mut point = Step::naming(repair.ended, say(template, &fields));
+    let mut point = AccountStep::naming(repair.ended, say(template, &fields));
     point.nodes.push(read.op.client);
     Some(point)
 }
 
 /// The only read, after the only restart of a replica that was down during the last write.
-fn read_after_restart(world: &dyn World) -> Option<Step> {
+fn read_after_restart(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let mut faults = scenario
         .script
@@ -144,7 +146,7 @@ fn read_after_restart(world: &dyn World) -> Option<Step> {
             "{Node} was down during the last write. A read from {who} returns a stale value, {value}."
         )
     };
-    let mut point = Step::naming(at, say(template, &fields));
+    let mut point = AccountStep::naming(at, say(template, &fields));
     point.nodes.push(read.op.client);
     Some(point)
 }

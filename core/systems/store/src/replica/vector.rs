@@ -74,7 +74,7 @@ impl Replica {
         let op = version.stored.op(key);
         if siblings.covers(version) {
             if !siblings.all().contains(version) {
-                out.because(rules::OLDER, label(op));
+                out.record_rule(rules::OLDER, label(op));
             }
             return;
         }
@@ -85,7 +85,7 @@ impl Replica {
         };
         self.disk.put(key, siblings.highest());
         self.siblings.put(key, Some(siblings));
-        out.because(rule, label(op));
+        out.record_rule(rule, label(op));
         out.claim(Claim::Worked { op });
         // The checkers assume that a client's write replaces its own earlier one, so report only
         // other clients' superseded writes.

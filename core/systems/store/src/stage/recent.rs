@@ -91,7 +91,8 @@ fn issued<'a>(run: &Run<'a>, client: NodeId) -> &'a [RequestRecord] {
     &run.world.event_log().requests[client.index()][..run.world.request_count(client)]
 }
 
-fn write(run: &Run<'_>, (client, number): (NodeId, u32)) -> Option<Operation> {
+fn write(run: &Run<'_>, id: (NodeId, u32)) -> Option<Operation> {
+    let (client, number) = id;
     let record = issued(run, client).get((number as usize).checked_sub(1)?)?;
     Some(Operation::of(record, run.now()))
 }

@@ -59,12 +59,18 @@ fn replica_state(run: &Run<'_>, replica: &Replica) -> Value {
     let hints: Vec<Value> = replica.hints.iter().map(hint).collect();
     let replication = &replica.replication;
     let has_primary = settings(run).primary;
-    let role = match has_primary {
-        true if replica.is_primary() => "primary",
-        true if replication.primary == replica.context.id() => "candidate",
-        true => "backup",
-        false if replica.is_home() => "replica",
-        false => "fallback",
+    let role = if has_primary {
+        if replica.is_primary() {
+            "primary"
+        } else if replication.primary == replica.context.id() {
+            "candidate"
+        } else {
+            "backup"
+        }
+    } else if replica.is_home() {
+        "replica"
+    } else {
+        "fallback"
     };
     let mut fields = object!({ "role": role, "keys": keys, "hints": hints });
     if has_primary {

@@ -53,7 +53,7 @@ const GUARDS: &[Guard] = &[
 
 /// What the replay has seen.
 #[derive(Default)]
-struct Reader {
+struct DefenceReader {
     /// The prevotes for values.
     contests: Contests,
     /// The first lock for which a correct validator refused a proposal.
@@ -62,7 +62,7 @@ struct Reader {
     refusers: BTreeSet<NodeId>,
 }
 
-impl Reader {
+impl DefenceReader {
     fn read(&mut self, past: &dyn World, event: &Event) {
         if let Some(vote) = voting::PREVOTE.cast(past, event)
             && vote.label.digest != NIL
@@ -97,7 +97,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     if !has_liar && highest_round(world)? == 0 {
         return None;
     }
-    let mut reader = Reader::default();
+    let mut reader = DefenceReader::default();
     let past = replay(world, &mut |past, events| {
         events.iter().for_each(|event| reader.read(past, event));
         until(false)

@@ -5,7 +5,9 @@ use crate::rules;
 use crate::stage::batch_name;
 use crate::validator::proposer;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::Label;
 use quorumscope_engine::text;
@@ -13,10 +15,11 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 
-pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["tendermint-takeover"], &[replaced])
-    .given(has_one_loss)
-    .after(TAKEOVER)
-    .concluding()];
+pub(crate) const ACCOUNTS: &[WrittenAccount] =
+    &[WrittenAccount::new(&["tendermint-takeover"], &[replaced])
+        .given(has_one_loss)
+        .after(TAKEOVER)
+        .concluding()];
 
 const TAKEOVER: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Rule(rules::PROPOSE.name), |moment| {
@@ -74,18 +77,18 @@ const fn proposal(event: &Event) -> Option<Label> {
 }
 
 /// A step about the round in which a rule applies: its proposal and its votes, from then on.
-fn in_round(moment: Moment<'_>, template: &str) -> Option<Step> {
+fn in_round(moment: StepContext<'_>, template: &str) -> Option<AccountStep> {
     sent_until(Time::NEVER, moment, template)
 }
 
 /// Like [`in_round`], but only about the messages that are sent until an instant.
 fn sent_until(
     end: Time,
-    Moment {
+    StepContext {
         world, event, at, ..
-    }: Moment<'_>,
+    }: StepContext<'_>,
     template: &str,
-) -> Option<Step> {
+) -> Option<AccountStep> {
     let EventKind::RuleApplied(_, round) = event.kind else {
         return None;
     };
@@ -96,7 +99,7 @@ fn sent_until(
     let fields = Fields::new(&world.scenario().membership)
         .node("node", event.node)
         .maybe("request", request);
-    let step = Step::new(at, say(template, &fields).text);
+    let step = AccountStep::new(at, say(template, &fields).text);
     Some(step.with_messages(world, &|transit| {
         matches!(transit.kind, PROPOSAL | PREVOTE | PRECOMMIT)
             && position(transit.label) == position(round)
@@ -105,7 +108,7 @@ fn sent_until(
 }
 
 /// The step about the proposal of the [`FAILED`] round, if the network loses it.
-fn lost(moment: Moment<'_>) -> Option<Step> {
+fn lost(moment: StepContext<'_>) -> Option<AccountStep> {
     let mut events = moment.world.event_log().events.iter();
     let is_lost = events.any(|event| {
         matches!(&event.kind, EventKind::Dropped(transit, _) if transit.kind == PROPOSAL
@@ -119,7 +122,7 @@ fn lost(moment: Moment<'_>) -> Option<Step> {
 }
 
 /// Two heights take one round each, and in the third only the proposal of round 1 arrives.
-fn replaced(world: &dyn World) -> Option<Step> {
+fn replaced(world: &dyn World) -> Option<AccountStep> {
     let (at, _) = issued_requests(world).nth(2)?.response?;
     let events = world.event_log().events.iter();
     let proposals = events.filter(|event| event.at < at).filter_map(proposal);
@@ -132,5 +135,5 @@ fn replaced(world: &dyn World) -> Option<Step> {
     let scenario = world.scenario();
     let node = proposer(FAILED.0, FAILED.1, scenario.servers().into());
     let fields = Fields::new(&scenario.membership).node("node", node);
-    is_replaced.then(|| Step::new(at, say(template, &fields).text))
+    is_replaced.then(|| AccountStep::new(at, say(template, &fields).text))
 }

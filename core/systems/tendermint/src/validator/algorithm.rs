@@ -9,7 +9,7 @@ use crate::spec::stages::index::{DECIDED, LOCKED};
 use crate::{audit, flaw, rules};
 use quorumscope_bft::request::altered;
 use quorumscope_engine::audit::Suspects;
-use quorumscope_engine::model::omission::Fact;
+use quorumscope_engine::model::omission::OmissionDetail;
 use quorumscope_engine::model::protocol::{Claim, Out, Rule, Signed, Voters};
 use quorumscope_engine::skips;
 use std::ops::Range;
@@ -30,7 +30,7 @@ impl Validator {
                 self.start_gossip_timer(out);
             }
             if let Some(round) = self.round_to_join(changed) {
-                out.because(rules::SKIP_ROUND, label(self.height, round, NIL));
+                out.record_rule(rules::SKIP_ROUND, label(self.height, round, NIL));
                 self.start_round(round, out);
             } else if self.step == Step::Idle {
                 self.start_round(self.round, out);
@@ -62,7 +62,7 @@ impl Validator {
         if self.context.flawed(flaw::LOCK_EXPIRES) {
             self.locked = None;
         }
-        out.because(rules::START_ROUND, self.label(NIL));
+        out.record_rule(rules::START_ROUND, self.label(NIL));
         let proposer = self.proposer();
         let leader = Some(proposer);
         out.claim(Claim::Entered { round, leader });
@@ -84,7 +84,7 @@ impl Validator {
         let (value, polka) = match valid.filter(|_| !self.context.flawed(flaw::IGNORES_VALID_VALUE))
         {
             Some(Polka { value, round }) => {
-                out.because(rules::REPROPOSE, label(self.height, *round, value.digest));
+                out.record_rule(rules::REPROPOSE, label(self.height, *round, value.digest));
                 let voters = self
                     .log
                     .get(*round)
@@ -94,7 +94,7 @@ impl Validator {
             }
             None => {
                 let value = self.new_value();
-                out.because(rules::PROPOSE, self.label(value.digest));
+                out.record_rule(rules::PROPOSE, self.label(value.digest));
                 (value, None)
             }
         };
@@ -175,13 +175,13 @@ impl Validator {
             return self.vote_nil(VoteKind::Prevote, rules::INVALID, out);
         }
         let Some(lock) = self.locked.clone().filter(|it| it.value.digest != digest) else {
-            out.because(rules::PREVOTE, self.label(digest));
+            out.record_rule(rules::PREVOTE, self.label(digest));
             return self.vote(VoteKind::Prevote, digest, out);
         };
         let slot = self.height;
         let round = lock.round;
-        let value = Fact::Digest(digest);
-        let own = Fact::Digest(lock.value.digest);
+        let value = OmissionDetail::Digest(digest);
+        let own = OmissionDetail::Digest(lock.value.digest);
         if let Some(polka) = valid_round.filter(|it| lock.round <= *it)
             && !skips!(
                 self.context,
@@ -189,11 +189,11 @@ impl Validator {
                 [value, polka, own, round]
             )
         {
-            out.because(rules::UNLOCK, label(slot, polka, digest));
+            out.record_rule(rules::UNLOCK, label(slot, polka, digest));
         } else if !self.strategy.deviates(Deviation::Amnesia)
             && !skips!(self.context, flaw::NO_LOCK, [value, slot, own, round])
         {
-            out.because(rules::REFUSE, label(slot, round, lock.value.digest));
+            out.record_rule(rules::REFUSE, label(slot, round, lock.value.digest));
             self.log.entry(self.round).why_nil = Some(WhyNil::Locked(lock));
             return self.vote(VoteKind::Prevote, NIL, out);
         }
@@ -207,7 +207,7 @@ impl Validator {
         let polka = Polka { value, round };
         if self.step == Step::Prevote {
             self.locked = Some(polka.clone());
-            out.because(rules::LOCK, label);
+            out.record_rule(rules::LOCK, label);
             let stage = LOCKED;
             out.claim(Claim::Reached {
                 stage,
@@ -216,13 +216,13 @@ impl Validator {
             });
             self.vote(VoteKind::Precommit, label.digest, out);
         } else {
-            out.because(rules::LATE_POLKA, label);
+            out.record_rule(rules::LATE_POLKA, label);
         }
         self.valid = Some(polka);
     }
 
     fn vote_nil(&mut self, kind: VoteKind, rule: &'static Rule, out: &mut Out<Node>) {
-        out.because(rule, self.label(NIL));
+        out.record_rule(rule, self.label(NIL));
         self.vote(kind, NIL, out);
     }
 
@@ -264,7 +264,7 @@ impl Validator {
             let polka = round.backed(VoteKind::Prevote, self.quorum())?;
             let digest = polka.0.body().value.digest;
             let slot = self.height;
-            let value = Fact::Digest(digest);
+            let value = OmissionDetail::Digest(digest);
             let count = round.precommits.count(digest);
             skips!(self.context, flaw::DECIDES_ON_POLKA, [value, slot, count])
                 .then_some((VoteKind::Prevote, polka))?
@@ -288,7 +288,7 @@ impl Validator {
         let label = proposal.label();
         let votes = decided.voters.count();
         debug_assert_eq!(label.sequence, self.height);
-        out.because(rules::DECIDE, label);
+        out.record_rule(rules::DECIDE, label);
         out.claim(Claim::Reached {
             stage,
             label,
@@ -386,7 +386,7 @@ impl Validator {
                 self.vote_nil(VoteKind::Precommit, rules::PREVOTE_TIMEOUT, out);
             }
             (Timer::Precommit, _) if self.awaits_decision => {
-                out.because(rules::PRECOMMIT_TIMEOUT, self.label(NIL));
+                out.record_rule(rules::PRECOMMIT_TIMEOUT, self.label(NIL));
                 self.start_round(self.round + 1, out);
             }
             _ => return,

@@ -6,7 +6,7 @@ use crate::flaw;
 use crate::log::Polka;
 use crate::message::{VoteKind, label};
 use crate::node::Node;
-use quorumscope_engine::model::omission::Fact;
+use quorumscope_engine::model::omission::OmissionDetail;
 use quorumscope_engine::model::protocol::{Claim, DiskState, Label, Out};
 use quorumscope_engine::skips;
 
@@ -100,7 +100,7 @@ impl Validator {
                 self.context,
                 flaw::FORGET_LOCK,
                 [
-                    own = Fact::Digest(value.digest),
+                    own = OmissionDetail::Digest(value.digest),
                     round = *round,
                     slot = self.height
                 ]

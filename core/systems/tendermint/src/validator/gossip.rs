@@ -20,7 +20,7 @@ impl Validator {
     }
 
     pub(super) fn gossip(&self, out: &mut Out<Node>) {
-        out.because(rules::GOSSIP, label(self.height, 0, 0));
+        out.record_rule(rules::GOSSIP, label(self.height, 0, 0));
         let purpose = Purpose::Announce(self.received_answers.clone());
         out.multicast(gossip(self.height, self.log.clone(), purpose));
         self.start_gossip_timer(out);
@@ -78,7 +78,7 @@ impl Validator {
         if missing.end() > 0
             && let Some(number) = self.begin_answer(to, received, out)
         {
-            out.because(rules::RELAY, label(self.height, 0, 0));
+            out.record_rule(rules::RELAY, label(self.height, 0, 0));
             out.send(to, gossip(self.height, missing, Purpose::Answer(number)));
         }
     }
@@ -102,7 +102,7 @@ impl Validator {
                 values_from: height + u64::from(holds_first),
                 number,
             };
-            out.because(rules::SUPPLY, label(height, 0, 0));
+            out.record_rule(rules::SUPPLY, label(height, 0, 0));
             out.send(to, Msg::Decision(height, Rc::new(body)));
         }
     }
@@ -114,7 +114,7 @@ impl Validator {
         if let Some(&last) = self.sent_answers.get(to)
             && last != confirmed
         {
-            out.because(rules::PROBE, label(self.height, 0, 0));
+            out.record_rule(rules::PROBE, label(self.height, 0, 0));
             out.send(
                 to,
                 gossip(self.height, Rounds::default(), Purpose::Answer(last)),

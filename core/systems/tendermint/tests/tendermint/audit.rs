@@ -70,7 +70,7 @@ fn a_validator_that_unlocks_is_cleared_and_no_smaller_pool_convicts_it() {
         json!({ "at_ms": 1100, "do": "cut", "to": 3, "kinds": ["proposal", "gossip", "decision"] }),
     );
     let world = recorded(&document);
-    let audit = audit::of(&*world).expect("an audit");
+    let audit = audit::run_audit(&*world).expect("an audit");
     let seen = audit.transcript(NodeId(3));
     let seen = Vec::from_iter(
         seen.iter()
@@ -90,7 +90,7 @@ fn a_validator_that_unlocks_is_cleared_and_no_smaller_pool_convicts_it() {
 fn a_vote_that_a_silenced_validator_has_counted_is_in_its_transcript() {
     let document = audited(document(json!({}), json!([{ "do": "silence", "node": 3 }])));
     let world = recorded(&document);
-    let audit = audit::of(&*world).expect("an audit");
+    let audit = audit::run_audit(&*world).expect("an audit");
     let own = |node| {
         audit
             .transcript(NodeId(node))

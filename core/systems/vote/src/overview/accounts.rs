@@ -3,18 +3,18 @@
 mod endless;
 
 use crate::spec::settings;
-use quorumscope_engine::declarations::account::{Step, Written};
+use quorumscope_engine::declarations::account::{AccountStep, WrittenAccount};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-pub(crate) const ACCOUNTS: &[Written] = &[
-    Written::new(&["a-vote"], &[split_start]).concluding(),
+pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
+    WrittenAccount::new(&["a-vote"], &[split_start]).concluding(),
     endless::ACCOUNT,
 ];
 
 /// A run without faults. The picture of its end lacks the initial values.
-fn split_start(world: &dyn World) -> Option<Step> {
+fn split_start(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let settings = settings::read(&scenario.settings, &scenario.membership);
     let nodes = (0..scenario.membership.total()).map(NodeId);
@@ -35,5 +35,5 @@ fn split_start(world: &dyn World) -> Option<Step> {
         all,
         value
     );
-    Some(Step::new(world.now(), sentence))
+    Some(AccountStep::new(world.now(), sentence))
 }

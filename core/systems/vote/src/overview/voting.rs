@@ -2,7 +2,7 @@
 
 use crate::kinds;
 use crate::spec::settings;
-use quorumscope_engine::declarations::overview::{Subject, Voting};
+use quorumscope_engine::declarations::overview::{VoteSubject, Voting};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
@@ -10,13 +10,13 @@ use quorumscope_engine::world::World;
 /// A majority of reports leads to a proposal, and f + 1 proposals to a decision.
 pub(crate) const ALL: &[Voting] = &[
     Voting {
-        subject: Subject::Kind(text!("Reports"), &["0", "1"]),
+        subject: VoteSubject::Kind(text!("Reports"), &["0", "1"]),
         electorate: Some(|world| Some((voters(world), voters(world).len() / 2 + 1))),
         limit: Some(awaited),
         ..Voting::new(&[kinds::REPORT_0.name, kinds::REPORT_1.name], &[])
     },
     Voting {
-        subject: Subject::Kind(text!("Proposals"), &["0", "1", "?"]),
+        subject: VoteSubject::Kind(text!("Proposals"), &["0", "1", "?"]),
         electorate: Some(|world| Some((voters(world), tolerated(world) + 1))),
         limit: Some(awaited),
         ..Voting::new(

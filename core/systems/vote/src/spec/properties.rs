@@ -1,6 +1,7 @@
 //! The vote's properties: agreement, validity and termination.
 
 use super::settings;
+use crate::labels::{decided_stage, initial_stage};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
@@ -10,12 +11,22 @@ use quorumscope_engine::check::property::{
 use quorumscope_engine::fault::{Family, names};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::shared::decisions::{AgreementChecker, Unanimity, decided, no_decision};
+use quorumscope_engine::shared::decisions::{
+    AgreementChecker, DecisionValue, Unanimity, decided, no_decision,
+};
 use quorumscope_engine::{declare, t, text};
 
 const FLP: &str = "Fischer, Lynch & Paterson, Impossibility of distributed consensus with one faulty process, JACM 1985";
 const BEN_OR: &str = "Ben-Or, Another advantage of free choice, PODC 1983";
-const VALUES: &[&str] = &["0", "1"];
+const VALUES: &[DecisionValue] = &[value("0", false), value("1", true)];
+
+const fn value(name: &'static str, bit: bool) -> DecisionValue {
+    DecisionValue {
+        name,
+        initial_stage: initial_stage(bit),
+        decided_stage: decided_stage(bit),
+    }
+}
 
 declare!(
     /// The vote's properties, in the order in which a run's report lists them.
@@ -146,7 +157,7 @@ impl Checker for Termination {
         if let Claim::Entered { round, .. } = claim {
             self.round = self.round.max(*round);
         }
-        if decided(claim).is_some() {
+        if decided(VALUES, claim).is_some() {
             self.decided[context.node.index()] = true;
         }
     }

@@ -4,7 +4,9 @@ use crate::kinds;
 use crate::spec::{properties, settings};
 use crate::stage::schematic;
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::declarations::demo::applies_rule;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
@@ -14,7 +16,7 @@ use quorumscope_engine::trace::Event;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
 
-pub(super) const LAGGING_REPLICA: Written = Written::new(&["write-then-read"], &[ending])
+pub(super) const LAGGING_REPLICA: WrittenAccount = WrittenAccount::new(&["write-then-read"], &[ending])
     .given(|world| lagging(world).is_some())
     .after(&[
         WrittenStep::showing(Trigger::Send(kinds::READ.name), |moment| {
@@ -74,7 +76,7 @@ fn is_reply_of_lagging(event: &Event, world: &dyn World) -> bool {
 }
 
 /// Whether no write has reached the lagging replica yet.
-fn has_stored_nothing(Moment { world, event, .. }: Moment<'_>) -> bool {
+fn has_stored_nothing(StepContext { world, event, .. }: StepContext<'_>) -> bool {
     let node = lagging(world);
     let all = world.event_log().events.iter();
     let mut earlier = all.take_while(|other| other.id < event.id);
@@ -82,7 +84,7 @@ fn has_stored_nothing(Moment { world, event, .. }: Moment<'_>) -> bool {
 }
 
 /// A step about the whole system, since a quorum is made of the replicas that it does not name.
-fn step(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<Step> {
+fn step(StepContext { world, at, .. }: StepContext<'_>, template: &str) -> Option<AccountStep> {
     let scenario = world.scenario();
     let own = settings(&scenario.settings, &scenario.membership);
     let fields = Fields::new(&scenario.membership)
@@ -90,11 +92,11 @@ fn step(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<Step> {
         .node("node", lagging(world)?)
         .number("r", own.r)
         .number("w", own.w);
-    Some(Step::new(at, say(template, &fields).text))
+    Some(AccountStep::new(at, say(template, &fields).text))
 }
 
 /// The quorums of the last read and write must overlap, or they miss each other.
-fn ending(world: &dyn World) -> Option<Step> {
+fn ending(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let own = settings(&scenario.settings, &scenario.membership);
     let read = last_read(world)?;
@@ -118,5 +120,5 @@ fn ending(world: &dyn World) -> Option<Step> {
     let fields = Fields::new(&scenario.membership)
         .nodes("who", &shared)
         .text("value", Operations::of(world).result(read.op, result)?);
-    Some(Step::new(at, say(template, &fields).text))
+    Some(AccountStep::new(at, say(template, &fields).text))
 }

@@ -4,7 +4,9 @@ use crate::kinds;
 use crate::spec::settings;
 use quorumscope_engine::base::sorted::sorted_by_key;
 use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::template::{Fields, say};
@@ -12,7 +14,7 @@ use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_engine::{t, text};
 
-pub(super) const TWO_WRITES: Written = Written::new(&["two-sides-write"], &[ending])
+pub(super) const TWO_WRITES: WrittenAccount = WrittenAccount::new(&["two-sides-write"], &[ending])
     .after(&[
         WrittenStep::at(Trigger::Action(names::PARTITION), |_| {
             Some(t!("A partition leaves some replicas and one client on each side.").into())
@@ -23,7 +25,8 @@ pub(super) const TWO_WRITES: Written = Written::new(&["two-sides-write"], &[endi
     .concluding();
 
 /// Further faults and requests do not end a split brain for as long as the partition lasts.
-pub(super) const STILL_SPLIT: Written = Written::new(&[], &[still_split]).concluding();
+pub(super) const STILL_SPLIT: WrittenAccount =
+    WrittenAccount::new(&[], &[still_split]).concluding();
 
 /// One side of the partition.
 struct Side<'a> {
@@ -69,7 +72,7 @@ fn first_sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
     is_plain.then(|| both.map(|(write, replicas)| Side { write, replicas }))
 }
 
-fn write(Moment { world, .. }: Moment<'_>, index: usize) -> Option<Step> {
+fn write(StepContext { world, .. }: StepContext<'_>, index: usize) -> Option<AccountStep> {
     let Side { write, replicas } = &sides(world)?[index];
     let fields = Fields::new(&world.scenario().membership)
         .node("who", write.op.client)
@@ -78,10 +81,10 @@ fn write(Moment { world, .. }: Moment<'_>, index: usize) -> Option<Step> {
         0 => text!("{Who} writes a value, which reaches only {others}."),
         _ => text!("{Who} knows nothing of that, and writes another value to {others}."),
     };
-    Some(Step::naming(write.at, say(template, &fields)))
+    Some(AccountStep::naming(write.at, say(template, &fields)))
 }
 
-fn ending(world: &dyn World) -> Option<Step> {
+fn ending(world: &dyn World) -> Option<AccountStep> {
     let both = sides(world)?;
     let n = usize::from(world.scenario().servers());
     let is_confirmed = |side: &Side<'_>| side.write.response.is_some();
@@ -96,11 +99,11 @@ fn ending(world: &dyn World) -> Option<Step> {
         _ => return None,
     };
     let [first, second] = both.map(|side| side.write.end());
-    Some(Step::new(first?.max(second?), sentence))
+    Some(AccountStep::new(first?.max(second?), sentence))
 }
 
 /// The ending of a run that has gone on after its split brain. A violated property matters more.
-fn still_split(world: &dyn World) -> Option<Step> {
+fn still_split(world: &dyn World) -> Option<AccountStep> {
     let both = first_sides(world)?;
     let script = &world.scenario().script;
     let regroups = |name: &&str| matches!(*name, names::PARTITION | names::HEAL);
@@ -114,5 +117,5 @@ fn still_split(world: &dyn World) -> Option<Step> {
     let sentence = t!(
         "Every request gets a response, but the split brain remains: neither side knows of the other's write."
     );
-    is_split.then(|| Step::new(last.min(world.now()), sentence))
+    is_split.then(|| AccountStep::new(last.min(world.now()), sentence))
 }

@@ -64,24 +64,22 @@ impl ConvergenceChecker {
     fn new(scenario: &Scenario) -> Self {
         let settings = settings::read(&scenario.settings, &scenario.membership);
         let hop = scenario.p999_delay();
-        let round = match settings.primary {
-            // If heartbeats are about as slow as the failover timeout, failovers never end.
-            true if settings
-                .failover
-                .is_some_and(|timeout| hop.times(4) >= timeout) =>
-            {
-                None
-            }
-            true => {
-                let timeout = settings.failover.unwrap_or_default();
-                let replication = settings.heartbeat_interval.times(8)
-                    + settings.replication_interval
-                    + settings.replication_interval;
-                Some(timeout.times(2 * u64::from(settings.replicas)) + replication)
-            }
-            false => settings
+        let round = if !settings.primary {
+            settings
                 .anti_entropy_interval
-                .map(|interval| interval.times(u64::from(settings.replicas) * 2)),
+                .map(|interval| interval.times(u64::from(settings.replicas) * 2))
+        } else if settings
+            .failover
+            .is_some_and(|timeout| hop.times(4) >= timeout)
+        {
+            // If heartbeats are about as slow as the failover timeout, failovers never end.
+            None
+        } else {
+            let timeout = settings.failover.unwrap_or_default();
+            let replication = settings.heartbeat_interval.times(8)
+                + settings.replication_interval
+                + settings.replication_interval;
+            Some(timeout.times(2 * u64::from(settings.replicas)) + replication)
         };
         let round = round.or((settings.replicas == 1).then_some(Span::ZERO));
         Self {

@@ -3,7 +3,9 @@
 use crate::kinds;
 use crate::overview::voting::{awaited, tolerated, voters};
 use crate::spec::settings;
-use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::account::{
+    AccountStep, StepContext, Trigger, WrittenAccount, WrittenStep,
+};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::text::template::{Fields, say};
@@ -11,7 +13,7 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-pub(super) const ACCOUNT: Written = Written::new(&["four-slow-links"], &[undecided])
+pub(super) const ACCOUNT: WrittenAccount = WrittenAccount::new(&["four-slow-links"], &[undecided])
     .given(|world| {
         let scenario = world.scenario();
         let mut script = scenario.script.iter();
@@ -29,11 +31,11 @@ const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Where(|event, _| begins(event, 2)), adoption),
     WrittenStep::showing(
         Trigger::Where(|event, _| begins(event, 3)),
-        |Moment { at, .. }| {
+        |StepContext { at, .. }| {
             let sentence = t!(
                 "The same links stay slow, so each new round begins with the same split of values."
             );
-            Some(Step::new(at, sentence))
+            Some(AccountStep::new(at, sentence))
         },
     ),
 ];
@@ -53,7 +55,7 @@ fn senders(world: &dyn World, kind: &'static str) -> Vec<NodeId> {
     senders
 }
 
-fn reports(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn reports(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sentence = match (awaited(world), tolerated(world)) {
         (1, 1) => t!(
             "Some links are slow. Each process reports its value, and waits for only one other: the third may have crashed."
@@ -64,17 +66,17 @@ fn reports(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
             count
         ),
     };
-    (tolerated(world) > 0).then(|| Step::new(at, sentence))
+    (tolerated(world) > 0).then(|| AccountStep::new(at, sentence))
 }
 
 /// Claims that some processes see no majority.
-fn proposals(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
+fn proposals(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let fields = Fields::new(&world.scenario().membership)
         .nodes("who", &senders(world, kinds::PROPOSE_1.name));
     let template = text!(
         "The delays determine which reports count. Only {who} {who:sees|see} a majority, and {who:proposes|propose} 1."
     );
-    let mut step = Step::naming(event.at, say(template, &fields));
+    let mut step = AccountStep::naming(event.at, say(template, &fields));
     if let EventKind::Sent { message, .. } = event.kind {
         step.messages.push(message);
     }
@@ -82,7 +84,7 @@ fn proposals(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// The ending claims that these processes report 0 again, so they have counted no proposal of 1.
-fn adoption(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+fn adoption(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let zeros = senders(world, kinds::REPORT_0.name);
     let fields = Fields::new(&world.scenario().membership)
         .nodes("who", &zeros)
@@ -91,7 +93,7 @@ fn adoption(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         "A decision needs {count} equal proposals. But 1 comes too late for {who}, which {who:falls|fall} back to 0."
     );
     let kinds = world.scenario().spec.kinds;
-    let step = Step::naming(at, say(template, &fields)).with_messages(world, &|transit| {
+    let step = AccountStep::naming(at, say(template, &fields)).with_messages(world, &|transit| {
         let is_proposal = kinds[usize::from(transit.kind)].name == kinds::PROPOSE_1.name;
         is_proposal && transit.label.view == 1 && zeros.contains(&transit.to)
     });
@@ -99,7 +101,7 @@ fn adoption(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 /// Claims that no process decides, or ever begins a round with another value.
-fn undecided(world: &dyn World) -> Option<Step> {
+fn undecided(world: &dyn World) -> Option<AccountStep> {
     let mut rounds = usize::MAX;
     for node in voters(world) {
         let log = world.details(node).log;
@@ -114,5 +116,5 @@ fn undecided(world: &dyn World) -> Option<Step> {
         rounds
     );
     let is_lossless = world.stats().dropped.iter().sum::<u64>() == 0;
-    (is_lossless && rounds > 1).then(|| Step::new(world.now(), sentence))
+    (is_lossless && rounds > 1).then(|| AccountStep::new(world.now(), sentence))
 }
