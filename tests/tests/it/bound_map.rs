@@ -1,11 +1,12 @@
 //! The measured map of the bound agrees with theory.
 
 use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::OutcomeKind::{self, *};
 use quorumscope_systems::attack::{leading, with_servers, with_traitors};
 use quorumscope_systems::bound_map::{BoundMap, Cell, Measurement, traitor_bound, worst};
-use quorumscope_systems::declared::{Meaning, named};
 use quorumscope_tests::systems;
 
 fn map_of(document: &str) -> BoundMap {
@@ -48,12 +49,14 @@ fn pbft_tolerates_exactly_the_cells_within_3f_plus_1() {
     for (cell @ Cell { n, f }, kind) in measured(&map, |_| true) {
         let quorums = Quorums::byzantine(n.into());
         let correct = u32::from(n - f);
-        let expected = match n > 3 * f {
-            true => vec![success(cell)],
-            false if !quorums.safe_with(f.into()) && correct >= 2 => vec![Violated],
+        let expected = if n > 3 * f {
+            vec![success(cell)]
+        } else if !quorums.safe_with(f.into()) && correct >= 2 {
+            vec![Violated]
+        } else {
             // The replicas cannot be split. Silence stops them, and false replies deceive a client
             // if they arrive first, which depends on the seed.
-            false => vec![NoQuorum, Violated],
+            vec![NoQuorum, Violated]
         };
         assert!(expected.contains(&kind.unwrap()), "{cell:?}: {kind:?}");
         assert_eq!(f <= map.tolerated_in_theory(n), n > 3 * f, "{cell:?}");
@@ -66,10 +69,12 @@ fn a_fixed_quorum_is_safe_only_while_two_quorums_share_a_correct_replica() {
     let within_bound = |Cell { n, f }| (5..=12).contains(&n) && f > 0 && n > 3 * f;
     for (cell @ Cell { n, f }, kind) in measured(&map, within_bound) {
         let quorums = Quorums::byzantine(n.into()).overridden(Some(5));
-        let expected = match quorums.safe_with(f.into()) {
-            false => Violated,
-            true if quorums.live_with((n - f).into()) => Tolerated,
-            true => NoQuorum,
+        let expected = if !quorums.safe_with(f.into()) {
+            Violated
+        } else if quorums.live_with((n - f).into()) {
+            Tolerated
+        } else {
+            NoQuorum
         };
         assert_eq!(kind, Some(expected), "{cell:?}");
     }
@@ -88,10 +93,12 @@ fn oral_messages_need_3f_plus_1_generals() {
     let map = map_of(r#"{ "protocol": "generals" }"#);
     for (cell @ Cell { n, f }, kind) in measured(&map, |it| it.f <= 3 && it.n <= 11) {
         // With one loyal general, nobody is left to disagree with.
-        let expected = match n > 3 * f {
-            true => success(cell),
-            false if n - f >= 2 => Violated,
-            false => Unguaranteed,
+        let expected = if n > 3 * f {
+            success(cell)
+        } else if n - f >= 2 {
+            Violated
+        } else {
+            Unguaranteed
         };
         assert_eq!(kind, Some(expected), "{cell:?}");
     }
@@ -140,7 +147,9 @@ fn every_run_is_what_the_settings_give_and_opens_the_same_map() {
     for start in mapped {
         let spec = start.spec;
         let map = BoundMap::new(&start);
-        let tolerance = named(spec.name, Meaning::Tolerance).next();
+        let tolerance = registry::system(spec.name)
+            .names_meaning(Meaning::Tolerance)
+            .next();
         assert!(leading(spec).len() >= 2, "{}", spec.name);
         for attempt in map.attempts() {
             let Ok(mut played) = map.scenario_of(*attempt) else {

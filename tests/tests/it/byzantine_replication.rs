@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 const SUCCESSORS: [&str; 2] = ["tendermint", "hotstuff"];
 
-fn attacked(protocol: &str, (n, f): (usize, usize), behaviour: &str) -> Box<dyn World> {
+fn attacked(protocol: &str, n: usize, f: usize, behaviour: &str) -> Box<dyn World> {
     let (plain, _) = link::open(&format!("?protocol={protocol}&n={n}&latency=10")).expect("a link");
     run(&with_traitors(&plain, f, behaviour))
 }
@@ -21,19 +21,19 @@ fn attacked(protocol: &str, (n, f): (usize, usize), behaviour: &str) -> Box<dyn 
 fn exactly_a_third_can_halt_the_chain_but_not_fork_it() {
     for protocol in SUCCESSORS {
         for f in 1..=3 {
-            let silent = attacked(protocol, (3 * f, f), "silent");
+            let silent = attacked(protocol, 3 * f, f, "silent");
             assert_eq!(
                 report(&*silent)["outcome"]["kind"],
                 "no-quorum",
                 "{protocol}, f = {f}"
             );
-            let two_faced = attacked(protocol, (3 * f, f), "two-faced");
+            let two_faced = attacked(protocol, 3 * f, f, "two-faced");
             assert!(
                 !broken(&*two_faced).contains(&"agreement"),
                 "{protocol}, f = {f}"
             );
         }
-        assert!(broken(&*attacked(protocol, (6, 4), "two-faced")).contains(&"agreement"));
+        assert!(broken(&*attacked(protocol, 6, 4, "two-faced")).contains(&"agreement"));
     }
 }
 
@@ -51,11 +51,11 @@ fn the_outcome_names_the_check_that_defeated_a_lie() {
             "the other validators supplied",
         ),
     ] {
-        for (protocol, size) in protocols
+        for (protocol, (n, f)) in protocols
             .iter()
             .flat_map(|protocol| [(protocol, (4, 1)), (protocol, (7, 2))])
         {
-            let outcome = report(&*attacked(protocol, size, behaviour))["outcome"].take();
+            let outcome = report(&*attacked(protocol, n, f, behaviour))["outcome"].take();
             assert!(
                 outcome["kind"] == "tolerated" && outcome.to_string().contains(check),
                 "{protocol}, {behaviour}: {outcome}"
@@ -68,7 +68,7 @@ fn the_outcome_names_the_check_that_defeated_a_lie() {
 fn false_replies_of_more_than_f_deceive_the_client() {
     for protocol in SUCCESSORS {
         assert_eq!(
-            broken(&*attacked(protocol, (4, 3), "corrupt-reply")),
+            broken(&*attacked(protocol, 4, 3, "corrupt-reply")),
             ["answer"]
         );
     }
@@ -78,11 +78,11 @@ fn false_replies_of_more_than_f_deceive_the_client() {
 fn tendermint_rejects_an_invalid_block_at_once_and_halts_if_a_third_reject_all() {
     // Five delays, three more for the failed round, and its vote timeout, but no propose timeout.
     assert_eq!(
-        latencies(&*attacked("tendermint", (4, 1), "invalid-block"))[0],
+        latencies(&*attacked("tendermint", 4, 1, "invalid-block"))[0],
         230.0
     );
     assert_eq!(
-        latencies(&*attacked("tendermint", (6, 2), "reject-blocks")),
+        latencies(&*attacked("tendermint", 6, 2, "reject-blocks")),
         [0.0; 0]
     );
 }

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::{Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource, Plot};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::{World, open};
 use quorumscope_systems::{System, hadoop, raft, store};
@@ -18,7 +18,7 @@ fn at(document: &Value, ms: u64) -> Box<dyn World> {
 fn chart(system: &System, name: &str, world: &dyn World) -> Plot {
     let chart = system.charts.iter().find(|chart| chart.name == name);
     match chart.expect("a chart").plot {
-        Source::Run(plot) => plot(world),
+        ChartSource::Run(plot) => plot(world),
         _ => panic!("{name} is no chart of one run"),
     }
 }
@@ -46,7 +46,7 @@ fn a_write_is_not_called_lost_while_an_old_primary_serves_it() {
 #[test]
 fn a_read_that_timed_out_has_read_no_value() {
     let plot = chart(&store::SYSTEM, "history", &*at(&split_brain(), 1800));
-    let Shape::Lanes(lanes) = plot.shape else {
+    let ChartShape::Lanes(lanes) = plot.shape else {
         panic!("the history has lanes");
     };
     assert_eq!(lanes.rows[1].1[0].name, "get x: no response");
@@ -96,7 +96,7 @@ fn a_lost_block_keeps_its_column() {
     let document = json!({ "protocol": "hadoop", "cast": { "workers": 6 },
         "settings": { "placement": "in-turn" }, "script": [wipe(1), wipe(2), wipe(3)] });
     let plot = chart(&hadoop::SYSTEM, "blocks", &*at(&document, 4000));
-    let Shape::Matrix(matrix) = plot.shape else {
+    let ChartShape::Matrix(matrix) = plot.shape else {
         panic!("the blocks form a matrix");
     };
     let lost = matrix.columns.iter().filter(|column| column.note == "lost");

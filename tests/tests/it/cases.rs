@@ -2,15 +2,21 @@
 
 use quorumscope_engine::audit::{self, Audit, Servers};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_explain::outcome::finished;
+use quorumscope_systems::FrontEndFields;
 use quorumscope_systems::cases::{Case, Ruling, deal, differing, judge, level, next, traitors};
-use quorumscope_systems::declared::{self, NAMES, has_cases};
 use std::collections::BTreeSet;
 
 const CASES: u32 = 270;
 
 fn systems() -> Vec<&'static str> {
-    let all = Vec::from_iter(NAMES.iter().copied().filter(|name| has_cases(name)));
+    let all = Vec::from_iter(
+        registry::listed_names()
+            .iter()
+            .copied()
+            .filter(|name| registry::system(name).has_cases()),
+    );
     assert!(all.len() >= 2);
     all
 }
@@ -26,11 +32,11 @@ fn each_case(
         let run = |scenario| finished(scenario, 100_000).expect(&name);
         let real = run(&case.scenario);
         let other = case.lookalike.as_ref().map(run);
-        let other = other.as_deref().and_then(audit::of);
+        let other = other.as_deref().and_then(audit::run_audit);
         visit(
             (number, &name),
             &case,
-            audit::of(real.as_ref()).expect("a case is audited"),
+            audit::run_audit(real.as_ref()).expect("a case is audited"),
             other,
         );
     }
@@ -41,7 +47,7 @@ macro_rules! declarations {
         /// A system's statements and offences.
         fn accountability(name: &str) -> &'static audit::Accountability {
             let all = [$(quorumscope_systems::$system::SYSTEM.accountability),*];
-            let row = NAMES.iter().position(|it| *it == name);
+            let row = registry::listed_names().iter().position(|it| *it == name);
             row.and_then(|row| all[row]).expect("a system with cases has the audit")
         }
     };
@@ -140,7 +146,7 @@ fn no_lazy_strategy_solves_half_of_any_level() {
         }),
     ];
     for system in systems() {
-        let mut scores = vec![[0; 6]; declared::cases(system).levels.len()];
+        let mut scores = vec![[0; 6]; registry::system(system).cases().levels.len()];
         each_case(system, |(number, name), case, real, _| {
             let missing = everybody(case).without(case.witnesses);
             assert!(missing.len() >= 2 && missing != traitors(&real), "{name}");
@@ -226,7 +232,7 @@ fn each_round_plays_all_its_cases_from_easy_to_hard() {
     for system in systems() {
         let order = std::iter::successors(Some(1), |it| Some(next(system, *it)));
         let mut order = Vec::from_iter(order.take(CASES as usize));
-        for round in order.chunks(3 * declared::cases(system).levels.len()) {
+        for round in order.chunks(3 * registry::system(system).cases().levels.len()) {
             assert!(round.is_sorted_by_key(|it| level(system, *it)), "{round:?}");
         }
         order.sort_unstable();

@@ -219,7 +219,7 @@ fn overload_ends_at_the_time_limit_with_its_reason_and_no_violation() {
             "{}",
             spec.name
         );
-        let says = outcome::of(&*world).unwrap().says();
+        let says = outcome::explain_blocking(&*world).unwrap().text();
         assert!(
             says.contains("is overloaded: it still has"),
             "{}: {says}",

@@ -1,15 +1,16 @@
 //! The messages and message delays per decision match each consensus system's formula, and so does
 //! the cost of a failed leader.
 
-use quorumscope_engine::declarations::chart::{Key, Shape, Source, Stroke};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource, Key, Stroke};
 use quorumscope_engine::declarations::common_charts::COST;
 use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::declarations::failover::FailoverCost;
-use quorumscope_engine::model::decision::{Cost, DELAY};
+use quorumscope_engine::model::decision::{DELAY, DecisionCost};
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::finished;
 use quorumscope_exploration::chart::Sweeping;
-use quorumscope_systems::{declared, find};
+use quorumscope_systems::{FrontEndFields, find};
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::systems;
 use std::collections::BTreeMap;
@@ -26,7 +27,7 @@ fn decision_costs_match_their_formulas() {
         );
         for (nodes, known) in sizes {
             let decision = spec.decision.expect("one that decides");
-            let Some(Cost { messages, delays }) = decision.cost(nodes) else {
+            let Some(DecisionCost { messages, delays }) = decision.cost(nodes) else {
                 continue;
             };
             let expected = (decision.messages)(nodes);
@@ -47,7 +48,9 @@ fn decision_costs_match_their_formulas() {
 /// The cost of a failed leader in the system with this name.
 fn failover(system: &str, nodes: u16) -> Option<FailoverCost> {
     let finish = |scenario: &Scenario| finished(scenario, 1_000_000).ok_or(());
-    let cost = declared::failover(system)?.cost(find(system)?, nodes, finish);
+    let cost = registry::system(system)
+        .failover()?
+        .cost(find(system)?, nodes, finish);
     cost.expect("runs that end")
 }
 
@@ -55,7 +58,7 @@ fn failover(system: &str, nodes: u16) -> Option<FailoverCost> {
 fn a_failover_takes_at_least_a_timeout_and_every_family_member_has_one() {
     for spec in systems() {
         let cost = failover(spec.name, 4);
-        let is_declared = declared::failover(spec.name).is_some();
+        let is_declared = registry::system(spec.name).failover().is_some();
         assert_eq!(cost.is_some(), is_declared, "{}", spec.name);
         assert!(is_declared || family(spec.name).is_empty(), "{}", spec.name);
         let is_plausible = |it: &FailoverCost| it.timeouts.iter().any(|(_, span)| *span <= it.time);
@@ -99,10 +102,10 @@ fn a_dead_first_leader_costs_what_the_closed_forms_say() {
 
 /// The measured curves in a system's chart of messages against n.
 fn curves(system: &str) -> Vec<Key> {
-    let (Source::Sweep(sweep), Some(spec)) = (COST.plot, find(system)) else {
+    let (ChartSource::Sweep(sweep), Some(spec)) = (COST.plot, find(system)) else {
         panic!("no chart for {system}");
     };
-    let Shape::Curves(shape) = Sweeping::new(sweep, &Scenario::of(spec)).plot().shape else {
+    let ChartShape::Curves(shape) = Sweeping::new(sweep, &Scenario::of(spec)).plot().shape else {
         panic!("no curves for {system}");
     };
     let measured = shape

@@ -9,8 +9,8 @@ use quorumscope_tests::{read, run, systems};
 use serde_json::{Value, json};
 
 fn reason(scenario: &Scenario) -> String {
-    outcome::of(&*run(scenario))
-        .map(|it| it.says())
+    outcome::explain_blocking(&*run(scenario))
+        .map(|it| it.text())
         .unwrap_or_default()
 }
 

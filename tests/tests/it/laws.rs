@@ -30,7 +30,7 @@ use quorumscope_engine::registry;
 use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::language::t;
-use quorumscope_explain::outcome::story::{self, Part};
+use quorumscope_explain::outcome::story::{self, BeatRole};
 use quorumscope_explain::outcome::{self, Grade, Outcome, OutcomeKind};
 use quorumscope_export::link;
 use quorumscope_model::edit::setup::opening_run;
@@ -225,8 +225,8 @@ impl Court {
     fn hear_reason(&self, scenario: &Scenario) -> Option<Run> {
         outcome::finished(scenario, MAX_EVENTS)?;
         let run = Run::of(scenario);
-        let outcome = outcome::of(&*run.world).unwrap();
-        let says = outcome.says();
+        let outcome = outcome::explain_blocking(&*run.world).unwrap();
+        let says = outcome.text();
         if std::env::var_os("LAW_PRINT").is_some() {
             println!("{}\n{}. {says}\n", scenario.canonical(), outcome.title());
         }
@@ -239,7 +239,7 @@ impl Court {
     }
 
     fn hear_stories(&self, run: &Run) {
-        let stories = finish(story::of(run.scenario()));
+        let stories = finish(story::stories_of(run.scenario()));
         for story in &stories {
             // Of random crashes only the first has a story, but each ends the one before.
             let later = stories
@@ -253,7 +253,7 @@ impl Court {
             let end = later.into_iter().chain(wear.map(|event| event.at)).min();
             // The first beat copies the script.
             for beat in &story.beats[1..] {
-                for sentence in sentences(&beat.says) {
+                for sentence in sentences(&beat.sentence) {
                     self.hear(
                         run,
                         Place::Story(beat, story.start(), end.unwrap_or(Time::NEVER)),
@@ -301,7 +301,7 @@ impl Court {
 fn is_short(run: &Run, outcome: &Outcome) -> bool {
     const MAX_SENTENCES: usize = 12;
     const MAX_RESULT_WORDS: usize = 15;
-    let says = outcome.says();
+    let says = outcome.text();
     let all = sentences(&says);
     let is_witness = outcome.kind() != OutcomeKind::Violated
         && outcome.property().is_some()
@@ -330,11 +330,11 @@ fn has_its_title(run: &Run, outcome: &Outcome) -> bool {
 
 /// Whether a failed row's story does not end in a recovery, and a replaced leader's tells that.
 fn ends_as_marked(cell: &Cell) -> bool {
-    let title = |part: Part| format!("{}: ", t(part.title()));
+    let title = |part: BeatRole| format!("{}: ", t(part.title()));
     let last = sentences(&cell.story)
         .into_iter()
         .rfind(|sentence| !sentence.starts_with("That took"));
-    let recovers = last.is_some_and(|sentence| sentence.starts_with(&title(Part::Recovery)));
+    let recovers = last.is_some_and(|sentence| sentence.starts_with(&title(BeatRole::Recovery)));
     let tells_change = ["takes over", "wins the election", "is replaced"]
         .iter()
         .any(|words| cell.story.contains(words));

@@ -42,13 +42,13 @@ mod laws;
 mod lessons;
 mod light_load;
 mod liveness;
+mod main_values;
 #[cfg(test)]
 mod marking;
 mod omissions;
 mod outcomes;
 mod plurals;
 mod presets;
-mod principals;
 mod programs;
 mod properties;
 mod reference;

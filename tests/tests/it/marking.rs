@@ -124,9 +124,10 @@ proptest! {
 
     #[test]
     fn weeks_that_are_marked_together_get_the_points_of_each_alone(
-        (files, shuffled) in exports(),
+        exported in exports(),
         weeks in Just(WEEKS.to_vec()).prop_shuffle(),
     ) {
+        let (files, shuffled) = exported;
         let together = mark(&shuffled, &weeks);
         let alone: Points = WEEKS.iter().flat_map(|week| points(&mark(&files, &[*week]))).collect();
         prop_assert_eq!(&points(&together), &alone);

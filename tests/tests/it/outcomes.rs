@@ -87,11 +87,11 @@ proptest! {
     #[ignore = "slow tier"]
     fn the_kind_and_the_figure_of_an_outcome_fit_the_trace(scenario in first_screen()) {
         let world = recorded(&scenario);
-        let outcome = outcome::of(world.as_ref()).expect("an ended run has an outcome");
+        let outcome = outcome::explain_blocking(world.as_ref()).expect("an ended run has an outcome");
         let found = Trace::of(world.as_ref()).check(&outcome);
         prop_assert!(found.is_ok(), "{found:?}\n{outcome:?}\n{}", scenario.canonical());
         prop_assert_eq!(outcome::kind_of(world.as_ref()), outcome.kind());
-        prop_assert_eq!(outcome::of(run(&scenario).as_ref()), Some(outcome), "without recording");
+        prop_assert_eq!(outcome::explain_blocking(run(&scenario).as_ref()), Some(outcome), "without recording");
     }
 }
 
@@ -101,9 +101,9 @@ fn validators_that_move_on_without_a_quorum_replace_no_proposer() {
     for seed in 30..50 {
         let cluster = read(&json!({ "protocol": "tendermint", "nodes": 6, "seed": seed }));
         let world = recorded(&with_latency(&cluster, Span::from_ms(500)));
-        let outcome = outcome::of(&*world).unwrap();
+        let outcome = outcome::explain_blocking(&*world).unwrap();
         assert_eq!(Trace::of(&*world).check(&outcome), Ok(()), "{seed}");
-        assert!(seed != 38 || outcome.says().contains("replaced 6 times"));
+        assert!(seed != 38 || outcome.text().contains("replaced 6 times"));
     }
 }
 
@@ -115,11 +115,11 @@ fn the_title_does_not_take_a_lying_leader_for_the_one_that_was_wronged() {
         "script": [{ "do": "corrupt", "node": 0, "behaviour": "two-faced" },
             { "do": "corrupt", "node": 4, "behaviour": "unverifiable" }] }),
     );
-    let outcome = outcome::of(&*run(&scenario)).unwrap();
+    let outcome = outcome::explain_blocking(&*run(&scenario)).unwrap();
     assert_eq!(outcome.title(), "Honest leader replaced");
     assert!(
         outcome
-            .says()
+            .text()
             .contains("Replica 1 was replaced as the primary, although")
     );
 }
@@ -128,12 +128,12 @@ fn the_title_does_not_take_a_lying_leader_for_the_one_that_was_wronged() {
 fn every_preset_has_an_outcome() {
     for preset in systems::presets::known() {
         let scenario = preset.scenario();
-        let outcome = outcome::of(run(&scenario).as_ref()).expect(preset.name);
+        let outcome = outcome::explain_blocking(run(&scenario).as_ref()).expect(preset.name);
         let is_unsafe = preset.expects.breaks.iter().any(|it| *it != "progress");
         let is_violated = outcome.kind() == OutcomeKind::Violated;
-        let is_by_design = outcome.says().contains("which this design accepts");
+        let is_by_design = outcome.text().contains("which this design accepts");
         assert_eq!(is_violated != is_by_design, is_unsafe, "{}", preset.name);
-        for sentence in [outcome.main_sentence(), &outcome.says()] {
+        for sentence in [outcome.main_sentence(), &outcome.text()] {
             let is_whole = sentence.ends_with('.')
                 && !["{w", "[ ", "# "].iter().any(|it| sentence.contains(it));
             assert!(is_whole && !sentence.contains("  "), "{sentence}");

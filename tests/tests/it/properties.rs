@@ -24,7 +24,7 @@ fn assert_no_failure(plan: Plan, count: u64) {
     if let Some(failure) = search(plan, &[], 0, sample::count(sample::MIXED, count), THREADS) {
         panic!(
             "{plan:?} {}: {}\n{}",
-            failure.seed, failure.says, failure.document
+            failure.seed, failure.description, failure.document
         );
     }
 }
@@ -133,7 +133,10 @@ fn guaranteed_properties_hold_in_every_system() {
         sample::count(sample::MIXED, count),
         THREADS,
     ) {
-        panic!("{}: {}\n{}", failure.seed, failure.says, failure.document);
+        panic!(
+            "{}: {}\n{}",
+            failure.seed, failure.description, failure.document
+        );
     }
     // The search proves nothing of a system in whose scenarios nothing is guaranteed.
     let mut untested = BTreeSet::from_iter(all.iter().map(|spec| spec.name));

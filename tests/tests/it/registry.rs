@@ -1,10 +1,11 @@
 //! The list of systems agrees with the systems themselves.
 
-use quorumscope_engine::declarations::lesson::Reason;
+use quorumscope_engine::declarations::lesson::PhasePurpose;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::declared::{self, Meaning};
-use quorumscope_systems::{ALL, FIRST, LISTED, add, first, presets, reasons_of, unseen};
+use quorumscope_systems::{ALL, FIRST, FrontEndFields, LISTED, add, first, presets};
 use quorumscope_tests::systems;
 
 #[test]
@@ -13,19 +14,19 @@ fn the_list_starts_with_the_default_and_names_all_presets() {
     let names = LISTED.iter().flat_map(|listed| listed.presets).copied();
     let built_in = ALL.iter().flat_map(|system| system.presets);
     assert!(names.eq(built_in.map(|preset| preset.name)));
-    assert_eq!(unseen(LISTED[0].name), None);
+    assert_eq!(registry::system(LISTED[0].name).missing_to_show(), None);
 }
 
 #[test]
 fn only_the_kinds_of_the_request_path_have_a_purpose() {
     for spec in systems() {
         let name = spec.name;
-        let place = |reason: &Reason| {
+        let place = |reason: &PhasePurpose| {
             spec.normal_path
                 .iter()
                 .position(|kind| *kind == reason.kind)
         };
-        let places: Vec<_> = reasons_of(name).iter().map(place).collect();
+        let places: Vec<_> = registry::system(name).reasons().iter().map(place).collect();
         assert!(!places.contains(&None), "{name}: {places:?}");
     }
 }
@@ -53,7 +54,7 @@ fn every_preset_parses_and_has_a_unique_name() {
 fn each_declared_meaning_names_something_of_the_right_type() {
     for system in ALL {
         let spec = system.spec;
-        for &(name, meaning) in declared::meanings(spec.name) {
+        for &(name, meaning) in registry::system(spec.name).meanings() {
             let type_in =
                 |all: &[Parameter]| Some(all.iter().find(|it| it.name == name)?.value_type);
             let setting = type_in(spec.parameters);
@@ -83,7 +84,7 @@ fn each_declared_meaning_names_something_of_the_right_type() {
             Meaning::Termination,
             Meaning::MainMetric,
         ] {
-            let count = declared::named(spec.name, single).count();
+            let count = registry::system(spec.name).names_meaning(single).count();
             assert!(count <= 1, "{}: {single:?}", spec.name);
         }
     }
@@ -94,8 +95,8 @@ fn a_listed_system_without_an_explainer_declares_each_timeout() {
     for spec in ALL.iter().map(|system| system.spec) {
         for setting in spec.parameters {
             let is_due = setting.title.to_lowercase().ends_with("timeout")
-                && !declared::explains_outcomes(spec.name);
-            let is_declared = declared::means(spec.name, setting.name, Meaning::Timeout);
+                && !registry::system(spec.name).explains_outcomes();
+            let is_declared = registry::system(spec.name).means(setting.name, Meaning::Timeout);
             assert!(is_declared || !is_due, "{}: {}", spec.name, setting.name);
         }
     }
@@ -104,7 +105,7 @@ fn a_listed_system_without_an_explainer_declares_each_timeout() {
 #[test]
 fn each_timeline_names_its_systems_rules_stages_and_actions() {
     for spec in systems() {
-        let timeline = declared::timeline(spec.name);
+        let timeline = registry::system(spec.name).timeline();
         let actions = spec.actions;
         for name in timeline.rules {
             assert!(spec.rules.iter().any(|it| it.name == *name), "{name}");

@@ -217,7 +217,7 @@ fn the_preset_tells_why_one_reply_is_not_enough() {
     ] {
         let scenario = linked(query);
         assert_eq!(reads(&*run(&scenario)), [value]);
-        let told = finish(account::of(&scenario, Focus::default()));
+        let told = finish(account::build(&scenario, Focus::default()));
         assert_eq!(
             (told.source, told.lead.len()),
             (PointSource::System, 3),

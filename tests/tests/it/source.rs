@@ -312,7 +312,7 @@ fn a_report_is_still_compared_with_its_replay() {
     let imported = recorded::read(&text, &Scenario::default()).unwrap();
     assert_eq!(imported.scenario, strict(STRICT));
     let verdict = imported.verdict.unwrap();
-    assert!(verdict.same, "{}", verdict.says);
+    assert!(verdict.same, "{}", verdict.description);
 }
 
 /// A document with its keys in capitals, and its booleans, times and amounts in quotes.

@@ -205,7 +205,7 @@ fn links_and_recordings_run_with_the_defaults_of_their_version() {
                 .unwrap()
                 .verdict
                 .unwrap();
-            assert!(replay.same, "{version}: {}", replay.says);
+            assert!(replay.same, "{version}: {}", replay.description);
         }
     }
 }

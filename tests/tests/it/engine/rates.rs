@@ -1,7 +1,7 @@
 //! Tests of the chart of request rates.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::chart::{ChartShape, ChartSource};
 use quorumscope_engine::declarations::common_charts::RATES;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
@@ -12,10 +12,10 @@ fn fewer_requests_give_fewer_bins() {
         let text = format!(r#"{{"workload":{{"requests":{requests},"gap_ms":0}}}}"#);
         let mut world = open(&Scenario::parse(&text).expect("a valid scenario"));
         world.run_until(Time::NEVER, u64::MAX);
-        let Source::Run(plot) = RATES.plot else {
+        let ChartSource::Run(plot) = RATES.plot else {
             panic!("rates are plotted from a run");
         };
-        let Shape::Curves(curves) = plot(world.as_ref()).shape else {
+        let ChartShape::Curves(curves) = plot(world.as_ref()).shape else {
             panic!("rates are curves");
         };
         let lines = curves.curves.iter().map(|line| line.points.len());
@@ -32,7 +32,7 @@ fn the_caption_of_a_finished_run_has_its_mean_rates() {
         "settings":{"timeout_ms":60000},
         "workload":{"requests":200,"arrivals":"even","rate_per_s":40,"work_ms":50}}"#;
     let mut world = open(&Scenario::parse(overload).expect("a valid scenario"));
-    let Source::Run(plot) = RATES.plot else {
+    let ChartSource::Run(plot) = RATES.plot else {
         panic!("rates are plotted from a run");
     };
     world.run_until(Time(8_000_000), u64::MAX);

@@ -7,10 +7,11 @@ use super::{part, whole};
 use crate::goldens::systems::subject;
 use quorumscope::soak::{self, Plan};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests, open};
-use quorumscope_export::critical_path::{Paths, Segment, SegmentKind, Subject};
+use quorumscope_export::critical_path::{Paths, Segment, SegmentKind, SegmentSubject};
 use quorumscope_export::{self as export, Stretch};
 use quorumscope_systems as systems;
 use quorumscope_tests::channels::{preset, recorded, with};
@@ -265,19 +266,21 @@ fn is_recorded(world: &dyn World, segment: &Segment) -> bool {
         .take_while(|event| event.at == segment.to)
         .filter(|event| event.node == segment.nodes[1]);
     match (segment.kind, segment.subject) {
-        (_, Subject::Message(transit, id)) => log.event(id).is_some_and(|event| {
+        (_, SegmentSubject::Message(transit, id)) => log.event(id).is_some_and(|event| {
             event.kind == EventKind::Delivered(transit)
                 && transit.sent <= segment.from
                 && segment.to <= event.at
         }),
-        (SegmentKind::Timer, Subject::Timer(timer)) => {
+        (SegmentKind::Timer, SegmentSubject::Timer(timer)) => {
             ends.any(|end| end.kind == EventKind::TimerFired { timer })
         }
-        (SegmentKind::Processing, Subject::Work(piece)) => {
+        (SegmentKind::Processing, SegmentSubject::Work(piece)) => {
             ends.any(|end| end.kind == EventKind::WorkDone { piece })
         }
-        (SegmentKind::Queue, Subject::Work(_) | Subject::Turn) => ends.next().is_some(),
-        (SegmentKind::Timer, Subject::Action) => !world.scenario().script.is_empty(),
+        (SegmentKind::Queue, SegmentSubject::Work(_) | SegmentSubject::Turn) => {
+            ends.next().is_some()
+        }
+        (SegmentKind::Timer, SegmentSubject::Action) => !world.scenario().script.is_empty(),
         _ => false,
     }
 }
@@ -324,7 +327,7 @@ fn segments_cover_every_latency_exactly() {
         } else {
             (usize::MAX, 40)
         };
-        let presets = systems::presets_of(spec.name).iter().take(presets);
+        let presets = registry::system(spec.name).presets().iter().take(presets);
         let random = (0..seeds).map(|seed| soak::scenario(Plan::Given, &[spec], seed));
         let all = presets.map(|preset| preset.scenario()).chain(random);
         let paths: usize = all.map(|it| assert_covered(&it)).sum();

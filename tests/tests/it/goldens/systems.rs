@@ -4,10 +4,11 @@ use super::file::difference;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_explain::outcome;
 use quorumscope_export as export;
-use quorumscope_export::critical_path::{Paths, Segment, SegmentKind, Subject};
+use quorumscope_export::critical_path::{Paths, Segment, SegmentKind, SegmentSubject};
 use quorumscope_systems as systems;
 use quorumscope_tests::broken;
 use quorumscope_tests::channels::recorded;
@@ -32,9 +33,9 @@ fn verdict(world: &dyn World) -> Vec<String> {
 }
 
 fn reason(world: &dyn World) -> Vec<String> {
-    let outcome = outcome::of(world).expect("an ended run has an outcome");
+    let outcome = outcome::explain_blocking(world).expect("an ended run has an outcome");
     let mut lines = vec![format!("reason: {}", outcome.title())];
-    let says = outcome.says();
+    let says = outcome.text();
     lines.extend(says.split_inclusive(". ").map(|it| it.trim().into()));
     lines
 }
@@ -90,10 +91,10 @@ fn summary(segments: &[Segment]) -> String {
 /// The name of what a segment is about.
 pub(crate) fn subject(world: &dyn World, segment: &Segment) -> &'static str {
     match segment.subject {
-        Subject::Message(transit, _) => world.kinds()[usize::from(transit.kind)].name,
-        Subject::Work(name) | Subject::Timer(name) => name,
-        Subject::Turn => "turn",
-        Subject::Action => "action",
+        SegmentSubject::Message(transit, _) => world.kinds()[usize::from(transit.kind)].name,
+        SegmentSubject::Work(name) | SegmentSubject::Timer(name) => name,
+        SegmentSubject::Turn => "turn",
+        SegmentSubject::Action => "action",
     }
 }
 
@@ -133,7 +134,7 @@ fn entry(preset: &Preset) -> String {
 fn what_users_are_told_about_each_preset_is_unchanged() {
     let changes = String::from_iter(systems::ALL.iter().filter_map(|system| {
         let name = system.spec.name;
-        let entries = Vec::from_iter(systems::presets_of(name).iter().copied().map(entry));
+        let entries = Vec::from_iter(registry::system(name).presets().iter().copied().map(entry));
         difference(&format!("systems/{name}"), &entries.join("\n"))
     }));
     assert!(changes.is_empty(), "{changes}");

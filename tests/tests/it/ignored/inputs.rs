@@ -73,7 +73,7 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
             add(Place::Section(section), Some(parameter));
         }
     }
-    for fault in actions::of(spec) {
+    for fault in actions::accepted_by(spec) {
         if fault
             .parameters
             .iter()

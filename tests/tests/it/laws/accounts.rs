@@ -36,7 +36,7 @@ const LAWS: &[(&str, Law)] = &[
 
 /// The steps of a run, unless an author has written them.
 fn inferred(scenario: &Scenario) -> Option<Vec<Told>> {
-    let told = finish(account::of(scenario, Focus::default()));
+    let told = finish(account::build(scenario, Focus::default()));
     let steps = told.lead.into_iter().chain([told.point]);
     (told.source == PointSource::Inferred)
         .then(|| steps.map(|step| (step.at, step.sentence)).collect())
@@ -131,7 +131,8 @@ fn names_node(sentence: &str, node: NodeId, scenario: &Scenario) -> bool {
 }
 
 fn every_fault_is_told_or_counted(run: &Run, steps: &[Told]) -> Vec<String> {
-    let is_violated = outcome::of(&*run.world).unwrap().kind() == OutcomeKind::Violated;
+    let is_violated =
+        outcome::explain_blocking(&*run.world).unwrap().kind() == OutcomeKind::Violated;
     let end = if is_violated {
         ending(steps).0
     } else {
@@ -165,7 +166,8 @@ fn every_change_of_leader_is_told_or_counted(run: &Run, steps: &[Told]) -> Vec<S
         "raft" => None,
         _ => return Vec::new(),
     };
-    let is_violated = outcome::of(&*run.world).unwrap().kind() == OutcomeKind::Violated;
+    let is_violated =
+        outcome::explain_blocking(&*run.world).unwrap().kind() == OutcomeKind::Violated;
     let mut latest = 0;
     let mut wrong = Vec::new();
     for (round, since, new) in run.offices() {
@@ -186,7 +188,7 @@ fn every_change_of_leader_is_told_or_counted(run: &Run, steps: &[Told]) -> Vec<S
 }
 
 fn the_fault_that_takes_the_quorum_is_a_step(run: &Run, steps: &[Told]) -> Vec<String> {
-    let kind = outcome::of(&*run.world).unwrap().kind();
+    let kind = outcome::explain_blocking(&*run.world).unwrap().kind();
     let Some(sizes) = run
         .scenario()
         .quorums()
@@ -285,7 +287,7 @@ fn nothing_is_said_twice(run: &Run, steps: &[Told]) -> Vec<String> {
 }
 
 fn the_ending_is_the_result_and_its_first_cause(run: &Run, steps: &[Told]) -> Vec<String> {
-    let outcome = outcome::of(&*run.world).unwrap();
+    let outcome = outcome::explain_blocking(&*run.world).unwrap();
     let (at, told) = ending(steps);
     let own = under_load(run, told).unwrap_or(told);
     let rest = own.strip_prefix(outcome.main_sentence()).unwrap_or(own);
@@ -417,7 +419,7 @@ fn a_run_of_a_hundred_nodes_has_its_ending() {
                 continue;
             };
             let world = outcome::finished(&scenario, u64::MAX).unwrap();
-            let outcome = outcome::of(&*world).unwrap();
+            let outcome = outcome::explain_blocking(&*world).unwrap();
             assert_eq!(
                 ending(&steps).1,
                 outcome.ending(ending(&steps).0),

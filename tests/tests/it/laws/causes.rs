@@ -40,7 +40,7 @@ pub(super) const LAWS: &[Law] = &[
                 restarts.iter().any(|action| {
                     action.subjects() == [node]
                         && said.is_time("end", action.at)
-                        && loses_data(action) == said.says("data missing")
+                        && loses_data(action) == said.contains("data missing")
                 })
             };
             strikes_each(said, "crash")
@@ -53,7 +53,8 @@ pub(super) const LAWS: &[Law] = &[
         |said| {
             let restarts = told(said, &["restart"]);
             strikes_each(said, "restart")
-                && (restarts.iter()).any(|action| loses_data(action) == said.says("data missing"))
+                && (restarts.iter())
+                    .any(|action| loses_data(action) == said.contains("data missing"))
         },
     ),
     law(&["restarted at random"], |said| {
@@ -128,7 +129,7 @@ pub(super) const LAWS: &[Law] = &[
             "{count:was|were} duplicated.",
             "{count:was|were} delayed by",
         ],
-        |said| on_links(said, &["tamper"]) && (!said.says(" lost") || has_lost_a_message(said)),
+        |said| on_links(said, &["tamper"]) && (!said.contains(" lost") || has_lost_a_message(said)),
     ),
     law(
         &["a traitor and lied to", "a traitor and kept {count"],
@@ -137,7 +138,7 @@ pub(super) const LAWS: &[Law] = &[
     law(&["This summary leaves out"], |said| {
         let faults = said.run.world.begun_actions().into_iter();
         let count = faults.filter(|begun| begun.has_acted).count() as u64;
-        let says = said.outcome().says();
+        let says = said.outcome().text();
         let place = sentences(&says)
             .iter()
             .position(|own| *own == said.sentence);
@@ -199,7 +200,7 @@ fn told(said: &Statement<'_>, types: &[&str]) -> Vec<FaultInjection> {
         let is_from_start = ["time", "start", "since"]
             .iter()
             .all(|name| said.field(name).is_none());
-        let has_times = said.template.contains("{since}") || said.says("from the start");
+        let has_times = said.template.contains("{since}") || said.contains("from the start");
         let lasts = action.fault.has_duration;
         ["time", "start", "since"]
             .iter()
@@ -223,7 +224,7 @@ fn strikes_each(said: &Statement<'_>, name: &str) -> bool {
 fn has_sign(said: &Statement<'_>, name: &str, parameter: &str, words: [&str; 2]) -> bool {
     told(said, &[name]).iter().any(|action| {
         let is_negative = action.args.number(parameter) < Some(0);
-        !said.says(words[usize::from(is_negative)])
+        !said.contains(words[usize::from(is_negative)])
     })
 }
 

@@ -33,7 +33,7 @@ pub(super) const LAWS: &[Law] = &[
         properties.any(|(status, verdict)| {
             said.run.scenario().spec.property_title(status.promise.name) == said.text("property")
                 && !status.witnesses.is_empty()
-                && !(said.says("by design") && verdict.given.is_guaranteed())
+                && !(said.contains("by design") && verdict.given.is_guaranteed())
         })
     }),
     law(&["blocked", "blocked: no quorum"], |said| {
@@ -58,7 +58,7 @@ pub(super) const LAWS: &[Law] = &[
                     matches!(
                         reason,
                         RouterQueueOverflow | ReceiveBufferOverflow | Corruption
-                    ) || said.says("no message")
+                    ) || said.contains("no message")
                 }
                 EventKind::Delivered(transit) => transit.forged,
                 _ => false,

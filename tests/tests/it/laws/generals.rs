@@ -76,7 +76,8 @@ pub(super) const LAWS: &[Law] = &[
         &["they count the same votes", "Their counts differ"],
         |said| {
             said.run.violated().is_empty()
-                && (totals(said).windows(2).all(|pair| pair[0] == pair[1])) != said.says("differ")
+                && (totals(said).windows(2).all(|pair| pair[0] == pair[1]))
+                    != said.contains("differ")
         },
     ),
     law(&["one loyal king"], |said| {

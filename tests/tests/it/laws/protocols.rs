@@ -27,7 +27,7 @@ pub(super) const VOTES: &[Law] = &[
         has_its_sizes(said)
             && said.agrees("overlap", overlap)
             && !shared.is_empty()
-            && said.says("traitors") == (shared.len() > 1)
+            && said.contains("traitors") == (shared.len() > 1)
             && shared.iter().all(|node| !said.run.is_honest(*node))
     }),
     law(&["state in between"], |said| {
@@ -174,7 +174,7 @@ pub(super) const LIES: &[Law] = &[
         |said| {
             said.run.uses("refuse").next().is_some()
                 && !is_certified(said)
-                && said.run.is_honest(said.node("who")) == said.says("without knowing")
+                && said.run.is_honest(said.node("who")) == said.contains("without knowing")
         },
     ),
     law(&["on an older QC"], |said| {
@@ -272,7 +272,7 @@ fn two_nodes_differ(said: &Statement<'_>) -> bool {
         Vec::from_iter(
             own.filter_map(|(_, claim)| match claim {
                 Claim::Applied { label, .. } => Some(label),
-                Claim::Reached { label, .. } if said.says("prepared") => Some(label),
+                Claim::Reached { label, .. } if said.contains("prepared") => Some(label),
                 _ => None,
             })
             .filter(|label| said.agrees("slot", label.sequence))
@@ -303,10 +303,10 @@ fn a_contest_has_its_votes(said: &Statement<'_>) -> bool {
         && said.agrees("fewer", counts[0])
         && said.agrees("more", counts[1])
         && quorums
-            == if said.says("Both") {
+            == if said.contains("Both") {
                 2
             } else {
-                usize::from(said.says("short of"))
+                usize::from(said.contains("short of"))
             }
         && (said.field("who").is_none() || said.each("who", |node| both.contains(&node)))
 }

@@ -446,7 +446,7 @@ fn a_timer_expired_on_a_working_leader(said: &Statement<'_>) -> bool {
         }
         _ => false,
     });
-    has_expired && (has_lost || !said.says("lost message"))
+    has_expired && (has_lost || !said.contains("lost message"))
 }
 
 /// Whether the leader changed at an instant at which this node was up.

@@ -119,11 +119,11 @@ fn refers_to(said: &Statement<'_>, removed: &[Cause]) -> bool {
     let begun = said.run.world.begun_actions();
     let is_removed = |index: usize| removed.contains(&Cause::Action(index));
     let first = begun.iter().find(|begun| is_removed(begun.index));
-    if said.says("If there had been no faults") || said.says("in a run with no faults") {
+    if said.contains("If there had been no faults") || said.contains("in a run with no faults") {
         return !has_setting && first.is_some() && is_calm();
     }
     let Some(which) = said.field("which") else {
-        let lacks_faults = said.says("no faults");
+        let lacks_faults = said.contains("no faults");
         return has_setting
             && if lacks_faults {
                 is_calm()

@@ -222,7 +222,7 @@ fn fallbacks(run: &Run) -> u64 {
 fn failures_are_counted(said: &Statement<'_>) -> bool {
     let failures = said.run.requests().filter_map(|request| request.failed);
     let first = failures.map(|(at, _)| at).min().unwrap();
-    let count = if said.says(" failed") {
+    let count = if said.contains(" failed") {
         said.run.failed() - fallbacks(said.run)
     } else {
         fallbacks(said.run)
@@ -286,7 +286,7 @@ fn a_timeout_is_below_the_round_trip(said: &Statement<'_>) -> bool {
                 .filter(|span| span.0 > 0)
             {
                 is_short |=
-                    span < trip && said.says(&format!("“{}” is only {span}", setting.title));
+                    span < trip && said.contains(&format!("“{}” is only {span}", setting.title));
                 patient
                     .settings
                     .0

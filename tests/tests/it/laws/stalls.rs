@@ -128,7 +128,7 @@ pub(super) const LAWS: &[Law] = &[
             said.run
                 .uses("start-round")
                 .any(|(_, label)| said.agrees("round", label.view.into()))
-                && if said.says("locked") {
+                && if said.contains("locked") {
                     locks.len() > 1
                 } else {
                     said.field("time")
@@ -200,13 +200,13 @@ pub(super) const LAWS: &[Law] = &[
             let values =
                 BTreeSet::from_iter(chosen.map(|(slot, _, digest)| (slot, digest & !PROPOSER)));
             let count = said.field("count").map_or(
-                u64::from(!said.says("No value") && !said.says("no value")),
+                u64::from(!said.contains("No value") && !said.contains("no value")),
                 |_| said.number("count"),
             );
             let ballots = said.run.reached("preparing").count() as u64;
             values.len() as u64 == count
                 && said.agrees("ballots", ballots)
-                && (ballots == 1 || !said.says("a single ballot"))
+                && (ballots == 1 || !said.contains("a single ballot"))
         },
     ),
 ];
@@ -245,7 +245,7 @@ fn is_as_described(said: &Statement<'_>) -> bool {
         });
         (1..=failures.count().min(40)).any(|times| said.is_span("timeout", first.times(1 << times)))
     };
-    said.says("traitor") != status.honest
-        && said.says("is down") == (status.honest && !status.up)
+    said.contains("traitor") != status.honest
+        && said.contains("is down") == (status.honest && !status.up)
         && (said.field("timeout").is_none() || has_doubled())
 }

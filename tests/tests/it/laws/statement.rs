@@ -45,7 +45,7 @@ pub(super) struct Statement<'a> {
 }
 
 impl Statement<'_> {
-    pub(super) fn says(&self, words: &str) -> bool {
+    pub(super) fn contains(&self, words: &str) -> bool {
         self.sentence.contains(words)
     }
 

@@ -76,7 +76,8 @@ pub(super) const LAWS: &[Law] = &[
             waits(said)
                 && hears_nothing(said, |from, kind| {
                     from == silent
-                        && (said.says("nothing") || ["heartbeat", "beat", "alive"].contains(&kind))
+                        && (said.contains("nothing")
+                            || ["heartbeat", "beat", "alive"].contains(&kind))
                 })
         },
     ),
@@ -259,7 +260,7 @@ pub(super) const LAWS: &[Law] = &[
         let is_slowed = script.iter().any(|action| {
             ["slow", "weaken"].contains(&action.fault.name)
                 && action.subjects().contains(&said.node("who"))
-                && (!said.says("which is slow") || action.fault.name == "weaken")
+                && (!said.contains("which is slow") || action.fault.name == "weaken")
         });
         let end = said.beat().during.end;
         is_slowed

@@ -103,7 +103,7 @@ pub(super) fn all() -> Vec<Template> {
         [
             cue.waits,
             cue.waits_for_more,
-            cue.says,
+            cue.caption,
             cue.again,
             cue.means,
         ]

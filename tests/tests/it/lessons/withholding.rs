@@ -22,7 +22,7 @@ fn questions(text: &str) -> Vec<String> {
             .collect();
         format!(
             "{} {} {} {} {texts:?}",
-            fingerprint::of(step, &Progress::default()).expect("valid runs"),
+            fingerprint::step_fingerprint(step, &Progress::default()).expect("valid runs"),
             step.name,
             step.task.name(),
             step.runs.len()
@@ -100,7 +100,7 @@ fn a_run_of_the_explanation_is_not_in_the_copy_whose_answers_still_fit_the_origi
         assert_eq!(step.runs.len(), 1);
         let mut progress = Progress::default();
         progress.record_answer(&step.name, 0, false);
-        let asked = fingerprint::of(step, &progress).ok();
+        let asked = fingerprint::step_fingerprint(step, &progress).ok();
         progress.steps.get_mut(&step.name).unwrap().run = asked;
         fingerprint::fit(&original.steps[index], &mut progress).unwrap();
         assert!(progress.is_done(&step.name));
@@ -180,7 +180,7 @@ fn a_step_that_shows_the_script_of_an_accusation_gets_a_warning() {
 fn a_fingerprint_covers_the_words_of_a_question_and_not_their_layout() {
     let of = |step: &str| {
         let text = format!("# Quiz\n## {step}\n\n- [x] a\n- [ ] b\n");
-        fingerprint::of(
+        fingerprint::step_fingerprint(
             &Lesson::parse(&text).unwrap().steps[0],
             &Progress::default(),
         )

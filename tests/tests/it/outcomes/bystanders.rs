@@ -8,7 +8,7 @@ use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 
 fn outcome_of(document: &Value) -> Outcome {
-    outcome::of(&*run(&read(document))).unwrap()
+    outcome::explain_blocking(&*run(&read(document))).unwrap()
 }
 
 fn pbft(script: &Value) -> Outcome {
@@ -24,7 +24,7 @@ fn a_crash_that_was_repaired_is_no_cause_of_a_later_outage() {
     ]));
     assert_eq!(outcome.causes(), [Cause::Action(2), Cause::Action(3)]);
     assert_eq!(outcome.remedy(), outcome.causes());
-    let says = outcome.says();
+    let says = outcome.text();
     assert!(outcome.is_confirmed() && !says.contains("crash"), "{says}");
     assert!(
         says.contains("Replica 2 was paused from 4.5 s on. Replica 3 was cut off"),
@@ -40,7 +40,7 @@ fn of_several_outages_the_last_is_explained_even_if_it_is_shorter() {
         { "at_ms": 4100, "do": "restart", "node": 0 },
         { "at_ms": 6000, "until_ms": 6900, "do": "pause", "node": 2 },
     ]));
-    let says = outcome.says();
+    let says = outcome.text();
     assert!(
         says.starts_with("The last of 2 outages lasted from 6 s to 6.9 s"),
         "{says}"
@@ -68,7 +68,7 @@ fn a_wait_for_a_quorum_of_correct_replicas_names_its_faults() {
         { "do": "corrupt", "node": 0, "behaviour": "two-faced", "split_clients": true },
         { "at_ms": 250, "do": "crash", "node": 5 }, { "at_ms": 5250, "do": "restart", "node": 5 },
         { "at_ms": 750, "do": "partition", "groups": [[0, 1, 2, 4, 5, 6, 7], [3]] }] }))
-    .says();
+    .text();
     for part in [
         "from 750 ms to 5.",
         "5 of 8",
@@ -85,7 +85,7 @@ fn a_delay_in_one_direction_explains_a_clock_error_and_slewing_does_not() {
     let says = outcome_of(&json!({ "protocol": "clocks", "seed": 104, "script": [
         { "do": "slow", "from": 1, "extra_ms": 800 },
         { "at_ms": 800, "do": "omit", "node": 2, "per_mille": 500, "until_ms": 2800 }] }))
-    .says();
+    .text();
     assert!(
         says.contains("800 ms in one direction") && !says.contains("lewing"),
         "{says}"
@@ -97,7 +97,7 @@ fn a_slowdown_that_ends_after_the_violation_still_explains_it() {
     let says = outcome_of(&json!({ "protocol": "clocks", "seed": 8976, "script": [
         { "at_ms": 1990, "until_ms": 5515, "do": "slow", "from": 4, "extra_ms": 900 },
         { "at_ms": 1379, "until_ms": 3162, "do": "isolate", "node": 2 }] }))
-    .says();
+    .text();
     assert!(says.contains("900 ms in one direction"), "{says}");
 }
 
@@ -197,7 +197,7 @@ fn the_causes_of_random_outages_are_those_that_counting_gives() {
             let document = json!({ "protocol": system, "nodes": 5, "seed": seed, "until_ms": 40_000,
                 "workload": { "requests": 16, "gap_ms": 400 }, "script": script(&faults) });
             let world = run(&read(&document));
-            let outcome = outcome::of(&*world).unwrap();
+            let outcome = outcome::explain_blocking(&*world).unwrap();
             let outages = outages(&faults, tolerated);
             // The reason may be about an earlier outage, if no request has felt the last.
             let is_told = |outage: &&(u64, u64)| {
@@ -224,7 +224,7 @@ fn the_causes_of_random_outages_are_those_that_counting_gives() {
             if found != expected {
                 wrong.push(format!(
                     "{document}\n{found:?} is not {expected:?}: {}",
-                    outcome.says()
+                    outcome.text()
                 ));
             }
         }

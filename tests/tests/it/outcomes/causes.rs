@@ -154,12 +154,12 @@ fn a_silent_traitor_does_not_take_over() {
 fn beyond_the_budget_no_cause_is_named() {
     let document = json!({ "nodes": 100, "workload": { "requests": 40, "gap_ms": 0 },
         "script": [{ "do": "isolate", "node": 100, "at_ms": 6000 }] });
-    let outcome = outcome::of(run(&read(&document)).as_ref()).unwrap();
+    let outcome = outcome::explain_blocking(run(&read(&document)).as_ref()).unwrap();
     assert!(
         !outcome.is_confirmed() && outcome.causes().is_empty(),
         "{outcome:?}"
     );
-    assert!(!outcome.says().contains("not have finished"), "{outcome:?}");
+    assert!(!outcome.text().contains("not have finished"), "{outcome:?}");
 }
 
 #[test]

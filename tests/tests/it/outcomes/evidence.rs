@@ -15,9 +15,9 @@ pub(super) fn check(query: &str, actions: &[Value], kind: &str, said: &str, unsa
         .as_array_mut()
         .expect("a list")
         .extend_from_slice(actions);
-    let outcome = outcome::of(&*run(&read(&document))).expect("it has ended");
+    let outcome = outcome::explain_blocking(&*run(&read(&document))).expect("it has ended");
     let found = outcome.kind().name();
-    let says = outcome.says();
+    let says = outcome.text();
     let fits = says.contains(said) && !unsaid.iter().any(|it| says.contains(it));
     assert!(found == kind && fits, "{query}: {found}: {says}");
 }
@@ -79,7 +79,7 @@ fn a_fault_is_not_blamed_for_the_draws_of_another() {
         let loss = json!({ "do": "omit", "per_mille": 100 });
         let script = json!([{ "do": "slow", "from": 1, "to": 2, "extra_ms": 0.001 }, loss]);
         let world = run(&read(&json!({ "seed": seed, "script": script })));
-        let says = outcome::of(&*world).unwrap().says();
+        let says = outcome::explain_blocking(&*world).unwrap().text();
         assert!(
             !(says.contains("delayed") && says.contains("ithout the delay")),
             "{seed}: {says}"
@@ -354,7 +354,7 @@ fn names_and_times_are_those_of_the_run() {
         let document =
             json!({ "protocol": system.spec.name, "script": [at(1, "restart", "crashed")] });
         if let Ok(scenario) = Scenario::from_value(&document) {
-            let says = outcome::of(&*run(&scenario)).unwrap().says();
+            let says = outcome::explain_blocking(&*run(&scenario)).unwrap().text();
             assert!(!says.contains("6553"), "{says}");
         }
     }

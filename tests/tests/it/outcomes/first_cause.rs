@@ -13,7 +13,7 @@ fn outcome_of(query: &str, action: Option<Value>) -> Outcome {
         .as_array_mut()
         .expect("a list")
         .extend(action);
-    outcome::of(&*run(&read(&document))).expect("it has ended")
+    outcome::explain_blocking(&*run(&read(&document))).expect("it has ended")
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn endless_elections_are_not_tolerated_without_a_word() {
         (outcome.title(), outcome.grade()),
         ("No stable leader", Grade::Doubtful)
     );
-    assert!(outcome.says().contains("41 times"), "{outcome:?}");
+    assert!(outcome.text().contains("41 times"), "{outcome:?}");
 }
 
 #[test]

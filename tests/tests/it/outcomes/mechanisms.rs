@@ -15,16 +15,16 @@ fn slow(at_ms: u64, node: u16, extra_ms: u64) -> Value {
 }
 
 fn reason(document: &Value) -> String {
-    outcome::of(&*run(&read(document)))
+    outcome::explain_blocking(&*run(&read(document)))
         .expect("an outcome")
-        .says()
+        .text()
 }
 
 /// The sentences of all stories of a run.
 fn told(scenario: &Scenario) -> String {
-    let stories = finish(story::of(scenario));
+    let stories = finish(story::stories_of(scenario));
     let beats = stories.iter().flat_map(|story| &story.beats);
-    Vec::from_iter(beats.map(|beat| beat.says.as_str())).join(" ")
+    Vec::from_iter(beats.map(|beat| beat.sentence.as_str())).join(" ")
 }
 
 fn returning_follower() -> Value {
@@ -143,6 +143,46 @@ fn faults_are_named_and_not_counted() {
     let said =
         "Server 1 crashed at 100 ms. Server 2 crashed at 300 ms. Server 3 crashed at 500 ms.";
     check("?protocol=raft", &crashes, "no-quorum", said, &[]);
+}
+
+#[test]
+fn a_fourth_fault_is_told_and_only_several_further_ones_are_counted() {
+    let crashes = [1, 2, 3, 4, 5].map(|node| at(10 * node, "crash", node));
+    let query = "?protocol=gossip&n=8";
+    let fourth = "Node 4 crashed at 40 ms.";
+    let count = "This summary leaves out 2 more faults.";
+    check(query, &crashes[..4], "tolerated", fourth, &["leaves out"]);
+    check(query, &crashes, "tolerated", count, &[fourth]);
+}
+
+#[test]
+fn a_name_that_would_include_another_fault_is_not_used() {
+    let loss = json!({ "do": "omit", "per_mille": 300, "node": 0 });
+    let general_loss = json!({ "at_ms": 686, "until_ms": 1683, "do": "omit", "per_mille": 500 });
+    let query = "?protocol=service&seed=1863";
+    let script = [
+        at(1188, "crash", 4),
+        loss,
+        general_loss,
+        at(594, "crash", 3),
+    ];
+    let said = "Without the loss of messages from load balancer 0, only 10";
+    check(query, &script, "requests-failed", said, &[]);
+    // Here the later loss is to blame, and "the loss of messages" would also mean the earlier one.
+    let slight = json!({ "do": "omit", "per_mille": 100, "node": 0 });
+    let total = json!({ "at_ms": 1000, "do": "omit", "per_mille": 1000 });
+    let said = "Without the fault at 1 s,";
+    check(query, &[slight, total], "requests-failed", said, &[]);
+}
+
+#[test]
+fn a_count_of_decisions_accounts_for_every_node() {
+    let said = "2 of 3 participants committed, and the other one has not decided.";
+    let script = [at(73, "crash", 3)];
+    check("?protocol=commit&seed=797", &script, "tolerated", said, &[]);
+    let said = "and the other one has not decided.";
+    let script = [at(10, "crash", 0)];
+    check("?protocol=vote&seed=324", &script, "tolerated", said, &[]);
 }
 
 #[test]

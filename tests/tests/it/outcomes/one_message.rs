@@ -62,7 +62,7 @@ fn strike(system: &str, vote: &Transit, how: &str) -> Value {
 /// The point of a figure in which the reader has added the last action, if that is a count.
 fn count(scenario: &Scenario) -> Option<AccountStep> {
     let added = Some(scenario.script.len() - 1);
-    let told = finish(account::of(
+    let told = finish(account::build(
         scenario,
         Focus {
             moment: None,
@@ -260,8 +260,8 @@ fn a_message_that_is_no_vote_ends_on_its_own_request() {
             system,
             &[strike(system, &message(system, kind, from, to), "drop")],
         );
-        let stories = finish(story::of(&run));
-        let says = &stories[0].beats.last().unwrap().says;
+        let stories = finish(story::stories_of(&run));
+        let says = &stories[0].beats.last().unwrap().sentence;
         assert!(says.contains("m1"), "{system}: {says}");
     }
 }

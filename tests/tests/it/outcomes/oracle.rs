@@ -6,7 +6,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::trace::{DropReason, Event, EventKind, Transit};
 use quorumscope_engine::world::{World, issued_requests, open};
-use quorumscope_explain::outcome::figure::{Figure, Presence, Roll, Timeline, VoteTable};
+use quorumscope_explain::outcome::figure::{DeadlineBars, Figure, Presence, VoteCounts, VoterRoll};
 use quorumscope_explain::outcome::{Outcome, OutcomeKind, violation};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,7 +35,7 @@ impl<'a> Trace<'a> {
             Some(Figure::Timeline(timeline)) => self.check_timeline(timeline)?,
             None => {}
         }
-        let says = outcome.says();
+        let says = outcome.text();
         // What follows "With" or "Without" tells of another run.
         let mut own = says
             .split(". ")
@@ -135,7 +135,7 @@ impl<'a> Trace<'a> {
         all.into_values().collect()
     }
 
-    pub(crate) fn check_votes(&self, table: &VoteTable) -> Checked {
+    pub(crate) fn check_votes(&self, table: &VoteCounts) -> Checked {
         let traitors = Vec::from_iter(self.voters().filter(|voter| !self.is_correct(*voter)));
         ensure(table.traitors == traitors, "the traitors")?;
         let kinds = self.world.kinds();
@@ -169,7 +169,7 @@ impl<'a> Trace<'a> {
         Ok(())
     }
 
-    fn check_roll(&self, roll: &Roll, kind: OutcomeKind) -> Checked {
+    fn check_roll(&self, roll: &VoterRoll, kind: OutcomeKind) -> Checked {
         ensure(roll.needed as u64 == self.quorum(), "the quorum")?;
         ensure(
             roll.members.iter().map(|member| member.0).eq(self.voters()),
@@ -193,7 +193,7 @@ impl<'a> Trace<'a> {
         )
     }
 
-    fn check_timeline(&self, timeline: &Timeline) -> Checked {
+    fn check_timeline(&self, timeline: &DeadlineBars) -> Checked {
         let has_event = |at: Time| self.events.iter().any(|event| event.at == at);
         let end = self.world.now();
         ensure(

@@ -9,10 +9,11 @@ use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_explain::outcome::{self, Cause, Outcome, OutcomeKind};
-use quorumscope_systems::{self as systems, attack, declared};
+use quorumscope_systems::{self as systems, attack};
 use quorumscope_testkit::{read, run};
 use serde_json::json;
 
@@ -28,7 +29,7 @@ fn scenario(spec: &'static Spec, seed: u64) -> Option<Scenario> {
         ..Scenario::of(spec)
     };
     let attacks = attack::leading(spec);
-    if declared::explains_outcomes(spec.name) && !attacks.is_empty() {
+    if registry::system(spec.name).explains_outcomes() && !attacks.is_empty() {
         base = attack::with_traitors(
             &attack::with_servers(&base, 4 + below(4) as u16),
             below(3),
@@ -139,7 +140,11 @@ fn measure_longer(scenario: &Scenario) -> Measured {
 }
 
 fn with_long_timeouts(scenario: &Scenario) -> Scenario {
-    outcome::timeouts::scaled(scenario, declared::timeouts(scenario.spec.name), 50)
+    outcome::timeouts::scaled(
+        scenario,
+        registry::system(scenario.spec.name).timeouts(),
+        50,
+    )
 }
 
 fn kind_fits(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> bool {
@@ -209,16 +214,16 @@ const CHECKS: [(&str, Check); 3] = [
 #[ignore = "slow tier"]
 fn runs_refute_only_the_known_outcomes() {
     let scenarios = systems::ALL.iter().flat_map(|system| {
-        let has_reasons = declared::explains_outcomes(system.spec.name);
+        let has_reasons = registry::system(system.spec.name).explains_outcomes();
         (1..=if has_reasons { 48 } else { 12 }).filter_map(|seed| scenario(system.spec, seed))
     });
     let mut refuted = Vec::new();
     let mut failures = 0;
     for scenario in scenarios {
         let world = run(&scenario);
-        let outcome = outcome::of(&*world).expect("every ended run has an outcome");
+        let outcome = outcome::explain_blocking(&*world).expect("every ended run has an outcome");
         let seen = measure(&*world);
-        let says = outcome.says();
+        let says = outcome.text();
         failures += usize::from(seen.has_failed());
         for (name, check) in CHECKS {
             if !check(&scenario, &seen, &outcome) {

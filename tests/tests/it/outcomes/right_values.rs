@@ -36,7 +36,7 @@ fn the_causes_of_a_violation_alone_give_that_very_violation() {
             continue;
         };
         violated += 1;
-        let outcome = outcome::of(&*world).unwrap();
+        let outcome = outcome::explain_blocking(&*world).unwrap();
         let is_cause = |index: &usize| outcome.causes().contains(&Cause::Action(*index));
         let blamed = Vec::from_iter((0..2).filter(is_cause).map(|index| script[index].clone()));
         let alone = election(&blamed);
@@ -50,7 +50,7 @@ fn two_faults_of_which_either_suffices_are_both_causes() {
     let partition = json!({ "at_ms": 200, "do": "partition", "groups": [[0], [1, 2, 3, 4, 5]] });
     let duplicate = json!({ "at_ms": 5000, "do": "duplicate" });
     let world = election(&[at(200, "isolate", 0), partition, duplicate]);
-    let outcome = outcome::of(&*world).unwrap();
+    let outcome = outcome::explain_blocking(&*world).unwrap();
     assert_eq!(outcome.causes(), [Cause::Action(0), Cause::Action(1)]);
 }
 
@@ -63,12 +63,12 @@ fn interactive_consistency_is_judged_entry_by_entry() {
     assert_eq!(metric(&*world, "fooled"), 0.0);
     assert_eq!(report(&*world)["metrics"]["retreat"], Value::Null);
     assert_eq!(
-        outcome::of(&*world).unwrap().says(),
+        outcome::explain_blocking(&*world).unwrap().text(),
         "Generals 0, 1, 2 and 3 hold the same vector: ATTACK, ATTACK, ATTACK, RETREAT."
     );
     let world = play("?preset=each-commands-in-turn");
     assert_eq!(metric(&*world, "fooled"), 0.0);
-    let says = outcome::of(&*world).unwrap().says();
+    let says = outcome::explain_blocking(&*world).unwrap().text();
     assert!(says.contains("ATTACK, RETREAT, ATTACK, RETREAT"), "{says}");
 }
 

@@ -33,8 +33,8 @@ fn what_is_given_up_by_design_hides_no_fault_and_no_failed_request() {
 fn no_title_says_that_a_violated_run_held() {
     for preset in ["nakamoto-selfish", "one-false-clock"] {
         let (scenario, _) = link::open(&format!("?preset={preset}")).unwrap();
-        let outcome = outcome::of(&*run(&scenario)).unwrap();
-        assert!(outcome.says().contains("was violated"), "{preset}");
+        let outcome = outcome::explain_blocking(&*run(&scenario)).unwrap();
+        assert!(outcome.text().contains("was violated"), "{preset}");
         assert_eq!(outcome.title(), "Violation by design");
     }
 }
@@ -202,7 +202,7 @@ fn the_steps_and_the_reason_name_the_same_half() {
     for groups in [json!([[0, 1], [2, 3]]), json!([[2, 3], [0, 1]])] {
         let scenario = read(&json!({ "script": [{ "do": "partition", "groups": groups }] }));
         assert_eq!(scenario.script[0].subjects(), [NodeId(2), NodeId(3)]);
-        let outcome = outcome::of(&*run(&scenario)).unwrap();
-        assert!(outcome.says().contains("separated replicas 2 and 3 from"));
+        let outcome = outcome::explain_blocking(&*run(&scenario)).unwrap();
+        assert!(outcome.text().contains("separated replicas 2 and 3 from"));
     }
 }

@@ -113,7 +113,7 @@ fn formats() -> String {
     let row = |format: &&Format| {
         let extension = code(format!(".{}", format.extension));
         let title = plain(format.title);
-        let says = plain(format.says);
+        let says = plain(format.description);
         [code(format.name), title, extension, says]
     };
     let head = ["format", "label", "extension", "contents"];

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 fn whole() -> Value {
-    schema::of(&specs().collect::<Vec<_>>())
+    schema::scenario_schema(&specs().collect::<Vec<_>>())
 }
 
 fn fields(schema: &Value) -> BTreeSet<String> {

@@ -1,7 +1,7 @@
 //! References such as "leader" resolve when their action runs, and stay symbolic in the document.
 
 use super::{document, played};
-use quorumscope_engine::analysis::space_time::{Kind, Marker};
+use quorumscope_engine::analysis::space_time::{Marker, MarkerKind};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::fault::sentence;
@@ -223,7 +223,7 @@ fn diagrams_omit_an_action_that_found_no_node() {
         finish(world.as_mut());
         let mut events = world.event_log().events.iter();
         events.any(|event| {
-            Marker::of(event, world.scenario()).is_some_and(|sign| sign.kind == Kind::Action)
+            Marker::of(event, world.scenario()).is_some_and(|sign| sign.kind == MarkerKind::Action)
         })
     };
     assert_eq!((diagram(100), diagram(1000)), (false, true));

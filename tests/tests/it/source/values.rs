@@ -1,11 +1,12 @@
 //! Files and readable links take the same forms of each type of value.
 
 use super::{assert_rejected, read, strict};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Scenario, write_value};
 use quorumscope_export::{link, source, yaml};
-use quorumscope_systems::declared::Meaning;
-use quorumscope_systems::{self as systems, declared, presets};
+use quorumscope_systems::{self as systems, FrontEndFields, presets};
 use serde_json::{Value, json};
 
 fn linked(query: &str) -> Scenario {
@@ -125,19 +126,23 @@ fn a_list_for_each_node_gives_the_number_of_nodes() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
         for name in [Meaning::Weights, Meaning::Quorums]
             .into_iter()
-            .flat_map(|it| declared::named(spec.name, it))
+            .flat_map(|it| registry::system(spec.name).names_meaning(it))
         {
             assert!(
-                declared::per_node(spec.name).any(|it| it.0 == name),
+                registry::system(spec.name)
+                    .per_node_settings()
+                    .any(|it| it.0 == name),
                 "{name}"
             );
         }
-        for (name, least) in declared::per_node(spec.name) {
+        for (name, least) in registry::system(spec.name).per_node_settings() {
             assert!(least == 2 || least == usize::from(Scenario::of(spec).servers()) + 1);
-            let list = match declared::means(spec.name, name, Meaning::Quorums) {
-                true => ["0,1,2,3,4,5,6"; 7].join("|"),
-                false if name == "votes" => ["-1"; 7].join(","),
-                false => "1,2,3,4,5,6,7".into(),
+            let list = if registry::system(spec.name).means(name, Meaning::Quorums) {
+                ["0,1,2,3,4,5,6"; 7].join("|")
+            } else if name == "votes" {
+                ["-1"; 7].join(",")
+            } else {
+                "1,2,3,4,5,6,7".into()
             };
             let file = format!("protocol: {}\nsettings:\n  {name}: {list}", spec.name);
             let query = format!("protocol={}&{name}={list}", spec.name);
@@ -162,7 +167,7 @@ fn a_list_is_counted_first_and_only_if_it_must_be_complete() {
 #[test]
 fn every_algorithm_has_a_name_as_a_protocol() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
-        let aliases = declared::aliases(spec.name);
+        let aliases = registry::system(spec.name).aliases();
         for (names, setting) in aliases {
             let expected = linked(&format!("protocol={}&{setting}", spec.name));
             if let Some((key, value)) = setting.split_once('=') {
@@ -202,7 +207,7 @@ fn a_misspelt_algorithm_gets_a_suggestion() {
 #[test]
 fn a_number_that_is_another_nodes_identifier_gets_a_warning_or_a_suggestion() {
     let per_node = systems::ALL.iter().map(|it| it.spec);
-    for spec in per_node.filter(|it| declared::means(it.name, "ids", Meaning::Identifiers)) {
+    for spec in per_node.filter(|it| registry::system(it.name).means("ids", Meaning::Identifiers)) {
         let file = |node: &str| {
             let ids = "settings: { ids: [1, 2, 3, 4, 5, 6, 7] }";
             format!(
