@@ -6,13 +6,14 @@ use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRu
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::ClaimFilter;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::fault::{Fault, FaultInjection};
 use quorumscope_engine::model::parameter::{self, Args, Parameter};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::trace::{EventKind, MessageId, Transit};
@@ -21,7 +22,7 @@ use quorumscope_exploration::chart::Sweeping;
 use quorumscope_export::link::{self, LinkExtras};
 use quorumscope_export::report::{report, without_outcome};
 use quorumscope_export::{self as export, Stretch, export};
-use quorumscope_systems::{charts_of, presets, presets_of};
+use quorumscope_systems::presets;
 use quorumscope_tests::arbitrary::{applicable, scenarios_of, scenarios_with};
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::sample;
@@ -264,7 +265,10 @@ fn every_kind_rule_and_claim_that_is_named_occurs() {
             document["protocol"] = spec.name.into();
             read(&document)
         });
-        let presets = presets_of(spec.name).iter().map(|preset| preset.scenario());
+        let presets = registry::system(spec.name)
+            .presets()
+            .iter()
+            .map(|preset| preset.scenario());
         if !rare.chain(presets).any(|scenario| look_through(&scenario)) {
             any_scenario(&scenarios_of(spec), look_through);
         }
@@ -396,7 +400,8 @@ fn descriptions(spec: &Spec) -> [(&'static str, Vec<(&'static str, &'static str)
         .properties
         .iter()
         .map(|one| (one.name, one.description));
-    let metrics = quorumscope_systems::metrics_of(spec.name)
+    let metrics = registry::system(spec.name)
+        .metrics()
         .iter()
         .map(|one| (one.name, one.description));
     [
@@ -458,10 +463,13 @@ fn every_export_can_be_made_of_every_system() {
 /// The caption of a preset's sweep chart, once all its runs are done.
 fn sweep_caption(preset: &str) -> String {
     let scenario = presets::find(preset).expect("a preset").scenario();
-    let mut plots = charts_of(scenario.spec.name).iter().map(|chart| chart.plot);
+    let mut plots = registry::system(scenario.spec.name)
+        .charts()
+        .iter()
+        .map(|chart| chart.plot);
     let sweep = plots.find_map(|plot| match plot {
-        Source::Sweep(sweep) => Some(sweep),
-        Source::Run(_) | Source::Picked(_) => None,
+        ChartSource::Sweep(sweep) => Some(sweep),
+        ChartSource::Run(_) | ChartSource::Picked(_) => None,
     });
     let mut runs = Sweeping::new(sweep.expect("a chart of many runs"), &scenario);
     assert!(!runs.is_over() && runs.is_of(&scenario));

@@ -71,7 +71,7 @@ fn swept(base: &Scenario, field: &str, value: &str) -> Scenario {
 #[test]
 fn every_field_passes_through_every_entry() {
     let base = Scenario::default();
-    let schema = schema::of(&[systems::first()]);
+    let schema = schema::scenario_schema(&[systems::first()]);
     for field in top_level::ALL {
         let name = field.name;
         assert!(

@@ -58,7 +58,9 @@ pub fn behaviours(system: &str) -> Vec<String> {
 #[wasm_bindgen]
 #[must_use]
 pub fn faults(system: &str) -> Vec<String> {
-    let fitting = systems::find(system).into_iter().flat_map(actions::of);
+    let fitting = systems::find(system)
+        .into_iter()
+        .flat_map(actions::accepted_by);
     fitting.map(|fault| fault.name.into()).collect()
 }
 

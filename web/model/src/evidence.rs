@@ -12,7 +12,7 @@ mod tests;
 mod words;
 
 pub use fork::{Fork, Quorum};
-pub use tables::{Chip, Table, Tables};
+pub use tables::{Chip, Tables, TopicTable};
 
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::audit::{self, Audit, Exhibit, Proof, Receipt, Servers, Statement};
@@ -81,7 +81,7 @@ pub struct Finding {
     /// Its name.
     pub title: &'static str,
     /// What the messages show, as a sentence.
-    pub says: String,
+    pub explanation: String,
     /// The messages.
     pub messages: Vec<Message>,
     /// The witnesses whose log alone shows it.
@@ -211,7 +211,7 @@ fn finding(reader: &tables::Reader<'_>, proof: &Proof) -> Finding {
     if matches!(&renamed[..], [one, other] if one.0.len() < other.0.len()) {
         renamed.reverse();
     }
-    let says = renamed
+    let explanation = renamed
         .iter()
         .fold(proof.description.clone(), |text, (old, new)| {
             text.replace(old, new)
@@ -219,7 +219,7 @@ fn finding(reader: &tables::Reader<'_>, proof: &Proof) -> Finding {
     Finding {
         culprit: proof.culprit,
         title: t(proof.offence.title),
-        says: Operations::of(reader.world).resolve(&says),
+        explanation: Operations::of(reader.world).resolve(&explanation),
         messages,
         witnesses: proof.witnesses,
     }

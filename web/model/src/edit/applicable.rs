@@ -10,7 +10,7 @@ pub use common::{CommonFault, common};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry;
 
-use crate::edit::forms::{Draft, entry, initial_draft, parameters};
+use crate::edit::forms::{FormDraft, entry, initial_draft, parameters};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::fault::{Family, Fault};
@@ -28,9 +28,9 @@ pub struct ApplicableFault {
     /// The fault.
     pub fault: &'static Fault,
     /// The form, prefilled from the selection.
-    pub draft: Draft,
+    pub draft: FormDraft,
     /// Named variants that need no further input; empty if the form must be filled in.
-    pub variants: Vec<(String, Draft)>,
+    pub variants: Vec<(String, FormDraft)>,
 }
 
 /// All faults that fit what is selected, or those of the whole run if nothing is.
@@ -114,10 +114,10 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
 /// The variants that need no further input: one per choice, or per direction of a link.
 fn ready_variants(
     fault: &'static Fault,
-    draft: &Draft,
+    draft: &FormDraft,
     target: Option<Target>,
     scenario: &Scenario,
-) -> Vec<(String, Draft)> {
+) -> Vec<(String, FormDraft)> {
     let variants = match target {
         Some(Target::Link(from, to)) => directions(draft, from, to, scenario),
         // A system-specific action that requires more than a node needs the form.
@@ -128,7 +128,7 @@ fn ready_variants(
         }
         _ => choices(fault, draft, scenario.spec),
     };
-    let is_complete = |draft: &Draft| {
+    let is_complete = |draft: &FormDraft| {
         let behaves = has(fault, |parameter| {
             parameter.value_type == ParameterType::Behaviour
         });
@@ -144,11 +144,11 @@ fn ready_variants(
 
 /// The three variants of a link fault: forward, reverse and both directions.
 fn directions(
-    draft: &Draft,
+    draft: &FormDraft,
     from: NodeId,
     to: NodeId,
     scenario: &Scenario,
-) -> Vec<(String, Draft)> {
+) -> Vec<(String, FormDraft)> {
     let short = |node: NodeId| scenario.membership.short(node);
     let variant = |title: String, from: NodeId, to: NodeId, both: &str| {
         let mut aimed = draft.clone();
@@ -165,7 +165,7 @@ fn directions(
 }
 
 /// One variant per value if the fault has exactly one choice parameter; otherwise the draft itself.
-fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Draft)> {
+fn choices(fault: &'static Fault, draft: &FormDraft, spec: &Spec) -> Vec<(String, FormDraft)> {
     let mut offered = parameters(fault, draft, spec)
         .into_iter()
         .filter(|parameter| !registry::system(spec.name).means(parameter.name, Meaning::Cosmetic))
@@ -193,7 +193,7 @@ mod tests {
 
     /// Faults and their variants for a target in the default run.
     fn offered(target: Option<Target>) -> Vec<(&'static str, Vec<String>)> {
-        let name = |(name, _): (String, Draft)| name;
+        let name = |(name, _): (String, FormDraft)| name;
         applicable(target, &Scenario::default())
             .into_iter()
             .map(|offer| {

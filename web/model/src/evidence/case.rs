@@ -10,10 +10,10 @@ use quorumscope_systems::cases::{self, Ruling};
 use std::rc::Rc;
 
 /// A case, by its system and number.
-pub type Key = (&'static str, u32);
+pub type CaseId = (&'static str, u32);
 
 /// One run of a case.
-pub struct Run {
+pub struct CaseRun {
     /// Its scenario.
     pub scenario: Rc<Scenario>,
     /// Its Byzantine servers.
@@ -21,18 +21,18 @@ pub struct Run {
     world: Box<dyn World>,
 }
 
-impl Run {
+impl CaseRun {
     fn of(scenario: Scenario) -> Option<Self> {
         let world = finished(&scenario, u64::MAX)?;
         Some(Self {
             scenario: Rc::new(scenario),
-            traitors: cases::traitors(&audit::of(world.as_ref())?),
+            traitors: cases::traitors(&audit::run_audit(world.as_ref())?),
             world,
         })
     }
 
     fn audit(&self) -> Option<Audit<'_>> {
-        audit::of(self.world.as_ref())
+        audit::run_audit(self.world.as_ref())
     }
 
     /// What its traitors do, and then its other faults, a sentence each.
@@ -55,15 +55,15 @@ impl Run {
 /// All that there is to know about a case.
 pub struct File {
     /// Which case it is.
-    pub key: Key,
+    pub key: CaseId,
     /// The nodes that hand in their logs.
     pub witnesses: Servers,
     /// Whether messages are signed.
     pub is_signed: bool,
     /// What really happened.
-    pub run: Run,
+    pub run: CaseRun,
     /// A run that the logs do not rule out, and the witnesses whose logs differ in it.
-    pub lookalike: Option<(Run, Servers)>,
+    pub lookalike: Option<(CaseRun, Servers)>,
 }
 
 impl PartialEq for File {
@@ -75,11 +75,11 @@ impl PartialEq for File {
 impl File {
     /// Deals and executes a case; `None` until its system's auditor has loaded.
     #[must_use]
-    pub fn open(key: Key) -> Option<Rc<Self>> {
+    pub fn open(key: CaseId) -> Option<Rc<Self>> {
         let case = cases::deal(key.0, key.1).ok()?;
-        let run = Run::of(case.scenario)?;
+        let run = CaseRun::of(case.scenario)?;
         let audit = run.audit()?;
-        let lookalike = case.lookalike.and_then(Run::of).and_then(|other| {
+        let lookalike = case.lookalike.and_then(CaseRun::of).and_then(|other| {
             let differing = cases::differing(&audit, &other.audit()?, case.witnesses);
             Some((other, differing))
         });

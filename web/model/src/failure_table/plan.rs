@@ -1,6 +1,6 @@
 //! What all rows share: the run without faults, the node, the instant, and how long "long" is.
 
-use super::hearing::{self, Run};
+use super::hearing::{self, FinishedRun};
 use super::{Class, Question};
 use crate::edit::variation::apply_variation;
 use quorumscope_engine::base::time::{Span, Time};
@@ -10,7 +10,7 @@ use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests};
-use quorumscope_explain::outcome::story::{self, Ending, Part};
+use quorumscope_explain::outcome::story::{self, BeatRole, StoryEnding};
 use quorumscope_systems::Presentation;
 use quorumscope_systems::attack::with_traitors;
 use quorumscope_systems::comparison::leading;
@@ -80,12 +80,12 @@ pub(super) struct Plan {
 impl Plan {
     /// `None` if a run without faults is too long. `bases` has that of each column.
     pub(super) async fn new(question: &Question, bases: &[Scenario]) -> Option<Self> {
-        let calm = Run::of(&question.base, None).await?;
+        let calm = FinishedRun::of(&question.base, None).await?;
         let base = calm.world.scenario();
         // Each column has answered a request, so each has a leader and is at work.
         let mut ready = first_response(&*calm.world);
         for other in &bases[1..] {
-            ready = ready.max(first_response(&*Run::of(other, None).await?.world));
+            ready = ready.max(first_response(&*FinishedRun::of(other, None).await?.world));
         }
         let by_work = instant_of_work(&*calm.world, ready);
         let leader = match by_work {
@@ -111,7 +111,7 @@ impl Plan {
         let others = question.beside.iter();
         let others = others.filter_map(|it| Some(apply_variation(&crash, it).ok()?.scenario));
         for scenario in Vec::from_iter(others).iter().chain([&crash]) {
-            let wait = reaction(scenario).await.since(at);
+            let wait = reaction_time(scenario).await.since(at);
             plan.long = plan.long.max(Span(wait.0 / 4 * 5));
         }
         plan.long = round_up(plan.long).min(Span(base.until.since(at).0 / 4).rounded());
@@ -138,8 +138,8 @@ fn subject(base: &Scenario) -> Option<NodeId> {
 
 /// When a system has dealt with a fault: its last timeout, the repair that follows, or the response
 /// that had to wait.
-async fn reaction(scenario: &Scenario) -> Time {
-    let stories = story::of(scenario).await;
+async fn reaction_time(scenario: &Scenario) -> Time {
+    let stories = story::stories_of(scenario).await;
     let Some(story) = stories.first() else {
         return Time::ZERO;
     };
@@ -150,10 +150,12 @@ async fn reaction(scenario: &Scenario) -> Time {
             .filter(move |beat| beat.part == part)
             .map(|beat| beat.during.start)
     };
-    let detection = starts(Part::Detection).next_back().unwrap_or(Time::ZERO);
-    let repair = starts(Part::Recovery).find(|start| *start >= detection);
+    let detection = starts(BeatRole::Detection)
+        .next_back()
+        .unwrap_or(Time::ZERO);
+    let repair = starts(BeatRole::Recovery).find(|start| *start >= detection);
     let done = match story.ending {
-        Some(Ending::Late(late)) => story.start() + late,
+        Some(StoryEnding::Late(late)) => story.start() + late,
         _ => Time::ZERO,
     };
     repair.unwrap_or(detection).max(done)

@@ -11,7 +11,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::{World, issued_requests};
-use quorumscope_explain::outcome::story::{self, Beat, Ending, Part, Story};
+use quorumscope_explain::outcome::story::{self, Beat, BeatRole, Story, StoryEnding};
 use quorumscope_explain::outcome::{Baseline, Grade, Judgement, OutcomeKind};
 use quorumscope_scene::look::Look;
 
@@ -77,7 +77,7 @@ impl Cell {
     }
 }
 
-pub(super) async fn of(class: Class, world: &dyn World, baseline: &Baseline) -> Cell {
+pub(super) async fn judge_cell(class: Class, world: &dyn World, baseline: &Baseline) -> Cell {
     let scenario = world.scenario();
     let has_acted = class.acts(world);
     let judgement = baseline.judge(world, has_acted).await;
@@ -85,7 +85,7 @@ pub(super) async fn of(class: Class, world: &dyn World, baseline: &Baseline) -> 
     let stories = if scenario.spec.is_programmable() {
         Vec::new()
     } else {
-        story::of(scenario).await
+        story::stories_of(scenario).await
     };
     let has_failed = judgement.grade <= Grade::Failed;
     let is_idle = !has_acted || judgement.kind == OutcomeKind::NotAttacked;
@@ -95,21 +95,23 @@ pub(super) async fn of(class: Class, world: &dyn World, baseline: &Baseline) -> 
         Some(0) => t!("no further request fails").into(),
         Some(count) => t!("{count:# more request fails|# more requests fail}", count),
         None if has_failed => failure(world, &judgement),
-        None if class == Class::None => joined(&[Some(&usual(world)), doubt(&judgement)]),
-        None => survival(world, baseline.world(), judgement.clone(), &stories).await,
+        None if class == Class::None => joined(&[Some(&usual(world)), reservation(&judgement)]),
+        None => describe_recovery(world, baseline.world(), judgement.clone(), &stories).await,
     };
     Cell {
         grade: judgement.grade,
         words: capital(&words),
-        story: told(world, &judgement, &stories),
+        story: full_story(world, &judgement, &stories),
         kind: Some(judgement.kind),
     }
 }
 
 /// The stories of a run in full. They end on its violation, and omit no change of a working leader.
-fn told(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> String {
+fn full_story(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> String {
     let mut beats = Vec::from_iter(stories.iter().flat_map(|story| &story.beats));
-    let violation = beats.iter().position(|beat| beat.part == Part::Violation);
+    let violation = beats
+        .iter()
+        .position(|beat| beat.part == BeatRole::Violation);
     if let Some(index) = violation {
         beats.truncate(index + 1);
     }
@@ -200,7 +202,7 @@ fn idle(class: Class) -> &'static str {
 }
 
 /// What keeps a run that has done its work from being good, if anything does.
-fn doubt(judgement: &Judgement) -> Option<&'static str> {
+fn reservation(judgement: &Judgement) -> Option<&'static str> {
     match judgement.kind {
         _ if judgement.grade == Grade::Unchecked => Some(t!("not checked")),
         OutcomeKind::Unguaranteed => Some(t!("no guarantee")),
@@ -216,9 +218,9 @@ fn joined(phrases: &[Option<&str>]) -> String {
 }
 
 /// How a run has done its work, and at what cost.
-async fn survival(
+async fn describe_recovery(
     world: &dyn World,
-    calm: &dyn World,
+    fault_free: &dyn World,
     mut judgement: Judgement,
     stories: &[Story],
 ) -> String {
@@ -236,17 +238,21 @@ async fn survival(
         judgement.deposed.clear();
         Some(t!("replaced, though alive"))
     } else {
-        means(world, judgement.kind, stories)
+        recovery_method(world, judgement.kind, stories)
     };
     let after_restart = match stories {
         [_, restart] => after_restart(world, restart).await,
         _ => None,
     };
-    let told = joined(&[means, cost(world, calm, stories).as_deref(), after_restart]);
+    let told = joined(&[
+        means,
+        cost(world, fault_free, stories).as_deref(),
+        after_restart,
+    ]);
     // Nodes that are on time, although the fault is not masked, have decided otherwise.
     let is_on_time = stories
         .first()
-        .is_some_and(|story| story.ending == Some(Ending::OnTime));
+        .is_some_and(|story| story.ending == Some(StoryEnding::OnTime));
     let decided = world
         .visuals()
         .conclusion()
@@ -260,15 +266,21 @@ async fn survival(
         "" => &decided.unwrap_or_else(|| plain(world)),
         told => told,
     };
-    joined(&[Some(told), doubt(&judgement)])
+    joined(&[Some(told), reservation(&judgement)])
 }
 
 /// How the system dealt with the fault.
-fn means(world: &dyn World, kind: OutcomeKind, stories: &[Story]) -> Option<&'static str> {
+fn recovery_method(
+    world: &dyn World,
+    kind: OutcomeKind,
+    stories: &[Story],
+) -> Option<&'static str> {
     let first = stories.first()?;
     // Of requests, the delay says more: a client may retry long after the restart.
-    let is_stalled = matches!(first.ending, Some(Ending::Blocked | Ending::NoQuorum))
-        && world.scenario().clients() == 0;
+    let is_stalled = matches!(
+        first.ending,
+        Some(StoryEnding::Blocked | StoryEnding::NoQuorum)
+    ) && world.scenario().clients() == 0;
     if stories.len() > 1 && (is_stalled || kind == OutcomeKind::Recovered) {
         return Some(t!("waits for its restart"));
     }
@@ -276,12 +288,12 @@ fn means(world: &dyn World, kind: OutcomeKind, stories: &[Story]) -> Option<&'st
 }
 
 const fn is_late(story: &Story) -> bool {
-    matches!(story.ending, Some(Ending::Late(_)))
+    matches!(story.ending, Some(StoryEnding::Late(_)))
 }
 
-fn cost(world: &dyn World, calm: &dyn World, stories: &[Story]) -> Option<String> {
+fn cost(world: &dyn World, fault_free: &dyn World, stories: &[Story]) -> Option<String> {
     let Requests { asked, failed, .. } = Requests::of(world);
-    let delays = story::delays(world, calm);
+    let delays = story::delays(world, fault_free);
     match delays.iter().max().copied().map(duration) {
         Some(long) if delays.len() > 1 => Some(t!("up to {long} late", long)),
         Some(long) => Some(t!("{long} late", long)),
@@ -290,7 +302,7 @@ fn cost(world: &dyn World, calm: &dyn World, stories: &[Story]) -> Option<String
         _ if asked == 0
             && stories
                 .iter()
-                .any(|story| story.ending == Some(Ending::OnTime)) =>
+                .any(|story| story.ending == Some(StoryEnding::OnTime)) =>
         {
             None
         }

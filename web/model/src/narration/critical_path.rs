@@ -1,13 +1,13 @@
 //! A critical path in words: its segments, and whom its quorums did not wait for.
 
-use crate::run::regions::title_of;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{Kind, NodeId};
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{capital, list};
-use quorumscope_export::critical_path::{CriticalPath, Segment, SegmentKind, Subject};
+use quorumscope_export::critical_path::{CriticalPath, Segment, SegmentKind, SegmentSubject};
+use quorumscope_session::regions::title_of;
 
 /// A longer list of nodes ends in a count.
 const MAX_NAMED: usize = 4;
@@ -64,12 +64,14 @@ impl PathWords<'_> {
 
     fn subject(self, segment: &Segment) -> String {
         match segment.subject {
-            Subject::Message(transit, _) => {
+            SegmentSubject::Message(transit, _) => {
                 let kind = self.kinds.get(usize::from(transit.kind));
                 kind.map_or("", |kind| t(kind.title)).into()
             }
-            Subject::Work(name) | Subject::Timer(name) => t(self.scenario.spec.word(name)).into(),
-            Subject::Turn | Subject::Action => String::new(),
+            SegmentSubject::Work(name) | SegmentSubject::Timer(name) => {
+                t(self.scenario.spec.word(name)).into()
+            }
+            SegmentSubject::Turn | SegmentSubject::Action => String::new(),
         }
     }
 
@@ -79,7 +81,7 @@ impl PathWords<'_> {
         let name = self.subject(segment);
         match (segment.kind, segment.subject) {
             (SegmentKind::Network, _) => name,
-            (_, Subject::Timer(_)) => capital(&t!("{name} timer", name)),
+            (_, SegmentSubject::Timer(_)) => capital(&t!("{name} timer", name)),
             (kind, _) => kind_title(kind).into(),
         }
     }
@@ -111,23 +113,23 @@ impl PathWords<'_> {
                 sender,
                 node
             ),
-            (SegmentKind::Processing, Subject::Message(..)) => {
+            (SegmentKind::Processing, SegmentSubject::Message(..)) => {
                 t!("{node} processes the {name} for {time}.", node, name, time)
             }
             (SegmentKind::Processing, _) => t!("{node} works for {time}.", node, time),
-            (_, Subject::Message(..)) => t!(
+            (_, SegmentSubject::Message(..)) => t!(
                 "The {name} is queued at {node} for {time}.",
                 name,
                 node,
                 time
             ),
-            (_, Subject::Timer(_)) => t!(
+            (_, SegmentSubject::Timer(_)) => t!(
                 "{node} waits {time} for its {name} timer.",
                 node,
                 time,
                 name
             ),
-            (_, Subject::Action) => t!(
+            (_, SegmentSubject::Action) => t!(
                 "{node} waits {time} for a restart or another action.",
                 node,
                 time

@@ -5,7 +5,7 @@ use crate::edit::setup::latency;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::chart::{
-    Axis, Curve, Curves, Key, Look, Plot, Shape, Stroke,
+    Axis, ChartShape, Curve, Curves, Key, Look, Plot, Stroke,
 };
 use quorumscope_engine::declarations::metric::{THROUGHPUT, Unit};
 use quorumscope_engine::model::parameter::ParameterType;
@@ -233,7 +233,7 @@ pub fn plot(all: &[Series]) -> Plot {
     let mark = crossover(all).filter(|_| all.iter().all(Series::is_complete));
     Plot {
         caption: String::new(),
-        shape: Shape::Curves(Curves {
+        shape: ChartShape::Curves(Curves {
             logarithmic: false,
             x: Axis {
                 title: "n",

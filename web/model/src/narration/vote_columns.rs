@@ -93,7 +93,8 @@ mod tests {
         let text =
             r#"{"protocol": "generals", "script": [{"do": "crash", "node": 3, "at_ms": 0}]}"#;
         let scenario = Scenario::parse(text).unwrap();
-        let outcome = outcome::of(&*outcome::finished(&scenario, u64::MAX).unwrap()).unwrap();
+        let outcome =
+            outcome::explain_blocking(&*outcome::finished(&scenario, u64::MAX).unwrap()).unwrap();
         let Some(Figure::Votes(table)) = outcome.figure() else {
             panic!("{outcome:?}");
         };
@@ -108,7 +109,7 @@ mod tests {
         let scenario = with_traitors(&cluster, 6, leading(cluster.spec)[0]);
         let mut world = open(&scenario);
         world.run_until(Time::NEVER, u64::MAX);
-        let outcome = outcome::of(world.as_ref()).unwrap();
+        let outcome = outcome::explain_blocking(world.as_ref()).unwrap();
         let Some(Figure::Votes(table)) = outcome.figure() else {
             panic!("{outcome:?}");
         };

@@ -46,18 +46,18 @@ const PLAIN_STILLS: u64 = 4;
 
 /// One instant of a strip.
 #[derive(Clone, Debug)]
-pub(crate) struct Still {
+pub(crate) struct StripPanel {
     /// The instant that it shows.
     pub(crate) at: Time,
     /// The time of what it tells.
-    pub(crate) told: Time,
+    pub(crate) moment: Time,
     pub(crate) caption: String,
     spotlight: Spotlight,
 }
 
 /// The stills of a strip, and how they share its room.
-struct Sheet {
-    stills: Vec<Still>,
+struct StripSheet {
+    stills: Vec<StripPanel>,
     columns: usize,
     has_headlines: bool,
 }
@@ -128,7 +128,7 @@ impl Strip {
 
     /// One still for each step. Where there is room for only `most`, the further steps of a
     /// phase give way, and then the last phases.
-    pub(crate) fn stills(&self, most: usize) -> Vec<Still> {
+    pub(crate) fn stills(&self, most: usize) -> Vec<StripPanel> {
         let Account {
             lead,
             point,
@@ -144,7 +144,7 @@ impl Strip {
             // A job's data flow shows what a phase has produced, and other stages its messages.
             let next = lead.get(index + 1).unwrap_or(point);
             let is_product = self.is_job() && is_phase(step) && !next.is_cause;
-            let (at, told) = if is_product {
+            let (at, moment) = if is_product {
                 (next.at, next.at)
             } else {
                 (shown.at, step.at)
@@ -153,9 +153,9 @@ impl Strip {
             let spotlight = shown.spotlight;
             stills.push((
                 is_phase(step),
-                Still {
+                StripPanel {
                     at,
-                    told,
+                    moment,
                     caption,
                     spotlight,
                 },
@@ -169,9 +169,9 @@ impl Strip {
             let Some(spare) = spare else { break };
             stills.remove(spare);
         }
-        let last = Still {
+        let last = StripPanel {
             at: point.at,
-            told: point.at,
+            moment: point.at,
             caption: titled(point),
             spotlight: Spotlight::of(point),
         };
@@ -181,7 +181,7 @@ impl Strip {
     /// The strip as an SVG image: for a page of notes, unless it has a size.
     pub async fn svg(mut self, title: &str, size: Option<Size>) -> String {
         hooks::install_figures();
-        let Sheet {
+        let StripSheet {
             stills,
             columns,
             has_headlines,
@@ -239,11 +239,11 @@ impl Strip {
         figure::image_of_width(&scenes, (width, y), pixels, title)
     }
 
-    fn sheet(&self, size: Option<Size>) -> Sheet {
+    fn sheet(&self, size: Option<Size>) -> StripSheet {
         let is_slide = size == Some(Size::Slide);
         if !self.is_job() {
             let stills = self.stills(usize::MAX);
-            return Sheet {
+            return StripSheet {
                 columns: match stills.len() {
                     7.. if is_slide => 4,
                     4 => 2,
@@ -256,7 +256,7 @@ impl Strip {
         }
         // The words of a job need the width of a page. Where the height is given, each needs the
         // room for its row more than the counters of the headline do.
-        Sheet {
+        StripSheet {
             stills: match size {
                 None => self.stills(JOB_STILLS_IN_NOTES),
                 Some(size) if is_slide || self.has_lanes_in(size) => self.stills(JOB_STILLS),
@@ -278,7 +278,7 @@ impl Strip {
     /// The present instant in a frame, above a caption of this height.
     fn draw(
         &self,
-        still: &Still,
+        still: &StripPanel,
         layout: &Layout,
         (width, height): (f32, f32),
         caption: Vec<String>,
@@ -330,8 +330,8 @@ fn is_cramped(layout: &Layout) -> bool {
 }
 
 /// A still's number and caption, and perhaps its time.
-fn caption(number: usize, still: &Still, is_dated: bool) -> String {
-    let time = duration(Span(still.told.0)).replace(' ', "\u{a0}");
+fn caption(number: usize, still: &StripPanel, is_dated: bool) -> String {
+    let time = duration(Span(still.moment.0)).replace(' ', "\u{a0}");
     if is_dated {
         format!("{number}. {} ({time})", still.caption)
     } else {

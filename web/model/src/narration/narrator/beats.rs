@@ -1,15 +1,15 @@
 //! The captions that tell a failure's story. Between its beats, the ordinary steps are told.
 
 use super::steps::{Caption, LULL};
-use crate::playback::Tempo;
-use crate::run::present::Present;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::EventId;
 use quorumscope_explain::narrator::Topic;
 use quorumscope_explain::narrator::{Line, Tone};
-use quorumscope_explain::outcome::story::{Beat, Part, Story};
-use quorumscope_systems as systems;
+use quorumscope_explain::outcome::story::{Beat, BeatRole, Story};
+use quorumscope_session::playback::Tempo;
+use quorumscope_session::present::Present;
 
 /// The class of a beat's topic.
 const BEAT: &str = "beat:";
@@ -29,7 +29,7 @@ fn beats(story: &Story) -> &[Beat] {
     match story
         .beats
         .iter()
-        .position(|beat| beat.part == Part::Detection)
+        .position(|beat| beat.part == BeatRole::Detection)
     {
         _ if !story.is_attack => &story.beats,
         Some(first) => &story.beats[(first - 1).max(1)..],
@@ -38,7 +38,7 @@ fn beats(story: &Story) -> &[Beat] {
 }
 
 /// Where an instant lies among the stories of a run.
-pub(crate) struct Position<'a> {
+pub(crate) struct StoryPosition<'a> {
     /// The story that has begun last, and its beat that has.
     latest: Option<(&'a Story, &'a Beat)>,
     /// When the next beat begins, and whether it is of that story.
@@ -48,7 +48,7 @@ pub(crate) struct Position<'a> {
     now: Time,
 }
 
-impl<'a> Position<'a> {
+impl<'a> StoryPosition<'a> {
     pub(crate) fn of(stories: &'a [Story], now: Time) -> Self {
         let (begun, later) =
             stories.split_at(stories.partition_point(|story| story.start() <= now));
@@ -74,7 +74,8 @@ impl<'a> Position<'a> {
     /// The same, unless the phases of an attack may go on meanwhile.
     pub(crate) fn main_beat(&self) -> Option<&'a Beat> {
         let is_attack = self.latest.is_some_and(|it| it.0.is_attack);
-        self.beat().filter(|it| !is_attack || it.part != Part::Wait)
+        self.beat()
+            .filter(|it| !is_attack || it.part != BeatRole::Wait)
     }
 
     /// Whether the story under way has time only for its beats, after this much playback.
@@ -105,7 +106,7 @@ impl<'a> Position<'a> {
         } else {
             is_late && step.line.beat.is_none() && step.during.end < next
         };
-        is_due.then(|| skipping((step.line.last.0, self.now), next))
+        is_due.then(|| skipping(step.line.last.0, self.now, next))
     }
 
     /// The caption during playback. `ordinary` gives that of the present step.
@@ -127,13 +128,13 @@ impl<'a> Position<'a> {
             return if has_phase { step } else { wait };
         }
         // Without phases, the steps would be those of clients that the fault does not concern.
-        let is_crowded =
-            present.membership.clients() > 1 && !systems::has_message_phases(present.spec.name);
+        let is_crowded = present.membership.clients() > 1
+            && !registry::system(present.spec.name).has_message_phases();
         let goes_to_beat = story.end() > next;
         // What a timeout sets off is told by its own words, and by the next beat.
-        let is_set_off = beat.part == Part::Detection && goes_to_beat;
+        let is_set_off = beat.part == BeatRole::Detection && goes_to_beat;
         // Other requests would distract from the nodes that a traitor has deceived.
-        let is_aside = story.has_dissent && beat.part != Part::Wait;
+        let is_aside = story.has_dissent && beat.part != BeatRole::Wait;
         let is_straight = is_crowded || is_set_off || is_aside;
         let is_old = step.line.at <= beat.during.start
             || step.topic == LULL && step.during.start <= beat.during.end;
@@ -153,10 +154,9 @@ impl<'a> Position<'a> {
 
 /// The caption that leads from a `place`, which is the latest event and the present instant, straight
 /// to the instant `end`.
-pub(crate) fn skipping(place: (EventId, Time), end: Time) -> Caption {
-    let (_, now) = place;
+pub(crate) fn skipping(last_event: EventId, now: Time, end: Time) -> Caption {
     Caption {
-        line: Line::summary(place, Tone::Step, t!("Skipping ahead.").into()),
+        line: Line::summary((last_event, now), Tone::Step, t!("Skipping ahead.").into()),
         topic: SHORTCUT,
         during: now..end,
         clearest: now,
@@ -168,17 +168,17 @@ pub(crate) fn skipping(place: (EventId, Time), end: Time) -> Caption {
 /// A beat as a line of narration.
 pub(crate) fn line(beat: &Beat, present: &Present) -> Line {
     let tone = match beat.part {
-        Part::Fault | Part::Return => Tone::Action,
-        Part::Wait | Part::Detection => Tone::Timer,
-        Part::NoRecovery => Tone::Lost,
-        Part::Violation => Tone::Violation,
+        BeatRole::Fault | BeatRole::Return => Tone::Action,
+        BeatRole::Wait | BeatRole::Detection => Tone::Timer,
+        BeatRole::NoRecovery => Tone::Lost,
+        BeatRole::Violation => Tone::Violation,
         _ => Tone::Good,
     };
     let place = (present.events.saturating_sub(1), beat.during.start);
     Line {
         nodes: beat.nodes.clone(),
         beat: Some(beat.part),
-        ..Line::summary(place, tone, beat.says.clone())
+        ..Line::summary(place, tone, beat.sentence.clone())
     }
 }
 
@@ -191,7 +191,7 @@ fn caption(beat: &Beat, present: &Present) -> Caption {
         topic,
         clearest: during.start + Span(during.end.since(during.start).0 / 2),
         during,
-        tempo: if beat.part == Part::Wait {
+        tempo: if beat.part == BeatRole::Wait {
             Tempo::Wait
         } else {
             Tempo::Beat

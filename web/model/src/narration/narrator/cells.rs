@@ -1,15 +1,15 @@
 //! Display text for cells in the replica logs and the inspector, derived from each system's `Spec`.
 
 use quorumscope_engine::analysis::operations::{Operations, key_name};
-use quorumscope_engine::model::protocol::Cell;
+use quorumscope_engine::model::protocol::LogSlot;
 use quorumscope_engine::model::spec::{Spec, Stage};
 use quorumscope_engine::t;
 
 /// The terminology for one system's cells in the replica log table.
 #[derive(Clone, Copy, Debug)]
-pub struct Terms(&'static Spec);
+pub struct CellTerms(&'static Spec);
 
-impl Terms {
+impl CellTerms {
     /// The terms of a system.
     #[must_use]
     pub const fn of(spec: &'static Spec) -> Self {
@@ -53,7 +53,7 @@ impl Terms {
     ///
     /// Outside a log, a cell's digest is a version, a count or a timeout, and identifies no value.
     #[must_use]
-    pub fn identity(self, cell: &Cell) -> Option<u64> {
+    pub fn identity(self, cell: &LogSlot) -> Option<u64> {
         if self.has_log() {
             return cell.digest;
         }
@@ -83,7 +83,7 @@ impl Terms {
 
 /// The translated name of a cell, if it has one. Keys are named as in operations.
 #[must_use]
-pub fn name(spec: &Spec, cell: &Cell) -> Option<String> {
+pub fn name(spec: &Spec, cell: &LogSlot) -> Option<String> {
     let name = cell.name.as_deref()?;
     let key = cell.slot.saturating_sub(1) as u32;
     Some(if spec.stores_keys() {

@@ -2,12 +2,12 @@
 
 use super::beats;
 use super::steps::Caption;
-use crate::playback::Tempo;
-use crate::run::present::Present;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::world::World;
 use quorumscope_explain::account::passages::{MIN_MS, Part, Passage, Passages, Told};
 use quorumscope_explain::narrator::{Line, Tone};
+use quorumscope_session::playback::Tempo;
+use quorumscope_session::present::Present;
 
 /// The class of a passage's topic.
 pub(crate) const PASSAGE: &str = "passage:";
@@ -55,7 +55,7 @@ pub(crate) fn caption(
     let place = (present.events.saturating_sub(1), *from);
     let line = match told {
         Told::Passage(Passage { step, event }) => {
-            Line::summary(place, Tone::Step, step.says(world, event, world.now())?)
+            Line::summary(place, Tone::Step, step.sentence(world, event, world.now())?)
         }
         Told::Beat(beat) => beats::line(beat, present),
     };

@@ -3,12 +3,12 @@
 use super::beats;
 use super::passages::{PASSAGE, WORD_MS};
 use super::steps::Caption;
-use crate::playback::Tempo;
-use crate::run::present::Present;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::account::{Account, Step};
+use quorumscope_engine::declarations::account::{Account, AccountStep};
 use quorumscope_explain::narrator::{Line, Tone};
-use quorumscope_explain::outcome::story::{Beat, Part, Story};
+use quorumscope_explain::outcome::story::{Beat, BeatRole, Story};
+use quorumscope_session::playback::Tempo;
+use quorumscope_session::present::Present;
 use std::ops::Range;
 
 /// The name in the topic of such a caption.
@@ -20,7 +20,7 @@ const MAX_SEQUEL_MS: f64 = 2_000.0;
 const MIN_FLIGHT_MS: f64 = 1_500.0;
 
 /// The step of an instant, and when it is told. Of steps at one instant, each gets a microsecond.
-fn step_at(account: &Account, now: Time) -> Option<(&Step, Range<Time>)> {
+fn step_at(account: &Account, now: Time) -> Option<(&AccountStep, Range<Time>)> {
     let mut from = account.lead.first()?.at;
     for (index, step) in account.lead.iter().enumerate() {
         let next = account.lead.get(index + 1).unwrap_or(&account.point);
@@ -35,16 +35,16 @@ fn step_at(account: &Account, now: Time) -> Option<(&Step, Range<Time>)> {
 
 /// A step as a line. It has the title of the first beat of a failure that begins `during` it, or else
 /// of the wait that it tells.
-fn line_of(step: &Step, during: &Range<Time>, stories: &[Story], present: &Present) -> Line {
+fn line_of(step: &AccountStep, during: &Range<Time>, stories: &[Story], present: &Present) -> Line {
     let failures = stories.iter().filter(|story| !story.is_attack);
     let mut all = failures.flat_map(|story| &story.beats);
     let is_new = |beat: &&Beat| match beat.part {
-        Part::Wait => false,
+        BeatRole::Wait => false,
         // A step cannot tell an action of the script that is yet to come.
-        Part::Fault | Part::Return => beat.during.start == step.at,
+        BeatRole::Fault | BeatRole::Return => beat.during.start == step.at,
         _ => during.contains(&beat.during.start),
     };
-    let is_wait = |beat: &&Beat| beat.part == Part::Wait && beat.during.contains(&step.at);
+    let is_wait = |beat: &&Beat| beat.part == BeatRole::Wait && beat.during.contains(&step.at);
     let place = (present.events.saturating_sub(1), step.at);
     let plain = match all.clone().find(is_new).or_else(|| all.find(is_wait)) {
         Some(beat) => beats::line(beat, present),
@@ -67,7 +67,7 @@ pub(crate) fn line(account: &Account, stories: &[Story], present: &Present) -> O
 pub(crate) fn point(account: &Account, present: &Present) -> Line {
     let place = (present.events.saturating_sub(1), account.point.at);
     Line {
-        beat: Some(Part::Result),
+        beat: Some(BeatRole::Result),
         ..Line::summary(place, Tone::Good, account.point.sentence.clone())
     }
 }

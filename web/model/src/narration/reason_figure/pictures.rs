@@ -1,12 +1,12 @@
 //! The three pictures of a reason: a table of votes, a roll call and a timeline.
 
 use super::super::vote_columns::{Column, columns};
-use super::{LINE, Sheet, TEXT, wrap};
+use super::{LINE, ReasonSheet, TEXT, wrap};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::figure::{DeadlineBars, Presence, Roll, VoteCounts};
+use quorumscope_explain::outcome::figure::{DeadlineBars, Presence, VoteCounts, VoterRoll};
 use quorumscope_scene::geometry::{Rect, at, rect};
 use quorumscope_scene::measure::{abridged, width};
 use quorumscope_scene::{Align, Ink};
@@ -17,7 +17,7 @@ const MAX_COLUMNS: usize = 5;
 const BOX: f32 = 19.0;
 const GAP: f32 = 4.0;
 
-impl Sheet {
+impl ReasonSheet {
     /// Writes a text in the middle of an area, shortened if necessary.
     fn centred(&mut self, area: Rect, text: &str, ink: Ink) {
         let text = abridged(text, TEXT, false, area.w - 2.0);
@@ -49,7 +49,7 @@ impl Sheet {
     }
 }
 
-pub(super) fn votes(sheet: &mut Sheet, table: &VoteCounts, membership: &Membership) {
+pub(super) fn votes(sheet: &mut ReasonSheet, table: &VoteCounts, membership: &Membership) {
     sheet.paragraph(&table.heading, Ink::Muted);
     let columns = columns(table, MAX_COLUMNS);
     let side = 0.17 * sheet.width;
@@ -104,7 +104,7 @@ pub(super) fn votes(sheet: &mut Sheet, table: &VoteCounts, membership: &Membersh
     }
 }
 
-pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
+pub(super) fn roll(sheet: &mut ReasonSheet, roll: &VoterRoll, membership: &Membership) {
     let presences = [
         (Presence::Correct, t!("correct, answering")),
         (Presence::Traitor, t!("Byzantine")),
@@ -156,7 +156,7 @@ pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
 }
 
 /// Draws a vertical line, with its title beside its lower end.
-fn threshold(sheet: &mut Sheet, x: f32, top: f32, bottom: f32, title: String) {
+fn threshold(sheet: &mut ReasonSheet, x: f32, top: f32, bottom: f32, title: String) {
     sheet.scene.line(at(x, top), at(x, bottom), Ink::Ink, 2.0);
     let (x, align) = if width(&title, TEXT, true) + 6.0 < x {
         (x - 6.0, Align::End)
@@ -167,7 +167,7 @@ fn threshold(sheet: &mut Sheet, x: f32, top: f32, bottom: f32, title: String) {
     sheet.embolden();
 }
 
-pub(super) fn timeline(sheet: &mut Sheet, timeline: &DeadlineBars) {
+pub(super) fn timeline(sheet: &mut ReasonSheet, timeline: &DeadlineBars) {
     let bars = &timeline.bars;
     let deadline = timeline.deadline;
     let top = sheet.y;

@@ -21,13 +21,13 @@ pub(crate) enum Proof {
     #[default]
     NotBegun,
     Running(Sliced<'static, Option<Account>>),
-    Done(Option<Box<Found>>),
+    Done(Option<Box<FoundAccount>>),
 }
 
 /// An account, and how much of it the page tells before the end of the run.
-pub(crate) struct Found {
+pub(crate) struct FoundAccount {
     account: Account,
-    tells_steps: bool,
+    shows_steps: bool,
     /// Whether its point is told as the cause of a violation, or at a rest without a story.
     is_beyond_bound: bool,
 }
@@ -37,7 +37,7 @@ impl Proof {
         matches!(self, Self::Running(_))
     }
 
-    fn found(&self) -> Option<&Found> {
+    fn found(&self) -> Option<&FoundAccount> {
         match self {
             Self::Done(found) => found.as_deref(),
             _ => None,
@@ -59,9 +59,9 @@ fn is_wanted(state: &State) -> bool {
 }
 
 /// The account whose steps the page tells, once it is proved.
-pub(crate) fn told(state: &State) -> Option<&Account> {
+pub(crate) fn shown_account(state: &State) -> Option<&Account> {
     let found = state.track.features.account.found()?;
-    (found.tells_steps && is_wanted(state)).then_some(&found.account)
+    (found.shows_steps && is_wanted(state)).then_some(&found.account)
 }
 
 /// The account of a run beyond its system's bound, if only its point is told.
@@ -105,21 +105,21 @@ pub(super) fn work(state: &mut State) {
     };
 }
 
-fn found(state: &State, account: Account) -> Box<Found> {
+fn found(state: &State, account: Account) -> Box<FoundAccount> {
     let scenario = &state.track.scenario;
     let opening = registry::system(scenario.spec.name).opening().preset;
     let is_opening = opening.is_some_and(|name| account.presets.contains(&name));
     let has_passages = Presentation::of(scenario).plays_whole();
-    let tells_steps = (account.concludes
+    let shows_steps = (account.concludes
         || matches!(account.source, PointSource::Preset | PointSource::Count))
         && !account.lead.is_empty()
         && !has_passages
         && (is_opening || !account.has_violation);
     let bound = bound(scenario);
     let is_beyond = bound.is_some_and(|bound| !bound.holds);
-    Box::new(Found {
-        is_beyond_bound: is_beyond && account.concludes && !tells_steps && !has_passages,
-        tells_steps,
+    Box::new(FoundAccount {
+        is_beyond_bound: is_beyond && account.concludes && !shows_steps && !has_passages,
+        shows_steps,
         account,
     })
 }

@@ -7,18 +7,19 @@ pub(crate) mod axes;
 use crate::action::{Action, Edit, UiAction};
 use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
-use crate::run::present::RunReader;
-use crate::scene::chart::with_common_bins;
 use crate::state::{Controller, Signal, State};
 use crate::ui::BottomPanel;
-use crate::visibility::Fact;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::chart::sweep::Sweep;
-use quorumscope_engine::declarations::chart::{Chart, Pick, Plot, Shape, Source};
+use quorumscope_engine::declarations::chart::{Chart, ChartShape, ChartSource, Pick, Plot};
 use quorumscope_engine::declarations::common_charts::{COST, LATENCIES};
 use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::declarations::demo::curve;
+use quorumscope_engine::registry;
 use quorumscope_exploration::chart::Sweeping;
+use quorumscope_scene::chart::with_common_bins;
+use quorumscope_session::present::RunReader;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 
@@ -83,7 +84,13 @@ impl OpenChart {
     }
 
     /// Plots a chart of one run, unless the plot is current or `may_skip` lets a slow one wait.
-    fn plot_run(&mut self, chart: &Chart, run: &Run, may_skip: bool, was_slow: &dyn Fn() -> bool) {
+    fn plot_run(
+        &mut self,
+        chart: &Chart,
+        run: &PlottedRun,
+        may_skip: bool,
+        was_slow: &dyn Fn() -> bool,
+    ) {
         if let Some(old) = &mut self.plotted
             && let Input::Run {
                 progress,
@@ -111,8 +118,8 @@ impl OpenChart {
 /// The plot of a chart of one run.
 fn plot(chart: &Chart, reader: &RunReader, pick: Pick) -> Option<Plot> {
     match chart.plot {
-        Source::Run(plot) => Some(reader.with_world(plot)),
-        Source::Picked(plot) => Some(reader.with_world(|world| plot(world, pick))),
+        ChartSource::Run(plot) => Some(reader.with_world(plot)),
+        ChartSource::Picked(plot) => Some(reader.with_world(|world| plot(world, pick))),
         _ => None,
     }
 }
@@ -125,7 +132,7 @@ pub fn axes_partner(state: &State) -> Option<Rc<Plot>> {
 }
 
 /// A run to be plotted.
-struct Run {
+struct PlottedRun {
     reader: RunReader,
     progress: u64,
     pick: Pick,
@@ -172,8 +179,8 @@ fn move_to_point(state: &State) -> Option<Edit> {
     let slider = curve::slider(scenario, state.edits.last_slider);
     let (across, down) = state.ui.bottom.cursor?;
     let nearest = match &plot.shape {
-        Shape::Curves(shape) => shape.nearest_run(across),
-        Shape::Bars(shape) => {
+        ChartShape::Curves(shape) => shape.nearest_run(across),
+        ChartShape::Bars(shape) => {
             let row = (down * shape.rows.len() as f64) as usize;
             slider.values.get(row).copied().map(f64::from)
         }
@@ -193,7 +200,7 @@ fn move_to_point(state: &State) -> Option<Edit> {
 }
 
 fn shown_chart(State { ui, track, .. }: &State) -> Option<&'static Chart> {
-    let charts = systems::charts_of(track.scenario.spec.name);
+    let charts = registry::system(track.scenario.spec.name).charts();
     match ui.bottom.panel {
         BottomPanel::Chart(index) if ui.allows(Fact::Chart) => {
             charts.get(usize::from(index)).copied()
@@ -207,7 +214,7 @@ fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
         state.track.features.chart = OpenChart::default();
         return;
     };
-    if let Source::Sweep(sweep) = chart.plot {
+    if let ChartSource::Sweep(sweep) = chart.plot {
         // Each slider's curve counts as a chart of its own.
         if chart.name == curve::NAME {
             let index = state.edits.last_slider;
@@ -221,7 +228,7 @@ fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
     }
     let stop = state.deadline(SLOW_PLOT_MS);
     let track = &mut state.track;
-    let run = Run {
+    let run = PlottedRun {
         reader: track.session.reader(),
         progress: track.present.progress(),
         pick: state.ui.pick(),
@@ -255,7 +262,10 @@ fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
     if is_new && name == COST_CHART {
         state.fetch_in_background(match &family(scenario.spec.name)[..] {
             [] => systems::absent_deciders(),
-            all => all.iter().filter_map(|it| systems::absent(it)).collect(),
+            all => all
+                .iter()
+                .filter_map(|it| registry::system(it).missing_to_run())
+                .collect(),
         });
     }
     let mut runs = Sweeping::new(sweep, &scenario);
@@ -285,13 +295,13 @@ fn plot_second_run(state: &mut State, chart: Option<&Chart>) {
     let Some(second) = state.compared.second_mut() else {
         return;
     };
-    let mut charts = systems::charts_of(second.scenario.spec.name).iter();
+    let mut charts = registry::system(second.scenario.spec.name).charts().iter();
     let chart = chart.and_then(|main| charts.find(|chart| chart.name == main.name));
     let Some(chart) = chart.filter(|_| is_drawn) else {
         second.chart = OpenChart::default();
         return;
     };
-    let run = Run {
+    let run = PlottedRun {
         reader: second.session.reader(),
         progress: second.present.progress(),
         pick: Pick {

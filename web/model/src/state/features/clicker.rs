@@ -16,8 +16,8 @@ use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::{Note, Scenario};
 use quorumscope_explain::account::{self, Focus};
 use quorumscope_explain::narrator::{Line, Tone};
-use quorumscope_explain::outcome::story::Part;
-use quorumscope_session::playback::{Command, Pause, Rest};
+use quorumscope_explain::outcome::story::BeatRole;
+use quorumscope_session::playback::{Pause, PlaybackCommand, Rest};
 use quorumscope_session::step::{StepDirection, StepUnit};
 use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
@@ -26,11 +26,11 @@ use std::task::Poll;
 /// An instant at which the clicker stops.
 struct Stop {
     at: Time,
-    says: Says,
+    caption: StopCaption,
 }
 
 /// What the caption has at a stop.
-enum Says {
+enum StopCaption {
     Step(Rc<str>),
     Point(String),
     /// The author's note of that instant.
@@ -95,7 +95,7 @@ fn shown(state: &State) -> Option<usize> {
 /// Whether the run stands at a step, whose sentence no earlier note may cover.
 pub(crate) fn is_at_step(state: &State) -> bool {
     let stops = &state.track.features.clicker.stops;
-    shown(state).is_some_and(|index| !matches!(stops[index].says, Says::Note))
+    shown(state).is_some_and(|index| !matches!(stops[index].caption, StopCaption::Note))
 }
 
 /// The caption of that step.
@@ -103,23 +103,23 @@ pub(super) fn line(state: &State) -> Option<Line> {
     let track = &state.track;
     let stop = &track.features.clicker.stops[shown(state)?];
     let place = (track.present.events.saturating_sub(1), stop.at);
-    match &stop.says {
-        Says::Step(sentence) => Some(Line::summary(place, Tone::Step, sentence.to_string())),
-        Says::Point(sentence) => {
+    match &stop.caption {
+        StopCaption::Step(sentence) => Some(Line::summary(place, Tone::Step, sentence.to_string())),
+        StopCaption::Point(sentence) => {
             let tone = track.session.reader().with_world(closing::tone);
             Some(Line {
-                beat: Some(Part::Result),
+                beat: Some(BeatRole::Result),
                 ..Line::summary(place, tone, sentence.clone())
             })
         }
-        Says::Note => None,
+        StopCaption::Note => None,
     }
 }
 
 /// Pauses, and goes to the next or the previous stop as soon as the stops are known.
 pub(super) fn press(state: &mut State, direction: StepDirection) {
     if state.playback.is_playing() {
-        state.playback.apply(Command::Pause(Pause::User));
+        state.playback.apply(PlaybackCommand::Pause(Pause::User));
     }
     let scenario = Rc::clone(&state.track.scenario);
     let notes = &state.narration.notes;
@@ -143,21 +143,24 @@ pub(super) fn press(state: &mut State, direction: StepDirection) {
 /// The stops of a run's account, which tells the action that the visitor has `added`.
 async fn steps(run: &Scenario, added: Option<usize>) -> Vec<Stop> {
     let moment = None;
-    let account = account::of(run, Focus { moment, added }).await;
+    let account = account::build(run, Focus { moment, added }).await;
     let lead = paced(&account.lead, account.point.at, run.latency.sampled_mean());
-    let lead = (lead.into_iter()).map(|step| (step.at, Says::Step(step.sentence)));
-    let point = (account.point.at, Says::Point(account.point.sentence));
-    Vec::from_iter(lead.chain([point]).map(|(at, says)| Stop { at, says }))
+    let lead = (lead.into_iter()).map(|step| (step.at, StopCaption::Step(step.sentence)));
+    let point = (account.point.at, StopCaption::Point(account.point.sentence));
+    Vec::from_iter(
+        lead.chain([point])
+            .map(|(at, caption)| Stop { at, caption }),
+    )
 }
 
 /// Adds a stop for each instant that has notes.
 fn with_notes(mut stops: Vec<Stop>, notes: &[Note]) -> Vec<Stop> {
     for together in notes.chunk_by(|one, next| one.at == next.at) {
         let at = together[0].at;
-        let says = Says::Note;
+        let caption = StopCaption::Note;
         stops.insert(
             stops.partition_point(|stop| stop.at <= at),
-            Stop { at, says },
+            Stop { at, caption },
         );
     }
     stops

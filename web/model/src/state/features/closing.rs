@@ -6,14 +6,14 @@
 
 use super::accounts;
 use crate::state::{State, follow};
-use crate::visibility::Fact;
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::analysis::situation::{Violation, trade_off};
+use quorumscope_engine::analysis::situation::{FirstViolation, trade_off};
 use quorumscope_engine::declarations::account::Account;
 use quorumscope_engine::world::World;
 use quorumscope_explain::account::{self, Ending};
 use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_explain::outcome::Outcome;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use std::task::Poll;
 
@@ -80,8 +80,8 @@ pub(super) fn closing_caption(state: &State, has_beat: bool) -> Option<Closing> 
 pub(super) fn tone(world: &dyn World) -> Tone {
     let scenario = world.scenario();
     let is_unmeant =
-        |violation: &Violation<'_>| Some(violation.property.name) != trade_off(scenario);
-    Violation::gravest(world.properties(), &is_unmeant)
+        |violation: &FirstViolation<'_>| Some(violation.property.name) != trade_off(scenario);
+    FirstViolation::gravest(world.properties(), &is_unmeant)
         .map_or_else(|| calm_tone(world), |_| Tone::Violation)
 }
 

@@ -3,9 +3,6 @@
 
 use crate::action::{Action, Change, External, Navigation};
 use crate::address::{self, RequestedRun, RunFingerprint, options::options, outdated_notes};
-use crate::playback::Command;
-use crate::run::notes::for_others;
-use crate::run::trail::Trail;
 use crate::state::dialog_links;
 use crate::state::editing;
 use crate::state::features::comparison::paired_variation;
@@ -13,18 +10,22 @@ use crate::state::follow;
 use crate::state::history::{self, Bookmarks};
 use crate::state::narration::notes;
 use crate::state::panels;
-use crate::state::speed::{self, Baseline};
+use crate::state::speed::{self, FittedRun};
 use crate::state::workspace::{self, Owner};
 use crate::state::{Controller, Effect, Signal, State, settings};
 use crate::study::{CourseAction, Section};
 use crate::ui::{LANGUAGE_KEY, LANGUAGES, Notice, PageRegion, Panel};
-use crate::visibility::Fact;
 use quorumscope_engine::analysis::forecast::Forecast;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_export::link::{find_in, is_parameter, missing_systems, query_of, warnings};
-use quorumscope_systems::{self as systems, presets};
+use quorumscope_session::notes::for_others;
+use quorumscope_session::playback::PlaybackCommand;
+use quorumscope_session::trail::Trail;
+use quorumscope_session::visibility::Fact;
+use quorumscope_systems::presets;
 use std::rc::Rc;
 
 /// The link of a run, and the estimate of its size.
@@ -140,7 +141,7 @@ impl Controller for Links {
 fn identify_scenario(state: &mut State) {
     let revealed = state.ui.allows(Fact::Script) && state.ui.allows(Fact::Future);
     state.track.preset = revealed
-        .then(|| presets::of(&state.track.scenario))
+        .then(|| presets::matching(&state.track.scenario))
         .flatten();
     if let Some(preset) = state.track.preset {
         settings::note_preset(state, preset.name);
@@ -148,9 +149,9 @@ fn identify_scenario(state: &mut State) {
     speed::apply_opening_speed(state);
     state.track.features.link.needs_forecast = true;
     write_link(state);
-    state.fetch_in_background(Vec::from_iter(systems::unseen(
-        state.track.scenario.spec.name,
-    )));
+    state.fetch_in_background(Vec::from_iter(
+        registry::system(state.track.scenario.spec.name).missing_to_show(),
+    ));
 }
 
 /// Restores the view of a link whose run is on the stage, at its moment.
@@ -164,7 +165,9 @@ pub(crate) fn restore_view(state: &mut State, requested: &RequestedRun) {
         state.track.session.seek_within(at, events);
         state.continue_seek();
         // The caption is that of the event, as after the sender's step.
-        state.playback.apply(Command::Moved { is_step: true });
+        state
+            .playback
+            .apply(PlaybackCommand::Moved { is_step: true });
     }
     match view.rest {
         Some(rest) if view.plays => follow::approach_rest(state, rest),
@@ -218,7 +221,7 @@ fn restore_bookmarks(state: &mut State) {
     }
     state.ui.dialogs.draft = state.bookmarks.get(Bookmarks::DRAFT).unwrap_or_default();
     let baseline = state.bookmarks.get(Bookmarks::BASELINE);
-    if let Some(baseline) = baseline.and_then(|it| Baseline::read(&it)) {
+    if let Some(baseline) = baseline.and_then(|it| FittedRun::read(&it)) {
         speed::set_baseline(state, baseline);
     }
     if state.workspaces.owner != Owner::Nobody {
@@ -306,7 +309,7 @@ fn open_requested(state: &mut State, requested: &RequestedRun, is_return: bool) 
     if let Some(moment) = requested.view.moment {
         state.navigate(&Navigation::PauseAt(moment));
         if requested.view.plays
-            && state.ui.mode.abilities().volunteers
+            && state.ui.mode.abilities().autoplays
             && !state.ui.preferences.reduced_motion
         {
             state.navigate(&Navigation::Toggle);

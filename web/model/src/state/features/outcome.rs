@@ -12,16 +12,14 @@ use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::story::Story;
 use quorumscope_explain::outcome::{self, OutcomeKind};
+use quorumscope_session::verdict;
 use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
 use std::task::Poll;
 
-/// An outcome replays the run, so a longer run gets one only on request.
-const MAX_UNASKED_EVENTS: u64 = 1_000_000;
-
 /// What replays find: an explanation, and the time of the deciding event if that was asked for.
-type Found = (Option<Rc<Explanation>>, Option<Time>);
+type FoundExplanation = (Option<Rc<Explanation>>, Option<Time>);
 
 /// The explanation of an outcome, which is worked out over several frames.
 #[derive(Default)]
@@ -31,7 +29,7 @@ struct Explained {
     /// Whether it is for the whole run, whose subject may be another than an early violation.
     is_final: bool,
     /// The replays, until they are done.
-    work: Option<Sliced<'static, Found>>,
+    work: Option<Sliced<'static, FoundExplanation>>,
     result: Option<Rc<Explanation>>,
     deciding_event: Option<Time>,
     /// Whether a view has been built since the result last changed.
@@ -158,7 +156,7 @@ impl Controller for Explaining {
 
 /// The outcome at an instant. It comes from a run of its own, so it does not depend on how the page
 /// got there.
-async fn explain(scenario: Rc<Scenario>, at: Time) -> Found {
+async fn explain(scenario: Rc<Scenario>, at: Time) -> FoundExplanation {
     let outcome = outcome::explain_at(&scenario, at).await;
     (outcome.map(without_next_step), None)
 }
@@ -167,7 +165,7 @@ async fn find_deciding_event(
     scenario: Rc<Scenario>,
     action: Option<usize>,
     stories: Rc<[Story]>,
-) -> Found {
+) -> FoundExplanation {
     let found = if Presentation::of(&scenario).plays_whole() {
         outcome::concluding_event(&scenario, action, &stories).await
     } else {
@@ -188,7 +186,7 @@ async fn add_next_step(
     scenario: Rc<Scenario>,
     outcome: outcome::Outcome,
     at: Option<Time>,
-) -> Found {
+) -> FoundExplanation {
     let next = next_step(&scenario, &outcome).await;
     (Some(Rc::new(Explanation { outcome, next })), at)
 }
@@ -239,10 +237,7 @@ pub fn needs_outcome(state: &State) -> bool {
 
 /// Whether the outcome is explained only on request.
 pub(crate) fn is_outcome_costly(state: &State) -> bool {
-    let present = &state.track.present;
-    // One step of a user's program can take longer than a frame.
-    present.events > MAX_UNASKED_EVENTS
-        || present.spec.is_programmable() && !state.ui.mode.has_sliders
+    verdict::is_outcome_costly(&state.track.present, state.ui.mode.has_sliders)
 }
 
 /// Announces the bound, the verdict and the reason once the run stands still. A lesson has its
@@ -255,7 +250,7 @@ fn announce_result(state: &mut State) {
         let bound = announcer::spoken_bound(state);
         let outcome = &explanation.outcome;
         let title = outcome.heading(state.track.present.spec);
-        let says = state.track.present.names().sentence(&outcome.says());
+        let says = state.track.present.names().sentence(&outcome.text());
         let text = format!("{bound} {title}. {says}");
         state.narration.announcer.queue_result(text);
     }
@@ -277,14 +272,8 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
     let present = &track.present;
     let violation = reader.with_world(outcome::violation);
     let is_steady = track.steady_since().is_some_and(|at| present.now >= at);
-    let is_asking = present
-        .awaited
-        .iter()
-        .any(|it| it.transit.sent == present.now);
-    if violation.is_none() && (!present.ended && !is_steady || is_asking) {
-        return None;
-    }
     let is_over = present.ended || is_steady;
+    let at = verdict::outcome_instant(present, violation.is_some(), is_over)?;
     // In consensus, every violation is the subject.
     let is_final = is_over && !state.view.has_own_reasons();
     let is_asked = ui.bottom.reason == ReasonMode::Asked;
@@ -300,8 +289,6 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
         if !is_asked && (is_outcome_costly(state) || is_unwanted) {
             return None;
         }
-        // Playback ends where only repeats are left, but the outcome is that at the time limit.
-        let at = if is_over { Time::NEVER } else { present.now };
         state.track.features.outcomes.present = Some(Explained {
             violation,
             is_final,
@@ -346,7 +333,7 @@ fn explain_compared(state: &mut State) {
         if is_cut_short
             || is_violated
             || !present.awaited.is_empty()
-            || present.events > MAX_UNASKED_EVENTS
+            || verdict::is_outcome_costly(present, true)
         {
             continue;
         }

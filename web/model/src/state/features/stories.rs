@@ -6,7 +6,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::replay::slices::{Sliced, advance};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
+use quorumscope_explain::outcome::story::{self, BeatRole, Story, StoryEnding};
 use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use std::task::Poll;
@@ -42,9 +42,9 @@ impl Stories {
 }
 
 /// Tells failures as stories.
-pub struct Telling;
+pub struct StoryController;
 
-impl Controller for Telling {
+impl Controller for StoryController {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         match signal {
             Signal::Advanced => work(state),
@@ -74,7 +74,7 @@ pub fn needs_stories(state: &State) -> bool {
 }
 
 /// The stories that may be told.
-pub(crate) fn told(state: &State) -> &[Story] {
+pub(crate) fn shown_stories(state: &State) -> &[Story] {
     let all = state.track.features.stories.all.as_deref();
     all.filter(|_| state.ui.allows(Fact::Outcome))
         .unwrap_or_default()
@@ -95,7 +95,7 @@ pub(crate) fn is_awaited(state: &mut State, elapsed: f64) -> bool {
 /// When the last beat of the run begins, which may be after its last event. A lesson's run ends
 /// where its author saw it end.
 pub(crate) fn last_beat(state: &State) -> Time {
-    let last = told(state)
+    let last = shown_stories(state)
         .last()
         .filter(|story| !story.is_attack && state.ui.place.study.is_none());
     last.map_or(Time::ZERO, Story::end)
@@ -109,9 +109,12 @@ fn sets_scene(story: &Story, scenario: &Scenario) -> bool {
         action.fault.name == names::SLOW && action.args.0.contains_key("kinds")
     };
     story.start() == Time::ZERO
-        && matches!(story.ending, Some(Ending::OnTime | Ending::Violated))
-        && !story.has(Part::Wait)
-        && !story.has(Part::Detection)
+        && matches!(
+            story.ending,
+            Some(StoryEnding::OnTime | StoryEnding::Violated)
+        )
+        && !story.has(BeatRole::Wait)
+        && !story.has(BeatRole::Detection)
         && !story.actions.is_empty()
         && story.actions.iter().all(arranges)
 }
@@ -130,7 +133,7 @@ fn work(state: &mut State) {
     let stories = &mut state.track.features.stories;
     let work = stories
         .work
-        .get_or_insert_with(|| Box::pin(async move { story::of(&scenario).await }));
+        .get_or_insert_with(|| Box::pin(async move { story::stories_of(&scenario).await }));
     // The deadline is checked after a slice, so that even a slow frame makes progress.
     let mut all = loop {
         match advance(work) {

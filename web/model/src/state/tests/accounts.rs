@@ -3,7 +3,7 @@
 use super::experiments::{ending, finished, opening, paused, stills};
 use crate::action::{Change, Navigation};
 use crate::edit::experiments::fitting;
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::declarations::account::WrittenAccount;
 use quorumscope_engine::registry;
@@ -29,7 +29,7 @@ fn read(document: &Value) -> Scenario {
 }
 
 fn figure(run: &Scenario) -> String {
-    let instant = finish(TellingInstant::of(run, None, None));
+    let instant = finish(KeyInstant::of(run, None, None));
     instant.sentence.to_string()
 }
 
@@ -116,7 +116,7 @@ fn an_account_is_shown_whole_or_not_at_all() {
             .any(|ending| ending(&*world).is_some())
     );
     assert_eq!(account.prove(&*world), None);
-    let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
+    let outcome = quorumscope_explain::outcome::explain_blocking(&*world).unwrap();
     assert!(ending(&run).starts_with(outcome.main_sentence()));
     assert!(!figure(&run).contains("was down during"));
 }

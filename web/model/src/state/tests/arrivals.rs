@@ -7,10 +7,11 @@ use crate::study::{CourseAction, CoursePage, Phase, Section};
 use crate::ui::BottomPanel;
 use quorumscope_course::lesson::Task;
 use quorumscope_course::library;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_explain::narrator::Level;
-use quorumscope_systems::{LISTED, charts_of};
+use quorumscope_systems::LISTED;
 use quorumscope_testkit::sample;
 
 fn with_charts(mut page: Page) -> Page {
@@ -34,7 +35,7 @@ fn screen(page: &Page) -> Vec<String> {
         (view.present.now, view.present.hash),
         second.map(|it| (it.present.now, it.present.hash, &it.plot)),
         view.caption.as_ref().map(|it| &it.text),
-        view.explanation.as_ref().map(|it| it.outcome.says()),
+        view.explanation.as_ref().map(|it| it.outcome.text()),
         (&view.plot, view.path.is_some()),
         (&view.ticks, &view.phases, view.clock),
         (view.can_undo, &view.notice, view.note),
@@ -127,7 +128,7 @@ fn a_viewpoint_hides_the_open_chart() {
         let path = format!("?protocol={}&autoplay=0", system.name);
         let mut page = Page::open_in(&Browser::slow(), &path);
         page.state.install(CONTROLLERS.len(), &Charts);
-        for (index, chart) in (0..).zip(charts_of(system.name)) {
+        for (index, chart) in (0..).zip(registry::system(system.name).charts()) {
             page.act(UiAction::ShowBottomPanel(BottomPanel::Chart(index)));
             for viewpoint in [Some(NodeId(0)), None] {
                 page.act(UiAction::Viewpoint(viewpoint));
@@ -138,7 +139,7 @@ fn a_viewpoint_hides_the_open_chart() {
                     chart.name
                 );
             }
-            sweeps += usize::from(matches!(chart.plot, Source::Sweep(_)));
+            sweeps += usize::from(matches!(chart.plot, ChartSource::Sweep(_)));
         }
     }
     assert!(sweeps > 0);

@@ -10,14 +10,15 @@ use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::edit::setup::with_traitors;
 use crate::narration::narrator::written::WRITTEN;
-use crate::playback::Command;
-use crate::run::exercise::Concealment;
 use crate::state::features::accounts;
-use crate::visibility::Fact;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::{Line, Tone};
-use quorumscope_explain::phases::{Progress, Stretch};
+use quorumscope_explain::phases::{PhaseProgress, Stretch};
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::playback::PlaybackCommand;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems as systems;
 
 const FRAME_MS: f64 = 50.0;
@@ -33,7 +34,7 @@ const MAX_POINT_WORDS: usize = 30;
 const MIN_SECONDS: f64 = 0.3;
 
 /// A caption, the instant at which it appears, and for how many seconds it plays.
-pub(super) struct Shown {
+pub(super) struct TimedCaption {
     pub(super) text: String,
     at: Time,
     pub(super) seconds: f64,
@@ -42,8 +43,8 @@ pub(super) struct Shown {
 
 impl Page {
     /// Plays, and checks each frame's caption against the phase bar and the messages on the stage.
-    pub(super) fn story(&mut self) -> Vec<Shown> {
-        let mut story: Vec<Shown> = Vec::new();
+    pub(super) fn story(&mut self) -> Vec<TimedCaption> {
+        let mut story: Vec<TimedCaption> = Vec::new();
         for _ in 0..FRAMES {
             self.browser.wall.set(self.browser.wall.get() + FRAME_MS);
             self.act(External::Frame(self.browser.wall.get()));
@@ -55,11 +56,11 @@ impl Page {
                     .caption
                     .as_ref()
                     .filter(|it| it.beat.is_some());
-                story.extend(last.map(|it| Shown {
+                story.extend(last.map(|it| TimedCaption {
                     text: it.titled(),
                     at: self.now(),
                     seconds: 0.0,
-                    max_words: match accounts::told(&self.state) {
+                    max_words: match accounts::shown_account(&self.state) {
                         Some(_) => MAX_POINT_WORDS,
                         None => MAX_BEAT_WORDS,
                     },
@@ -86,7 +87,7 @@ impl Page {
                 let lit = view
                     .phases
                     .iter()
-                    .find(|it| it.progress == Progress::Current);
+                    .find(|it| it.progress == PhaseProgress::Current);
                 let title = t(lit.expect("a lit phase").phase.title);
                 assert!(
                     text.starts_with(&format!("{title}: ")),
@@ -102,7 +103,7 @@ impl Page {
             let seconds = FRAME_MS / 1000.0;
             match story.last_mut().filter(|it| it.text == text) {
                 Some(last) => last.seconds += seconds,
-                None => story.push(Shown {
+                None => story.push(TimedCaption {
                     text,
                     at,
                     seconds,
@@ -141,7 +142,7 @@ fn assert_is_a_sentence(text: &str, at: Time) {
 }
 
 /// The captions that vanish at once. The last one is cut short by the end of its story.
-fn flicker(story: &[Shown]) -> impl Iterator<Item = String> {
+fn flicker(story: &[TimedCaption]) -> impl Iterator<Item = String> {
     let short = story
         .iter()
         .rev()
@@ -172,7 +173,7 @@ fn attacks() -> impl Iterator<Item = (String, Scenario)> {
 fn every_preset_and_attack_has_whole_captions_that_match_the_stage() {
     let presets = systems::LISTED
         .iter()
-        .flat_map(|listed| systems::presets_of(listed.name));
+        .flat_map(|listed| registry::system(listed.name).presets());
     let mut faults = Vec::new();
     let large = Scenario::parse(r#"{ "nodes": 31 }"#).unwrap();
     let large = [10, 11].map(|f| (format!("{f} of 31"), with_traitors(&large, f, "two-faced")));
@@ -183,11 +184,11 @@ fn every_preset_and_attack_has_whole_captions_that_match_the_stage() {
         println!("# {name}");
         let story = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
             let mut page = paused(&scenario);
-            page.state.playback.apply(Command::Play);
+            page.state.playback.apply(PlaybackCommand::Play);
             page.story()
         }));
         faults.extend(story.is_err().then_some(name));
-        for Shown { text, seconds, .. } in story.unwrap_or_default() {
+        for TimedCaption { text, seconds, .. } in story.unwrap_or_default() {
             println!("{seconds:5.2} s  {text}");
         }
     }
@@ -208,8 +209,8 @@ fn a_local_view_and_an_exercise_name_no_traitor() {
         }
         page.state.ui.mode.concealment = Concealment::secret_if(!is_local);
         page.finish(UiAction::Viewpoint(correct.filter(|_| is_local)));
-        page.state.playback.apply(Command::Play);
-        for Shown { text, .. } in page.story() {
+        page.state.playback.apply(PlaybackCommand::Play);
+        for TimedCaption { text, .. } in page.story() {
             let secrets = ["traitor", "Byzantine", "violated"];
             assert!(
                 !secrets.iter().any(|it| text.contains(it)),
@@ -246,13 +247,13 @@ fn each_phase_says_what_happens_and_why_without_repeating_its_title() {
                 let mut own = briefs.iter().filter(|brief| brief.is_for(kind));
                 let brief = own.nth(place).expect(&case);
                 assert!(brief.reason.ends_with('.'), "{case}");
-                assert!(!repeats_title(t(phase.title), brief.says), "{case}");
+                assert!(!repeats_title(t(phase.title), brief.caption), "{case}");
             }
         }
         // Other captions begin with a title of their own.
         for (title, text) in briefs
             .iter()
-            .filter_map(|brief| brief.says.split_once(": "))
+            .filter_map(|brief| brief.caption.split_once(": "))
         {
             assert!(!repeats_title(title, text), "{title}: {text}");
         }
@@ -262,7 +263,7 @@ fn each_phase_says_what_happens_and_why_without_repeating_its_title() {
 #[test]
 fn the_opening_run_gives_the_reason_for_each_phase_once() {
     let story = Page::open("?autoplay=1").story();
-    for phase in systems::phases("pbft").iter().take(5) {
+    for phase in registry::system("pbft").phases().iter().take(5) {
         let title = format!("{}: ", t(phase.title));
         let own = story.iter().filter(|shown| shown.text.starts_with(&title));
         let sentences = own.map(|shown| (shown.text.matches('.').count(), shown.seconds > 3.0));
@@ -276,18 +277,21 @@ fn the_opening_run_gives_the_reason_for_each_phase_once() {
 
 /// The stories of a crash, a slow node and a partition, and that of a restart after the crash. They
 /// hit the node of the system's first experiment that injects a fault, at its instant.
-fn failures(system: &str) -> Vec<(&'static str, Vec<Shown>)> {
+fn failures(system: &str) -> Vec<(&'static str, Vec<TimedCaption>)> {
     let opening = super::experiments::opening(system);
-    let crash = systems::experiments(system).iter().find_map(|it| {
-        let mut page = paused(&it.start(&opening.baseline()));
-        page.act(Change::Experiment(it));
-        let mut scenario = (*page.state.view.scenario).clone();
-        let action = scenario
-            .script
-            .pop()
-            .filter(|action| matches!(action.fault.name, "crash" | "isolate"))?;
-        Some((scenario, action.at, action.args.node("node")?.0))
-    });
+    let crash = registry::system(system)
+        .experiments()
+        .iter()
+        .find_map(|it| {
+            let mut page = paused(&it.start(&opening.baseline()));
+            page.act(Change::Experiment(it));
+            let mut scenario = (*page.state.view.scenario).clone();
+            let action = scenario
+                .script
+                .pop()
+                .filter(|action| matches!(action.fault.name, "crash" | "isolate"))?;
+            Some((scenario, action.at, action.args.node("node")?.0))
+        });
     let Some((calm, at, node)) = crash else {
         return Vec::new();
     };
@@ -305,7 +309,7 @@ fn failures(system: &str) -> Vec<(&'static str, Vec<Shown>)> {
         let mut page = paused(&calm);
         page.finish(Navigation::PauseAt(Time(at.0.saturating_sub(1))));
         let mut play = |title, action| {
-            page.state.playback.apply(Command::Play);
+            page.state.playback.apply(PlaybackCommand::Play);
             page.act(Change::ByHand(Intervention::Inject(vec![action])));
             stories.push((title, page.story()));
         };
@@ -338,7 +342,7 @@ fn the_stories_of_the_opening_runs_and_experiments_are_unchanged_and_brief() {
         for (title, story) in stories {
             lines.push(format!("# {title}"));
             faults.extend(flicker(&story).map(|it| format!("{}, {title}: {it}", system.name)));
-            for Shown {
+            for TimedCaption {
                 text,
                 at,
                 seconds,
@@ -363,7 +367,7 @@ fn the_stories_of_the_opening_runs_and_experiments_are_unchanged_and_brief() {
 #[test]
 fn playback_waits_for_a_caption_only_the_first_time() {
     let mut page = Page::open("?latency=40&autoplay=1");
-    let commit = |story: Vec<Shown>| {
+    let commit = |story: Vec<TimedCaption>| {
         story
             .iter()
             .find(|it| it.text.starts_with("Commit"))
@@ -372,7 +376,7 @@ fn playback_waits_for_a_caption_only_the_first_time() {
     };
     assert!(commit(page.story()) > 1.5);
     page.act(Navigation::Restart);
-    page.state.playback.apply(Command::Play);
+    page.state.playback.apply(PlaybackCommand::Play);
     assert!(commit(page.story()) < 1.2);
 }
 

@@ -5,11 +5,11 @@ use super::*;
 use crate::action::Navigation;
 use crate::edit::by_hand::Intervention;
 use crate::edit::message_faults::{lies, of_network};
-use crate::playback::Command;
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::Transit;
+use quorumscope_session::playback::PlaybackCommand;
 
 /// Three faults and a repair in pBFT with four replicas, as buttons beside nodes, and the faults that
 /// the ending must name.
@@ -60,12 +60,12 @@ fn three_faults_and_a_repair_end_on_exactly_the_faults_that_matter() {
         let mut page = playing(&address::read("?latency=40").unwrap().scenario, 10);
         for button in buttons.split(", ") {
             let (title, node) = button.rsplit_once(' ').unwrap();
-            page.state.playback.apply(Command::Play);
+            page.state.playback.apply(PlaybackCommand::Play);
             page.break_node(node.parse().unwrap(), title);
         }
         let view = &page.state.view;
         let outcome = &view.explanation.as_ref().expect(buttons).outcome;
-        let says = outcome.says();
+        let says = outcome.text();
         println!("{buttons}\n  {}\n  {says}", ending(&page));
         let world = super::experiments::finished(&view.scenario);
         let causes = outcome.causes().iter();
@@ -94,7 +94,7 @@ fn three_faults_and_a_repair_end_on_exactly_the_faults_that_matter() {
 /// The first message of a kind between two nodes.
 fn first_message(page: &Page, kind: &str, from: u16, to: u16) -> Transit {
     let world = super::experiments::finished(&page.state.view.scenario);
-    let arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     let found = arrows.map(|arrow| arrow.transit).find(|own| {
         let name = world.kinds()[usize::from(own.kind)].name;
         name == kind && own.from.0 == from && own.to.0 == to
@@ -105,7 +105,7 @@ fn first_message(page: &Page, kind: &str, from: u16, to: u16) -> Transit {
 fn drop_message(page: &mut Page, kind: &str, from: u16, to: u16) {
     let transit = first_message(page, kind, from, to);
     let offer = of_network(transit, None, &page.state.view.scenario).remove(0);
-    page.state.playback.apply(Command::Play);
+    page.state.playback.apply(PlaybackCommand::Play);
     page.finish(Change::ByHand(offer.intervention));
 }
 
@@ -113,7 +113,7 @@ fn drop_message(page: &mut Page, kind: &str, from: u16, to: u16) {
 fn falsify(page: &mut Page, kind: &str, from: u16, to: u16) {
     let transit = first_message(page, kind, from, to);
     let offer = lies(transit, &page.state.view.scenario).remove(0);
-    page.state.playback.apply(Command::Play);
+    page.state.playback.apply(PlaybackCommand::Play);
     page.finish(Change::ByHand(offer.intervention));
 }
 

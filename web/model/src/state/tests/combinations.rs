@@ -6,8 +6,8 @@ use crate::action::{Edit, History, Navigation, Pointer};
 use crate::edit::by_hand::Intervention;
 use crate::edit::setup::{byzantine_nodes, with_loss};
 use crate::edit::sliders::Move;
-use crate::playback::Command;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::playback::PlaybackCommand;
 use quorumscope_systems as systems;
 
 impl Page {
@@ -17,7 +17,7 @@ impl Page {
             .offers(node)
             .into_iter()
             .find(|offer| offer.title == title);
-        self.state.playback.apply(Command::Play);
+        self.state.playback.apply(PlaybackCommand::Play);
         self.act(Change::ByHand(offer.expect(title).intervention));
         Vec::from_iter(self.story().into_iter().map(|it| it.text)).join("\n")
     }
@@ -33,7 +33,7 @@ impl Page {
     }
 
     fn reason(&self) -> String {
-        self.state.view.explanation.as_ref().unwrap().outcome.says()
+        self.state.view.explanation.as_ref().unwrap().outcome.text()
     }
 
     fn traitors(&self) -> Vec<u16> {
@@ -148,7 +148,7 @@ fn the_panel_keeps_a_later_fault_which_the_verdict_at_the_rest_does_not_count() 
     let mut page = Page::at("?latency=40", 1300);
     page.tell(0, "Crash");
     page.finish(Navigation::PauseAt(Time(10_000)));
-    page.state.playback.apply(Command::Play);
+    page.state.playback.apply(PlaybackCommand::Play);
     page.finish(Change::ByHand(Intervention::Insert(
         json!({ "do": "crash", "node": 3 }),
     )));

@@ -8,14 +8,14 @@ use crate::edit::experiments::fitting;
 use crate::edit::setup::Field;
 use crate::state::Signal;
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::declarations::chart::{Curves, Shape};
+use quorumscope_engine::declarations::chart::{ChartShape, Curves};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_engine::model::parameter;
 use quorumscope_systems::presets;
 
 impl Page {
-    fn shape(&self) -> Shape {
+    fn shape(&self) -> ChartShape {
         self.state
             .view
             .plot
@@ -27,14 +27,14 @@ impl Page {
 
     fn curve(&self) -> Curves {
         match self.shape() {
-            Shape::Curves(curves) => curves,
+            ChartShape::Curves(curves) => curves,
             _ => panic!("another chart"),
         }
     }
 
     /// The gains of the system without added faults, and that of the run on the stage.
     fn gains(&self) -> (Vec<f64>, Option<f64>) {
-        if let Shape::Bars(bars) = self.shape() {
+        if let ChartShape::Bars(bars) = self.shape() {
             let lengths = bars.rows[..2].iter().map(|(_, parts)| parts[0]);
             let mut rows = bars.rows.iter();
             let present = rows.find(|(head, _)| head.name.ends_with("(this run)"));
@@ -63,7 +63,7 @@ fn the_chart_follows_the_last_setting_and_a_press_gives_the_run_of_that_point() 
             page.set(demo, index, slider.values[1]);
             page.set(demo, index, slider.values[0]);
             page.settle();
-            let is_bars = matches!(page.shape(), Shape::Bars(_));
+            let is_bars = matches!(page.shape(), ChartShape::Bars(_));
             assert_eq!(is_bars, slider.values.len() == 2, "{}", slider.name);
             let (curve, _) = page.gains();
             assert_eq!(curve.len(), slider.values.len(), "{}", slider.name);
@@ -145,7 +145,7 @@ fn a_curve_that_depends_on_chance_has_the_shape_of_the_theory() {
 #[test]
 fn a_curve_has_the_points_that_need_more_time_than_the_open_run() {
     let preset = presets::find("parallelism").unwrap().scenario();
-    let demo = demo::of(&preset).unwrap();
+    let demo = demo::find_demo(&preset).unwrap();
     let slider = &demo.sliders[0];
     let mut run = slider.with(&preset, 3);
     let text = parameter::Value::text(&"to be or not\n".repeat(54));

@@ -8,12 +8,13 @@ use crate::edit::experiments::fitting;
 use crate::edit::setup::Field;
 use crate::state::features::charts::Charts;
 use quorumscope_engine::declarations::demo::{self, Demo};
+use quorumscope_engine::registry;
 use quorumscope_systems::{self as systems, presets};
 
 pub(super) fn demos() -> impl Iterator<Item = &'static Demo> {
     systems::LISTED
         .iter()
-        .flat_map(|listed| demo::all(listed.name))
+        .flat_map(|listed| registry::system(listed.name).demos())
 }
 
 impl Page {
@@ -40,7 +41,7 @@ fn figures<const N: usize>(name: &str, seed: u64, values: [u16; N]) -> [[f64; N]
         seed,
         ..presets::find(name).unwrap().scenario()
     };
-    let slider = &demo::of(&run).unwrap().sliders[0];
+    let slider = &demo::find_demo(&run).unwrap().sliders[0];
     let worlds = values.map(|value| finished(&slider.with(&run, value)));
     slider.figures.map(|metric| {
         worlds

@@ -76,9 +76,9 @@ fn the_answer_to_each_question_plays_and_is_not_graded() {
             study.phase,
             Phase::Explained(Answer::Ungraded),
             "{}",
-            question.asks
+            question.text
         );
-        assert!(page.now() > Time::ZERO, "{}", question.asks);
+        assert!(page.now() > Time::ZERO, "{}", question.text);
         assert!(!study.progress.is_done(&study.step().unwrap().name));
     }
 }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::action::Navigation;
 use crate::edit::experiments::fitting;
-use crate::state::strip::{Still, Strip};
+use crate::state::strip::{Strip, StripPanel};
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::analysis::no_effect::warning;
 use quorumscope_engine::declarations::account::Account;
@@ -25,11 +25,11 @@ pub(super) fn written(run: &Scenario) -> Option<Account> {
 
 /// The last sentence of a run's account.
 pub(super) fn ending(run: &Scenario) -> String {
-    finish(account::of(run, Focus::default())).point.sentence
+    finish(account::build(run, Focus::default())).point.sentence
 }
 
 /// The stills of its strip.
-pub(super) fn stills(run: &Scenario, hides_faults: bool) -> Vec<Still> {
+pub(super) fn stills(run: &Scenario, hides_faults: bool) -> Vec<StripPanel> {
     finish(Strip::of(run, &Default::default(), hides_faults)).stills(usize::MAX)
 }
 

@@ -116,7 +116,7 @@ fn a_button_that_has_nothing_left_to_do_is_spent() {
 #[test]
 #[ignore = "slow tier"]
 fn a_crash_by_hand_is_drawn_in_every_figure_of_the_primer_and_moves_no_slider() {
-    let links = primer::sections().flat_map(primer::Section::figures);
+    let links = primer::sections().flat_map(primer::PrimerSection::figures);
     let has_stage = |link: &&str| {
         !["view=", "chart=", "twin="]
             .iter()

@@ -39,7 +39,7 @@ fn assert_one_result(page: &mut Page, case: &str) {
     let bound = bound.map(|bound| bound.description).unwrap_or_default();
     assert_eq!(all.len(), 1, "{case}: {all:?}");
     let title = outcome.heading(view.present.spec);
-    let says = view.present.names().sentence(&outcome.says());
+    let says = view.present.names().sentence(&outcome.text());
     for part in [&bound, &title, says.trim()] {
         assert!(all[0].contains(part), "{case}: {all:?} lacks {part}");
     }

@@ -3,7 +3,7 @@
 use super::experiments::stills;
 use super::figure::{instant, open};
 use crate::address;
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
@@ -16,14 +16,14 @@ fn preset(name: &str) -> Scenario {
 
 /// The beats of all stories of a run, a line each.
 fn beats(scenario: &Scenario) -> String {
-    let stories = finish(story::of(scenario));
+    let stories = finish(story::stories_of(scenario));
     let all = stories.iter().flat_map(|story| &story.beats);
     Vec::from_iter(all.map(Beat::caption)).join("\n")
 }
 
 /// The steps of a figure, a line each.
 fn steps(scenario: &Scenario) -> String {
-    let found = finish(TellingInstant::of(scenario, None, None));
+    let found = finish(KeyInstant::of(scenario, None, None));
     let lead = found.lead.iter().map(|step| &*step.sentence);
     Vec::from_iter(lead.chain([&*found.sentence])).join("\n")
 }
@@ -136,7 +136,7 @@ fn a_figure_at_a_moment_has_the_written_step_of_that_moment() {
         let whole = instant(&open(&format!("?figure&preset={name}")));
         for (index, step) in whole.lead.iter().enumerate() {
             let moment = Time(step.from.0 + 1);
-            let found = finish(TellingInstant::of(&preset(name), Some(moment), None));
+            let found = finish(KeyInstant::of(&preset(name), Some(moment), None));
             assert_eq!(
                 (found.at, &found.sentence),
                 (moment, &step.sentence),
@@ -153,7 +153,10 @@ fn the_times_of_no_strip_run_backwards() {
     for preset in sample::presets() {
         let name = preset.name;
         let all = stills(&preset.scenario(), false);
-        assert!(all.is_sorted_by_key(|still| still.told), "{name}: {all:?}");
+        assert!(
+            all.is_sorted_by_key(|still| still.moment),
+            "{name}: {all:?}"
+        );
         assert!(all.is_sorted_by_key(|still| still.at), "{name}: {all:?}");
     }
 }

@@ -15,7 +15,7 @@ use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, open};
-use quorumscope_explain::outcome::story::{self, Ending, Part};
+use quorumscope_explain::outcome::story::{self, BeatRole, StoryEnding};
 use quorumscope_explain::outcome::{self, Cause, Grade, Outcome, OutcomeKind};
 use quorumscope_systems as systems;
 use quorumscope_testkit::sample;
@@ -118,7 +118,7 @@ impl Breaches {
 }
 
 fn check_stories(breaches: &mut Breaches, scenario: &Scenario, outcome: &Outcome) {
-    let stories = finish(story::of(scenario));
+    let stories = finish(story::stories_of(scenario));
     let Some(last) = stories.last().filter(|_| !scenario.spec.is_programmable()) else {
         return;
     };
@@ -126,20 +126,20 @@ fn check_stories(breaches: &mut Breaches, scenario: &Scenario, outcome: &Outcome
     let has = |part| stories.iter().any(|story| story.has(part));
     breaches.require(
         !has(if is_violated {
-            Part::Masked
+            BeatRole::Masked
         } else {
-            Part::Violation
+            BeatRole::Violation
         }),
         "the stories know the violation",
         scenario,
     );
     let fits = match (last.ending, outcome.kind()) {
         (_, OutcomeKind::Violated) => true,
-        (Some(Ending::Failed), _) => outcome.grade() <= Grade::Failed,
-        (ending, OutcomeKind::OutOfTime) => ending == Some(Ending::OutOfTime),
-        (ending, OutcomeKind::NoQuorum) => ending == Some(Ending::NoQuorum),
-        (ending, OutcomeKind::Stuck) => ending == Some(Ending::Blocked),
-        (Some(Ending::OutOfTime | Ending::NoQuorum | Ending::Blocked), _) => {
+        (Some(StoryEnding::Failed), _) => outcome.grade() <= Grade::Failed,
+        (ending, OutcomeKind::OutOfTime) => ending == Some(StoryEnding::OutOfTime),
+        (ending, OutcomeKind::NoQuorum) => ending == Some(StoryEnding::NoQuorum),
+        (ending, OutcomeKind::Stuck) => ending == Some(StoryEnding::Blocked),
+        (Some(StoryEnding::OutOfTime | StoryEnding::NoQuorum | StoryEnding::Blocked), _) => {
             outcome.grade() <= Grade::Failed
         }
         _ => true,
@@ -191,7 +191,7 @@ fn all_views_of_a_run_agree() {
             scenario.until = Time::ZERO + Span::from_ms(case.at_ms + 700);
         }
         let world = run(&scenario);
-        let outcome = outcome::of(&*world).unwrap();
+        let outcome = outcome::explain_blocking(&*world).unwrap();
         kinds.insert(outcome.kind());
         breaches.require(
             outcome.grade() == grade(&scenario),
@@ -289,7 +289,7 @@ fn a_masked_fault_changes_no_decision_and_loses_no_request() {
         let Some(scenario) = case.with_only(case.random_fault()) else {
             continue;
         };
-        if matches!(&finish(story::of(&scenario))[..], [only] if only.is_masked) {
+        if matches!(&finish(story::stories_of(&scenario))[..], [only] if only.is_masked) {
             masked += 1;
             let failed = |scenario| Requests::of(&*run(scenario)).failed;
             let calm = scenario.baseline();
@@ -314,8 +314,8 @@ fn a_named_fault_is_necessary_and_sufficient_and_its_figure_is_that_of_its_repla
             case.with(&run, case.random_fault())
         });
         let Some(scenario) = both else { continue };
-        let outcome = outcome::of(&*run(&scenario)).unwrap();
-        let says = outcome.says();
+        let outcome = outcome::explain_blocking(&*run(&scenario)).unwrap();
+        let says = outcome.text();
         let told = says
             .split(". ")
             .filter(|sentence| sentence.starts_with("Without"))
@@ -412,7 +412,7 @@ fn runs_that_end_within_the_recovery_or_before_the_fault_have_one_verdict() {
         ),
     ] {
         let scenario = Scenario::from_value(&document).unwrap();
-        let outcome = outcome::of(&*run(&scenario)).unwrap();
+        let outcome = outcome::explain_blocking(&*run(&scenario)).unwrap();
         assert_eq!(outcome.kind(), kind);
         check_stories(&mut breaches, &scenario, &outcome);
         check_page(&mut breaches, &scenario, &outcome);

@@ -166,7 +166,11 @@ fn every_system_has_the_outcome_of_the_command_line_however_slow_the_page() {
             .view
             .shown_explanation()
             .map(|explanation| &explanation.outcome);
-        assert_eq!(shown, Some(&outcome::of(&*world).unwrap()), "{document}");
+        assert_eq!(
+            shown,
+            Some(&outcome::explain_blocking(&*world).unwrap()),
+            "{document}"
+        );
     }
 }
 

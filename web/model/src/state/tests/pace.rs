@@ -64,7 +64,7 @@ impl Page {
             .map(|explanation| &explanation.outcome);
         outcome
             .or(view.outcome_in_caption())
-            .map(|outcome| (outcome.kind(), outcome.says()))
+            .map(|outcome| (outcome.kind(), outcome.text()))
     }
 }
 

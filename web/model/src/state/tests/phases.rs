@@ -1,11 +1,12 @@
 //! The order of the phases.
 
-use crate::run::session::Session;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Occurs;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::phases::*;
+use quorumscope_session::session::Session;
 use quorumscope_systems as systems;
 
 /// The titles of the successive current phases, with `-` while there is none.
@@ -13,7 +14,7 @@ fn active_phases(document: &str, until_ms: u64) -> String {
     let mut session = Session::open(&Scenario::parse(document).unwrap());
     session.precompute(&mut || true);
     let mut titles = Vec::new();
-    let mut marks = crate::run::marks::Marks::default();
+    let mut marks = quorumscope_session::marks::Marks::default();
     marks.update(&session.reader());
     for ms in (1..until_ms).step_by(4) {
         session.advance(Time(ms * 1000), &mut || true);
@@ -21,7 +22,7 @@ fn active_phases(document: &str, until_ms: u64) -> String {
         let states = marks.phases.states(present.position());
         let current = states
             .iter()
-            .find(|state| state.progress == Progress::Current);
+            .find(|state| state.progress == PhaseProgress::Current);
         titles.push(current.map_or("-", |it| quorumscope_engine::t(it.phase.title)));
     }
     titles.dedup();
@@ -109,7 +110,7 @@ fn the_first_senders_do_not_begin_a_phase() {
 #[test]
 fn a_leader_change_without_a_quorum_outlasts_retransmitted_requests() {
     for spec in systems::known() {
-        let mut phases = systems::phases(spec.name).iter();
+        let mut phases = registry::system(spec.name).phases().iter();
         let Some(change) = phases.find(|phase| phase.occurs == Occurs::LeaderChange) else {
             continue;
         };
@@ -125,7 +126,7 @@ fn a_leader_change_without_a_quorum_outlasts_retransmitted_requests() {
 #[test]
 fn the_phases_before_one_that_is_done_are_done() {
     for spec in systems::known() {
-        if systems::phases(spec.name).is_empty() {
+        if registry::system(spec.name).phases().is_empty() {
             continue;
         }
         let mut has_filled = false;
@@ -137,17 +138,17 @@ fn the_phases_before_one_that_is_done_are_done() {
             );
             let mut session = Session::open(&Scenario::parse(&document).unwrap());
             session.precompute(&mut || true);
-            let mut marks = crate::run::marks::Marks::default();
+            let mut marks = quorumscope_session::marks::Marks::default();
             marks.update(&session.reader());
             for ms in (0..200).map(|it| it * step) {
                 session.advance(Time(ms * 1000), &mut || true);
                 let mut states = marks.phases.states(session.present(Span::ZERO).position());
                 states.retain(|state| state.phase.occurs == Occurs::Always);
-                let is_ordered = states.is_sorted_by_key(|it| it.progress == Progress::Ahead);
+                let is_ordered = states.is_sorted_by_key(|it| it.progress == PhaseProgress::Ahead);
                 assert!(is_ordered, "{} at {ms} ms", spec.name);
                 has_filled |= states
                     .last()
-                    .is_some_and(|state| state.progress != Progress::Ahead);
+                    .is_some_and(|state| state.progress != PhaseProgress::Ahead);
             }
         }
         assert!(has_filled, "{} never reaches its last phase", spec.name);

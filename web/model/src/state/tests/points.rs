@@ -1,7 +1,7 @@
 //! Every preset has a point, which its run proves and its figure shows.
 
 use crate::state::snippet::Snippet;
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::point::{PointStatement, PresetPoint};
@@ -118,7 +118,7 @@ pub(crate) fn fault(point: &PresetPoint) -> Option<String> {
         Ok(snippet) => return Some(snippet.warnings().join(" ")),
         Err(error) => return Some(error),
     }
-    let told = finish(TellingInstant::of(&scenario, None, None));
+    let told = finish(KeyInstant::of(&scenario, None, None));
     if is_title_with_count(
         &told.sentence,
         preset.title,

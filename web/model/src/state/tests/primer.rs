@@ -13,8 +13,8 @@ mod pictures;
 mod slides;
 
 use super::Page;
-use figure::Figure;
-use quorumscope_course::search::primer::{Block, Section, opening, sections};
+use figure::RestingFigure;
+use quorumscope_course::search::primer::{PrimerLine, PrimerSection, opening, sections};
 
 const CLAIMS: [&str; 3] = [
     include_str!("primer/ideas.rs"),
@@ -23,29 +23,29 @@ const CLAIMS: [&str; 3] = [
 ];
 
 /// The text and the query of each link of a section to the page.
-fn links(section: Section) -> Vec<(&'static str, &'static str)> {
+fn links(section: PrimerSection) -> Vec<(&'static str, &'static str)> {
     let inline = |rest: &'static str| {
         let (text, rest) = rest.split_once("](")?;
         Some((text, rest.split_once(')')?.0))
     };
     let all = section.blocks().flat_map(|block| match block {
-        Block::Step { label, link } => vec![(label, link)],
-        Block::Paragraph(text) => text.split('[').skip(1).filter_map(inline).collect(),
+        PrimerLine::Step { label, link } => vec![(label, link)],
+        PrimerLine::Paragraph(text) => text.split('[').skip(1).filter_map(inline).collect(),
         _ => Vec::new(),
     });
     all.filter_map(|(text, link)| Some((text, link.strip_prefix("../")?)))
         .collect()
 }
 
-fn words(section: Section) -> usize {
+fn words(section: PrimerSection) -> usize {
     let count = |block| match block {
-        Block::Paragraph(text) => text.split_whitespace().count(),
+        PrimerLine::Paragraph(text) => text.split_whitespace().count(),
         _ => 0,
     };
     section.blocks().map(count).sum()
 }
 
-fn section(anchor: &str) -> Section {
+fn section(anchor: &str) -> PrimerSection {
     let found = sections()
         .chain([opening()])
         .find(|own| own.anchor == anchor);
@@ -75,7 +75,8 @@ fn the_text_takes_about_twenty_minutes() {
 
 #[test]
 fn the_first_figure_stands_under_at_most_60_words() {
-    let [Block::Paragraph(text), Block::Figure { .. }, ..] = Vec::from_iter(opening().blocks())[..]
+    let [PrimerLine::Paragraph(text), PrimerLine::Figure { .. }, ..] =
+        Vec::from_iter(opening().blocks())[..]
     else {
         panic!("one paragraph stands before the first figure");
     };
@@ -85,15 +86,15 @@ fn the_first_figure_stands_under_at_most_60_words() {
 
 #[test]
 fn each_figure_says_something_else_when_a_control_moves_from_end_to_end() {
-    for Section { anchor, .. } in sections() {
-        let controls = Figure::of(anchor).controls();
-        let pressed = Figure::of(anchor).pressed();
+    for PrimerSection { anchor, .. } in sections() {
+        let controls = RestingFigure::of(anchor).controls();
+        let pressed = RestingFigure::of(anchor).pressed();
         assert!(!controls.is_empty() || pressed.is_some(), "{anchor}");
         for name in &controls {
             // A control may matter only once the figure has moved another, as read repair does.
-            let ends = Figure::of(anchor).ends(name);
+            let ends = RestingFigure::of(anchor).ends(name);
             let [low, high] = ends.map(|value| {
-                let figure = Figure::before_moving(anchor, name).with(name, value);
+                let figure = RestingFigure::before_moving(anchor, name).with(name, value);
                 format!(
                     "{} {} {:?}",
                     figure.sentence(),

@@ -335,7 +335,7 @@ fn objection(setup: &Setup, run: &Scenario) -> Option<String> {
     };
     let rests_later =
         || outcome::finished(&longer, 20_000).is_some_and(|it| it.now() < longer.until);
-    let says = || outcome::of(&*world).unwrap().says();
+    let says = || outcome::explain_blocking(&*world).unwrap().text();
     let is_wrong = match kind {
         OutcomeKind::OutOfTime => true,
         OutcomeKind::Stuck => {

@@ -2,20 +2,33 @@
 
 use super::*;
 use crate::action::Navigation;
-use crate::address::link_view::LinkView;
-use crate::state::still::{is_view_final, view_in_slices};
-use crate::view::View;
+use crate::state::still::is_view_final;
 use quorumscope_engine::replay::slices;
 use quorumscope_engine::t;
-use quorumscope_explain::phases::Progress;
+use quorumscope_explain::phases::PhaseProgress;
 use quorumscope_scene::geometry::at;
+use quorumscope_scene::phase_bar::PhaseBar;
 use quorumscope_scene::{Mark, Scene};
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::instant::{Instant, Moment};
+use quorumscope_session::visibility::Visibility;
 use quorumscope_systems as systems;
 
-/// The bold texts of the main run's bar, after a check that all its texts fit.
-fn emphasized(view: &View, width: f32) -> Vec<String> {
+/// The bar of an exported picture of the page's run, at the page's instant.
+fn exported_bar(page: &Page, concealment: Concealment) -> Option<PhaseBar> {
+    let moment = Moment {
+        at: page.now(),
+        ..Moment::default()
+    };
+    let visibility = Visibility::new(None, concealment);
+    let instant = Instant::of(&page.state.view.scenario, moment, None, visibility);
+    PhaseBar::of_instant(&slices::finish(instant))
+}
+
+/// The bold texts of a bar, after a check that all its texts fit.
+fn emphasized(bar: &PhaseBar, width: f32) -> Vec<String> {
     let mut scene = Scene::default();
-    view.phase_bars()[0].draw(&mut scene, at(0.0, 0.0), width);
+    bar.draw(&mut scene, at(0.0, 0.0), width);
     let all = Vec::from_iter(scene.marks.iter().filter_map(Mark::text_bounds));
     for (index, one) in all.iter().enumerate() {
         assert!(one.x >= 0.0 && one.right() <= width, "{scene:?}");
@@ -51,15 +64,11 @@ fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
             let current = view
                 .phases
                 .iter()
-                .filter(|phase| phase.progress == Progress::Current);
+                .filter(|phase| phase.progress == PhaseProgress::Current);
             let mut expected = vec![view.verdict().text];
             expected.retain(|verdict| !verdict.is_empty());
             expected.extend(current.map(|it| t(it.phase.title).to_owned()));
-            let still = slices::finish(view_in_slices(
-                &view.scenario,
-                &LinkView::at(page.now()),
-                false,
-            ));
+            let still = exported_bar(&page, Concealment::None).unwrap();
             for width in [320.0, 700.0, 960.0] {
                 assert_eq!(
                     emphasized(&still, width),
@@ -69,11 +78,9 @@ fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
                 );
             }
         }
-        let exercise = slices::finish(view_in_slices(
-            &page.state.view.scenario,
-            &LinkView::at(page.now()),
-            true,
-        ));
-        assert!(exercise.phase_bars().is_empty(), "{query}");
+        assert!(
+            exported_bar(&page, Concealment::Secret).is_none(),
+            "{query}"
+        );
     }
 }

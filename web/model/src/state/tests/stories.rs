@@ -9,14 +9,14 @@ use quorumscope_engine::declarations::cue::Sign;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry;
 use quorumscope_engine::replay::slices::{Sliced, advance, finish};
-use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
+use quorumscope_explain::outcome::story::{self, BeatRole, Story, StoryEnding};
 use quorumscope_scene::layout::Layout;
-use quorumscope_session::playback::Command;
+use quorumscope_session::playback::PlaybackCommand;
 use quorumscope_systems as systems;
 use std::task::Poll;
 
 fn stories(document: &Value) -> Vec<Story> {
-    finish(story::of(&Scenario::from_value(document).unwrap()))
+    finish(story::stories_of(&Scenario::from_value(document).unwrap()))
 }
 
 fn pbft(script: &Value) -> Value {
@@ -36,12 +36,12 @@ fn a_missing_beat_is_told_and_not_invented() {
     );
     let two = json!([{ "do": "crash", "node": 3 }, { "do": "crash", "node": 2 }]);
     let two = &stories(&pbft(&two))[0];
-    assert_eq!(two.ending, Some(Ending::NoQuorum));
-    assert!(!two.has(Part::Recovery), "{}", told(two));
+    assert_eq!(two.ending, Some(StoryEnding::NoQuorum));
+    assert!(!two.has(BeatRole::Recovery), "{}", told(two));
     let slow = json!([{ "do": "slow", "from": 0, "extra_ms": 200 }]);
     let slow = &stories(&pbft(&slow))[0];
     assert!(
-        slow.has(Part::Wait) && !slow.has(Part::Detection),
+        slow.has(BeatRole::Wait) && !slow.has(BeatRole::Detection),
         "{}",
         told(slow)
     );
@@ -53,7 +53,7 @@ fn the_leader_of_a_first_round_takes_over_from_nobody() {
     let attacked = with_traitors(&opening("tendermint"), 1, "two-faced");
     let mut leaders = Vec::new();
     for run in [opening("tendermint"), attacked] {
-        let all = finish(story::of(&run));
+        let all = finish(story::stories_of(&run));
         let captions = all.iter().flat_map(|story| &story.beats);
         let captions = captions.map(story::Beat::caption);
         leaders.extend(captions.filter(|caption| caption.contains("takes over")));
@@ -71,7 +71,7 @@ fn a_deceived_minority_complains_in_vain_and_catches_up() {
         document["nodes"] = nodes.into();
         let calm = Scenario::from_value(&document).unwrap();
         let attacked = with_traitors(&calm, traitors, "two-faced");
-        told(&finish(story::of(&attacked))[0])
+        told(&finish(story::stories_of(&attacked))[0])
     };
     assert_eq!(
         attack(4, 1),
@@ -109,7 +109,7 @@ fn a_general_relays_what_he_heard_or_else_the_default() {
     let captions = |script: Value| {
         let document = json!({ "protocol": "generals", "nodes": 7, "script": script });
         let mut page = paused(&Scenario::from_value(&document).unwrap());
-        page.state.playback.apply(Command::Play);
+        page.state.playback.apply(PlaybackCommand::Play);
         Vec::from_iter(page.story().into_iter().map(|shown| shown.text)).join("\n")
     };
     let lied = captions(json!([{ "do": "corrupt", "node": 6, "behaviour": "flip" }]));
@@ -149,7 +149,7 @@ fn an_update_that_only_a_crashed_node_has_is_told_as_no_recovery() {
 fn a_long_script_has_its_first_stories_and_the_page_paints_between_them() {
     let slow = |at| json!({ "at_ms": 1000 + at, "do": "slow", "from": at % 4, "extra_ms": 1 });
     let scenario = Scenario::from_value(&pbft(&(0..500).map(slow).collect())).unwrap();
-    let mut work = Box::pin(story::of(&scenario)) as Sliced<'_, _>;
+    let mut work = Box::pin(story::stories_of(&scenario)) as Sliced<'_, _>;
     let mut slices = 0;
     let all: Vec<Story> = loop {
         match advance(&mut work) {
@@ -166,7 +166,7 @@ fn a_timeout_that_comes_anyway_is_blamed_on_no_fault() {
     let mut document = opening("raft").to_value();
     document["script"] = json!([{ "do": "crash", "node": 4 }]);
     let all = stories(&document);
-    assert!(!all[0].has(Part::Detection), "{}", told(&all[0]));
+    assert!(!all[0].has(BeatRole::Detection), "{}", told(&all[0]));
 }
 
 #[test]
@@ -208,7 +208,7 @@ fn the_beats_of_every_preset_are_whole_sentences_in_order() {
         .filter(|listed| !systems::find(listed.name).unwrap().is_programmable());
     let mut count = 0;
     for preset in presets.flat_map(|preset| registry::system(preset.name).presets()) {
-        let all = finish(story::of(&preset.scenario()));
+        let all = finish(story::stories_of(&preset.scenario()));
         let beats = Vec::from_iter(all.iter().flat_map(|it| &it.beats));
         println!(
             "# {}\n{}",
@@ -223,8 +223,10 @@ fn the_beats_of_every_preset_are_whole_sentences_in_order() {
             );
         }
         for beat in &beats {
-            let is_whole = beat.says.ends_with('.')
-                && !["  ", " .", " ,"].iter().any(|it| beat.says.contains(it));
+            let is_whole = beat.sentence.ends_with('.')
+                && !["  ", " .", " ,"]
+                    .iter()
+                    .any(|it| beat.sentence.contains(it));
             assert!(
                 is_whole && !beat.during.is_empty(),
                 "{}: {beat:?}",
@@ -287,9 +289,9 @@ fn in_every_system_a_wait_for_a_timeout_shows_a_timer() {
                 .cloned()
                 .unwrap_or_default();
             let pairs = all.iter().flat_map(|it| it.beats.windows(2));
-            for pair in
-                pairs.filter(|pair| (pair[0].part, pair[1].part) == (Part::Wait, Part::Detection))
-            {
+            for pair in pairs.filter(|pair| {
+                (pair[0].part, pair[1].part) == (BeatRole::Wait, BeatRole::Detection)
+            }) {
                 page.finish(Navigation::PauseAt(Time(pair[0].during.end.0 - 1_000)));
                 let timeouts = &page.state.view.present.board.timeouts;
                 let least = pair[0]
@@ -335,7 +337,7 @@ fn a_viewpoint_hides_the_story() {
             .as_ref()
             .and_then(|caption| caption.beat)
     };
-    assert_eq!(beat(&page), Some(Part::Wait));
+    assert_eq!(beat(&page), Some(BeatRole::Wait));
     page.finish(UiAction::Viewpoint(Some(NodeId(1))));
     assert_eq!(beat(&page), None);
     let link = link_to(
@@ -391,7 +393,7 @@ fn after_a_visitors_fault_a_slow_device_plays_on_once_it_knows_the_story() {
         for change in buttons.chain([crash(1)]) {
             let mut page = Page::open_in(&Browser::slow(), "?autoplay=0&motion=0");
             page.finish(Change::OpenAt(Rc::clone(&run), Time::ZERO));
-            page.state.playback.apply(Command::Play);
+            page.state.playback.apply(PlaybackCommand::Play);
             page.act(change);
             let Some(fault) = page.state.edits.injected_at else {
                 continue;

@@ -1,8 +1,8 @@
 //! What a step says agrees with its stage.
 
 use super::*;
-use crate::scene::layout::Layout;
 use crate::state::lesson::grading::answer;
+use quorumscope_scene::layout::Layout;
 use quorumscope_systems::presets;
 
 fn at(chapter: &str, number: usize) -> Page {
@@ -15,7 +15,7 @@ fn a_fallback_is_no_failure_and_a_failure_is_not_green() {
     let world = crate::state::tests::experiments::finished(
         &presets::find("with-a-default").unwrap().scenario(),
     );
-    let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
+    let outcome = quorumscope_explain::outcome::explain_blocking(&*world).unwrap();
     let text = outcome.main_sentence();
     assert!(
         text.contains("got only a fallback") && !text.contains("failed"),

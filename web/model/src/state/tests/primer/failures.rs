@@ -1,10 +1,10 @@
 //! The claims of the sections on failures and on agreement.
 
-use super::Figure;
+use super::RestingFigure;
 use crate::edit::setup::ScriptField;
 use crate::failure_table::{Class, Row};
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::demo::applies_rule;
 use quorumscope_engine::model::protocol::NodeId;
@@ -17,7 +17,7 @@ use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::broken;
 
 /// Each suspicion up to the picture: when, by whom and of whom.
-pub(super) fn suspicions(figure: &Figure) -> Vec<(Time, u16, u16)> {
+pub(super) fn suspicions(figure: &RestingFigure) -> Vec<(Time, u16, u16)> {
     let history = figure.world(|world| world.history().to_vec());
     let all = history.iter().filter_map(|past| match past.annotation {
         Annotation::Suspects(peer, true) => Some((past.at, past.node.0, peer.0)),
@@ -27,39 +27,39 @@ pub(super) fn suspicions(figure: &Figure) -> Vec<(Time, u16, u16)> {
 }
 
 /// The messages that have arrived or were lost by the picture's instant.
-pub(super) fn arrows(figure: &Figure) -> Vec<Arrow> {
+pub(super) fn arrows(figure: &RestingFigure) -> Vec<MessageArrow> {
     let world = figure.finished();
-    let all = world.event_log().events.iter().filter_map(Arrow::of);
+    let all = world.event_log().events.iter().filter_map(MessageArrow::of);
     all.filter(|arrow| arrow.ended <= figure.now()).collect()
 }
 
 /// When the heartbeats arrived, up to an instant.
-fn heard(figure: &Figure, until: Time) -> Vec<Time> {
+fn heard(figure: &RestingFigure, until: Time) -> Vec<Time> {
     let arrivals = arrows(figure).into_iter().map(|arrow| arrow.ended);
     arrivals.filter(|at| *at <= until).collect()
 }
 
-pub(super) fn is_everyone_up(figure: &Figure) -> bool {
+pub(super) fn is_everyone_up(figure: &RestingFigure) -> bool {
     let nodes = (0..figure.scenario().total_nodes()).map(NodeId);
     figure.world(|world| nodes.into_iter().all(|node| world.node_status(node).up))
 }
 
-pub(super) fn violates(figure: &Figure, property: &str) -> bool {
+pub(super) fn violates(figure: &RestingFigure, property: &str) -> bool {
     broken(&*figure.finished()).contains(&property)
 }
 
 /// Whether each twin passes its test.
-pub(super) fn passes(figure: &Figure) -> Vec<bool> {
+pub(super) fn passes(figure: &RestingFigure) -> Vec<bool> {
     Vec::from_iter(figure.verdicts().iter().map(|(passes, _)| *passes))
 }
 
 #[track_caller]
-fn assert_says(figure: &Figure, words: &str) {
+fn assert_says(figure: &RestingFigure, words: &str) {
     assert!(figure.sentence().contains(words), "{}", figure.sentence());
 }
 
 /// How often a rule is applied in the whole run.
-pub(super) fn uses(figure: &Figure, rule: &str) -> usize {
+pub(super) fn uses(figure: &RestingFigure, rule: &str) -> usize {
     let world = figure.finished();
     let events = world.event_log().events.iter();
     events.filter(|event| applies_rule(event, rule)).count()
@@ -68,7 +68,7 @@ pub(super) fn uses(figure: &Figure, rule: &str) -> usize {
 #[test]
 fn a_later_write_is_lost_only_if_the_skew_exceeds_its_lead() {
     for (skew, is_lost) in [(50, false), (199, false), (201, true), (500, true)] {
-        let figure = Figure::at("skew", skew);
+        let figure = RestingFigure::at("skew", skew);
         let world = figure.finished();
         assert!(issued_requests(&*world).all(|request| request.response.is_some()));
         assert_eq!(violates(&figure, "kept"), is_lost, "{skew}");
@@ -85,7 +85,7 @@ fn a_later_write_is_lost_only_if_the_skew_exceeds_its_lead() {
 
 #[test]
 fn the_slider_of_the_skew_has_its_term_and_a_unit() {
-    let fields = ScriptField::all(Figure::of("skew").scenario());
+    let fields = ScriptField::all(RestingFigure::of("skew").scenario());
     let skew = fields
         .iter()
         .find(|own| own.name() == "set-clock.offset_ms");
@@ -95,11 +95,11 @@ fn the_slider_of_the_skew_has_its_term_and_a_unit() {
 
 #[test]
 fn a_lost_task_runs_again_and_sooner_after_a_shorter_wait() {
-    let [min, max] = Figure::of("lost-task").ends("dead_after_ms");
+    let [min, max] = RestingFigure::of("lost-task").ends("dead_after_ms");
     let [min, max] = [min, max].map(|end| end.parse::<u32>().unwrap());
     // The first tenth of the slider has an effect too.
     let times = [min, min + (max - min) / 10, max].map(|wait| {
-        let figure = Figure::at("lost-task", wait);
+        let figure = RestingFigure::at("lost-task", wait);
         assert_eq!(uses(&figure, "again"), 1);
         assert_says(&figure, "runs again on");
         assert!(broken(&*figure.finished()).is_empty());
@@ -113,10 +113,10 @@ fn a_lost_task_runs_again_and_sooner_after_a_shorter_wait() {
 
 #[test]
 fn a_repeated_request_runs_twice_unless_the_server_remembers_it() {
-    let with_table = Figure::of("lost-reply").with("duplicate_table", "memory");
+    let with_table = RestingFigure::of("lost-reply").with("duplicate_table", "memory");
     for (figure, executions, words) in [
-        (Figure::at("lost-reply", 1), 1, "gives up"),
-        (Figure::of("lost-reply"), 2, "twice"),
+        (RestingFigure::at("lost-reply", 1), 1, "gives up"),
+        (RestingFigure::of("lost-reply"), 2, "twice"),
         (with_table, 1, "only repeats its reply"),
     ] {
         assert_eq!(uses(&figure, "worked"), executions, "{words}");
@@ -126,7 +126,7 @@ fn a_repeated_request_runs_twice_unless_the_server_remembers_it() {
 
 #[test]
 fn a_hidden_request_keeps_its_number() {
-    for figure in Figure::at_ends("pbft-handover") {
+    for figure in RestingFigure::at_ends("pbft-handover") {
         let world = figure.finished();
         assert!(sent(&*world, "new-view") > 0 && broken(&*world).is_empty());
         assert_says(&figure, "m1 keeps number 1");
@@ -135,7 +135,7 @@ fn a_hidden_request_keeps_its_number() {
 
 #[test]
 fn a_client_waits_for_one_reply_more_than_there_may_be_traitors() {
-    let [three, four] = Figure::at_ends("pbft-replies");
+    let [three, four] = RestingFigure::at_ends("pbft-replies");
     assert!(broken(&*three.finished()).contains(&"answer"));
     assert_says(&three, "believes a single reply");
     assert!(broken(&*four.finished()).is_empty());
@@ -144,7 +144,10 @@ fn a_client_waits_for_one_reply_more_than_there_may_be_traitors() {
 
 #[test]
 fn one_traitor_fools_the_client_of_three_replicas_and_not_of_four() {
-    for (figure, is_fooled) in Figure::at_ends("pbft-too-few").iter().zip([true, false]) {
+    for (figure, is_fooled) in RestingFigure::at_ends("pbft-too-few")
+        .iter()
+        .zip([true, false])
+    {
         let says = figure.sentence();
         assert_eq!(!broken(&*figure.finished()).is_empty(), is_fooled, "{says}");
         assert_eq!(
@@ -157,8 +160,8 @@ fn one_traitor_fools_the_client_of_three_replicas_and_not_of_four() {
 
 #[test]
 fn a_shorter_timeout_notices_a_crash_sooner() {
-    let [short, long] = Figure::at_ends("fail-stop");
-    let figures = [short, Figure::of("fail-stop"), long];
+    let [short, long] = RestingFigure::at_ends("fail-stop");
+    let figures = [short, RestingFigure::of("fail-stop"), long];
     for figure in &figures {
         let [(at, ..)] = suspicions(figure)[..] else {
             panic!("{:?}", suspicions(figure));
@@ -177,10 +180,10 @@ fn a_shorter_timeout_notices_a_crash_sooner() {
 fn late_heartbeats_look_like_a_crash_at_every_timeout() {
     let late = |timeout: &str| {
         let link = format!("?preset=heartbeats-late&timeout_ms={timeout}&figure=timeout_ms");
-        Figure::at_link("late", &link)
+        RestingFigure::at_link("late", &link)
     };
-    for timeout in Figure::of("timing").ends("timeout_ms") {
-        let both = Figure::at("timing", &timeout);
+    for timeout in RestingFigure::of("timing").ends("timeout_ms") {
+        let both = RestingFigure::at("timing", &timeout);
         let late = late(&timeout);
         assert_eq!(suspicions(&late), suspicions(&both));
         let (at, ..) = suspicions(&both)[0];
@@ -194,21 +197,21 @@ fn late_heartbeats_look_like_a_crash_at_every_timeout() {
 
 #[test]
 fn a_restarted_replica_is_stale_and_two_answers_include_the_new_value() {
-    let read = |figure: &Figure| {
+    let read = |figure: &RestingFigure| {
         figure.world(|world| {
             let read = issued_requests(world).find(|request| request.op.read)?;
             Operations::of(world).result(read.op, read.response?.1)
         })
     };
-    let [one, all] = Figure::at_ends("fail-restart");
-    for figure in [Figure::of("fail-restart"), one] {
+    let [one, all] = RestingFigure::at_ends("fail-restart");
+    for figure in [RestingFigure::of("fail-restart"), one] {
         let lost = arrows(&figure).into_iter().filter_map(|arrow| arrow.lost);
         assert_eq!(Vec::from_iter(lost), [DropReason::Crashed]);
         assert!(is_everyone_up(&figure) && violates(&figure, "fresh"));
         assert_eq!(read(&figure).unwrap(), "x = 1");
         assert_says(&figure, "from replica 0 returns a stale value");
     }
-    for figure in [Figure::at("fail-restart", 2), all] {
+    for figure in [RestingFigure::at("fail-restart", 2), all] {
         assert_eq!(read(&figure).unwrap(), "x = 2");
         assert!(!violates(&figure, "fresh"));
         assert_says(&figure, "the latest value");
@@ -217,9 +220,9 @@ fn a_restarted_replica_is_stale_and_two_answers_include_the_new_value() {
 
 #[test]
 fn a_longer_queue_loses_less_and_delays_more() {
-    let [short, long] = Figure::at_ends("omission");
-    let measures = [short, Figure::of("omission"), long].map(|figure| {
-        let (lost, delivered): (Vec<Arrow>, Vec<Arrow>) =
+    let [short, long] = RestingFigure::at_ends("omission");
+    let measures = [short, RestingFigure::of("omission"), long].map(|figure| {
+        let (lost, delivered): (Vec<MessageArrow>, Vec<MessageArrow>) =
             (arrows(&figure).into_iter()).partition(|arrow| arrow.lost.is_some());
         let overflow = Some(DropReason::RouterQueueOverflow);
         assert!(lost.iter().all(|arrow| arrow.lost == overflow) && is_everyone_up(&figure));
@@ -227,7 +230,7 @@ fn a_longer_queue_loses_less_and_delays_more() {
             0 => assert_says(&figure, "no message is lost"),
             count => assert_says(&figure, &format!("{count} of {}", count + delivered.len())),
         }
-        let trip = |arrow: &Arrow| arrow.ended.since(arrow.transit.sent);
+        let trip = |arrow: &MessageArrow| arrow.ended.since(arrow.transit.sent);
         let slowest: Span = delivered.iter().map(trip).max().unwrap();
         (lost.len(), slowest)
     });
@@ -239,7 +242,7 @@ fn a_longer_queue_loses_less_and_delays_more() {
 #[test]
 fn the_last_sender_attacks_alone_however_many_acknowledgements_there_are() {
     for acks in 1..=6 {
-        let figure = Figure::at("two-generals", acks);
+        let figure = RestingFigure::at("two-generals", acks);
         assert_eq!(heard(&figure, Time::NEVER).len(), acks + 1);
         assert_eq!(passes(&figure), [true, false]);
         let general = acks % 2;
@@ -258,10 +261,10 @@ fn the_last_sender_attacks_alone_however_many_acknowledgements_there_are() {
 fn each_side_of_a_partition_suspects_the_other_and_not_its_own() {
     let lasting = |duration: u32| {
         let link = "?preset=each-buries-the-other&figure=partition.duration";
-        Figure::at_link("partition", link).with("partition.duration_ms", duration)
+        RestingFigure::at_link("partition", link).with("partition.duration_ms", duration)
     };
     let brief = lasting(50);
-    for figure in [Figure::of("partition"), lasting(1500)] {
+    for figure in [RestingFigure::of("partition"), lasting(1500)] {
         let sides = figure.scenario().script[0].args.groups("groups");
         let is_first = |node: u16| sides[0].contains(&NodeId(node));
         let all = suspicions(&figure);
@@ -277,7 +280,7 @@ fn each_side_of_a_partition_suspects_the_other_and_not_its_own() {
 
 #[test]
 fn both_sides_confirm_a_write_unless_it_takes_a_majority() {
-    let confirmed = Figure::at_ends("split-brain").map(|figure| {
+    let confirmed = RestingFigure::at_ends("split-brain").map(|figure| {
         let world = figure.finished();
         let answers = issued_requests(&*world).map(|write| write.response.is_some());
         assert!(is_everyone_up(&figure));
@@ -288,19 +291,19 @@ fn both_sides_confirm_a_write_unless_it_takes_a_majority() {
 
 #[test]
 fn three_generals_cannot_outvote_a_liar_and_four_can() {
-    let truths_and_lies = |figure: &Figure| {
+    let truths_and_lies = |figure: &RestingFigure| {
         let mut heard = arrows(figure);
         heard.retain(|arrow| arrow.transit.to == NodeId(1));
         let lies = heard.iter().filter(|arrow| arrow.transit.forged).count();
         (heard.len() - lies, lies)
     };
-    let [three, many] = Figure::at_ends("byzantine");
-    for figure in [Figure::of("byzantine"), three] {
+    let [three, many] = RestingFigure::at_ends("byzantine");
+    for figure in [RestingFigure::of("byzantine"), three] {
         assert_eq!(truths_and_lies(&figure), (1, 1));
         assert!(violates(&figure, "IC2"));
         assert_says(&figure, "disobeys");
     }
-    for figure in [Figure::at("byzantine", 4), many] {
+    for figure in [RestingFigure::at("byzantine", 4), many] {
         let others = usize::from(figure.scenario().servers()) - 2;
         assert_eq!(truths_and_lies(&figure), (others, 1));
         assert!(broken(&*figure.finished()).is_empty());
@@ -310,8 +313,8 @@ fn three_generals_cannot_outvote_a_liar_and_four_can() {
 
 #[test]
 fn pbft_has_two_rounds_of_all_to_all_and_twice_the_replicas_send_four_times_as_much() {
-    let [few, many] = Figure::at_ends("pbft-phases");
-    let totals = [few, Figure::at("pbft-phases", 8), many].map(|figure| {
+    let [few, many] = RestingFigure::at_ends("pbft-phases");
+    let totals = [few, RestingFigure::at("pbft-phases", 8), many].map(|figure| {
         let world = figure.finished();
         let n = u64::from(figure.scenario().servers());
         let counts = ["pre-prepare", "prepare", "commit"].map(|kind| sent(&*world, kind));
@@ -326,7 +329,7 @@ fn pbft_has_two_rounds_of_all_to_all_and_twice_the_replicas_send_four_times_as_m
 
 #[test]
 fn one_traitor_of_four_cannot_get_both_requests_through_and_two_can() {
-    let splits = Figure::at_ends("pbft-lie").map(|figure| {
+    let splits = RestingFigure::at_ends("pbft-lie").map(|figure| {
         assert_eq!(figure.scenario().votes().quorum, 3);
         violates(&figure, "agreement")
     });
@@ -335,7 +338,7 @@ fn one_traitor_of_four_cannot_get_both_requests_through_and_two_can() {
 
 #[test]
 fn a_crash_of_the_primary_costs_the_timeouts_and_no_request() {
-    let waits = Figure::at_ends("pbft-view-change").map(|figure| {
+    let waits = RestingFigure::at_ends("pbft-view-change").map(|figure| {
         let world = figure.finished();
         assert!(sent(&*world, "new-view") > 0 && broken(&*world).is_empty());
         let wait = |request: &RequestRecord| request.response.unwrap().0.since(request.at);
@@ -346,7 +349,7 @@ fn a_crash_of_the_primary_costs_the_timeouts_and_no_request() {
 
 #[test]
 fn five_failures_look_alike_and_only_the_lie_needs_a_fourth_replica() {
-    let [three, four] = Figure::at_ends("failure-models");
+    let [three, four] = RestingFigure::at_ends("failure-models");
     for (figure, fatal) in [(&three, vec![Class::Byzantine]), (&four, vec![])] {
         let table = figure.table().unwrap();
         assert_eq!(
@@ -379,14 +382,16 @@ fn five_failures_look_alike_and_only_the_lie_needs_a_fourth_replica() {
 #[test]
 fn only_a_quorum_of_three_among_four_passes_both_tests() {
     for (n, quorum) in [(3, 2), (3, 3), (4, 2), (4, 3)] {
-        let figure = Figure::of("pbft-bound").with("n", n).with("quorum", quorum);
+        let figure = RestingFigure::of("pbft-bound")
+            .with("n", n)
+            .with("quorum", quorum);
         assert_eq!(passes(&figure), [quorum > 2, quorum < n], "{quorum} of {n}");
     }
 }
 
 #[test]
 fn pbft_agrees_within_the_bound_at_any_latency_and_not_beyond() {
-    let untouched = Figure::of("pbft-sandbox");
+    let untouched = RestingFigure::of("pbft-sandbox");
     let told = arrows(&untouched).into_iter().map(|arrow| arrow.transit);
     let first = told.filter(|transit| transit.from == NodeId(0) && transit.label.sequence == 1);
     let digests = Vec::from_iter(first.map(|transit| transit.label.digest));
@@ -400,7 +405,7 @@ fn pbft_agrees_within_the_bound_at_any_latency_and_not_beyond() {
     let [min_f, max_f] = range("f");
     for latency in range("latency") {
         for (n, f) in (min_n..=max_n).flat_map(|n| (min_f..=max_f).map(move |f| (n, f))) {
-            let figure = Figure::of("pbft-sandbox").with("f", f).with("n", n);
+            let figure = RestingFigure::of("pbft-sandbox").with("f", f).with("n", n);
             let figure = figure.with("latency", latency);
             let is_within = n > 3 * f;
             let has_split = violates(&figure, "agreement");

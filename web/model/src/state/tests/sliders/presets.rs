@@ -86,7 +86,7 @@ fn operate(page: &mut Page, field: Field, change: Move) {
 fn each_slider_of_an_opening_preset_moves_back_to_that_preset() {
     let mut wrong = Vec::new();
     for opening in systems::known().into_iter().map(opening_run) {
-        let Some(preset) = systems::presets::of(&opening) else {
+        let Some(preset) = systems::presets::matching(&opening) else {
             continue;
         };
         for field in Field::main(&opening) {
