@@ -69,7 +69,7 @@ fn append(step: &str, part: &str, wall: f64, cpu: Option<f64>) -> Result<()> {
 
 /// Records the long tests in a report of Rust's or Node's test runner.
 fn record_tests(step: &str, program: &str, report: &str) -> Result<()> {
-    for (test, seconds) in long_tests::of(report) {
+    for (test, seconds) in long_tests::durations(report) {
         append(step, &format!("test {program}: {test}"), seconds, None)?;
     }
     Ok(())
@@ -176,7 +176,7 @@ pub fn print(steps: &[&str]) -> Result<()> {
         _ => steps.iter().map(|step| file(step)).collect(),
     };
     let rows: Result<String, _> = files.iter().map(fs::read_to_string).collect();
-    print!("\n{}", table::of(&rows?));
+    print!("\n{}", table::cost_tables(&rows?));
     Ok(())
 }
 

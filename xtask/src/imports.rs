@@ -7,10 +7,10 @@ use anyhow::{Result, ensure};
 use walrus::Module;
 
 /// Pairs of original and shortened names.
-type Names = Vec<(String, String)>;
+type ShortenedNames = Vec<(String, String)>;
 
 /// Replaces each hashed name by a number.
-pub(crate) fn shorten(module: &mut Module) -> Names {
+pub(crate) fn shorten(module: &mut Module) -> ShortenedNames {
     let hashed = module
         .imports
         .iter_mut()
@@ -23,7 +23,7 @@ pub(crate) fn shorten(module: &mut Module) -> Names {
 }
 
 /// Applies the short names to the glue script; fails if an original name is missing from it.
-pub(crate) fn rename_in_script(mut script: String, names: &Names) -> Result<String> {
+pub(crate) fn rename_in_script(mut script: String, names: &ShortenedNames) -> Result<String> {
     for (long, short) in names {
         ensure!(script.contains(long), "the script does not offer {long}");
         script = script.replace(long, short);

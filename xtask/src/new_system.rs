@@ -17,7 +17,7 @@ use xshell::{Shell, cmd};
 use xtask::project;
 
 /// A file to write.
-struct File {
+struct NewFile {
     /// Its path from the workspace root.
     path: String,
     text: String,

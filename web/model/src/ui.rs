@@ -4,183 +4,14 @@
 
 mod part;
 mod table_kind;
+pub(crate) mod views;
 
 pub use part::Part;
 pub use table_kind::TableKind;
+pub use views::{BottomPanel, Content, Panel};
 
-use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text;
-use quorumscope_engine::trace::{EventId, MessageId};
-use quorumscope_systems::{charts_of, opening};
 use std::rc::Rc;
-
-/// A selectable object, shared by all views.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
-    /// A node.
-    Node(NodeId),
-    /// A message to one recipient.
-    Message(MessageId, NodeId),
-    /// A log slot (sequence number) at a node.
-    Cell(NodeId, u64),
-    /// An event of the run.
-    Event(EventId),
-    /// A directed link.
-    Link(NodeId, NodeId),
-}
-
-/// The unit of stepping through a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StepUnit {
-    /// The next event of any kind.
-    Event,
-    /// The start of the next protocol phase.
-    Phase,
-    /// The next execution or accepted reply.
-    Decision,
-    /// The next fault, recovery, leader change or violation.
-    TurningPoint,
-}
-
-/// The direction of a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StepDirection {
-    /// Forward in time.
-    Forward,
-    /// Backward in time.
-    Back,
-}
-
-/// The side panels.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
-    /// The main settings, the experiments and the list of the other panels.
-    Overview,
-    /// The scenario's settings.
-    Settings,
-    /// The event log.
-    Log,
-    /// The inspector of the selection.
-    Inspect,
-    /// Named scenarios.
-    Presets,
-    /// Fault injection.
-    Faults,
-    /// The course, while it is open.
-    Lesson,
-    /// The comparison with another run.
-    Comparison,
-    /// What chosen nodes suspect, know and can prove.
-    Audit,
-}
-
-impl Panel {
-    /// The panels that are always available, with the parts that name them in `view=` and `hide=`.
-    pub const ALL: [(Part, Self); 5] = [
-        (Part::Settings, Self::Settings),
-        (Part::Faults, Self::Faults),
-        (Part::Log, Self::Log),
-        (Part::Inspect, Self::Inspect),
-        (Part::Scenarios, Self::Presets),
-    ];
-
-    /// Its title, in English.
-    pub const fn title(self) -> &'static str {
-        match self {
-            Self::Overview => text!("Overview"),
-            Self::Settings => text!("Settings"),
-            Self::Faults => text!("Faults"),
-            Self::Log => text!("Event log"),
-            Self::Inspect => text!("Inspect"),
-            Self::Presets => text!("Scenarios"),
-            Self::Lesson => text!("Lesson"),
-            Self::Comparison => text!("Side by side"),
-            Self::Audit => text!("Audit this run"),
-        }
-    }
-}
-
-/// The panel below the stage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BottomPanel {
-    /// The space-time diagram.
-    SpaceTime,
-    /// The table with a row per node and a column per log slot.
-    Table,
-    /// No panel.
-    Hidden,
-    /// The diagram and the table, side by side.
-    Both,
-    /// One of the system's charts, by index.
-    Chart(u8),
-    /// The critical path of a response, with the diagram.
-    Path,
-    /// The table of failure models.
-    Failures,
-    /// The map "Which n and f work?".
-    Bound,
-    /// The audit's proof, which only a figure shows here. The page has it in [`Panel::Audit`].
-    Audit,
-}
-
-impl BottomPanel {
-    /// The default panel of a scenario.
-    #[must_use]
-    pub fn of(scenario: &Scenario) -> Self {
-        match opening(scenario).panel {
-            quorumscope_engine::declarations::opening::Panel::SpaceTime
-            | quorumscope_engine::declarations::opening::Panel::LargeSpaceTime => Self::SpaceTime,
-            quorumscope_engine::declarations::opening::Panel::Chart(index) => Self::Chart(index),
-        }
-    }
-
-    /// The view with this name in a system, if it has one.
-    #[must_use]
-    pub fn named(name: &str, system: &str) -> Option<Self> {
-        match name {
-            "stage" => Some(Self::Hidden),
-            "spacetime" => Some(Self::SpaceTime),
-            "path" => Some(Self::Path),
-            "failures" => Some(Self::Failures),
-            "bound" => Some(Self::Bound),
-            "table" | "ledger" => Some(Self::Table),
-            _ => (0..)
-                .zip(charts_of(system))
-                .find_map(|(index, chart)| (chart.name == name).then_some(Self::Chart(index))),
-        }
-    }
-
-    /// The scenario's default panel, or else the first that is not `hidden`. Exercises have no
-    /// charts.
-    #[must_use]
-    pub(crate) fn default_visible(scenario: &Scenario, hidden: &[Part], exercise: bool) -> Self {
-        let shown = |part| !hidden.contains(&part);
-        let charts = shown(Part::Charts) && !exercise;
-        match Self::of(scenario) {
-            chart @ Self::Chart(_) if charts => chart,
-            _ if shown(Part::SpaceTime) => Self::SpaceTime,
-            _ if charts => Self::Chart(0),
-            _ if shown(Part::Table) => Self::Table,
-            _ => Self::Hidden,
-        }
-    }
-
-    /// Whether it shows runs of its own, and not the run on the stage.
-    #[must_use]
-    pub const fn has_own_runs(self) -> bool {
-        matches!(self, Self::Failures | Self::Bound | Self::Audit)
-    }
-
-    /// Whether `part` is shown, alone or beside another.
-    #[must_use]
-    pub fn has(self, part: Self) -> bool {
-        let in_split_view = matches!(part, Self::SpaceTime | Self::Table);
-        self == part
-            || self == Self::Both && in_split_view
-            || (self, part) == (Self::Path, Self::SpaceTime)
-    }
-}
 
 /// A region of the page that may be scrolled out of view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -287,15 +118,6 @@ pub const LANGUAGE_KEY: &str = "quorumscope-language";
 pub struct RestPoint {
     /// The index of the script action whose effect it decides; `None` for the whole run.
     pub action: Option<usize>,
-}
-
-/// Light or dark.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Theme {
-    /// The light theme.
-    Light,
-    /// The dark theme.
-    Dark,
 }
 
 /// The canvases that accept pointer gestures.

@@ -205,7 +205,7 @@ pub(super) fn draw_expanded(
         f32::from(*width),
         height_steps(&card.rows).pop().unwrap_or(HEADER),
     );
-    if !status.tells.is_empty() {
+    if !status.sent_values.is_empty() {
         height += TELLS_HEIGHT;
     }
     // The open card shows the rows that a fact has replaced.
@@ -313,7 +313,7 @@ fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
     if let Some(membership) = status
         .membership
         .as_ref()
-        .filter(|_| !status.tells.is_empty())
+        .filter(|_| !status.sent_values.is_empty())
     {
         let rows = steps[steps.len() - 1] - HEADER - FOOTER;
         let h = if room.h + 0.01 < rows + TELLS_HEIGHT {
@@ -323,7 +323,7 @@ fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
         };
         let panel = rect(room.x - PAD / 2.0, room.y, room.w + PAD, h);
         if let Some(painter) = conflict::painter() {
-            painter.tells(scene, status.tells, membership, panel);
+            painter.draw_sent_values(scene, status.sent_values, membership, panel);
         }
         (room.y, room.h) = (room.y + h, room.h - h);
     }

@@ -101,14 +101,14 @@ pub enum Kinds {
 
 /// What the strip above the stage lists.
 #[derive(Clone, Debug)]
-pub struct Strip {
+pub struct LegendStrip {
     /// How it shows the kinds of message.
     pub kinds: Kinds,
     /// The keys of the system's own picture.
     pub keys: Vec<Key>,
 }
 
-impl Strip {
+impl LegendStrip {
     /// That of a stage without a picture of the system's own, and of the space-time diagram.
     pub const PLAIN: Self = Self {
         kinds: Kinds::Lettered,
@@ -119,7 +119,7 @@ impl Strip {
     #[must_use]
     pub fn of(present: &Present, layout: &Layout) -> Self {
         let mut strip = Self::PLAIN;
-        if let Some(picture) = super::picture::of(present) {
+        if let Some(picture) = super::picture::current_picture(present) {
             if picture.has_arrows(present) {
                 strip.kinds = Kinds::Arrows;
             }
@@ -137,7 +137,8 @@ impl Strip {
 /// The marks of the system's own picture; none if it has only cards.
 #[must_use]
 pub fn illustration(present: &Present) -> Vec<Entry> {
-    let own = super::picture::of(present).map_or_else(Vec::new, |own| own.legend(present));
+    let own =
+        super::picture::current_picture(present).map_or_else(Vec::new, |own| own.legend(present));
     match super::node_panel::own(present, None) {
         Some(panel) if own.is_empty() => panel.legend(),
         _ => own,

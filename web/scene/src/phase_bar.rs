@@ -6,11 +6,15 @@ use super::ring::{self, Track};
 use super::shapes::{shape, style};
 use super::{Ink, Scene, Seg};
 use crate::geometry::{Point, at, rect};
+use crate::look::Look;
 use quorumscope_engine::drawing::stage::{Hue, Ring};
 use quorumscope_engine::model::protocol::Label;
 use quorumscope_engine::t;
-use quorumscope_explain::phases::{PhaseState, Progress};
+use quorumscope_explain::phases::{PhaseProgress, PhaseState};
+use quorumscope_session::instant::Instant;
 use quorumscope_session::present::Present;
+use quorumscope_session::verdict::Verdict;
+use quorumscope_session::visibility::Visibility;
 use std::rc::Rc;
 
 const ROW: f32 = 26.0;
@@ -36,6 +40,36 @@ pub struct PhaseBar {
 }
 
 impl PhaseBar {
+    /// The bar of a run. It has the verdict unless that is empty, or `visibility` withholds it.
+    #[must_use]
+    pub fn new(
+        present: Rc<Present>,
+        phases: Rc<[PhaseState]>,
+        verdict: Verdict,
+        visibility: Visibility,
+    ) -> Self {
+        let is_shown = verdict.violation.is_some()
+            || !(visibility.withholds_verdict() || verdict.text.is_empty());
+        Self {
+            present,
+            phases,
+            verdict: is_shown.then_some((verdict.text, Look::of(verdict.grade).ink)),
+        }
+    }
+
+    /// The bar of an instant, unless that hides the state of the whole cluster.
+    #[must_use]
+    pub fn of_instant(instant: &Instant) -> Option<Self> {
+        let verdict = instant.verdict.clone()?;
+        let present = Rc::clone(&instant.present);
+        Some(Self::new(
+            present,
+            Rc::clone(&instant.phases),
+            verdict,
+            instant.visibility,
+        ))
+    }
+
     /// The height of a bar, if there is one. It is the same at every instant.
     #[must_use]
     pub fn height(bar: Option<&Self>, width: f32) -> f32 {
@@ -96,7 +130,7 @@ impl PhaseBar {
             total <= full_width - 2.0 * MARGIN
         };
         let symbol = if fits(SYMBOL) { SYMBOL } else { 0.0 };
-        let is_shown = |state: &&PhaseState| fits(0.0) || state.progress == Progress::Current;
+        let is_shown = |state: &&PhaseState| fits(0.0) || state.progress == PhaseProgress::Current;
         let mut scene = Scene::default();
         let mut left = MARGIN;
         for (index, state) in self.phases.iter().filter(is_shown).enumerate() {
@@ -137,7 +171,7 @@ impl PhaseBar {
         if self.row_width(&all) > room {
             for (_, title) in all
                 .iter_mut()
-                .filter(|it| it.0.progress != Progress::Current)
+                .filter(|it| it.0.progress != PhaseProgress::Current)
             {
                 *title = "";
             }
@@ -171,7 +205,7 @@ impl PhaseBar {
             && self.present.board.rings.has_ring(state.phase)
         {
             let ring = Ring::new(kind, Label::default(), 3);
-            let ring = ring.with_votes(3, state.progress == Progress::Done);
+            let ring = ring.with_votes(3, state.progress == PhaseProgress::Done);
             let track = Track {
                 centre,
                 radius: 6.0,
@@ -200,7 +234,7 @@ impl PhaseBar {
                 middle,
                 title,
                 SMALL,
-                state.progress == Progress::Current,
+                state.progress == PhaseProgress::Current,
                 ink,
             );
         }
@@ -208,10 +242,10 @@ impl PhaseBar {
 }
 
 /// The fill, the edge and the text of a phase.
-const fn inks(progress: Progress) -> (Ink, Ink, Ink) {
+const fn inks(progress: PhaseProgress) -> (Ink, Ink, Ink) {
     match progress {
-        Progress::Ahead => (Ink::Raised, Ink::Line, Ink::Muted),
-        Progress::Current => (Ink::Accent, Ink::Accent, Ink::Paper),
-        Progress::Done => (Ink::Wash, Ink::Line, Ink::Ink),
+        PhaseProgress::Ahead => (Ink::Raised, Ink::Line, Ink::Muted),
+        PhaseProgress::Current => (Ink::Accent, Ink::Accent, Ink::Paper),
+        PhaseProgress::Done => (Ink::Wash, Ink::Line, Ink::Ink),
     }
 }

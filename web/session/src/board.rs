@@ -2,7 +2,7 @@
 
 use crate::card_sizes::Partner;
 use crate::colours;
-use crate::conflict::{Conflict, Told};
+use crate::conflict::{Conflict, SentValue};
 use crate::hooks;
 use crate::names::Names;
 use crate::node_panel::{Chosen, Panel};
@@ -106,7 +106,7 @@ pub struct Board {
     pub rings: AllRings,
     /// The lies that each Byzantine node has told during the latest request, other than proposals
     /// and votes. They are found only for a stage with rings.
-    pub false_messages: Vec<(NodeId, Told)>,
+    pub false_messages: Vec<(NodeId, SentValue)>,
     /// For each node, the fraction that is left of its most urgent timeout.
     pub timeouts: Vec<Option<f32>>,
     /// The number of rows that each card shows while collapsed.

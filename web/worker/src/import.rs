@@ -25,7 +25,7 @@ pub fn read(text: &str, present: &str) -> String {
             "warnings": translated(warnings),
             "replay": found.verdict.map(|verdict| json!({
                 "matches": verdict.same,
-                "description": verdict.says,
+                "description": verdict.description,
                 "first_difference": verdict.event,
             })),
         }}),

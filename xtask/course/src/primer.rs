@@ -1,7 +1,7 @@
 //! The stills of the primer's figures, which `xtask/src/primer.rs` puts into its page.
 
 use anyhow::{Context, Result, anyhow};
-use quorumscope_course::search::primer::{self, Section};
+use quorumscope_course::search::primer::{self, PrimerSection};
 use quorumscope_engine::replay::slices::finish;
 use quorumscope_model::address;
 use quorumscope_model::state::snippet::{Drawn, Snippet};
@@ -30,7 +30,7 @@ pub(crate) fn stills(language: &str) -> Result<String> {
 }
 
 /// The name of a figure's file. Notes refer to it, so it lasts as the section's address does.
-fn name(section: Section, index: usize) -> String {
+fn name(section: PrimerSection, index: usize) -> String {
     match (section.anchor, index) {
         ("", 0) => "opening".into(),
         (anchor, 0) => anchor.into(),
@@ -38,12 +38,12 @@ fn name(section: Section, index: usize) -> String {
     }
 }
 
-fn sections() -> impl Iterator<Item = Section> {
+fn sections() -> impl Iterator<Item = PrimerSection> {
     std::iter::once(primer::opening()).chain(primer::sections())
 }
 
 pub(crate) fn links() -> impl Iterator<Item = &'static str> {
-    sections().flat_map(Section::figures)
+    sections().flat_map(PrimerSection::figures)
 }
 
 /// What *Share* writes for a figure, for an English page in a folder of the site or for its translation.

@@ -14,7 +14,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 const PAGES_LIMIT: u64 = 1_000_000_000;
 
 #[derive(clap::Subcommand)]
-pub(crate) enum Step {
+pub(crate) enum ReleaseStep {
     /// Check that a tag names this version, and that the translations are complete
     Check { tag: String },
     /// Publish release/ under this version's tag, and start a deployment of the site
@@ -23,11 +23,11 @@ pub(crate) enum Step {
     AddReleases,
 }
 
-pub(crate) fn run(step: Step) -> Result<()> {
+pub(crate) fn run(step: ReleaseStep) -> Result<()> {
     match step {
-        Step::Check { tag } => check_tag(&tag).and_then(|()| words::check_complete()),
-        Step::Publish => publish(),
-        Step::AddReleases => {
+        ReleaseStep::Check { tag } => check_tag(&tag).and_then(|()| words::check_complete()),
+        ReleaseStep::Publish => publish(),
+        ReleaseStep::AddReleases => {
             add_releases(&project::dist()).and_then(|()| check_size(&project::dist(), PAGES_LIMIT))
         }
     }

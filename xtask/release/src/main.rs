@@ -53,10 +53,10 @@ enum Task {
     Licences,
     /// Run one of the weekly checks
     #[command(subcommand)]
-    Weekly(weekly::Step),
+    Weekly(weekly::WeeklyStep),
     /// Publish on GitHub
     #[command(subcommand)]
-    Github(github::Step),
+    Github(github::ReleaseStep),
 }
 
 fn main() -> Result<()> {

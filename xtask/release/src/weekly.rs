@@ -19,7 +19,7 @@ const BATCH_TIMEOUT: Duration = Duration::from_secs(600);
 const CARGO_DENY: &str = "0.22.3";
 
 #[derive(clap::Subcommand)]
-pub(crate) enum Step {
+pub(crate) enum WeeklyStep {
     /// Soak safety, liveness, the settings and every system, for two minutes each
     Soak {
         #[command(flatten)]
@@ -62,10 +62,10 @@ impl Sample {
     }
 }
 
-pub(crate) fn run(step: Step) -> Result<()> {
+pub(crate) fn run(step: WeeklyStep) -> Result<()> {
     let shell = project::shell()?;
     match step {
-        Step::Soak { sample, build } => {
+        WeeklyStep::Soak { sample, build } => {
             let program = build.program()?;
             let mut plans = Vec::from(
                 [
@@ -81,24 +81,24 @@ pub(crate) fn run(step: Step) -> Result<()> {
             plans.extend(systems.iter().map(|name| format!("given --system {name}")));
             all(plans.iter().map(|plan| soak(&program, plan, &sample)))
         }
-        Step::Tests(sample) => all(MODULES.iter().map(|module| test(module, &sample))),
-        Step::Hosts => Ok(cmd!(
+        WeeklyStep::Tests(sample) => all(MODULES.iter().map(|module| test(module, &sample))),
+        WeeklyStep::Hosts => Ok(cmd!(
             shell,
             "cargo test --locked --no-fail-fast --features jit --test sandbox --test hosts"
         )
         .run()?),
-        Step::Labs => Ok(cmd!(
+        WeeklyStep::Labs => Ok(cmd!(
             shell,
             "cargo test --locked --features jit --test it -- --ignored labs::mutation"
         )
         .env("UNSAMPLED", "all")
         .env("ALL_TIMEOUTS", "1")
         .run()?),
-        Step::Dependencies { checks } => {
+        WeeklyStep::Dependencies { checks } => {
             let deny = programs::install("cargo-deny", CARGO_DENY, &[])?;
             Ok(cmd!(shell, "{deny} --locked --workspace check {checks...}").run()?)
         }
-        Step::OldestRust { toolchain } => oldest_rust(toolchain.as_deref()),
+        WeeklyStep::OldestRust { toolchain } => oldest_rust(toolchain.as_deref()),
     }
 }
 

@@ -24,7 +24,7 @@ pub(super) fn run_timed(program: &mut Command) -> Result<(ExitStatus, String)> {
 }
 
 /// The name and the wall seconds of each long test.
-pub(super) fn of(report: &str) -> impl Iterator<Item = (&str, f64)> {
+pub(super) fn durations(report: &str) -> impl Iterator<Item = (&str, f64)> {
     report
         .lines()
         .filter_map(|line| rust_test(line).or_else(|| node_test(line)))
@@ -49,7 +49,7 @@ mod tests {
     fn only_long_tests_of_either_runner_are_listed() {
         let report = "test a::b ... ok <5.250s>\ntest c ... ok <4.999s>\ntest d ... ignored\n\
                       ✔ it plays (dark) (7500ms)\n✔ it stops (80.5ms)\n";
-        let long = Vec::from_iter(super::of(report));
+        let long = Vec::from_iter(super::durations(report));
         assert_eq!(long, [("a::b", 5.25), ("it plays (dark)", 7.5)]);
     }
 }

@@ -23,7 +23,7 @@ impl<'a> Row<'a> {
 }
 
 /// Both tables, each with the longest first.
-pub(super) fn of(records: &str) -> String {
+pub(super) fn cost_tables(records: &str) -> String {
     let mut rows: Vec<_> = records.lines().filter_map(Row::parse).collect();
     rows.sort_by(|one, other| other.wall.total_cmp(&one.wall));
     let (steps, parts): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.part == WHOLE);
@@ -70,6 +70,6 @@ mod tests {
      25.0      4.0      0.0      4.0  js
      20.0     30.0     10.0     20.0  rust
 ";
-        assert_eq!(super::of(records), expected);
+        assert_eq!(super::cost_tables(records), expected);
     }
 }

@@ -1,6 +1,6 @@
 //! The lines that existing files need for a new system.
 
-use super::{File, Name, replace_once};
+use super::{Name, NewFile, replace_once};
 use anyhow::{Context, Result};
 use xshell::Shell;
 
@@ -21,12 +21,12 @@ const EDITS: [(&str, Edit); 7] = [
 ];
 
 /// The new contents of those files.
-pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<File>> {
+pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<NewFile>> {
     let mut files = Vec::new();
     for (path, edit) in EDITS {
         let text = edit(&shell.read_file(path)?, name).context(path)?;
         let path = path.into();
-        files.push(File { path, text });
+        files.push(NewFile { path, text });
     }
     Ok(files)
 }

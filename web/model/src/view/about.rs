@@ -4,14 +4,14 @@ use super::View;
 use crate::edit::variation::Variation;
 use crate::ui::{BottomPanel, Panel};
 use crate::view::mode::Appearance;
-use crate::visibility::Fact;
-use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::condition::NodeCondition;
 use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::fault::Family;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Note;
 use quorumscope_engine::t;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use quorumscope_systems::comparison::{paired_with, short_title, title_alone};
 use quorumscope_systems::presets;
@@ -23,7 +23,7 @@ impl View {
         if !self.ui.allows(Fact::GlobalState) {
             return None;
         }
-        let opening = Opening::of(self.scenario.spec.name).preset;
+        let opening = registry::system(self.scenario.spec.name).opening().preset;
         let is_chosen = |name| {
             self.ui.side.scenario_chosen
                 || opening.map_or(!self.scenario.script.is_empty(), |opening| opening != name)
@@ -64,9 +64,9 @@ impl View {
                 .any(|actor| actor.client && actor.summary.done > 0),
         };
         let is_whole = || {
-            actors
-                .iter()
-                .all(|actor| Condition::runs_program(&actor.status) && actor.status.side.is_none())
+            actors.iter().all(|actor| {
+                NodeCondition::runs_program(&actor.status) && actor.status.side.is_none()
+            })
         };
         !ui.preferences.has_broken
             && ui.can_break()

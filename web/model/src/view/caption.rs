@@ -6,17 +6,17 @@
 
 use super::View;
 use crate::narration::ongoing;
-use crate::visibility::Fact;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::workload::REQUESTS;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::text::times::rounded;
 use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_explain::outcome::OutcomeKind;
-use quorumscope_explain::phases::Progress;
+use quorumscope_explain::phases::PhaseProgress;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::LISTED;
 use quorumscope_systems::comparison::short_title;
 
@@ -158,7 +158,7 @@ fn phase_title(view: &View, line: &Line) -> Option<&'static str> {
     let kind = view.present.kinds.get(usize::from(kind))?;
     let mut phases = view.phases.iter();
     let current = phases.find(|shown| {
-        shown.progress == Progress::Current && shown.phase.occurs != Occurs::Always
+        shown.progress == PhaseProgress::Current && shown.phase.occurs != Occurs::Always
     })?;
     let is_own = current.phase.kinds.contains(&kind.name);
     is_own.then(|| t(current.phase.title))
@@ -199,8 +199,8 @@ fn opening(view: &View) -> String {
         // The system's question need not fit a run on another subject.
         let preset = view
             .preset
-            .filter(|preset| Some(preset.name) != Opening::of(system.name).preset);
-        return t(preset.map_or(system.asks, |preset| preset.title)).into();
+            .filter(|preset| Some(preset.name) != registry::system(system.name).opening().preset);
+        return t(preset.map_or(system.question, |preset| preset.title)).into();
     }
     let mut actions = scenario.script.iter().map(|action| action.fault.name);
     let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0) > 0

@@ -3,24 +3,21 @@
 use super::totals::verdict_of;
 use super::{ComparisonRun, Ui, View};
 use crate::edit::next_step::NextStep;
-use crate::narration::verdict::{Known, Verdict};
-use crate::run::present::RunReader;
-use crate::scene::look::Look;
-use crate::scene::phase_bar::PhaseBar;
 use crate::ui::BottomPanel;
-use crate::visibility::Fact;
-use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::analysis::verdict::stall_so_far;
-use quorumscope_engine::check::condition::Struck;
+use quorumscope_engine::check::condition::FailedNodes;
 use quorumscope_engine::declarations::overview::Bound;
-use quorumscope_engine::fault::names;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use quorumscope_explain::outcome::{self, Outcome, OutcomeKind};
+use quorumscope_scene::phase_bar::PhaseBar;
+use quorumscope_session::present::RunReader;
+use quorumscope_session::verdict::{SeenRun, Verdict};
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems as systems;
 use quorumscope_systems::Presentation;
-use quorumscope_systems::declared::explains_outcomes;
 use std::rc::Rc;
 
 /// A run's outcome, and what to try after it.
@@ -62,7 +59,7 @@ fn live_bound(world: &dyn World) -> Option<Bound> {
     let whole = bound_of(scenario).filter(|_| Presentation::of(scenario).plays_whole())?;
     let roles = scenario.spec.roles;
     let role = roles.iter().position(|role| role.plural == whole.setting)?;
-    let healthy = Struck::of(world).healthy(role);
+    let healthy = FailedNodes::of(world).healthy(role);
     let out = Some(scenario.membership.count(role) - healthy).filter(|out| *out > 0)?;
     let live = bound_of(&Scenario {
         membership: scenario.membership.with(role, healthy),
@@ -79,7 +76,7 @@ impl View {
     /// Whether the system has reasons with pictures of its own.
     #[must_use]
     pub(crate) fn has_own_reasons(&self) -> bool {
-        explains_outcomes(self.scenario.spec.name)
+        registry::system(self.scenario.spec.name).explains_outcomes()
     }
 
     /// Whether this run's outcome can be told: the page hides nothing and shows no second run.
@@ -95,41 +92,17 @@ impl View {
             .explanation
             .as_ref()
             .map(|explanation| &explanation.outcome);
-        let known = Known {
-            is_unattacked: outcome.is_none()
-                && self.ui.allows(Fact::GlobalState)
-                && self.has_only_idle_traitors(),
-            ..self.known(None, outcome)
-        };
-        Verdict::of(&self.present, known)
+        self.seen_run(None).verdict(outcome, self.is_over())
     }
 
-    /// What may be shown of the main run or of `other`.
-    pub(super) fn known<'a>(
-        &self,
-        other: Option<&ComparisonRun>,
-        outcome: Option<&'a Outcome>,
-    ) -> Known<'a> {
-        let reader = other.map_or(&self.reader, |it| &it.reader);
-        let is_wanted = |fact| outcome.is_none() && self.ui.allows(fact);
-        let present = other.map_or(&self.present, |it| &it.present);
-        let has_traitor = present.actors.iter().any(|actor| !actor.status.honest);
-        // The requests of a program may fail by design.
-        let counts = is_wanted(Fact::OtherNodes)
-            && (!present.spec.is_programmable() || self.ui.place.study.is_some());
-        let requests = counts.then(|| reader.with_world(Requests::of));
-        let is_stalled = present.board.headline.alert.is_some();
-        let bound_holds = || Some(reader.with_world(outcome::bound)?.holds);
-        Known {
-            outcome,
-            is_beyond_bound: has_traitor
-                && is_wanted(Fact::Outcome)
-                && bound_holds() == Some(false),
-            is_stalled_with_quorum: is_stalled && bound_holds() == Some(true),
-            is_unattacked: false,
-            is_demo: Presentation::of(&self.scenario).preset.is_some(),
-            focus: reader.with_world(present.spec.focus),
-            has_failed_request: requests.is_some_and(|all| all.failed > all.degraded),
+    /// The main run or `other`, as the visitor sees it.
+    pub(super) fn seen_run<'a>(&'a self, other: Option<&'a ComparisonRun>) -> SeenRun<'a> {
+        SeenRun {
+            reader: other.map_or(&self.reader, |run| &run.reader),
+            present: other.map_or(&self.present, |run| &run.present),
+            scenario: &self.scenario,
+            visibility: self.ui.visibility(),
+            is_in_lesson: self.ui.place.study.is_some(),
         }
     }
 
@@ -160,7 +133,7 @@ impl View {
     /// Whether a verdict that names no violation is hidden, because it would suggest an answer.
     #[must_use]
     pub fn withholds_verdict(&self) -> bool {
-        !self.ui.allows(Fact::Future) || !self.ui.allows(Fact::Faults)
+        self.ui.visibility().withholds_verdict()
     }
 
     /// The phases and the verdict of each run on the stage, for exports; the main run's are first.
@@ -175,48 +148,31 @@ impl View {
                 None => self.verdict(),
                 Some(_) => verdict_of(self, other),
             };
-            let is_shown = verdict.violation.is_some()
-                || !(self.withholds_verdict() || verdict.text.is_empty());
-            PhaseBar {
-                present: Rc::clone(other.map_or(&self.present, |it| &it.present)),
-                phases: other.map_or_else(|| Rc::clone(&self.phases), |_| [].into()),
-                verdict: is_shown.then_some((verdict.text, Look::of(verdict.grade).ink)),
-            }
+            let present = Rc::clone(other.map_or(&self.present, |run| &run.present));
+            let phases = other.map_or_else(|| Rc::clone(&self.phases), |_| [].into());
+            PhaseBar::new(present, phases, verdict, self.ui.visibility())
         };
         let runs = std::iter::once(None).chain(self.compared_runs().map(Some));
         runs.map(bar).collect()
-    }
-
-    /// Whether the run is over, has Byzantine nodes, and none of them has deviated.
-    fn has_only_idle_traitors(&self) -> bool {
-        let script = (0..).zip(&self.scenario.script);
-        let mut attacks = script
-            .filter(|(_, action)| action.fault.name == names::CORRUPT)
-            .peekable();
-        let all_idle = |world: &dyn World| {
-            let warnings = &world.event_log().warnings;
-            attacks.peek().is_some() && attacks.all(|(index, _)| warnings.contains_key(&index))
-        };
-        self.is_over() && self.reader.with_world(all_idle)
     }
 
     /// Whether the run has reached an outcome that can be told.
     #[must_use]
     pub fn has_outcome(&self) -> bool {
         let is_unsafe =
-            Violation::gravest(&self.present.properties, &|it| it.may_lead(&self.scenario))
+            FirstViolation::gravest(&self.present.properties, &|it| it.may_lead(&self.scenario))
                 .is_some();
         self.can_explain() && (is_unsafe || self.is_over() && self.pending_choices().is_empty())
     }
 
     /// Whether the reason's panel appears without being asked for. Above sliders, the caption has the reason.
     #[must_use]
-    pub(crate) fn volunteers_reason(&self) -> bool {
+    pub(crate) fn shows_reason_unasked(&self) -> bool {
         let ui = &self.ui;
         ui.bottom.reason == ReasonMode::Automatic
             && ui.place.study.is_none()
             && !ui.mode.has_sliders
-            && ui.bottom.panel == BottomPanel::of(&self.scenario)
+            && ui.bottom.panel == BottomPanel::default_for(&self.scenario)
     }
 
     /// Whether the reason was asked for, and the paused run does not have it yet.
@@ -250,8 +206,8 @@ impl View {
         let is_worth_room = self.has_own_reasons() && has_news
             || (has_failed || self.is_resting && has_news)
                 && !matches!(self.ui.bottom.panel, BottomPanel::Chart(_));
-        let is_shown =
-            self.ui.bottom.reason == ReasonMode::Asked || self.volunteers_reason() && is_worth_room;
+        let is_shown = self.ui.bottom.reason == ReasonMode::Asked
+            || self.shows_reason_unasked() && is_worth_room;
         is_shown.then_some(explanation)
     }
 }

@@ -4,10 +4,10 @@
 //! decided here what hides it.
 
 use super::{Clock, ComparisonRun, View};
-use crate::run::timeline::Timeline;
-use crate::visibility::{Fact, Visibility};
 use quorumscope_engine::base::time::Time;
-use quorumscope_explain::phases::{PhaseState, Progress};
+use quorumscope_explain::phases::{PhaseProgress, PhaseState};
+use quorumscope_session::timeline::Timeline;
+use quorumscope_session::visibility::{Fact, Visibility};
 
 impl View {
     /// This view without what its visibility hides. Components get no other.
@@ -32,7 +32,7 @@ impl View {
             diagram_scale: _, repeats: _, layouts: _,
             // These tell nothing of what happens in the run.
             version: _, forecast: _, final_hash: _, matches_link: _, can_undo: _, can_redo: _,
-            notice: _, action_error: _, caption_is_edit: _, is_resting: _, is_point_told: _,
+            notice: _, action_error: _, caption_is_edit: _, is_resting: _, shows_written_point: _,
         } = &mut self;
         let visibility = ui.visibility();
         let now = present.now;
@@ -108,7 +108,7 @@ pub(crate) fn shown_timeline(timeline: &Timeline, visibility: Visibility, now: T
 }
 
 fn without_future_start(mut state: PhaseState) -> PhaseState {
-    if state.progress == Progress::Ahead {
+    if state.progress == PhaseProgress::Ahead {
         state.start = None;
     }
     state

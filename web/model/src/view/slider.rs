@@ -14,7 +14,7 @@ use crate::edit::setup::Field;
 use crate::edit::sliders::with_limit;
 use crate::narration::comparison::{latencies, mean};
 use crate::view::View;
-use change::{Cause, Change};
+use change::{Cause, RunChange};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::{Span, Time};
@@ -37,7 +37,7 @@ pub struct Baseline {
     origin: Rc<Scenario>,
     current: Rc<Scenario>,
     has_rested: bool,
-    change: Option<Change>,
+    change: Option<RunChange>,
 }
 
 impl Baseline {
@@ -67,7 +67,7 @@ impl Baseline {
             && (view.preset.is_none()
                 || change::differ_in_one_setting(&self.current, run)
                 || run.canonical() == self.origin.canonical());
-        let change = is_related.then(|| Change::between(&self.current, run));
+        let change = is_related.then(|| RunChange::between(&self.current, run));
         let change = change.flatten();
         let is_dragged = !self.has_rested
             && (self.change.as_ref().zip(change.as_ref()))
@@ -94,7 +94,7 @@ impl Baseline {
         }
         let rests = (view.is_resting || view.is_over()) && !view.clock.playing && !view.clock.busy;
         self.has_rested |= rests;
-        let Change { cause, other } = self.change.clone()?;
+        let RunChange { cause, other } = self.change.clone()?;
         let presentation = Presentation::of(run);
         let (is_due, is_of_whole_runs) = match cause {
             // A setting with a curve is answered at once, as its curve is.

@@ -3,7 +3,7 @@
 
 mod twins;
 
-use super::figure::{LeadStep, TellingInstant};
+use super::figure::{KeyInstant, LeadStep};
 use crate::edit::twin::TwinRun;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::{Account, AccountStep, PointSource};
@@ -81,15 +81,15 @@ impl Request {
     }
 
     /// Finds the steps, in [slices](quorumscope_engine::replay::slices).
-    pub async fn tell(&self) -> TellingInstant {
+    pub async fn find_steps(&self) -> KeyInstant {
         let mut instant = match &self.twin {
-            Some(twin) => twins::tell(self, twin).await,
+            Some(twin) => twins::find_steps(self, twin).await,
             None => {
                 let mut account = self.account().await;
                 if account.source == PointSource::Inferred && self.original.is_none() {
                     add_title(&mut account.point, &self.run);
                 }
-                TellingInstant::of_account(&account, &self.run)
+                KeyInstant::of_account(&account, &self.run)
             }
         };
         if let Some(caption) = self.caption.as_deref().filter(|_| self.original.is_none()) {
@@ -120,7 +120,7 @@ const fn at_moment(moment: Option<Time>) -> Focus {
 
 /// The account of a run, with the stage's names. An author's notes stay as they are.
 pub(crate) async fn on_stage(run: &Scenario, focus: Focus) -> Account {
-    let mut account = account::of(run, focus).await;
+    let mut account = account::build(run, focus).await;
     let arrangement = session::arrangement(run);
     let names = Names::of(run, &arrangement);
     let notes = run.notes();
@@ -171,7 +171,7 @@ fn add_title(point: &mut AccountStep, run: &Scenario) {
     }
 }
 
-impl TellingInstant {
+impl KeyInstant {
     /// That of an author's run.
     pub async fn of(scenario: &Scenario, moment: Option<Time>, caption: Option<&str>) -> Self {
         let request = Request {
@@ -179,7 +179,7 @@ impl TellingInstant {
             caption: caption.map(String::from),
             ..Request::of(Rc::new(scenario.clone()))
         };
-        request.tell().await
+        request.find_steps().await
     }
 
     /// That of a run whose settings the reader has changed.
@@ -187,7 +187,7 @@ impl TellingInstant {
     pub(crate) async fn of_changed(scenario: &Scenario) -> Self {
         let mut request = Request::of(Rc::new(scenario.clone()));
         request.original = Some(Rc::clone(&request.run));
-        request.tell().await
+        request.find_steps().await
     }
 
     fn of_account(account: &Account, run: &Scenario) -> Self {

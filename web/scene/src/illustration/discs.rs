@@ -1,6 +1,6 @@
 //! Draws nodes as discs, with their crowns, timers and captions.
 
-use super::Drawing;
+use super::IllustrationDrawing;
 use crate::card::Status;
 use crate::geometry::Rect;
 use crate::layout::NodePlace;
@@ -23,7 +23,7 @@ pub(super) fn disc_of(discs: &[Disc], node: NodeId) -> Option<&Disc> {
         .find(|disc| disc.node == node)
 }
 
-impl Drawing<'_> {
+impl IllustrationDrawing<'_> {
     pub(super) fn is_annotated(&self, node: NodeId) -> bool {
         let is_large = self
             .node(node)

@@ -19,6 +19,7 @@ pub enum Fill {
     Missing,
     /// It has no value.
     Plain,
+    /// The entry names the value of this colour.
     Value(Hue),
     /// A traitor's message, which differs from what it knows.
     Lie,
@@ -27,7 +28,9 @@ pub enum Fill {
 /// One box.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
+    /// The text in the box.
     pub text: Text,
+    /// How the box is filled.
     pub fill: Fill,
 }
 
@@ -45,7 +48,9 @@ impl Entry {
 /// A row with an entry for each server.
 #[derive(Debug)]
 pub struct Line {
+    /// The heading of the row.
     pub name: Text,
+    /// The box of each server.
     pub entries: Vec<Entry>,
     /// How many of them count towards a quorum.
     pub count: usize,
@@ -53,16 +58,19 @@ pub struct Line {
 
 /// What one change of view does with the last slot that was prepared before it.
 #[derive(Debug)]
-pub(crate) struct Rows {
+pub struct Rows {
     /// The votes for the view.
     pub(super) key: Key,
-    pub(crate) title: String,
-    pub(crate) prepared: Line,
-    pub(crate) reports: Line,
+    /// The heading above the rows.
+    pub title: String,
+    /// What each server had prepared in the old view.
+    pub prepared: Line,
+    /// What each server reports to the new leader.
+    pub reports: Line,
     /// The correct servers that had prepared a value and report it: the overlap of both rows.
-    pub(crate) witnesses: Vec<NodeId>,
+    pub witnesses: Vec<NodeId>,
     /// The title of the new leader's message, and what that says.
-    pub(crate) opening: (&'static str, Entry),
+    pub opening: (&'static str, Entry),
 }
 
 /// What the rows are read from.
@@ -102,7 +110,7 @@ impl Source<'_> {
         let earlier = self.preparations().filter(|slot| slot.key.1.0 < view);
         let slot = earlier.map(|slot| slot.key.1.1).max().unwrap_or(1);
         let prepared = self.prepared(view, slot);
-        let reports = (declared.read)(self.world, (view, slot))?;
+        let reports = (declared.read)(self.world, view, slot)?;
         let mut kinds = self.present.kinds.iter();
         let kind = kinds.find(|kind| kind.name == declared.opening)?;
         let rows = Rows {

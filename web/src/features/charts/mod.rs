@@ -6,18 +6,18 @@ use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
 use crate::widgets::{NumberField, PageContext, second_run};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::chart::{Chart, Plot, Source, Table};
+use quorumscope_engine::declarations::chart::{Chart, ChartSource, ChartTable, Plot};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::number;
-use quorumscope_model::scene::chart::is_world_map;
 use quorumscope_model::state::features::charts::Charts;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::BottomPanel;
-use quorumscope_model::visibility::Fact;
+use quorumscope_scene::chart::is_world_map;
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -80,7 +80,7 @@ fn chart_text(context: &PageContext) -> Html {
 /// The toggle that reveals Byzantine nodes in a chart of one node's knowledge.
 fn reveal_toggle(context: &PageContext, chart: &Chart) -> Html {
     let on = context.view.ui.bottom.revealed;
-    let picked = matches!(chart.plot, Source::Picked(_));
+    let picked = matches!(chart.plot, ChartSource::Picked(_));
     let toggle = context.on(UiAction::Reveal(!on));
     html! {
         <button type="button" class="button bare" aria-pressed={on.to_string()} hidden={!picked} onclick={toggle}>{ t!("Show Byzantine nodes") }</button>
@@ -91,7 +91,7 @@ fn reveal_toggle(context: &PageContext, chart: &Chart) -> Html {
 fn parameter_field(context: &PageContext, chart: &Chart) -> Html {
     let scenario = &context.view.scenario;
     let control = match chart.plot {
-        Source::Sweep(sweep) if !context.view.ui.mode.locked => sweep.adjustable,
+        ChartSource::Sweep(sweep) if !context.view.ui.mode.locked => sweep.adjustable,
         _ => None,
     };
     let Some(control) = control else {
@@ -184,7 +184,7 @@ fn AsTable(props: &AsTableProps) -> Html {
     }
 }
 
-fn table(table: &Table) -> Html {
+fn table(table: &ChartTable) -> Html {
     // Localize numbers, which the table holds in export format.
     let cell = |cell: &String| match number::parse_decimal(cell) {
         Some(_) => numeral(cell),

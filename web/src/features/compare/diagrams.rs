@@ -3,7 +3,7 @@
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
 use crate::widgets::PageContext;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::state::State;
@@ -41,7 +41,7 @@ pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
 pub(super) fn bar(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     view.comparison.as_ref()?;
-    let is_sweep = (view.chart()).is_some_and(|it| matches!(it.plot, Source::Sweep(_)));
+    let is_sweep = (view.chart()).is_some_and(|it| matches!(it.plot, ChartSource::Sweep(_)));
     let panel = view.ui.bottom.panel;
     let has_no_run = panel == BottomPanel::Hidden || panel.has_own_runs();
     if view.ui.place.study.is_some() || has_no_run || is_sweep {

@@ -6,13 +6,14 @@ use crate::features::{Feature, Slot};
 use crate::widgets::{PageContext, icon_button};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
-use quorumscope_export::critical_path::{CriticalPath, SegmentKind, Subject};
+use quorumscope_export::critical_path::{CriticalPath, SegmentKind, SegmentSubject};
 use quorumscope_model::action::{Navigation, UiAction};
 use quorumscope_model::narration::critical_path::{PathWords, duration, kind_title};
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::features::critical_path::CriticalPaths;
-use quorumscope_model::ui::{BottomPanel, Target};
+use quorumscope_model::ui::BottomPanel;
 use quorumscope_model::view::critical_path::{PathPanel, Response};
+use quorumscope_session::target::Target;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -104,7 +105,7 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
         let target = index
             .and_then(|index| shown.segments.get(index))
             .map(|it| match it.subject {
-                Subject::Message(transit, _) => Target::Message(transit.message, transit.to),
+                SegmentSubject::Message(transit, _) => Target::Message(transit.message, transit.to),
                 _ => Target::Node(it.nodes[0]),
             });
         state.set(index);

@@ -7,7 +7,7 @@ use quorumscope_engine::t;
 use yew::prelude::*;
 
 pub(super) fn reference(spec: &Spec) -> Html {
-    let offered = actions::of(spec);
+    let offered = actions::accepted_by(spec);
     html! {
         <details class="editor-reference">
             <summary>{ t!("Actions and settings of this system") }</summary>

@@ -11,8 +11,8 @@ use quorumscope_engine::fault::{Fault, actions};
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, UiAction, commands};
 use quorumscope_model::edit::faults::{grouped, is_offered};
-use quorumscope_model::ui::Panel;
-use quorumscope_model::visibility::Fact;
+use quorumscope_model::ui::{BottomPanel, Panel};
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) struct Entry;
@@ -27,7 +27,7 @@ impl Feature for Entry {
 fn failure_models(context: &PageContext) -> Html {
     let command = commands::failure_table(&context.view);
     html! {
-        <p class="failure-models" hidden={!context.view.ui.offers_failure_table()}>
+        <p class="failure-models" hidden={!context.view.offers(BottomPanel::Failures)}>
             <button type="button" class="button" onclick={context.on_all(command.actions)}>{ t!("Compare the failure models") }</button>
         </p>
     }
@@ -40,9 +40,10 @@ fn faults(context: &PageContext) -> Html {
     // The action that sets a Byzantine node's message is offered only while such a message awaits
     // the user's choice.
     let awaiting = !view.present.awaited.is_empty();
-    let fitting = actions::of(view.scenario.spec).filter(|fault| is_offered(fault, &view.scenario));
+    let fitting =
+        actions::accepted_by(view.scenario.spec).filter(|fault| is_offered(fault, &view.scenario));
     let offered = fitting.filter(|fault| {
-        awaiting || !choices::dictates(fault) || view.ui.tools.fault == Some(fault.name)
+        awaiting || !choices::sets_held_message(fault) || view.ui.tools.fault == Some(fault.name)
     });
     // In a lesson or on a phone, the other buttons are hidden to save space.
     let alone = selected.filter(|_| view.ui.place.study.is_some() || view.ui.viewport.narrow);
@@ -88,7 +89,7 @@ fn faults(context: &PageContext) -> Html {
 }
 
 /// The label that follows the pointer while a fault is dragged.
-fn drag_preview(dragged: Option<(&'static Fault, quorumscope_model::geometry::Point)>) -> Html {
+fn drag_preview(dragged: Option<(&'static Fault, quorumscope_scene::geometry::Point)>) -> Html {
     let (title, style) = dragged.map_or_else(Default::default, |(fault, at)| {
         (
             t(fault.title),

@@ -8,8 +8,9 @@ use crate::features::{Feature, Slot};
 use crate::widgets::published::{Published, use_published};
 use crate::widgets::{Choice, PageContext, collapsible};
 use picture::Picture;
-use quorumscope_course::search::{self, Entry as Found};
+use quorumscope_course::search::{self, SearchEntry};
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change};
 use quorumscope_model::ui::Panel;
@@ -22,7 +23,7 @@ use yew::prelude::*;
 const MORE: &str = "more-scenarios";
 
 /// A preset, with the title of its system.
-type Run = (&'static str, &'static Preset);
+type ListedPreset = (&'static str, &'static Preset);
 
 pub(super) struct Entry;
 
@@ -81,7 +82,7 @@ fn Gallery(context: &PageContext) -> Html {
 
 /// The presets that are not listed at first. Their cards are made only once they are shown, because
 /// each thumbnail needs a run.
-fn more(context: &PageContext, rest: &[Run]) -> Html {
+fn more(context: &PageContext, rest: &[ListedPreset]) -> Html {
     let is_open = context.view.ui.side.expanded.contains(&MORE);
     let cards = chapters(context, if is_open { rest } else { &[] });
     let label: String = t!("More scenarios ({count})", count = rest.len());
@@ -89,7 +90,7 @@ fn more(context: &PageContext, rest: &[Run]) -> Html {
 }
 
 /// The cards of some presets, with a heading wherever the system or the chapter changes.
-fn chapters(context: &PageContext, runs: &[Run]) -> Html {
+fn chapters(context: &PageContext, runs: &[ListedPreset]) -> Html {
     let chapters = runs.chunk_by(|one, next| (one.0, one.1.chapter) == (next.0, next.1.chapter));
     let mut position = 0;
     let chapters = chapters.enumerate().map(|(index, cards)| {
@@ -106,14 +107,14 @@ fn empty_message(filter: &PresetFilter, system: &str) -> String {
         return t!("Labs are not available: {reason}.", reason);
     }
     match filter.query.trim() {
-        "" if systems::unseen(system).is_some() => t!("Loading…").into(),
+        "" if registry::system(system).missing_to_show().is_some() => t!("Loading…").into(),
         "" => t!("This system has no scenarios yet.").into(),
         query => t!("No scenario matches “{words}”.", words = query),
     }
 }
 
 /// The presets to list first, and those behind *More scenarios*. A search lists all its matches first.
-fn listed_presets(query: &str, system: &str) -> (Vec<Run>, Vec<Run>) {
+fn listed_presets(query: &str, system: &str) -> (Vec<ListedPreset>, Vec<ListedPreset>) {
     let query = query.trim();
     if !query.is_empty() {
         return (matching_presets(query), Vec::new());
@@ -122,23 +123,22 @@ fn listed_presets(query: &str, system: &str) -> (Vec<Run>, Vec<Run>) {
     let Some((name, title)) = titles.find(|(name, _)| *name == system) else {
         return (Vec::new(), Vec::new());
     };
-    let titled = |presets: Vec<&'static Preset>| -> Vec<Run> {
+    let titled = |presets: Vec<&'static Preset>| -> Vec<ListedPreset> {
         presets.into_iter().map(|preset| (title, preset)).collect()
     };
-    let (first, rest) = featured::split(systems::presets_of(name));
+    let (first, rest) = featured::split(registry::system(name).presets());
     (titled(first), titled(rest))
 }
 
 /// The presets of all systems that match a query.
-fn matching_presets(query: &str) -> Vec<Run> {
+fn matching_presets(query: &str) -> Vec<ListedPreset> {
     let hits = search::find(query);
     let fits = |preset: &Preset| {
-        let is =
-            |hit: &(Found, _)| matches!(hit.0, Found::Preset(_, one) if one.name == preset.name);
+        let is = |hit: &(SearchEntry, _)| matches!(hit.0, SearchEntry::Preset(_, one) if one.name == preset.name);
         hits.iter().any(is)
     };
     let runs = systems::titles().into_iter().flat_map(|(name, title)| {
-        let runs = systems::presets_of(name).iter().copied();
+        let runs = registry::system(name).presets().iter().copied();
         runs.map(move |preset| (title, preset))
     });
     runs.filter(|(_, preset)| fits(preset)).collect()
@@ -148,7 +148,9 @@ fn matching_presets(query: &str) -> Vec<Run> {
 fn fetch(chosen: Option<&'static str>, all: bool, rerender: UseForceUpdateHandle) {
     let wanted = |name: &&'static str| (all && *name != sandbox::SYSTEM) || chosen == Some(*name);
     let names = systems::names().into_iter().filter(wanted);
-    let absent: Vec<Absent> = names.filter_map(systems::unseen).collect();
+    let absent: Vec<Absent> = names
+        .filter_map(|name| registry::system(name).missing_to_show())
+        .collect();
     if absent.is_empty() {
         return;
     }
@@ -180,7 +182,7 @@ fn system_choice(filter: &UseStateHandle<PresetFilter>, system: &'static str) ->
     html! { <Choice id="gallery-system" label={t!("Scenarios of")} {options} value={system} {change} /> }
 }
 
-fn chapter(context: &PageContext, index: usize, runs: &[Run], position: usize) -> Html {
+fn chapter(context: &PageContext, index: usize, runs: &[ListedPreset], position: usize) -> Html {
     let (system, first) = runs[0];
     let own = context.view.scenario.spec.title == system;
     let chapter = t(first.chapter.title());

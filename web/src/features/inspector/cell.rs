@@ -2,18 +2,18 @@
 
 use super::target_button;
 use crate::widgets::PageContext;
-use quorumscope_engine::model::protocol::{Cell, NodeId};
+use quorumscope_engine::model::protocol::{LogSlot, NodeId};
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::digest;
-use quorumscope_model::narration::narrator::cells::{self, Terms};
-use quorumscope_model::ui::Target;
+use quorumscope_model::narration::narrator::cells::{self, CellTerms};
+use quorumscope_session::target::Target;
 use yew::prelude::*;
 
 pub(super) fn cell(context: &PageContext, node: NodeId, slot: u64) -> Html {
     let view = &context.view;
     let details = view.node_details(node).unwrap_or_default();
     let found = details.log.iter().find(|cell| cell.slot == slot);
-    let log = Terms::of(view.present.spec).has_log();
+    let log = CellTerms::of(view.present.spec).has_log();
     let gone = t!("This node does not hold this entry at the current time.");
     let gone = if log {
         gone
@@ -39,8 +39,8 @@ pub(super) fn cell(context: &PageContext, node: NodeId, slot: u64) -> Html {
     }
 }
 
-fn rows(context: &PageContext, cell: &Cell) -> Html {
-    let terms = Terms::of(context.view.present.spec);
+fn rows(context: &PageContext, cell: &LogSlot) -> Html {
+    let terms = CellTerms::of(context.view.present.spec);
     let row = |(name, votes): &(&'static str, Vec<(NodeId, u64)>)| {
         let each = votes.iter().map(|(voter, voted)| {
             let against = cell.digest.is_some_and(|accepted| accepted != *voted);

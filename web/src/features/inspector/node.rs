@@ -10,7 +10,7 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 use quorumscope_explain::narrator::ms;
 use quorumscope_model::action::{Action, UiAction};
-use quorumscope_model::narration::narrator::cells::{self, Terms};
+use quorumscope_model::narration::narrator::cells::{self, CellTerms};
 use quorumscope_scene::text::capital;
 use quorumscope_session::target::Target;
 use quorumscope_session::visibility::Fact;
@@ -88,7 +88,7 @@ fn full_state(context: &PageContext, node: NodeId) -> Html {
     let seen = Action::Ui(UiAction::Viewpoint((!viewpoint).then_some(node)));
     let read_only = !view.ui.mode.offers_editors();
     let slots = view.present.spec.words.slot.is_some();
-    let heading = if Terms::of(view.present.spec).has_log() {
+    let heading = if CellTerms::of(view.present.spec).has_log() {
         t!("Its entries")
     } else {
         t!("What it stores")
@@ -129,7 +129,7 @@ fn facts(
     let view = &context.view;
     let summary = details.summary;
     let words = view.present.spec.words;
-    let log = Terms::of(view.present.spec).has_log();
+    let log = CellTerms::of(view.present.spec).has_log();
     let votes =
         view.present
             .votes_text(&summary)
@@ -273,7 +273,7 @@ fn cell_line(context: &PageContext, node: NodeId, cell: &LogSlot) -> Html {
     let value = cell.value.as_deref().map_or("—", t);
     let spec = context.view.present.spec;
     let value = context.view.with_operations(value);
-    let stage = Terms::of(spec).stage(spec.stage(cell), &value);
+    let stage = CellTerms::of(spec).stage(spec.stage(cell), &value);
     let stage = stage.map(|stage| format!(", {stage}")).unwrap_or_default();
     let name = cells::name(spec, cell).unwrap_or_else(|| cell.slot.to_string());
     html! {

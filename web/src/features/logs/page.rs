@@ -1,12 +1,12 @@
 //! The data of the replica log table: visible nodes, slots and cells.
 
-use quorumscope_engine::model::protocol::{Cell, NodeId, value_name};
+use quorumscope_engine::model::protocol::{LogSlot, NodeId, value_name};
 use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::t;
-use quorumscope_model::narration::narrator::cells::{self, Terms};
-use quorumscope_model::run::present::Actor;
+use quorumscope_model::narration::narrator::cells::{self, CellTerms};
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::present::Actor;
+use quorumscope_session::visibility::Fact;
 
 /// How many slots are shown at once.
 pub(super) const COLUMNS: u64 = 12;
@@ -19,9 +19,9 @@ const WINDOW_ROWS: usize = 18;
 pub(super) type Votes = Vec<(NodeId, u64)>;
 
 /// The visible part of the table.
-pub(super) struct Page<'a> {
-    pub(super) columns: Vec<Column>,
-    pub(super) rows: Vec<Row<'a>>,
+pub(super) struct TablePage<'a> {
+    pub(super) columns: Vec<SlotColumn>,
+    pub(super) rows: Vec<NodeRow<'a>>,
     /// The number of rows omitted above and below the rendered ones.
     pub(super) omitted_rows: (usize, usize),
     /// Descriptions of the violations in visible slots.
@@ -29,7 +29,7 @@ pub(super) struct Page<'a> {
 }
 
 /// One slot.
-pub(super) struct Column {
+pub(super) struct SlotColumn {
     pub(super) slot: u64,
     /// The slot's name, if it has one.
     pub(super) name: Option<String>,
@@ -50,7 +50,7 @@ pub(super) enum Disagreement {
 }
 
 /// One node, and what it has at each slot.
-pub(super) struct Row<'a> {
+pub(super) struct NodeRow<'a> {
     pub(super) actor: &'a Actor,
     /// The node's status label; may be empty.
     pub(super) state: String,
@@ -75,7 +75,7 @@ impl TableCell {
     }
 }
 
-impl Row<'_> {
+impl NodeRow<'_> {
     pub(super) fn get(&self, slot: u64) -> Option<&TableCell> {
         let found = self.cells.iter().find(|(at, _)| *at == slot);
         found.map(|(_, cell)| cell)
@@ -87,7 +87,7 @@ impl Row<'_> {
     }
 }
 
-impl<'a> Page<'a> {
+impl<'a> TablePage<'a> {
     pub(super) fn of(view: &'a View) -> Self {
         let servers = &sorted_servers(view);
         let last = last_column(view);
@@ -96,11 +96,11 @@ impl<'a> Page<'a> {
         let rows = shown
             .iter()
             .map(|&(lag, actor)| row(view, actor, lag, first, last));
-        let rows: Vec<Row<'a>> = rows.collect();
+        let rows: Vec<NodeRow<'a>> = rows.collect();
         let broken = violations(view, first, last);
         let conflict = |slot| broken.iter().any(|(at, _)| *at == slot);
         let columns = (first..=last).map(|slot| {
-            let mut column = column(&rows, slot, Terms::of(view.present.spec));
+            let mut column = column(&rows, slot, CellTerms::of(view.present.spec));
             if conflict(slot) {
                 column.disagreement = Disagreement::Conflict;
             }
@@ -183,8 +183,8 @@ pub(super) fn last_column(view: &View) -> u64 {
     wanted.unwrap_or(newest).clamp(COLUMNS.min(newest), newest)
 }
 
-fn row<'a>(view: &View, actor: &'a Actor, lag: u64, first: u64, last: u64) -> Row<'a> {
-    let mut row = Row {
+fn row<'a>(view: &View, actor: &'a Actor, lag: u64, first: u64, last: u64) -> NodeRow<'a> {
+    let mut row = NodeRow {
         actor,
         state: String::new(),
         cells: Vec::new(),
@@ -231,7 +231,7 @@ fn state(view: &View, actor: &Actor, lag: u64) -> String {
         () if actor.has_caught_up => t!("caught up"),
         () => "",
     };
-    let round = Terms::of(view.present.spec).round();
+    let round = CellTerms::of(view.present.spec).round();
     let at = round.map(|round| format!("{} {}", t(round), actor.summary.round));
     let at = at.unwrap_or_default();
     let lag = match lag {
@@ -243,11 +243,11 @@ fn state(view: &View, actor: &Actor, lag: u64) -> String {
     parts.join(" · ")
 }
 
-fn table_cell(view: &View, cell: Cell) -> TableCell {
+fn table_cell(view: &View, cell: LogSlot) -> TableCell {
     let spec = view.present.spec;
     let stage = spec.stage(&cell);
     let name = cells::name(spec, &cell);
-    let digest = Terms::of(spec).identity(&cell);
+    let digest = CellTerms::of(spec).identity(&cell);
     let value = cell.value.as_deref();
     let value = value.map(|value| view.operations(|names| cells::value(names, value)));
     let votes = cell.votes.into_iter();
@@ -260,7 +260,7 @@ fn table_cell(view: &View, cell: Cell) -> TableCell {
     }
 }
 
-fn column(rows: &[Row<'_>], slot: u64, terms: Terms) -> Column {
+fn column(rows: &[NodeRow<'_>], slot: u64, terms: CellTerms) -> SlotColumn {
     let mut digests: Vec<u64> = Vec::new();
     let mut note = |digest: u64| {
         if !digests.contains(&digest) {
@@ -290,7 +290,7 @@ fn column(rows: &[Row<'_>], slot: u64, terms: Terms) -> Column {
         () => Disagreement::None,
     };
     let mut cells = rows.iter().filter_map(|row| row.get(slot));
-    Column {
+    SlotColumn {
         slot,
         name: cells.find_map(|cell| cell.name.clone()),
         digests,

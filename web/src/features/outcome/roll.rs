@@ -2,7 +2,7 @@
 
 use quorumscope_engine::{t, text};
 use quorumscope_explain::outcome::OutcomeKind;
-use quorumscope_explain::outcome::figure::{Presence, Roll};
+use quorumscope_explain::outcome::figure::{Presence, VoterRoll};
 use quorumscope_model::view::View;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ const PRESENCES: [(Presence, &str, &str); 4] = [
     (Presence::Down, "down", text!("crashed")),
 ];
 
-pub(super) fn roll(view: &View, roll: &Roll, kind: OutcomeKind) -> Html {
+pub(super) fn roll(view: &View, roll: &VoterRoll, kind: OutcomeKind) -> Html {
     let n = roll.members.len();
     let present = || PRESENCES.into_iter().filter(|it| roll.count(it.0) > 0);
     let boxes = |(presence, class, _): (Presence, &'static str, _)| {

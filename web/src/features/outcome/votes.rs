@@ -1,7 +1,7 @@
 //! A table of votes, with a frame around the voters on whom the reason turns.
 
 use quorumscope_engine::t;
-use quorumscope_explain::outcome::figure::{VoteRow, VoteTable};
+use quorumscope_explain::outcome::figure::{VoteCounts, VoteRow};
 use quorumscope_model::narration::vote_columns::{Column, columns};
 use quorumscope_model::view::View;
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// The most voters with a column each, on a wide page and on a narrow one.
 const MAX_COLUMNS: [usize; 2] = [7, 4];
 
-pub(super) fn table(view: &View, table: &VoteTable) -> Html {
+pub(super) fn table(view: &View, table: &VoteCounts) -> Html {
     let is_narrow = view.ui.is_tight();
     let columns = columns(table, MAX_COLUMNS[usize::from(is_narrow)]);
     let marked = columns.iter().filter(|column| column.is_marked).count();
@@ -44,7 +44,7 @@ pub(super) fn table(view: &View, table: &VoteTable) -> Html {
 }
 
 /// The votes of one column in one row. Each value has its colour and shape.
-fn votes(table: &VoteTable, values: &[usize], voters: usize) -> Html {
+fn votes(table: &VoteCounts, values: &[usize], voters: usize) -> Html {
     if values.is_empty() {
         return html! { <span class="cast none"><span class="visually-hidden">{ t!("no vote") }</span></span> };
     }

@@ -5,7 +5,7 @@ use super::results::{Props, row};
 use quorumscope_course::chapters;
 use quorumscope_course::glossary::questions::{Answer, Question};
 use quorumscope_course::search::companions::Companion;
-use quorumscope_course::search::primer::{self, Section};
+use quorumscope_course::search::primer::{self, PrimerSection};
 use quorumscope_engine::t;
 use quorumscope_model::action::Change;
 use quorumscope_model::study::CourseAction;
@@ -35,9 +35,10 @@ pub(super) fn question(props: &Props, question: &Question) -> Option<Html> {
         }
         _ => return None,
     };
-    let texts = (t(question.asks), t!("Question"), place.as_str());
     Some(row(
-        texts,
+        t(question.text),
+        t!("Question"),
+        &place,
         t!("Open the answer"),
         after_closing(&props.act, actions),
     ))
@@ -50,15 +51,11 @@ pub(super) fn step(props: &Props, chapter: usize, index: usize) -> Option<Html> 
     let place = place(&lesson.title, index + 1);
     let find = Change::Study(CourseAction::Find(lesson.id.as_str().into(), index + 1));
     let open = after_closing(&props.act, vec![find.into()]);
-    Some(row(
-        (title, t!("Lesson"), &place),
-        t!("Open the step"),
-        open,
-    ))
+    Some(row(title, t!("Lesson"), &place, t!("Open the step"), open))
 }
 
 /// A section of the primer at this URL, or the whole primer.
-pub(super) fn section(url: &str, section: Section) -> Html {
+pub(super) fn section(url: &str, section: PrimerSection) -> Html {
     let title = t(primer::opening().heading);
     let anchor = section.anchor;
     let href = match anchor {

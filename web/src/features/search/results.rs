@@ -10,7 +10,8 @@ use quorumscope_course::curriculum::Curriculum;
 use quorumscope_course::glossary::{TOPICS, Term};
 use quorumscope_course::search::companions::Companion;
 use quorumscope_course::search::sentence::{self, Hit};
-use quorumscope_course::search::{Entry, Match};
+use quorumscope_course::search::{Match, SearchEntry};
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::commands::Command;
@@ -18,7 +19,6 @@ use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::address::example::Example;
 use quorumscope_model::study::{CourseAction, Section, Shared};
 use quorumscope_model::ui::{BottomPanel, PageRegion, Panel};
-use quorumscope_systems as systems;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -62,7 +62,7 @@ pub(super) fn Results(props: &Props) -> Html {
     let mut found = sentence::find_in(&language::current(), query, course, Some(props.system));
     let primer = primer::url();
     found.retain(|hit| match hit {
-        Hit::Entry(Entry::Term(_), _) | Hit::Related(Entry::Term(_)) => true,
+        Hit::Entry(SearchEntry::Term(_), _) | Hit::Related(SearchEntry::Term(_)) => true,
         Hit::Question(question) => !props.locked && answers::is_offered(props, question),
         Hit::Primer(_) => !props.locked && primer.is_some(),
         Hit::Companion(companion) => !props.locked && address(*companion).is_some(),
@@ -138,7 +138,7 @@ fn leading(props: &Props, found: &[Hit]) -> usize {
         .any(|command| commands::has_title(command, &props.query));
     let leading = found.iter().enumerate().take_while(|row| match row {
         (_, Hit::Entry(_, Match::Exact)) => true,
-        (0, Hit::Entry(Entry::Term(_), Match::Partial)) => !is_command,
+        (0, Hit::Entry(SearchEntry::Term(_), Match::Partial)) => !is_command,
         _ => false,
     });
     leading.count()
@@ -155,31 +155,29 @@ fn glossary(props: &Props) -> Html {
     html! { <div class="found"><h2>{ t!("Glossary") }</h2>{ for TOPICS.iter().map(topic) }</div> }
 }
 
-fn result(props: &Props, entry: Entry) -> Html {
+fn result(props: &Props, entry: SearchEntry) -> Html {
     let (title, text) = entry.texts();
     let (kind, label): (String, _) = match entry {
-        Entry::Term(term) => return definition(props, term),
-        Entry::System(_) => (t!("System").into(), t!("Run the system")),
-        Entry::Chapter(_) => (t!("Chapter").into(), t!("Open the chapter")),
-        Entry::Preset(system, _) => (
+        SearchEntry::Term(term) => return definition(props, term),
+        SearchEntry::System(_) => (t!("System").into(), t!("Run the system")),
+        SearchEntry::Chapter(_) => (t!("Chapter").into(), t!("Open the chapter")),
+        SearchEntry::Preset(system, _) => (
             t!("Scenario: {system}", system = system.title),
             t!("Run the scenario"),
         ),
-        Entry::Setting(system, _) => (
+        SearchEntry::Setting(system, _) => (
             t!("Setting: {system}", system = system.title),
             t!("Go to the setting"),
         ),
     };
-    row(
-        (t(title), &kind, t(text)),
-        label,
-        open_callback(props, entry),
-    )
+    row(t(title), &kind, t(text), label, open_callback(props, entry))
 }
 
 /// A result with its title, its kind and its description, and the button that opens it.
 pub(super) fn row(
-    (title, kind, text): (&str, &str, &str),
+    title: &str,
+    kind: &str,
+    text: &str,
     label: &str,
     onclick: Callback<MouseEvent>,
 ) -> Html {
@@ -204,10 +202,10 @@ fn definition(props: &Props, term: &'static Term) -> Html {
                 if term.preset.is_none() {
                     <b class="uncovered">{ t!("Quorumscope does not simulate this.") }</b>
                 } else if !props.locked {
-                    <button type="button" class="button open" onclick={open_callback(props, Entry::Term(term))}>{ t!("Run the example") }</button>
+                    <button type="button" class="button open" onclick={open_callback(props, SearchEntry::Term(term))}>{ t!("Run the example") }</button>
                 }
                 if let Some(index) = chapter.filter(|_| !props.locked) {
-                    <button type="button" class="button" onclick={open_callback(props, Entry::Chapter(index))}>
+                    <button type="button" class="button" onclick={open_callback(props, SearchEntry::Chapter(index))}>
                         { t!("Chapter: {title}", title = chapters::LISTED[index].title) }
                     </button>
                 }
@@ -217,35 +215,35 @@ fn definition(props: &Props, term: &'static Term) -> Html {
 }
 
 /// Closes the dialog and opens an entry; anything but a chapter or a step leaves the course.
-fn open_callback(props: &Props, entry: Entry) -> Callback<MouseEvent> {
+fn open_callback(props: &Props, entry: SearchEntry) -> Callback<MouseEvent> {
     let act = props.act.clone();
     let in_course = props.in_course;
     let now = props.system;
     Callback::from(move |_| {
         act.emit(UiAction::ShowDialog(None).into());
-        if let Entry::Term(term) = entry
+        if let SearchEntry::Term(term) = entry
             && let Some((chapter, number)) = term.step
         {
             return act.emit(Change::Study(CourseAction::Find(chapter.into(), number)).into());
         }
-        if in_course && !matches!(entry, Entry::Chapter(_)) {
+        if in_course && !matches!(entry, SearchEntry::Chapter(_)) {
             act.emit(Change::Study(CourseAction::GoTo(Section::Explore)).into());
         }
         match entry {
-            Entry::Term(term) => {
+            SearchEntry::Term(term) => {
                 if let Some(example) = Example::of(term) {
                     run_figure(&act, example, term);
                 } else if let Some(name) = term.preset {
                     run(&act, name, Some(term));
                 }
             }
-            Entry::Preset(_, preset) => run(&act, preset.name, None),
-            Entry::System(system) => act.emit(Change::System(system.name.into()).into()),
-            Entry::Chapter(index) => {
+            SearchEntry::Preset(_, preset) => run(&act, preset.name, None),
+            SearchEntry::System(system) => act.emit(Change::System(system.name.into()).into()),
+            SearchEntry::Chapter(index) => {
                 let name = chapters::LISTED[index].name;
                 act.emit(Change::Study(CourseAction::Find(name.into(), 0)).into());
             }
-            Entry::Setting(system, parameter) => {
+            SearchEntry::Setting(system, parameter) => {
                 if system.name != now {
                     act.emit(Change::System(system.name.into()).into());
                 }
@@ -295,7 +293,7 @@ fn play(
     panel: Option<BottomPanel>,
     term: Option<UiAction>,
 ) {
-    let usual = term.as_ref().map(|_| BottomPanel::of(&scenario));
+    let usual = term.as_ref().map(|_| BottomPanel::default_for(&scenario));
     act.emit(Change::Watch(Rc::new(scenario)).into());
     if let Some(panel) = panel.or(usual) {
         act.emit(UiAction::SuggestBottomPanel(panel).into());
@@ -312,7 +310,7 @@ fn play(
 
 /// The chart to which a preset's English viewing hint refers.
 fn chart_named_in(hint: &str, system: &str) -> Option<BottomPanel> {
-    let mut charts = systems::charts_of(system).iter();
+    let mut charts = registry::system(system).charts().iter();
     let chart = charts.find(|it| {
         hint.split(" chart")
             .next()

@@ -3,7 +3,8 @@
 use crate::features::{Slot, loader::fill};
 use crate::widgets::dropdown::{self, Dropdown};
 use crate::widgets::{PageContext, wrapping};
-use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::declarations::opening::OpeningPanel;
+use quorumscope_engine::registry;
 use quorumscope_engine::{t, text};
 use quorumscope_model::action::{UiAction, commands};
 use quorumscope_model::ui::BottomPanel;
@@ -39,8 +40,10 @@ pub(crate) fn bottom_panel(context: &PageContext, is_loading: bool) -> Html {
 /// Whether this system gives the space-time diagram more room than the stage; never during a
 /// comparison.
 fn is_main_picture(context: &PageContext) -> bool {
-    let panel = Opening::of(context.view.scenario.spec.name).panel;
-    panel == Panel::LargeSpaceTime && context.view.comparison.is_none()
+    let panel = registry::system(context.view.scenario.spec.name)
+        .opening()
+        .panel;
+    panel == OpeningPanel::LargeSpaceTime && context.view.comparison.is_none()
 }
 
 /// The list of panels, and the reason once there is one; only a title where there is no choice.

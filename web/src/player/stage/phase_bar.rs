@@ -7,9 +7,9 @@ use crate::widgets::verdict::verdict;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::t;
-use quorumscope_explain::phases::{PhaseState, Progress};
+use quorumscope_explain::phases::{PhaseProgress, PhaseState};
 use quorumscope_model::action::Navigation;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// The bar. Side by side, each run has its verdict under its own stage.
@@ -67,17 +67,17 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
         )
     });
     let class = classes!(
-        (state.progress == Progress::Done).then_some("done"),
+        (state.progress == PhaseProgress::Done).then_some("done"),
         (phase.occurs == Occurs::LeaderChange).then_some("leader-change")
     );
     let title = stories.join("\n");
-    let current = (state.progress == Progress::Current).then_some("step");
+    let current = (state.progress == PhaseProgress::Current).then_some("step");
     let icon = |index: u8| {
         let board = &view.present.board;
         let first = state.kinds(view.present.kinds).next();
         let is_first = first.is_some_and(|(first, _)| first == index);
         let is_vote = is_first && board.has_rings() && board.rings.has_ring(phase);
-        let is_closed = state.progress == Progress::Done;
+        let is_closed = state.progress == PhaseProgress::Done;
         glyph_icon(view.present.spec, index, is_vote.then_some(is_closed))
     };
     let content = html! {

@@ -43,11 +43,13 @@ fn paths_read(root: &Path, source: &str, code: &str) -> Vec<String> {
     let resolved = |(name, text): (String, String)| {
         // The path ends where a placeholder of `format!` begins.
         let text = text.split('{').next()?.trim_start_matches('/');
-        let bases = match INCLUDES.contains(&&*name) {
-            true => vec![file.parent()?],
+        let bases = if INCLUDES.contains(&&*name) {
+            vec![file.parent()?]
+        } else if source.starts_with("xtask/") || !text.contains('/') {
             // The tests of the tools name paths as data.
-            false if source.starts_with("xtask/") || !text.contains('/') => return None,
-            false => vec![package(&file).0, root],
+            return None;
+        } else {
+            vec![package(&file).0, root]
         };
         let existing = |base: &Path| base.join(text).canonicalize().ok();
         let found = bases.into_iter().find_map(existing)?;

@@ -11,6 +11,7 @@ use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::declarations::demo::{self, Demo};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::replay::slices;
 use quorumscope_engine::world::issued_requests;
 use quorumscope_explain::outcome::{self, Grade};
 use quorumscope_systems::{self as systems, presets};
@@ -28,7 +29,7 @@ fn assert_lie_costs_one_view_change(sizes: impl Iterator<Item = u16>) {
         let bound = usize::from(nodes - 1) / 3;
         for traitors in 1..usize::from(nodes) {
             let world = finished(&with_traitors(nodes, traitors));
-            let grade = outcome::of(&*world).unwrap().grade();
+            let grade = outcome::explain_blocking(&*world).unwrap().grade();
             let honest = (0..nodes)
                 .map(NodeId)
                 .filter(|node| world.node_status(*node).honest);
@@ -102,7 +103,7 @@ fn load_after_fault(run: &Scenario) -> (usize, f64) {
 }
 
 fn scaling() -> &'static Demo {
-    demo::of(&presets::find("scaling").unwrap().scenario()).unwrap()
+    demo::find_demo(&presets::find("scaling").unwrap().scenario()).unwrap()
 }
 
 #[test]
@@ -252,7 +253,7 @@ fn a_timeout_is_called_too_short_for_the_latency_and_not_for_a_loss() {
         (Scenario::from_value(&slow).unwrap(), "Timeout too short"),
         (Scenario::from_value(&both).unwrap(), "Timeout too short"),
     ] {
-        let outcome = outcome::of(&*finished(&run)).unwrap();
+        let outcome = outcome::explain_blocking(&*finished(&run)).unwrap();
         assert_eq!(outcome.kind(), outcome::OutcomeKind::TimeoutTooShort);
         assert_eq!(outcome.title(), title);
     }
@@ -297,11 +298,11 @@ fn the_last_messenger_of_an_exchange_without_acknowledgements_is_the_order() {
 
 #[test]
 fn a_ring_that_is_still_split_has_a_result_and_no_recovery() {
-    use outcome::story::{self, Part};
-    for (fault, part) in [("isolate", Part::Result), ("crash", Part::Recovery)] {
+    use outcome::story::{self, BeatRole};
+    for (fault, part) in [("isolate", BeatRole::Result), ("crash", BeatRole::Recovery)] {
         let script = json!([{ "at_ms": 1000, "do": fault, "node": 2 }]);
         let run = Scenario::from_value(&json!({ "protocol": "chord", "script": script })).unwrap();
-        let stories = outcome::slices::finish(story::of(&run));
+        let stories = slices::finish(story::stories_of(&run));
         assert_eq!(stories[0].beats.last().unwrap().part, part, "{fault}");
     }
 }
@@ -313,7 +314,7 @@ fn servers_that_crash_at_random_are_not_said_to_carry_on() {
     let crash = json!({ "at_ms": 9000, "do": "crash", "node": 2 });
     document["script"].as_array_mut().unwrap().push(crash);
     let run = Scenario::from_value(&document).unwrap();
-    let account = quorumscope_explain::account::of(&run, Default::default());
-    let said = outcome::slices::finish(account).point.sentence;
+    let account = quorumscope_explain::account::build(&run, Default::default());
+    let said = slices::finish(account).point.sentence;
     assert!(said.contains("crashes among 4 servers"), "{said}");
 }

@@ -144,7 +144,7 @@ fn the_story_of_a_lie_tells_if_an_honest_primary_is_replaced() {
         let link = format!("?preset=lying-primary&n={n}");
         let (scenario, _) = quorumscope_export::link::open(&link).unwrap();
         let world = super::experiments::finished(&scenario);
-        let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
+        let outcome = quorumscope_explain::outcome::explain_blocking(&*world).unwrap();
         let steps = super::experiments::written(world.scenario()).unwrap().lead;
         let is_told = (steps.iter()).any(|step| step.sentence.contains("replica 1 is honest"));
         assert_eq!(is_told, outcome.title() == "Honest leader replaced", "{n}");

@@ -9,10 +9,11 @@ use crate::edit::sliders::Move;
 use crate::state::follow::is_resting;
 use crate::state::follow::replays_settings;
 use crate::state::pointer::window;
-use crate::ui::{BottomPanel, LANGUAGE_KEY, Panel, Target};
+use crate::ui::{BottomPanel, LANGUAGE_KEY, Panel};
 use quorumscope_engine::base::rng::{below, mix};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_explain::narrator::Level;
+use quorumscope_session::target::Target;
 use quorumscope_systems as systems;
 
 fn settled(mut page: Page) -> Page {
@@ -57,7 +58,7 @@ fn assert_restored(page: &Page, case: &str) {
         let view = &page.state.view;
         let reason = view
             .shown_explanation()
-            .map(|explanation| explanation.outcome.says());
+            .map(|explanation| explanation.outcome.text());
         (stage(page), bottom(page), view.ui.shown_panel(), reason)
     };
     assert_eq!(whole(&received(page, None)), whole(page), "link: {case}");
@@ -72,7 +73,10 @@ fn assert_restored(page: &Page, case: &str) {
     assert_eq!((stage(&frame), frame.notice()), (stage(page), ""), "{case}");
     let sent = &page.state.view;
     let got = &frame.state.view;
-    let usual = [BottomPanel::of(&sent.scenario), BottomPanel::Hidden];
+    let usual = [
+        BottomPanel::default_for(&sent.scenario),
+        BottomPanel::Hidden,
+    ];
     if !usual.contains(&sent.ui.bottom.panel) || !got.ui.mode.hides_bottom {
         assert_eq!(
             (bottom(&frame), got.ui.mode.hides_bottom),
@@ -82,8 +86,8 @@ fn assert_restored(page: &Page, case: &str) {
     }
     if let Some(reason) = sent.shown_explanation() {
         assert_eq!(
-            got.outcome_in_caption().expect(case).says(),
-            reason.outcome.says()
+            got.outcome_in_caption().expect(case).text(),
+            reason.outcome.text()
         );
     }
     let out = Page::open(&got.place_link);
@@ -102,13 +106,15 @@ fn random_action(bits: u64) -> Action {
         2 => Pointer::Zoom(0.37, None).into(),
         3 => Pointer::Pan(0.3).into(),
         4 => UiAction::ShowReason(pick(2) == 0).into(),
-        5 => UiAction::OpenPanel(Panel::ALL[pick(5) as usize].1).into(),
+        5 => UiAction::OpenPanel(Panel::tabs().nth(pick(5) as usize).unwrap()).into(),
         6 => UiAction::Select(Some(Target::Node(node))).into(),
         7 => UiAction::Viewpoint(Some(node)).into(),
         8 => UiAction::SetLevel(Level::Paper).into(),
         9 => UiAction::Timestamps(pick(2) == 0).into(),
         _ => {
-            UiAction::ShowBottomPanel(address::link_view::BOTTOM_PANELS[pick(6) as usize].1).into()
+            let codes = ["spacetime", "ledger", "hidden", "both", "path", "failures"];
+            let panel = BottomPanel::from_code(codes[pick(6) as usize]).unwrap();
+            UiAction::ShowBottomPanel(panel).into()
         }
     }
 }
@@ -189,8 +195,8 @@ fn a_language_from_the_menu_is_shared() {
 #[test]
 fn a_link_opens_on_the_event_that_was_stepped_to() {
     let step = Navigation::Step(
-        crate::ui::StepUnit::Event,
-        crate::ui::StepDirection::Forward,
+        quorumscope_session::step::StepUnit::Event,
+        quorumscope_session::step::StepDirection::Forward,
         1,
     );
     for start in ["&t=0.15", "&autoplay=0"] {
@@ -230,4 +236,45 @@ fn an_event_of_another_instant_leaves_the_moment_as_it_is() {
         let page = settled(Page::open(&format!("?latency=40&t=0.08&event={event}")));
         assert_eq!(stage(&page), stage(&whole));
     }
+}
+
+/// Returns the titles of the views below the stage, without those of the system's charts.
+fn listed_views(query: &str, is_wide: bool) -> Vec<&'static str> {
+    let mut view = (*Page::open(query).state.view).clone();
+    view.ui.viewport.wide = is_wide;
+    let mut listed = view.bottom_panels();
+    listed.retain(|(panel, _)| !matches!(panel, BottomPanel::Chart(_)));
+    listed.into_iter().map(|(_, title)| title).collect()
+}
+
+#[test]
+fn a_view_is_listed_if_its_requirements_hold() {
+    let all = [
+        "Space-time diagram",
+        "Table of replica logs",
+        "Diagram and table",
+        "Where the time goes",
+        "Failure models",
+        "Which n and f work?",
+        "No diagram",
+    ];
+    let without =
+        |titles: &[&str]| Vec::from_iter(all.into_iter().filter(|title| !titles.contains(title)));
+    assert_eq!(listed_views("?n=4", true), all);
+    assert_eq!(listed_views("?n=4", false), without(&[all[2]]));
+    assert_eq!(listed_views("?hide=table", true), without(&all[1..3]));
+    assert_eq!(listed_views("?hide=charts", true), without(&all[3..6]));
+    assert_eq!(listed_views("?editable=0", true), without(&all[4..6]));
+    assert_eq!(listed_views("?reveal=0", true), without(&all[3..6]));
+    assert_eq!(listed_views("?protocol=raft", true), without(&[all[5]]));
+    assert_eq!(listed_views("?embed&view=stage,spacetime", true), [all[0]]);
+}
+
+#[test]
+fn the_open_view_is_listed_even_without_room_for_it() {
+    let mut view = (*Page::open("?n=4").state.view).clone();
+    view.ui.viewport.wide = false;
+    view.ui.bottom.panel = BottomPanel::Both;
+    assert!(!view.offers(BottomPanel::Both));
+    assert_eq!(view.bottom_panels()[2].0, BottomPanel::Both);
 }

@@ -7,8 +7,9 @@ use super::*;
 use crate::action::Navigation;
 use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
-use crate::narration::stage::headline;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
+use quorumscope_scene::description::headline;
 use quorumscope_systems::{self as systems, presets};
 
 /// The headline, the verdict, the caption and the reason.
@@ -21,7 +22,7 @@ fn texts(page: &Page) -> Vec<String> {
     }
     if let Some(explanation) = &view.explanation {
         all.push(explanation.outcome.heading(view.present.spec));
-        all.push(explanation.outcome.says());
+        all.push(explanation.outcome.text());
     }
     all
 }
@@ -74,7 +75,7 @@ fn every_opening_run_has_two_figures_and_round_times() {
 fn every_preset_has_two_figures_and_round_times() {
     let all = systems::LISTED
         .iter()
-        .flat_map(|system| systems::presets_of(system.name));
+        .flat_map(|system| registry::system(system.name).presets());
     let faults = Vec::from_iter(all.flat_map(|preset| faults(preset.name, &preset.scenario())));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

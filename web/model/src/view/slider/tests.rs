@@ -51,13 +51,13 @@ impl Environment for Address {
     }
 }
 
-struct Frame {
+struct SliderPage {
     state: State,
     baseline: Baseline,
     wall: f64,
 }
 
-impl Frame {
+impl SliderPage {
     fn open(query: &str) -> Self {
         let url = format!("https://quorumscope.example/?embed=1&view=stage,overview&{query}");
         let browser = Rc::new(Address(url.clone()));
@@ -66,7 +66,7 @@ impl Frame {
         state.install(0, &links::Links);
         state.install(1, &editing::Editing);
         state.install(2, &outcome::Explaining);
-        state.install(3, &stories::Telling);
+        state.install(3, &stories::StoryController);
         state.install(4, &captions::Captions);
         drop(update(&mut state, External::FeaturesChanged.into()));
         Self {
@@ -104,7 +104,7 @@ impl Frame {
 
 #[test]
 fn the_rest_compares_with_the_previous_rest_and_not_with_a_drag() {
-    let mut frame = Frame::open("latency=40");
+    let mut frame = SliderPage::open("latency=40");
     let ms = |it| Move::Latency(Span::from_ms(it));
     assert_eq!(frame.at_rest(), None);
     frame.slide("mean-latency", ms(70));
@@ -136,7 +136,7 @@ fn the_rest_compares_with_the_previous_rest_and_not_with_a_drag() {
 
 #[test]
 fn a_move_that_extends_the_time_limit_has_its_figure() {
-    let mut frame = Frame::open("latency=40&timeout=60000");
+    let mut frame = SliderPage::open("latency=40&timeout=60000");
     frame.slide("mean-latency", Move::Latency(Span::from_ms(1000)));
     assert!(frame.at_rest().unwrap().ends_with("was 200 ms"));
     assert_eq!(frame.state.view.scenario.until, Time(40_000_000));
@@ -220,7 +220,7 @@ fn every_main_setting_of_every_system_has_a_figure() {
     for spec in systems::known() {
         let run = Rc::new(cured(&opening_run(spec)));
         for field in Field::main(&run) {
-            let mut frame = Frame::open("");
+            let mut frame = SliderPage::open("");
             frame.act(Change::Watch(Rc::clone(&run)).into());
             frame.baseline = Baseline::new(&frame.state.view);
             let (id, change) = another_position(&run, field);
@@ -352,7 +352,7 @@ fn every_main_setting_moves_its_run_in_the_stated_direction() {
 
 #[test]
 fn a_move_reports_its_gain_and_its_price_over_whole_runs() {
-    let mut frame = Frame::open("preset=scaling");
+    let mut frame = SliderPage::open("preset=scaling");
     assert_eq!(
         frame.slide("servers", Move::Size(3)).at_rest().unwrap(),
         "Failed requests: 0, was 34 · Cores to pay for: 3, was 1"

@@ -2,15 +2,15 @@
 
 use super::{Request, at_moment, on_stage, paced};
 use crate::edit::twin::TwinRun;
-use crate::run::spotlight::Spotlight;
-use crate::view::figure::{LeadStep, TellingInstant, TwinSide};
+use crate::view::figure::{KeyInstant, LeadStep, TwinSide};
 use quorumscope_engine::base::sorted::sorted_by_key;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::account::{Account, Callouts, Side, Step, Twins};
+use quorumscope_engine::declarations::account::{Account, AccountStep, Callouts, Side, Twins};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_explain::account;
+use quorumscope_session::spotlight::Spotlight;
 
 /// What tells the runs apart in an inferred sentence.
 const LETTERS: [&str; 2] = ["A", "B"];
@@ -21,7 +21,7 @@ const MAX_LENGTH: usize = 230;
 const MAX_STEPS: usize = 3;
 
 /// The steps of the run of a request and of its twin.
-pub(super) async fn tell(request: &Request, twin: &TwinRun) -> TellingInstant {
+pub(super) async fn find_steps(request: &Request, twin: &TwinRun) -> KeyInstant {
     let is_authors = request.original.is_none();
     let has_notes = is_authors && !request.run.notes().is_empty();
     let moment = request.moment.filter(|_| is_authors);
@@ -32,18 +32,18 @@ pub(super) async fn tell(request: &Request, twin: &TwinRun) -> TellingInstant {
         return of_written(twins, &request.run);
     }
     let own = request.account().await;
-    let first = TellingInstant::of_account(&own, &request.run);
+    let first = KeyInstant::of_account(&own, &request.run);
     if has_notes {
         return of_notes(first, twin);
     }
     // The twin of an annotated run has its notes, which were not written for it.
     let second = on_stage(&twin.scenario.without_commentary(), at_moment(moment)).await;
     let violates = [own.has_violation, second.has_violation];
-    let second = TellingInstant::of_account(&second, &twin.scenario);
+    let second = KeyInstant::of_account(&second, &twin.scenario);
     merged(&[first, second], violates, &twin.titles, &request.run)
 }
 
-fn of_written(twins: Twins, run: &Scenario) -> TellingInstant {
+fn of_written(twins: Twins, run: &Scenario) -> KeyInstant {
     let Account { lead, point, .. } = twins.account;
     let spotlights = Vec::from_iter(lead.iter().chain([&point]).map(Spotlight::of));
     let side = |side: Side| TwinSide {
@@ -57,7 +57,7 @@ fn of_written(twins: Twins, run: &Scenario) -> TellingInstant {
 }
 
 /// An author's notes tell both runs.
-fn of_notes(first: TellingInstant, twin: &TwinRun) -> TellingInstant {
+fn of_notes(first: KeyInstant, twin: &TwinRun) -> KeyInstant {
     let side = |index: usize, callouts| TwinSide {
         title: twin.titles[index].clone(),
         verdict: None,
@@ -68,8 +68,8 @@ fn of_notes(first: TellingInstant, twin: &TwinRun) -> TellingInstant {
     instant(first.lead, first.at, &first.sentence, sides)
 }
 
-fn instant(lead: Vec<LeadStep>, at: Time, sentence: &str, sides: [TwinSide; 2]) -> TellingInstant {
-    TellingInstant {
+fn instant(lead: Vec<LeadStep>, at: Time, sentence: &str, sides: [TwinSide; 2]) -> KeyInstant {
+    KeyInstant {
         start: lead.first().map_or(Time::ZERO, |step| step.from),
         at,
         sentence: sentence.into(),
@@ -84,7 +84,7 @@ fn instant(lead: Vec<LeadStep>, at: Time, sentence: &str, sides: [TwinSide; 2]) 
 }
 
 /// A step, with what it is about in each run that it tells.
-type Told = (LeadStep, [Option<Spotlight>; 2]);
+type TwinStep = (LeadStep, [Option<Spotlight>; 2]);
 
 /// A sentence with the letters of the runs that it tells.
 fn marked(sentence: &str, tells: [bool; 2]) -> String {
@@ -96,11 +96,11 @@ fn marked(sentence: &str, tells: [bool; 2]) -> String {
 
 /// The steps of both runs in the order of time. The figure rests at the later point.
 fn merged(
-    told: &[TellingInstant; 2],
+    told: &[KeyInstant; 2],
     violates: [bool; 2],
     titles: &[String; 2],
     run: &Scenario,
-) -> TellingInstant {
+) -> KeyInstant {
     let at = told[0].at.max(told[1].at);
     let points = [0, 1].map(|side| &*told[side].sentence);
     let own = [
@@ -124,7 +124,7 @@ fn merged(
     if sentence.chars().count() > MAX_LENGTH {
         let weight = |side: usize| (violates[side], told[side].at);
         let lesser = usize::from(weight(1) < weight(0));
-        let point = [Step::new(told[lesser].at, points[lesser])];
+        let point = [AccountStep::new(told[lesser].at, points[lesser])];
         for mut step in paced(&point, at, run.latency.sampled_mean()) {
             step.spotlight = told[lesser].spotlight.clone();
             add(&mut steps, lesser, step);
@@ -148,10 +148,10 @@ fn merged(
 }
 
 /// Adds a step of one run. What both runs do at once is told once.
-fn add(steps: &mut Vec<Told>, side: usize, mut step: LeadStep) {
+fn add(steps: &mut Vec<TwinStep>, side: usize, mut step: LeadStep) {
     let spotlight = Some(std::mem::take(&mut step.spotlight));
     let is_same =
-        |(other, _): &&mut Told| (other.from, &other.sentence) == (step.from, &step.sentence);
+        |(other, _): &&mut TwinStep| (other.from, &other.sentence) == (step.from, &step.sentence);
     match steps.iter_mut().find(is_same) {
         Some((_, about)) => about[side] = spotlight,
         None => {
@@ -163,9 +163,9 @@ fn add(steps: &mut Vec<Told>, side: usize, mut step: LeadStep) {
 }
 
 /// The steps with their letters, none of which reaches into the next.
-fn in_turn(steps: Vec<Told>, end: Time) -> Vec<LeadStep> {
+fn in_turn(steps: Vec<TwinStep>, end: Time) -> Vec<LeadStep> {
     let beginnings = Vec::from_iter(steps.iter().map(|(step, _)| step.from.min(end)));
-    let step = |(index, (mut step, about)): (usize, Told)| {
+    let step = |(index, (mut step, about)): (usize, TwinStep)| {
         let next = beginnings.get(index + 1).copied().unwrap_or(end);
         step.from = beginnings[index];
         let last = Time(next.0.saturating_sub(1)).max(step.from);

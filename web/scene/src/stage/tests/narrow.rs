@@ -1,9 +1,11 @@
 //! The stage of a narrow frame keeps what each system is about.
 
 use super::*;
-use crate::scene::lane::Lane;
-use crate::scene::stage::legibility::{self, NARROW_FRAME, problems, seek, texts};
+use crate::lane::Lane;
+use crate::stage::legibility::{self, NARROW_FRAME, problems};
+use crate::testing::texts;
 use quorumscope_engine::base::time::Time;
+use quorumscope_session::testing::seek;
 use quorumscope_systems as systems;
 
 /// The default run of a system at this many milliseconds.
@@ -17,7 +19,7 @@ fn narrow(system: &str, ms: u64) -> (Layout, Scene) {
 fn count(system: &str, ms: u64, word: &str) -> usize {
     let (_, scene) = narrow(system, ms);
     let all = texts(&scene).into_iter();
-    all.filter(|text| text.2.bottom() > crate::scene::headline::HEIGHT && text.0.contains(word))
+    all.filter(|text| text.2.bottom() > crate::headline::HEIGHT && text.0.contains(word))
         .count()
 }
 
@@ -171,7 +173,7 @@ fn every_leader_shows_its_tag_or_its_value() {
             .zip(&board.cards)
             .zip(&layout.cards);
         for ((slot, card), place) in cards.filter(|((_, card), _)| card.central) {
-            let value = board.principals.get(slot.nodes[0].index());
+            let value = board.main_values.get(slot.nodes[0].index());
             let Some(value) = value.filter(|_| board.schematic.is_none() && !card.tag.is_empty())
             else {
                 continue;

@@ -33,7 +33,7 @@ fn table(scenario: &Scenario) -> Session {
 
 /// The instants of a run's written steps, with that of the point last.
 fn steps(scenario: &Scenario) -> Vec<Time> {
-    let told = finish(account::of(scenario, Focus::default()));
+    let told = finish(account::build(scenario, Focus::default()));
     assert_eq!(told.source, PointSource::System);
     let steps = told.lead.iter().chain([&told.point]);
     Vec::from_iter(steps.map(|step| step.clearest.unwrap_or(step.at)))
