@@ -146,23 +146,23 @@ pub(crate) fn files(stills: &[File]) -> Result<Vec<File>> {
 }
 
 /// A text to translate.
-pub(crate) struct Text {
+pub(crate) struct PrimerText {
     pub(crate) english: String,
     /// Whether it names an idea, which the page's search lists too.
     pub(crate) is_listed: bool,
 }
 
 /// All of its texts.
-pub(crate) fn texts() -> Result<Vec<Text>> {
+pub(crate) fn texts() -> Result<Vec<PrimerText>> {
     let source = read("index.md")?;
     let blocks = blocks::parse(&source).context(SOURCE)?;
     let written = blocks.iter().filter_map(|block| {
-        Some(Text {
+        Some(PrimerText {
             english: block.text()?.into(),
             is_listed: matches!(block, Block::Idea { .. } | Block::ListedIdea { .. }),
         })
     });
-    let labels = LABELS.map(|label| Text {
+    let labels = LABELS.map(|label| PrimerText {
         english: label.into(),
         is_listed: false,
     });

@@ -1,6 +1,6 @@
 //! The new files of a system: Echo's modules, and the templates.
 
-use super::{File, Name, replace_once};
+use super::{Name, NewFile, replace_once};
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 use xshell::Shell;
@@ -45,11 +45,11 @@ const INSERTIONS: &[Insertion] = &[
 ];
 
 /// The crate, and the system's page in the manual.
-pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<File>> {
+pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<NewFile>> {
     let mut files = Vec::new();
     let mut add = |path: &str, text| {
         let path = format!("{}/{path}", name.folder());
-        files.push(File { path, text });
+        files.push(NewFile { path, text });
     };
     for path in paths_in(shell, ECHO)? {
         // A system from outside the core declares no words for viewers, so those files differ.
@@ -66,7 +66,7 @@ pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<File>> {
             add(&path.replace("NAME", &name.0), filled(&text, name));
         }
     }
-    files.push(File {
+    files.push(NewFile {
         path: format!("docs/systems/{name}.md"),
         text: filled(&shell.read_file(PAGE_TEMPLATE)?, name),
     });

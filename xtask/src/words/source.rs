@@ -16,8 +16,10 @@ use std::path::Path;
 use syn::LitStr;
 
 /// The folders to scan.
-const FOLDERS: [&str; 10] = [
+const FOLDERS: [&str; 12] = [
     "web/model/src",
+    "web/session/src",
+    "web/scene/src",
     "web/src",
     "core/course/src",
     "core/engine",
@@ -155,7 +157,7 @@ pub(super) fn texts() -> Result<Vec<Text>> {
             }
         }
     }
-    for primer::Text { english, is_listed } in primer::texts()? {
+    for primer::PrimerText { english, is_listed } in primer::texts()? {
         let part = if is_listed {
             "glossary"
         } else {
@@ -313,7 +315,8 @@ fn string(token: TokenTree) -> String {
 
 /// Whether an unmarked string is user-facing: several words, or a capitalized one.
 fn is_prose(text: &str) -> bool {
-    let (text, mut letters) = (text.trim_start(), text.chars());
+    let mut letters = text.chars();
+    let text = text.trim_start();
     let document = text.starts_with('{')
         && !text[1..].starts_with(|next: char| next.is_ascii_alphabetic() || next == '?');
     let capital = letters
