@@ -1,7 +1,7 @@
 //! Evaluates a user's attempt to show that a protocol rule is needed: without the rule the protocol
 //! must violate a property, and with the rule it must satisfy that property under the same script.
 
-use crate::run::session::Session;
+use crate::session::Session;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 

@@ -28,7 +28,7 @@ use statements::{Statement, Topic, topic_of};
 const MAX_TOLD: usize = 3;
 
 /// Finds the conflict of an instant.
-pub(crate) type Finder = fn(&dyn World, &Present) -> Option<Conflict>;
+pub(crate) type ConflictFinder = fn(&dyn World, &Present) -> Option<Conflict>;
 
 /// The colour and shape of a value while values conflict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ impl Look {
 
 /// A value that a Byzantine node has sent, and the correct nodes that it was sent to.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Told {
+pub struct SentValue {
     /// The value's colour and shape.
     pub look: Look,
     /// The value's name.
@@ -88,7 +88,7 @@ pub struct Told {
     pub value: u64,
 }
 
-impl Told {
+impl SentValue {
     /// The recipients, with consecutive ones as a range: `R1, R4–R6`.
     #[must_use]
     pub fn recipients(&self, membership: &Membership) -> String {
@@ -111,7 +111,7 @@ pub fn ranges(nodes: &[NodeId], membership: &Membership) -> String {
 
 /// A fact of a violation.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Fact {
+pub struct ConflictFact {
     /// The node that it is about.
     pub node: NodeId,
     /// The colour and shape of its value.
@@ -126,7 +126,7 @@ pub struct Fact {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Part {
     /// What a Byzantine node tells whom.
-    pub tells: Vec<Told>,
+    pub sent_values: Vec<SentValue>,
     /// The value that a correct node has voted for or decided.
     pub holds: Option<Look>,
     /// The value that it is collecting votes for.
@@ -151,7 +151,7 @@ pub struct Conflict {
     /// Each node's part, by its number.
     pub parts: Vec<Part>,
     /// The facts of one violation, or none.
-    pub facts: Vec<Fact>,
+    pub facts: Vec<ConflictFact>,
     /// Whether they are two that conflict; otherwise each is a violation by itself.
     pub is_pair: bool,
     /// Whether they are two nodes' values, which replace a row of their cards.
@@ -202,7 +202,7 @@ impl Conflict {
         for (&node, NodeDecision { value, text, votes }) in witness.nodes.iter().zip(facts) {
             let text = Text::from(text).or((values.name)(world, value).1.full);
             let look = self.look(value);
-            self.facts.push(Fact {
+            self.facts.push(ConflictFact {
                 node,
                 look,
                 text,
@@ -354,14 +354,14 @@ impl Conflict {
         let Some(to) = statement.to.filter(is_correct) else {
             return;
         };
-        let tells = &mut part.tells;
-        if tells.len() < MAX_TOLD && tells.iter().all(|it| it.value != value) {
+        let sent_values = &mut part.sent_values;
+        if sent_values.len() < MAX_TOLD && sent_values.iter().all(|it| it.value != value) {
             let name = (values.name)(world, value).1;
             let to = Vec::new();
-            let place = tells.partition_point(|it| it.look as u8 <= look as u8);
-            tells.insert(
+            let place = sent_values.partition_point(|it| it.look as u8 <= look as u8);
+            sent_values.insert(
                 place,
-                Told {
+                SentValue {
                     look,
                     name,
                     to,
@@ -369,7 +369,7 @@ impl Conflict {
                 },
             );
         }
-        if let Some(told) = tells.iter_mut().find(|it| it.value == value)
+        if let Some(told) = sent_values.iter_mut().find(|it| it.value == value)
             && let Err(place) = told.to.binary_search(&to)
         {
             told.to.insert(place, to);
@@ -414,22 +414,24 @@ impl Conflict {
 
     /// The fact that replaces a row of a node's card, if one does.
     #[must_use]
-    pub fn fact(&self, node: NodeId) -> Option<&Fact> {
+    pub fn fact(&self, node: NodeId) -> Option<&ConflictFact> {
         (self.facts.iter()).find(|fact| fact.node == node && self.replaces_rows)
     }
 
     /// What a node tells whom; empty unless it is Byzantine.
     #[must_use]
-    pub fn tells(&self, node: NodeId) -> &[Told] {
-        self.parts.get(node.index()).map_or(&[], |part| &part.tells)
+    pub fn sent_values(&self, node: NodeId) -> &[SentValue] {
+        self.parts
+            .get(node.index())
+            .map_or(&[], |part| &part.sent_values)
     }
 
     /// A node's part in words, for screen readers: `tells R2: m1; tells R3: m2`.
     #[must_use]
     pub fn spoken(&self, node: NodeId, membership: &Membership) -> Option<String> {
-        let told = self.tells(node).iter().map(|told| {
-            let tells = t!("tells {node}", node = told.recipients(membership));
-            format!("{tells}: {}", told.name.full)
+        let told = self.sent_values(node).iter().map(|told| {
+            let recipients = t!("tells {node}", node = told.recipients(membership));
+            format!("{recipients}: {}", told.name.full)
         });
         let mut parts: Vec<String> = told.collect();
         let own = self.facts.iter().filter(|fact| fact.node == node);

@@ -1,10 +1,10 @@
 //! Hides the faults of a run, for exercises in which the user must find them.
 
-use crate::run::present::{Actor, Flash, FlashKind, Present};
+use crate::present::{Actor, Flash, FlashKind, Present};
 use quorumscope_engine::scenario::{Commentary, Scenario};
 use quorumscope_engine::trace::event_log::NoEffectActions;
 use quorumscope_engine::world::NodeStatus;
-pub(crate) use quorumscope_export::exercise::reveals_fault;
+pub use quorumscope_export::exercise::reveals_fault;
 
 /// How far a run hides its faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub enum Concealment {
 
 impl Concealment {
     /// That of a run whose faults are a secret, or are not.
-    pub(crate) const fn secret_if(is_secret: bool) -> Self {
+    pub const fn secret_if(is_secret: bool) -> Self {
         if is_secret { Self::Secret } else { Self::None }
     }
 }
@@ -77,7 +77,7 @@ pub(crate) fn healthy_status() -> NodeStatus {
 
 /// A scenario without its script, and without the commentary that may explain it.
 #[must_use]
-pub(crate) fn unscripted(mut scenario: Scenario) -> Scenario {
+pub fn unscripted(mut scenario: Scenario) -> Scenario {
     scenario.commentary = Commentary::default();
     Scenario {
         script: Vec::new(),

@@ -1,6 +1,6 @@
 //! Resolves a selection into the elements that every view highlights.
 
-use crate::ui::Target;
+use crate::target::Target;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::trace::event_log::EventLog;
@@ -118,7 +118,7 @@ impl Focus {
     /// Whether `transit` is the selected message (to any recipient), uses the selected link, or
     /// concerns the selected node and sequence number.
     #[must_use]
-    pub(crate) fn is_related(&self, transit: &Transit) -> bool {
+    pub fn is_related(&self, transit: &Transit) -> bool {
         if let Some(selected) = self.transit {
             return selected.message == transit.message;
         }
@@ -134,7 +134,7 @@ impl Focus {
 
     /// Whether a node is an endpoint of the selected message or link.
     #[must_use]
-    pub(crate) fn has_endpoint(&self, node: NodeId) -> bool {
+    pub fn has_endpoint(&self, node: NodeId) -> bool {
         let ends = self.transit.map(|transit| (transit.from, transit.to));
         ends.or(self.link)
             .is_some_and(|(from, to)| from == node || to == node)
@@ -186,7 +186,7 @@ fn claim_sequence(claim: &Claim) -> Option<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
+    use crate::session::Session;
     use quorumscope_engine::base::time::Span;
     use quorumscope_engine::scenario::Scenario;
 

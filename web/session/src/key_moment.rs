@@ -1,7 +1,7 @@
 //! The most informative instant of a run, for a thumbnail.
 
-use crate::run::present::Present;
-use crate::run::session::Session;
+use crate::present::Present;
+use crate::session::Session;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::EventLog;

@@ -1,6 +1,6 @@
 //! A node's local knowledge: the messages that it has received.
 
-use crate::run::present::Present;
+use crate::present::Present;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::trace::event_log::EventLog;
@@ -25,7 +25,7 @@ pub struct LastReceived {
 
 /// The last message that `receiver` has received from each other node.
 #[must_use]
-pub(crate) fn last_received(
+pub fn last_received(
     world: &dyn World,
     present: &Present,
     receiver: NodeId,
@@ -62,7 +62,7 @@ pub(crate) fn last_received(
 
 /// A bitmask of the message kinds that a node has sent or received so far.
 #[must_use]
-pub(crate) fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 {
+pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 {
     let end = event_index(&event_log.events, present.events);
     let past = event_log.events[..end].iter().rev().take(SCAN_LIMIT);
     let kinds = past
@@ -93,7 +93,7 @@ pub(crate) fn can_observe(event: &Event, node: NodeId) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
+    use crate::session::Session;
     use quorumscope_engine::base::time::Span;
     use quorumscope_engine::scenario::Scenario;
 

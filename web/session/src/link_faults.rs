@@ -6,11 +6,11 @@ use quorumscope_engine::network::Impairment;
 use quorumscope_engine::world::World;
 
 /// With more servers, the stage draws no fault of all links of a node.
-pub(crate) const MAX_DRAWN_SERVERS: usize = 16;
+pub const MAX_DRAWN_SERVERS: usize = 16;
 
 /// The active link faults. One that affects only what servers tell each other is limited to the
 /// links between them.
-pub(super) fn of(world: &dyn World) -> Vec<Impairment> {
+pub(super) fn active_faults(world: &dyn World) -> Vec<Impairment> {
     let spec = world.scenario().spec;
     let servers = world.scenario().servers();
     let mut shown = Vec::new();
@@ -60,7 +60,7 @@ mod tests {
                 let document = json!({ "protocol": spec.name, "script": script });
                 let mut world = open(&Scenario::parse(&document.to_string()).expect(spec.name));
                 world.run_until(Time(1), u64::MAX);
-                let shown = of(&*world);
+                let shown = active_faults(&*world);
                 let reaches = |to| shown.iter().any(|rule| rule.joins(NodeId(0), NodeId(to)));
                 let servers = world.scenario().servers();
                 let case = (spec.name, kind.name);
@@ -86,7 +86,7 @@ mod tests {
         let mut world = open(&Scenario::parse(&document.to_string()).unwrap());
         world.run_until(Time(1), u64::MAX);
         let client = NodeId(world.scenario().servers());
-        let shown = of(&*world).into_iter();
+        let shown = active_faults(&*world).into_iter();
         let to_client = shown.filter(|rule| rule.joins(NodeId(0), client));
         let faults = Vec::from_iter(to_client.map(|rule| rule.kind));
         assert_eq!(faults, [LinkFaultKind::Slow]);

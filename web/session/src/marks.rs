@@ -4,10 +4,10 @@ mod spacing;
 
 pub use spacing::spaced;
 
-use crate::run::idle::IdleTime;
-use crate::run::present::RunReader;
-use crate::run::time_scale::TimeScale;
-use crate::run::timeline::{Lulls, Timeline};
+use crate::idle::IdleTime;
+use crate::present::RunReader;
+use crate::time_scale::TimeScale;
+use crate::timeline::{Lulls, Timeline};
 use quorumscope_engine::analysis::logical_time::LogicalTime;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::PropertyStatus;
@@ -69,7 +69,7 @@ impl TickKind {
 }
 
 /// When a property was violated, and at which node, if at one.
-pub(crate) type ViolationMark = (Time, Option<NodeId>);
+pub type ViolationMark = (Time, Option<NodeId>);
 
 /// The least message delay by which idle time is measured.
 const MIN_DELAY: Span = Span::from_ms(1);
@@ -109,7 +109,7 @@ pub struct Marks {
     /// The periodic messages, such as heartbeats.
     pub repeats: Repeats,
     /// The phase of each instant.
-    pub(crate) phases: Phases,
+    pub phases: Phases,
     /// The logical timestamps, if they are shown.
     pub timestamps: Option<LogicalTime>,
     /// The diagram's time scale.
@@ -121,7 +121,7 @@ pub struct Marks {
     /// The violations that have an event.
     logged: Vec<ViolationMark>,
     /// The violations that the checkers report, now or at the run's end.
-    pub(crate) witnessed: Vec<ViolationMark>,
+    pub witnessed: Vec<ViolationMark>,
     /// The first event that the indices of the whole run have not seen.
     after: EventId,
     /// The timeline's markers of responses and rounds, and those of script actions.
@@ -182,7 +182,7 @@ impl Marks {
     }
 
     /// Computes the logical timestamps of new events, or drops all if they are off.
-    pub(crate) fn update_timestamps(&mut self, nodes: usize, on: bool) {
+    pub fn update_timestamps(&mut self, nodes: usize, on: bool) {
         let Some(run) = self.run.as_ref().filter(|_| on) else {
             self.timestamps = None;
             return;
@@ -192,7 +192,7 @@ impl Marks {
     }
 
     /// Makes the diagram's scale compress the idle time before `until`.
-    pub(crate) fn compress_idle_time(&mut self, until: Time) {
+    pub fn compress_idle_time(&mut self, until: Time) {
         if let Some(run) = &self.run {
             run.event_log(|event_log| self.idle.update(&event_log.events, self.delay));
         }
@@ -200,18 +200,19 @@ impl Marks {
     }
 
     /// The timeline's axis up to `end`. Violations and the instants `marked` are not compressed.
-    pub(crate) fn timeline(&self, end: Time, mut marked: Vec<Time>) -> Timeline {
+    pub fn timeline(&self, end: Time, mut marked: Vec<Time>) -> Timeline {
         marked.extend(self.witnessed.iter().map(|(at, _)| at));
         self.lulls.timeline(end, self.delay, &marked)
     }
 
     /// Whether a violation that a checker reports has no event, as with liveness properties.
-    pub(crate) fn lacks_event(&self, (at, _): &ViolationMark) -> bool {
+    pub(crate) fn lacks_event(&self, violation: &ViolationMark) -> bool {
+        let (at, _) = violation;
         self.logged.iter().all(|(logged, _)| logged != at)
     }
 
     /// All violations in a time range. One may be listed twice.
-    pub(crate) fn violations<'a>(
+    pub fn violations<'a>(
         &'a self,
         event_log: &'a EventLog,
         range: Range<Time>,
@@ -306,7 +307,7 @@ impl Marks {
 }
 
 /// The violations that checkers report.
-pub(crate) fn reported_violations(properties: &[PropertyStatus]) -> Vec<ViolationMark> {
+pub fn reported_violations(properties: &[PropertyStatus]) -> Vec<ViolationMark> {
     let witnesses = properties.iter().flat_map(|property| &property.witnesses);
     Vec::from_iter(witnesses.map(|witness| (witness.at, witness.nodes.last().copied())))
 }
@@ -322,7 +323,7 @@ pub fn sample<T>(list: &[T], range: Range<usize>, max: usize) -> impl Iterator<I
 /// The sampling step that leaves at most `max` of `count`. It is a power of two, so that the sample
 /// is stable under zooming.
 #[must_use]
-pub(crate) fn stride(count: usize, max: usize) -> usize {
+pub fn stride(count: usize, max: usize) -> usize {
     count.div_ceil(max.max(1)).max(1).next_power_of_two()
 }
 
@@ -359,7 +360,7 @@ fn tick(event: &Event) -> Option<Tick> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
+    use crate::session::Session;
     use quorumscope_systems::presets;
 
     #[test]

@@ -2,7 +2,7 @@
 
 mod digests;
 
-use crate::run::focus::Focus;
+use crate::focus::Focus;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{DropReason, Event, EventId, EventKind, Transit, event_index};
 use quorumscope_engine::world::World;
@@ -137,8 +137,8 @@ pub fn votes(event_log: &EventLog, event: EventId) -> Vec<EventId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
-    use crate::ui::Target;
+    use crate::session::Session;
+    use crate::target::Target;
     use quorumscope_engine::base::time::{Span, Time};
     use quorumscope_engine::scenario::Scenario;
 

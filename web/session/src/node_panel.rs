@@ -43,7 +43,7 @@ impl Chosen {
 }
 
 /// Builds the panel of a run.
-pub(crate) type Builder = fn(&dyn World, &Present, Chosen) -> Option<Panel>;
+pub(crate) type PanelBuilder = fn(&dyn World, &Present, Chosen) -> Option<Panel>;
 
 impl Panel {
     /// The panel of `present`, if its system has one.

@@ -10,7 +10,7 @@ const CHARACTER_MS: f64 = 55.0;
 
 /// How many of its notes a run has before it departs from the one that they were written for,
 /// which is `annotated`.
-pub(crate) fn fitting(run: &Scenario, annotated: &Scenario) -> usize {
+pub fn fitting(run: &Scenario, annotated: &Scenario) -> usize {
     let notes = &run.commentary.notes;
     if notes.is_empty() || *notes != annotated.commentary.notes {
         return notes.len();
@@ -33,7 +33,7 @@ pub(crate) fn fitting(run: &Scenario, annotated: &Scenario) -> usize {
 }
 
 /// A run as others get it: with only its first notes, which still fit it.
-pub(crate) fn for_others(mut run: Rc<Scenario>, annotated: &Scenario) -> Rc<Scenario> {
+pub fn for_others(mut run: Rc<Scenario>, annotated: &Scenario) -> Rc<Scenario> {
     let fitting = fitting(&run, annotated);
     if fitting < run.commentary.notes.len() {
         Rc::make_mut(&mut run).commentary.notes.truncate(fitting);
@@ -42,7 +42,7 @@ pub(crate) fn for_others(mut run: Rc<Scenario>, annotated: &Scenario) -> Rc<Scen
 }
 
 /// A run as an export gets it. The scenario's own file is its author's, and loses no note.
-pub(crate) fn for_export(run: Rc<Scenario>, annotated: &Scenario, format: &str) -> Rc<Scenario> {
+pub fn for_export(run: Rc<Scenario>, annotated: &Scenario, format: &str) -> Rc<Scenario> {
     match format {
         "scenario" => run,
         _ => for_others(run, annotated),
@@ -51,7 +51,7 @@ pub(crate) fn for_export(run: Rc<Scenario>, annotated: &Scenario, format: &str) 
 
 /// Whether some notes tell a run in place of its account. A single note that does not pause is only
 /// a remark on one moment.
-pub(crate) fn narrate(notes: &[Note]) -> bool {
+pub fn narrate(notes: &[Note]) -> bool {
     notes.len() > 1 || notes.iter().any(|note| note.pause)
 }
 
@@ -77,7 +77,7 @@ pub enum Move {
 
 /// Follows the run and chooses the note to show.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct NoteCursor {
+pub struct NoteCursor {
     shown: Option<Time>,
     /// The remaining reading time of the shown note, in wall time.
     reading_ms: f64,
@@ -89,36 +89,30 @@ pub(crate) struct NoteCursor {
 impl NoteCursor {
     /// The moment of the note that is shown.
     #[must_use]
-    pub(crate) const fn shown(&self) -> Option<Time> {
+    pub const fn shown(&self) -> Option<Time> {
         self.shown
     }
 
     /// The milliseconds of wall time that must pass before the shown note may be replaced.
     #[must_use]
-    pub(crate) const fn reading_ms(&self) -> f64 {
+    pub const fn reading_ms(&self) -> f64 {
         self.reading_ms
     }
 
     /// Counts wall time towards reading the note.
-    pub(crate) fn read_for(&mut self, ms: f64) {
+    pub fn read_for(&mut self, ms: f64) {
         self.reading_ms = (self.reading_ms - ms).max(0.0);
     }
 
     /// Records a seek or step. A note reached this way never pauses playback.
-    pub(crate) fn on_move(&mut self, how: Move) {
+    pub fn on_move(&mut self, how: Move) {
         (self.shown, self.reading_ms, self.moved) = (None, 0.0, Some(how));
     }
 
     /// Advances the cursor to `now`; returns whether playback should pause.
     ///
     /// A note stays for `linger` of simulated time, and until there was time to read it.
-    pub(crate) fn update(
-        &mut self,
-        notes: &[Note],
-        now: Time,
-        linger: Span,
-        playing: bool,
-    ) -> bool {
+    pub fn update(&mut self, notes: &[Note], now: Time, linger: Span, playing: bool) -> bool {
         let previous = std::mem::replace(&mut self.previous, now);
         let moved = self.moved.take();
         let before = self.shown.filter(|_| now >= previous);
@@ -150,8 +144,8 @@ impl NoteCursor {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::playback::{Command, Limits, Playback};
-    use crate::run::session::Session;
+    use crate::playback::{Limits, Playback, PlaybackCommand};
+    use crate::session::Session;
     use quorumscope_engine::scenario::Note;
     use quorumscope_engine::scenario::Scenario;
 
@@ -166,8 +160,8 @@ mod tests {
         session.set_min_end(notes.last().map_or(Time::ZERO, |note| note.at));
         let mut playback = Playback::default();
         let mut cursor = NoteCursor::default();
-        playback.apply(Command::OverrideSpeed(20_000.0));
-        playback.apply(Command::Play);
+        playback.apply(PlaybackCommand::OverrideSpeed(20_000.0));
+        playback.apply(PlaybackCommand::Play);
         let mut shown = Vec::new();
         while !cursor.update(&notes, session.now(), LINGER, true) && shown.len() < 1_000 {
             shown.push(cursor.shown());

@@ -4,7 +4,7 @@
 //! orders. What happens next depends on which one did. So a pause always has one [`Pause`] as its
 //! reason, and playing again forgets it. No flag can outlive the pause that set it.
 //!
-//! The fields are private. A [`Command`] changes them, and otherwise only the passing of wall time
+//! The fields are private. A [`PlaybackCommand`] changes them, and otherwise only the passing of wall time
 //! does, in [`Playback::begin_frame`] and [`Playback::play_frame`].
 //!
 //! Playback knows nothing of lessons, notes or compared runs. Each frame hands it their demands as
@@ -15,22 +15,26 @@
 //!
 //! - `clock`, which converts wall time to simulated time, and waits for captions;
 //! - `frame`, which advances a session up to the nearest limit;
-//! - `rest`, the way to the event that decides a changed run.
+//! - `rest`, the way to the event that decides a changed run;
+//! - `speed`, which fits the speed to a run.
 
 mod clock;
 mod command;
 mod frame;
 mod rest;
+mod speed;
 
-pub(crate) use clock::Tempo;
-pub use clock::{Pace, RATES, SPEEDS, Wait, format_speed, from_slider, to_slider};
-pub use command::{Command, Pacing};
+pub use clock::{Pace, RATES, SPEEDS, Tempo, Wait, format_speed, from_slider, to_slider};
+pub use command::{Pacing, PlaybackCommand};
 pub use frame::Limits;
-pub(crate) use rest::Approach;
-pub use rest::Rest;
+pub use rest::{Approach, Rest};
+pub use speed::{default_speed, exact_speed};
 
 use clock::Clock;
-use quorumscope_engine::base::time::Time;
+use quorumscope_engine::base::time::{Span, Time};
+
+/// The duration of an event's flash on the stage, in milliseconds of wall time.
+pub const FLASH_MS: f64 = 700.0;
 
 /// Why playback stands still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,22 +98,22 @@ impl Playback {
     }
 
     /// Whether it plays and is not suspended.
-    pub(crate) const fn is_advancing(&self) -> bool {
+    pub const fn is_advancing(&self) -> bool {
         self.is_playing() && !self.clock.is_suspended()
     }
 
     /// Whether the user or the address has paused before the end.
-    pub(crate) fn is_held(&self) -> bool {
+    pub fn is_held(&self) -> bool {
         self.pause == Some(Pause::User)
     }
 
     /// Whether it stands at an instant that somebody has asked for.
-    pub(crate) const fn is_at_chosen_moment(&self) -> bool {
+    pub const fn is_at_chosen_moment(&self) -> bool {
         matches!(self.pause, Some(Pause::User | Pause::Moment))
     }
 
     /// Whether the present instant was reached by a step, so that the caption describes that step.
-    pub(crate) const fn has_stepped(&self) -> bool {
+    pub const fn has_stepped(&self) -> bool {
         self.has_stepped
     }
 
@@ -126,21 +130,22 @@ impl Playback {
     }
 
     /// Whether the user or the address has set the speed.
-    pub(crate) const fn is_speed_chosen(&self) -> bool {
+    pub const fn is_speed_chosen(&self) -> bool {
         self.chosen_speed.is_some()
     }
 
-    pub(crate) const fn pace(&self) -> Pace {
+    /// Whether playback is paced by time or by events.
+    pub const fn pace(&self) -> Pace {
         self.clock.pace
     }
 
     /// Simulated milliseconds for each second.
-    pub(crate) fn speed(&self) -> f64 {
+    pub fn speed(&self) -> f64 {
         self.clock.speed()
     }
 
     /// Events for each second.
-    pub(crate) fn rate(&self) -> f64 {
+    pub fn rate(&self) -> f64 {
         self.clock.rate()
     }
 
@@ -150,43 +155,49 @@ impl Playback {
         self.clock.micros_per_ms()
     }
 
+    /// The simulated time for which an event flashes at the present speed.
+    #[must_use]
+    pub fn flash_span(&self) -> Span {
+        Span((FLASH_MS * self.micros_per_ms()) as u64)
+    }
+
     /// Whether a long stretch is being passed over.
-    pub(crate) const fn hurries(&self) -> bool {
-        self.clock.hurries()
+    pub const fn has_skip_speed(&self) -> bool {
+        self.clock.has_skip_speed()
     }
 
     /// Whether that, or an idle interval, is being fast-forwarded.
-    pub(crate) fn is_fast_forwarding(&self) -> bool {
+    pub fn is_fast_forwarding(&self) -> bool {
         self.is_playing() && self.clock.is_fast_forwarding()
     }
 
     /// The wait for the present caption.
-    pub(crate) const fn wait(&self) -> Option<Wait> {
+    pub const fn wait(&self) -> Option<Wait> {
         self.clock.wait
     }
 
     /// The rest that the last change has asked for.
-    pub(crate) const fn rest(&self) -> Option<Rest> {
+    pub const fn rest(&self) -> Option<Rest> {
         self.rest
     }
 
     /// Whether playback must reach that rest by a deadline. A speed that the user has chosen has none.
-    pub(crate) fn has_deadline(&self) -> bool {
+    pub fn has_deadline(&self) -> bool {
         !self.is_speed_chosen() && self.rest.is_some_and(Rest::has_deadline)
     }
 
     /// Whether playback skips to the rest, to keep that deadline.
-    pub(crate) fn is_skipping(&self) -> bool {
+    pub fn is_skipping(&self) -> bool {
         self.rest.is_some_and(Rest::is_skipping)
     }
 
     /// The wall time that the last frame played, in milliseconds.
-    pub(crate) const fn frame_ms(&self) -> f64 {
+    pub const fn frame_ms(&self) -> f64 {
         self.frame_ms
     }
 
     /// Whether it has stopped on the deciding event, and stands there at `now`.
-    pub(crate) fn is_resting(&self, now: Time) -> bool {
+    pub fn is_resting(&self, now: Time) -> bool {
         !self.is_playing() && self.rest.is_some_and(|it| it.reached() == Some(now))
     }
 }

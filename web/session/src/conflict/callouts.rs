@@ -1,6 +1,6 @@
 //! Which violation the stage marks. A figure has one sentence, so it marks no other than that tells.
 
-use crate::run::present::Present;
+use crate::present::Present;
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::scenario::Scenario;

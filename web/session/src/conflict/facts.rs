@@ -3,7 +3,7 @@
 #[cfg(test)]
 mod tests;
 
-use super::{Conflict, Fact, Look};
+use super::{Conflict, ConflictFact, Look};
 use crate::present::{FlashKind, Present};
 use quorumscope_engine::check::property::{ClaimFilter, Witness};
 use quorumscope_engine::declarations::facts::Violation;
@@ -57,12 +57,13 @@ impl Conflict {
             return self.add_values(&violation, hears == [ClaimFilter::Applied]);
         };
         self.is_pair = facts.is_pair;
-        self.facts.extend(facts.all.into_iter().map(|fact| Fact {
-            node: fact.node,
-            look: Look::Other,
-            text: fact.text,
-            votes: None,
-        }));
+        self.facts
+            .extend(facts.all.into_iter().map(|fact| ConflictFact {
+                node: fact.node,
+                look: Look::Other,
+                text: fact.text,
+                votes: None,
+            }));
         Some(())
     }
 
@@ -84,7 +85,7 @@ impl Conflict {
                 String::clone(&value)
             };
             let is_first = (values[index], index) < (values[1 - index], 1 - index);
-            self.facts.push(Fact {
+            self.facts.push(ConflictFact {
                 node: nodes[index],
                 votes: None,
                 look: if is_first { Look::First } else { Look::Second },

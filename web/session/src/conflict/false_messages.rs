@@ -3,7 +3,7 @@
 //! A false proposal or vote states a value that conflicts with another, so the conflict already
 //! knows who was told what. Any other lie would be visible only while its message is in flight.
 
-use super::{Look, Told};
+use super::{Look, SentValue};
 use crate::present::Present;
 use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
@@ -15,12 +15,12 @@ use quorumscope_engine::world::World;
 const WINDOW: usize = 4_000;
 
 /// Finds the false messages of an instant.
-pub(crate) type Finder = fn(&dyn World, &Present) -> Vec<(NodeId, Told)>;
+pub(crate) type FalseMessageFinder = fn(&dyn World, &Present) -> Vec<(NodeId, SentValue)>;
 
 /// Returns each Byzantine node's false messages to correct nodes since the latest request began,
 /// by their kind. An exercise has removed the faults from `present`, so it gets none.
-pub(crate) fn find(world: &dyn World, present: &Present) -> Vec<(NodeId, Told)> {
-    let mut found: Vec<(NodeId, Told)> = Vec::new();
+pub(crate) fn find(world: &dyn World, present: &Present) -> Vec<(NodeId, SentValue)> {
+    let mut found: Vec<(NodeId, SentValue)> = Vec::new();
     if present.byzantine_count() == 0 {
         return found;
     }
@@ -51,7 +51,7 @@ pub(crate) fn find(world: &dyn World, present: &Present) -> Vec<(NodeId, Told)> 
             .is_none_or(|(from, told)| (*from, told.value) != key)
         {
             let kind = present.kinds[usize::from(transit.kind)].title;
-            let told = Told {
+            let told = SentValue {
                 look: Look::Other,
                 name: Text::from(t!("false {kind}", kind)).or(t!("lie")),
                 to: Vec::new(),

@@ -1,34 +1,15 @@
 //! The conflict matches what the run delivered, and the witnesses of its violations.
 
 use super::*;
-use crate::narration::stage::describe;
-use crate::run::exercise::Concealment;
-use crate::run::session::Session;
+use crate::exercise::Concealment;
+use crate::session::Session;
+use crate::testing::{at, attacked, preset};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::trace::EventKind;
 use quorumscope_systems::attack::with_traitors;
-use quorumscope_systems::presets;
 use serde_json::json;
-
-/// A pBFT run in which the first `traitors` replicas have this behaviour.
-pub(crate) fn attacked(nodes: u16, traitors: u16, behaviour: &str) -> Session {
-    let corrupt = |node| json!({ "do": "corrupt", "node": node, "behaviour": behaviour });
-    let script = Vec::from_iter((0..traitors).map(corrupt));
-    let document = json!({ "nodes": nodes, "workload": { "requests": 1 }, "script": script });
-    Session::open(&Scenario::parse(&document.to_string()).unwrap())
-}
-
-pub(crate) fn preset(name: &str) -> Session {
-    Session::open(&presets::find(name).unwrap().scenario())
-}
-
-pub(crate) fn at(session: &mut Session, ms: u64) -> Present {
-    session.seek(Time(ms * 1_000));
-    session.continue_move(&mut || true);
-    session.present(Span::ZERO)
-}
 
 fn spoken(present: &Present, node: u16) -> String {
     let conflict = present.board.conflict.as_ref().unwrap();
@@ -46,7 +27,7 @@ fn a_traitor_tells_each_correct_replica_what_that_replica_receives() {
     for (nodes, traitors, behaviour) in runs {
         let mut session = attacked(nodes, traitors, behaviour);
         let conflict = at(&mut session, 70).board.conflict.unwrap();
-        let told = conflict.tells(NodeId(0));
+        let told = conflict.sent_values(NodeId(0));
         assert_eq!(
             Vec::from_iter(told.iter().map(|it| it.look)),
             [Look::First, Look::Second]
@@ -73,7 +54,7 @@ fn a_traitor_tells_each_correct_replica_what_that_replica_receives() {
         received.sort_unstable();
         received.dedup();
         assert_eq!(shown, received, "{behaviour} among {nodes}");
-        assert!((traitors..nodes).all(|node| conflict.tells(NodeId(node)).is_empty()));
+        assert!((traitors..nodes).all(|node| conflict.sent_values(NodeId(node)).is_empty()));
     }
 }
 
@@ -184,16 +165,9 @@ fn each_fact_has_the_value_that_its_replica_voted_for() {
 }
 
 #[test]
-fn screen_readers_get_the_conflict_except_in_exercises_and_local_views() {
+fn an_exercise_hides_the_conflict() {
     let mut session = attacked(4, 2, "two-faced");
-    let present = at(&mut session, 300);
-    let text = describe(&present, None);
-    assert!(
-        text.contains("R1: tells R2: m1; tells R3: no-op."),
-        "{text}"
-    );
-    assert!(text.contains("R2: position 1: m1") && text.contains("R3: position 1: no-op"));
-    assert!(!describe(&present, Some(NodeId(2))).contains("no-op"));
+    assert!(at(&mut session, 300).board.conflict.is_some());
     session.conceal(Concealment::Secret);
     assert_eq!(session.present(Span::ZERO).board.conflict, None);
     let mut session = preset("three-generals-liar");
@@ -216,8 +190,8 @@ fn a_replica_that_was_told_another_value_holds_the_one_it_votes_for_in_the_next_
         let parts = &present.board.conflict.as_ref().unwrap().parts;
         Vec::from_iter(parts[1..7].iter().map(|part| part.holds.unwrap()))
     };
-    let run = crate::address::read("?preset=lying-primary&n=7&latency=40").unwrap();
-    let mut session = Session::open(&run.scenario);
+    let (run, _) = quorumscope_export::link::open("?preset=lying-primary&n=7&latency=40").unwrap();
+    let mut session = Session::open(&run);
     let split = holds(&at(&mut session, 130));
     assert!(split.contains(&Look::First) && split.contains(&Look::Second));
     assert_eq!(holds(&at(&mut session, 740)), [Look::First; 6]);

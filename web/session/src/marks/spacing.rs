@@ -1,7 +1,7 @@
 //! Chooses the markers for which a short timeline has room.
 
 use super::{Tick, TickKind};
-use crate::run::timeline::Timeline;
+use crate::timeline::Timeline;
 
 /// The kinds that compete for room, the most important first.
 const RANKS: [TickKind; 7] = [
@@ -39,7 +39,7 @@ pub fn spaced(ticks: &[Tick], timeline: &Timeline, gap: f64) -> Vec<Tick> {
 #[cfg(test)]
 mod tests {
     use super::TickKind::{ActionBegan, LaterViolation, Response, Round, Violation};
-    use crate::run::timeline::Lulls;
+    use crate::timeline::Lulls;
     use quorumscope_engine::base::time::{Span, Time};
 
     #[test]

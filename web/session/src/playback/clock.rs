@@ -35,7 +35,7 @@ pub(super) struct Clock {
     /// The end of the idle period being fast-forwarded, and the speed.
     fast_forward: Option<(Time, f64)>,
     /// A higher speed, for a stretch that is passed over.
-    hurry: Option<f64>,
+    skip_speed: Option<f64>,
     /// The speed that spreads a wait over the wall time of its caption.
     glide: Option<f64>,
     /// The caption that playback must not outrun.
@@ -46,19 +46,20 @@ pub(super) struct Clock {
 #[derive(Clone, Copy, Debug)]
 pub struct Wait {
     /// Where playback waits.
-    pub(crate) at: Time,
+    pub at: Time,
     /// Where the caption ends. No frame passes it, so that no step is missed.
-    pub(crate) end: Time,
+    pub end: Time,
     /// The wall time that the caption still needs.
-    pub(crate) ms: f64,
-    pub(crate) tempo: Tempo,
+    pub ms: f64,
+    /// How time passes while the caption is shown.
+    pub tempo: Tempo,
     /// The part of that wall time in which the picture stands still, because a ring has just closed.
-    pub(crate) hold_ms: f64,
+    pub hold_ms: f64,
 }
 
 /// How time passes under a caption.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Tempo {
+pub enum Tempo {
     /// At the normal speed, or faster on a long way to a rest.
     #[default]
     Step,
@@ -101,7 +102,7 @@ impl Default for Clock {
             carry: 0.0,
             interval: None,
             fast_forward: None,
-            hurry: None,
+            skip_speed: None,
             glide: None,
             wait: None,
         }
@@ -155,8 +156,8 @@ impl Clock {
     }
 
     /// Plays at this speed in place of the steady one, until that is taken back.
-    pub(super) fn hurry(&mut self, speed: Option<f64>) {
-        self.hurry = if self.pace == Pace::Steady {
+    pub(super) fn set_skip_speed(&mut self, speed: Option<f64>) {
+        self.skip_speed = if self.pace == Pace::Steady {
             speed
         } else {
             None
@@ -164,14 +165,14 @@ impl Clock {
     }
 
     /// Whether a long stretch is being passed over.
-    pub(super) const fn hurries(&self) -> bool {
-        self.hurry.is_some()
+    pub(super) const fn has_skip_speed(&self) -> bool {
+        self.skip_speed.is_some()
     }
 
     /// Whether an idle interval or a long stretch is being fast-forwarded.
     pub(super) fn is_fast_forwarding(&self) -> bool {
         let is_compressed = self.glide.is_some_and(|it| it > 1.5 * self.speed);
-        self.fast_forward.is_some() || self.hurry.is_some() || is_compressed
+        self.fast_forward.is_some() || self.skip_speed.is_some() || is_compressed
     }
 
     /// Stops wall time while nobody sees the run, or lets it go on. This is no pause.
@@ -207,7 +208,7 @@ impl Clock {
             }
             _ => (self
                 .glide
-                .or(self.hurry)
+                .or(self.skip_speed)
                 .or(self.fast_forward.map(|it| it.1)))
             .unwrap_or(self.speed),
         }
@@ -246,7 +247,7 @@ impl Clock {
                         self.by_time(frame_ms, now).min(end)
                     };
                 }
-                match self.hurry {
+                match self.skip_speed {
                     Some(_) => self.fast_forward = None,
                     None => self.detect_idle(now, due, is_idle),
                 }

@@ -1,7 +1,7 @@
 //! The commands that change playback.
 
 use super::{Pace, Pause, Playback, Rest, Wait};
-use crate::ui::StepDirection;
+use crate::step::StepDirection;
 use quorumscope_engine::base::time::Time;
 
 /// A change of the playback speed.
@@ -21,7 +21,7 @@ pub enum Pacing {
 
 /// A change of playback.
 #[derive(Clone, Copy, Debug)]
-pub enum Command {
+pub enum PlaybackCommand {
     /// Plays.
     Play,
     /// Pauses for a reason.
@@ -61,14 +61,14 @@ pub enum Command {
 
 impl Playback {
     /// Applies a command.
-    pub fn apply(&mut self, command: Command) {
+    pub fn apply(&mut self, command: PlaybackCommand) {
         match command {
-            Command::Play => self.set_pause(None),
-            Command::Pause(reason) => self.pause_for(reason),
-            Command::Resume(reason) if self.pause == Some(reason) => self.set_pause(None),
-            Command::Suspend(on) => self.clock.set_suspended(on),
-            Command::Loop(on) => self.is_looping = on,
-            Command::Moved { is_step } => {
+            PlaybackCommand::Play => self.set_pause(None),
+            PlaybackCommand::Pause(reason) => self.pause_for(reason),
+            PlaybackCommand::Resume(reason) if self.pause == Some(reason) => self.set_pause(None),
+            PlaybackCommand::Suspend(on) => self.clock.set_suspended(on),
+            PlaybackCommand::Loop(on) => self.is_looping = on,
+            PlaybackCommand::Moved { is_step } => {
                 self.has_stepped = is_step;
                 self.moves = self.moves.wrapping_add(1);
                 self.rest = self
@@ -76,25 +76,27 @@ impl Playback {
                     .map(|rest| rest.without_departure().without_deadline());
                 self.clock.reset_progress();
             }
-            Command::Choose(pacing) => self.choose(pacing),
-            Command::RestorePace(pace, rate) => {
+            PlaybackCommand::Choose(pacing) => self.choose(pacing),
+            PlaybackCommand::RestorePace(pace, rate) => {
                 self.clock.set_pace(pace);
                 self.clock.set_rate(rate);
             }
-            Command::FitSpeed(speed) if !self.is_speed_chosen() => self.clock.set_speed(speed),
-            Command::OverrideSpeed(speed) => self.clock.set_speed(speed),
-            Command::ForgetSpeed => self.chosen_speed = None,
-            Command::WaitFor(wait) => self.clock.wait = wait,
-            Command::ExpectRest(rest) => {
+            PlaybackCommand::FitSpeed(speed) if !self.is_speed_chosen() => {
+                self.clock.set_speed(speed)
+            }
+            PlaybackCommand::OverrideSpeed(speed) => self.clock.set_speed(speed),
+            PlaybackCommand::ForgetSpeed => self.chosen_speed = None,
+            PlaybackCommand::WaitFor(wait) => self.clock.wait = wait,
+            PlaybackCommand::ExpectRest(rest) => {
                 self.rest = rest;
                 self.clock.reset_progress();
             }
-            Command::KeepDeadline(event) => {
+            PlaybackCommand::KeepDeadline(event) => {
                 self.keep_deadline(event, self.clock.wait.map_or(0.0, |wait| wait.ms));
             }
-            Command::SettleRest => self.rest = self.rest.map(Rest::settled),
-            Command::Reset => self.reset(),
-            Command::Resume(_) | Command::FitSpeed(_) => {}
+            PlaybackCommand::SettleRest => self.rest = self.rest.map(Rest::settled),
+            PlaybackCommand::Reset => self.reset(),
+            PlaybackCommand::Resume(_) | PlaybackCommand::FitSpeed(_) => {}
         }
     }
 
@@ -142,7 +144,7 @@ impl Playback {
         self.has_stepped = false;
         self.rest = None;
         self.clock.wait = None;
-        self.clock.hurry(None);
+        self.clock.set_skip_speed(None);
         if let Some(speed) = self.chosen_speed {
             self.clock.set_speed(speed);
         }
@@ -151,10 +153,10 @@ impl Playback {
 
 #[cfg(test)]
 mod tests {
-    use super::Command::{Choose, FitSpeed, OverrideSpeed, Play, Reset, Resume};
+    use super::PlaybackCommand::{Choose, FitSpeed, OverrideSpeed, Play, Reset, Resume};
     use super::*;
 
-    fn after(commands: &[Command]) -> Playback {
+    fn after(commands: &[PlaybackCommand]) -> Playback {
         let mut playback = Playback::default();
         for command in commands {
             playback.apply(*command);
@@ -164,12 +166,12 @@ mod tests {
 
     #[test]
     fn closing_the_menu_ends_only_its_own_pause() {
-        let open = Command::Pause(Pause::Menu);
+        let open = PlaybackCommand::Pause(Pause::Menu);
         let close = Resume(Pause::Menu);
         assert!(!after(&[Play, open]).is_playing());
         assert!(after(&[Play, open, open, close]).is_playing());
         for reason in [Pause::User, Pause::Automatic, Pause::Choice] {
-            let pause = Command::Pause(reason);
+            let pause = PlaybackCommand::Pause(reason);
             assert_eq!(after(&[Play, pause, open, close]).pause, Some(reason));
             assert_eq!(after(&[Play, open, pause, close]).pause, Some(reason));
         }

@@ -1,79 +1,14 @@
 //! Every violation that a preset, an experiment or a removed rule causes has true facts.
 
 use super::*;
-use crate::edit::setup::parse_actions;
-use crate::narration::stage::describe;
-use crate::run::session::Session;
-use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::experiment::Plan;
-use quorumscope_engine::declarations::opening::Opening;
-use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::{self as systems, presets};
-
-/// How many slices of a run are computed; only the longest runs have more.
-const SLICES: usize = 60;
-
-/// The presets, the counterexamples of removed rules, and the experiments of each system's first run.
-pub(crate) fn runs() -> impl Iterator<Item = (String, Session)> {
-    let all = presets::known().into_iter();
-    let presets = all.map(|it| (it.name.to_owned(), Session::open(&it.scenario())));
-    let others = systems::LISTED.iter().flat_map(|system| {
-        let rules = systems::removable_rules(system.name).iter().map(|rule| {
-            let scenario = Scenario::parse(rule.counterexample).expect(rule.name);
-            (
-                format!("{}/{}", system.name, rule.name),
-                Session::open(&scenario),
-            )
-        });
-        let preset = Opening::of(system.name).preset.and_then(presets::find);
-        let first = preset.map_or_else(Scenario::default, Preset::scenario);
-        let experiments = systems::experiments(system.name)
-            .iter()
-            .filter_map(move |experiment| {
-                let mut session = Session::open(&first);
-                match experiment.plan(&first)? {
-                    Plan::Rerun(changed) => session = Session::open(&changed),
-                    Plan::Inject(mut action) => {
-                        session.advance_until(|world| (experiment.ready)(world).then_some(()));
-                        if let Some(node) = session
-                            .reader()
-                            .with_world(|world| experiment.target(world))
-                        {
-                            action["node"] = node.0.into();
-                        }
-                        session.inject(parse_actions(&[action], &first).expect(experiment.title));
-                        session.continue_move(&mut || true);
-                    }
-                }
-                Some((experiment.title.to_owned(), session))
-            });
-        rules.chain(experiments)
-    });
-    presets.chain(others)
-}
-
-/// Moves to an instant, at which only what happens then is recent.
-pub(crate) fn at(session: &mut Session, time: Time) -> Present {
-    session.seek(time);
-    session.continue_move(&mut || true);
-    session.present(Span::ZERO)
-}
-
-/// Moves to the end of a run, or of its first slices.
-pub(crate) fn at_end(session: &mut Session) -> Present {
-    let mut slices = 0;
-    session.precompute(&mut || {
-        slices += 1;
-        slices < SLICES
-    });
-    let end = session.horizon().0;
-    at(session, end)
-}
+use crate::session::Session;
+use crate::testing::{at_end, runs, seek};
+use quorumscope_engine::base::time::Span;
 
 /// The conflict of an instant, if only one property were checked.
 fn only(session: &Session, present: &Present, property: usize) -> Conflict {
-    let (mut present, mut statuses) = (present.clone(), present.properties.to_vec());
+    let mut present = present.clone();
+    let mut statuses = present.properties.to_vec();
     for (index, status) in statuses.iter_mut().enumerate() {
         status.witnesses.truncate(usize::from(index == property));
     }
@@ -86,7 +21,7 @@ fn only(session: &Session, present: &Present, property: usize) -> Conflict {
 
 /// The facts in one line.
 fn line(conflict: &Conflict, present: &Present) -> String {
-    let stated = |fact: &Fact| {
+    let stated = |fact: &ConflictFact| {
         format!(
             "{}: {}",
             present.membership.short(fact.node),
@@ -104,11 +39,11 @@ fn are_alike(one: &Text, other: &Text) -> bool {
 
 /// What is wrong with the facts of a violation, whatever its property.
 fn flaw(conflict: &Conflict, witness: &Witness, present: &Present) -> Option<&'static str> {
-    let is_named = |fact: &Fact| {
+    let is_named = |fact: &ConflictFact| {
         witness.nodes.contains(&fact.node)
             || witness.says.contains(&present.membership.name(fact.node))
     };
-    let is_raw = |fact: &Fact| fact.text.is_empty() || fact.text.full.contains('#');
+    let is_raw = |fact: &ConflictFact| fact.text.is_empty() || fact.text.full.contains('#');
     match &conflict.facts[..] {
         [] => Some("no facts"),
         [a, b] if (a.node, &a.text) == (b.node, &b.text) => Some("the same fact twice"),
@@ -133,23 +68,18 @@ fn every_violation_has_its_facts_at_the_nodes_that_hold_them() {
             let Some(witness) = status.witnesses.first() else {
                 continue;
             };
-            at(&mut session, end.now);
+            seek(&mut session, end.now);
             let conflict = only(&session, &end, property);
             let text = format!("{name}, {}: {}", status.promise.name, line(&conflict, &end));
             println!("@{}|{text}|{}", end.spec.name, witness.says);
             flaws.extend(flaw(&conflict, witness, &end).map(|it| format!("{it}: {text}")));
             // The facts are those of the violation, whatever has happened since.
-            let then = at(&mut session, witness.at);
+            let then = seek(&mut session, witness.at);
             if then.properties[property].witnesses.first() == Some(witness) {
                 let first = line(&only(&session, &then, property), &then);
                 flaws.extend((!text.ends_with(&first)).then(|| format!("was {first}: {text}")));
             }
             found.push(text);
-        }
-        let spoken = describe(&end, None);
-        for fact in end.board.conflict.iter().flat_map(|it| &it.facts) {
-            let is_spoken = spoken.contains(&fact.text.full);
-            flaws.extend((!is_spoken).then(|| format!("not spoken: {name}: {spoken}")));
         }
     }
     let expected = include_str!("expected.txt").lines();
@@ -170,7 +100,7 @@ fn a_violation_is_shown_while_it_is_news_and_the_first_one_afterwards() {
         let [first, .., last] = &status.witnesses[..] else {
             continue;
         };
-        let [then, later] = [last.at, last.at + Span(1)].map(|it| at(&mut session, it));
+        let [then, later] = [last.at, last.at + Span(1)].map(|it| seek(&mut session, it));
         let is_news = |it: &Present| {
             it.flashes
                 .iter()
@@ -197,8 +127,9 @@ fn a_violation_is_shown_while_it_is_news_and_the_first_one_afterwards() {
 
 #[test]
 fn a_wrong_reply_names_both_values_if_the_run_has_any() {
-    let link = crate::address::read("?preset=wrong-answers&broken=believes-one").unwrap();
-    let mut session = Session::open(&link.scenario);
+    let (run, _) =
+        quorumscope_export::link::open("?preset=wrong-answers&broken=believes-one").unwrap();
+    let mut session = Session::open(&run);
     let end = at_end(&mut session);
     let mut names = end.properties.iter().map(|status| status.promise.name);
     let conflict = only(
