@@ -32,9 +32,7 @@ pub fn title_of(regions: &Regions, node: NodeId) -> Option<String> {
 }
 
 /// The longitude and the latitude of each region, if all are built in.
-pub(crate) fn coordinates<'a>(
-    names: impl IntoIterator<Item = &'a String>,
-) -> Option<Vec<(f32, f32)>> {
+pub fn coordinates<'a>(names: impl IntoIterator<Item = &'a String>) -> Option<Vec<(f32, f32)>> {
     names
         .into_iter()
         .map(|name| Spot::coordinates(name))

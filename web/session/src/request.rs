@@ -1,6 +1,6 @@
 //! Finds the request in focus: that of the selection, or else the latest.
 
-use crate::run::focus::Focus;
+use crate::focus::Focus;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
@@ -41,7 +41,7 @@ fn decided(event_log: &EventLog, focus: &Focus) -> Option<Op> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
+    use crate::session::Session;
     use quorumscope_engine::model::protocol::NodeId;
     use quorumscope_engine::scenario::Scenario;
 

@@ -102,7 +102,7 @@ impl AllRings {
     }
 
     /// Removes what no node can know, for an exercise.
-    pub fn conceal(&mut self) {
+    pub(crate) fn conceal(&mut self) {
         let others = self.by_slot.iter_mut().flat_map(|(_, rings)| rings);
         for rings in self.nodes.iter_mut().chain(others) {
             rings.note.conceal();

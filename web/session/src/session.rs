@@ -16,7 +16,7 @@ mod undo;
 
 use crate::exercise::Concealment;
 use crate::focus::Focus;
-use crate::marks::ViolationMark;
+use crate::marks::{Marks, ViolationMark};
 use crate::memory;
 use crate::message_details::MessageDetails;
 use crate::present::{Actor, Flash, FlashKind, Present, RunReader};
@@ -135,6 +135,7 @@ impl Session {
         }
     }
 
+    /// How the session conceals faults when it describes an instant.
     pub const fn concealment(&self) -> Concealment {
         self.concealment
     }
@@ -215,6 +216,7 @@ impl Session {
         (!self.undo.is_empty(), !self.redo.is_empty())
     }
 
+    /// The change that has led to the current run.
     pub const fn last_change(&self) -> LastChange {
         LastChange {
             depth: self.depth,
@@ -357,6 +359,18 @@ impl Session {
     /// The violations that the checkers report at the run's end, once that is known.
     pub fn final_violations(&self) -> &[ViolationMark] {
         &self.branch.final_violations
+    }
+
+    /// When the run's final steady state of repeated messages begins, once that is known. `marks` is
+    /// the index of this run.
+    #[must_use]
+    pub fn steady_since(&self, marks: &Marks) -> Option<Time> {
+        // A violation without an event may show only when the run is over.
+        let mut violations = self.final_violations().iter();
+        if !self.is_end_known() || violations.any(|violation| marks.lacks_event(violation)) {
+            return None;
+        }
+        Some(marks.repeats.steady_from()?.max(self.min_end))
     }
 
     /// The run's estimated size and whether it fits in memory; `None` once the run is complete.

@@ -1,6 +1,6 @@
 //! The sides of a partitioned network.
 
-use crate::run::present::Present;
+use crate::present::Present;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::LinkFaultKind;
 use quorumscope_engine::world::World;

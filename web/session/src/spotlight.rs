@@ -1,19 +1,21 @@
 //! What one sentence is about. Its picture draws only that in full.
 
-use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::declarations::account::AccountStep;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::{MessageId, Transit};
 
 /// The nodes and the messages that a sentence names. One that names none is about the whole system.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spotlight {
-    pub(crate) nodes: Vec<NodeId>,
+    /// The nodes that the sentence names.
+    pub nodes: Vec<NodeId>,
     /// Without any, it is about those that its nodes send.
-    pub(crate) messages: Vec<MessageId>,
+    pub messages: Vec<MessageId>,
 }
 
 impl Spotlight {
-    pub(crate) fn of(step: &Step) -> Self {
+    /// The spotlight of an account's step.
+    pub fn of(step: &AccountStep) -> Self {
         Self {
             nodes: step.nodes.clone(),
             messages: step.messages.clone(),
@@ -26,7 +28,7 @@ impl Spotlight {
     }
 
     /// Whether a message is faint, given whether it is so in any picture, as a heartbeat is.
-    pub(crate) fn is_faint(&self, transit: &Transit, is_routine: bool) -> bool {
+    pub fn is_faint(&self, transit: &Transit, is_routine: bool) -> bool {
         if self.messages.is_empty() {
             is_routine || !self.has_node(transit.from)
         } else {

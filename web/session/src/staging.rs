@@ -29,7 +29,9 @@ impl Staging {
 /// The start of the run at the top of a slider's range.
 #[derive(Debug, PartialEq)]
 pub struct Largest {
+    /// The nodes of that run.
     pub membership: Membership,
+    /// The contents of that run's stage.
     pub board: Board,
     /// The room that its cards ask for.
     pub partner: Rc<Partner>,

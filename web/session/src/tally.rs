@@ -26,9 +26,11 @@ use std::rc::Rc;
 /// The votes for one value.
 #[derive(Debug)]
 pub struct Row {
+    /// The name of the value.
     pub name: String,
     /// Its colour, unless values conflict.
     pub hue: Hue,
+    /// The number of votes for the value.
     pub votes: usize,
     /// How many of them the viewer knows to be traitors'.
     pub traitors: usize,
@@ -64,7 +66,7 @@ impl Row {
     }
 
     /// Its count in words.
-    pub fn text(&self, tally: &Tally) -> Text {
+    pub(crate) fn text(&self, tally: &Tally) -> Text {
         let count = self.votes;
         let traitors = self.traitors;
         let correct = self.votes - self.traitors;
@@ -86,12 +88,17 @@ impl Row {
 /// The tally of one instant.
 #[derive(Debug)]
 pub struct Tally {
+    /// The round of votes that is counted.
     pub voting: &'static Voting,
+    /// The heading above the rows.
     pub title: Text,
     /// Which vote a table shows, such as `number 1 in view 0`. It stays on one while others follow.
     pub slot: Option<String>,
+    /// A row for each value that is shown.
     pub rows: Vec<Row>,
+    /// The nodes that may vote.
     pub voters: Vec<NodeId>,
+    /// The number of votes that a value needs.
     pub quorum: usize,
     /// During a change of view, the rows that take the place of the others where they fit.
     pub handover: Option<handover::Rows>,
@@ -106,7 +113,7 @@ impl PartialEq for Tally {
 }
 
 /// Builds the tally.
-pub(crate) type Builder = fn(&dyn World, &Present, Option<&Conflict>) -> Option<Rc<Tally>>;
+pub(crate) type TallyBuilder = fn(&dyn World, &Present, Option<&Conflict>) -> Option<Rc<Tally>>;
 
 impl Present {
     /// Whether its system counts votes.
@@ -167,7 +174,7 @@ pub(crate) fn build(
     });
     let (step, (round, slot)) = key.unwrap_or_default();
     let voting = &votings[step];
-    let (voters, quorum) = electorate(world, voting, &mut count)?;
+    let (voters, quorum) = voters_and_quorum(world, voting, &mut count)?;
     // An exercise has removed the faults from `present`.
     let is_traitor = |it: &&NodeId| !present.actors[it.index()].status.honest;
     let rows = values(world, present, voting, round, slot, count).into_iter();
@@ -233,7 +240,7 @@ fn add_loser(conflict: &Conflict, rows: &mut Vec<Row>) -> Option<()> {
 }
 
 /// The voters, and the size of a quorum. It removes the votes of other nodes from `count`.
-fn electorate(
+fn voters_and_quorum(
     world: &dyn World,
     voting: &Voting,
     count: &mut VoteCount,

@@ -125,7 +125,7 @@ pub struct Timeline {
 
 impl Timeline {
     /// A timeline at true scale.
-    pub(crate) fn linear(end: Time) -> Self {
+    pub fn linear(end: Time) -> Self {
         Self {
             end,
             ..Self::default()

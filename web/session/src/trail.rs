@@ -45,7 +45,7 @@ impl Trail {
 
     /// The interval in which a run diverges, if it does.
     #[must_use]
-    pub(crate) fn divergence(&self, events: &[Event]) -> Option<(Time, Time)> {
+    pub fn divergence(&self, events: &[Event]) -> Option<(Time, Time)> {
         // A run with evicted events cannot be compared.
         Self::of(events)?;
         let here = Self::with_segments_of(events, self.events);
@@ -112,7 +112,7 @@ impl FromStr for Trail {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
+    use crate::session::Session;
     use quorumscope_engine::scenario::Scenario;
 
     fn events(document: &str) -> Vec<Event> {

@@ -9,13 +9,11 @@
 //! stored beside its sources, so it cannot outlive the step or the selection that it comes from.
 //!
 //! A component is safe without asking. The view reaches it with the hidden fields blank
-//! (`view/restricted.rs`), and it can read the run only through accessors that ask here
+//! (the model's `view/restricted.rs`), and it can read the run only through accessors that ask here
 //! (`view/reading.rs`).
 
-use crate::run::exercise::{Concealment, reveals_fault};
-use crate::run::knowledge::can_observe;
-use crate::study::Study;
-use crate::ui::BottomPanel;
+use crate::exercise::{Concealment, reveals_fault};
+use crate::knowledge::can_observe;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::{Event, EventId};
 
@@ -58,17 +56,17 @@ impl Visibility {
         }
     }
 
-    /// Adds what a lesson hides, with this panel below the stage.
-    pub(crate) fn in_lesson(self, study: &Study, panel: BottomPanel) -> Self {
+    /// Adds what a lesson's unanswered question hides: the rest of the run, the open chart, or both.
+    pub const fn in_lesson(self, hides_future: bool, hides_chart: bool) -> Self {
         Self {
-            hides_future: study.hides_future(),
-            hides_chart: study.hides_chart(panel),
+            hides_future,
+            hides_chart,
             ..self
         }
     }
 
     /// Adds what a figure hides until it has come to its rest.
-    pub(crate) const fn in_figure(self, is_before_rest: bool) -> Self {
+    pub const fn in_figure(self, is_before_rest: bool) -> Self {
         Self {
             hides_future: self.hides_future || is_before_rest,
             ..self
@@ -91,7 +89,7 @@ impl Visibility {
 
     /// The visibility of a run beside this one. The viewpoint and the hidden faults belong to the main
     /// run, but a lesson's question is about both.
-    pub(crate) const fn of_compared_run(self) -> Self {
+    pub const fn of_compared_run(self) -> Self {
         Self {
             viewpoint: None,
             concealment: Concealment::None,
@@ -101,7 +99,7 @@ impl Visibility {
 
     /// Whether an event may be shown, when `happened` events have happened.
     #[must_use]
-    pub(crate) fn shows_event(self, event: &Event, happened: EventId) -> bool {
+    pub fn shows_event(self, event: &Event, happened: EventId) -> bool {
         if event.id < happened {
             self.shows_once_past(event)
         } else {
@@ -110,9 +108,28 @@ impl Visibility {
     }
 
     /// Whether an event may be shown once it has happened, for an index that is built ahead.
-    pub(crate) fn shows_once_past(self, event: &Event) -> bool {
+    pub fn shows_once_past(self, event: &Event) -> bool {
         self.viewpoint.is_none_or(|node| can_observe(event, node))
             && (self.allows(Fact::Faults) || !reveals_fault(event))
+    }
+
+    /// Whether a verdict that names no violation is hidden, because it would suggest an answer.
+    #[must_use]
+    pub fn withholds_verdict(self) -> bool {
+        !self.allows(Fact::Future) || !self.allows(Fact::Faults)
+    }
+
+    /// This visibility in a run with so many nodes, without a viewpoint that is not one of them.
+    pub(crate) fn among(self, nodes: u16) -> Self {
+        Self {
+            viewpoint: self.viewpoint.filter(|node| node.0 < nodes),
+            ..self
+        }
+    }
+
+    /// How a session must conceal the faults when it describes an instant.
+    pub(crate) const fn concealment(self) -> Concealment {
+        self.concealment
     }
 
     /// Whether a node's state may be shown.

@@ -1,7 +1,7 @@
 //! Advances a run by one animation frame, within the frame's time budget.
 
 use super::{Pause, Playback, Rest, Tempo};
-use crate::run::session::Session;
+use crate::session::Session;
 use quorumscope_engine::base::time::{Span, Time};
 
 /// Where playback loops or stops.
@@ -85,7 +85,8 @@ impl Playback {
         // A caption that has begun may stay for as long as there is any time.
         self.keep_deadline(event, 0.0);
         let skipped = self.rest?.skipped(event.since(now), elapsed)?;
-        self.clock.hurry(Some(skipped.0 as f64 / elapsed.max(1.0)));
+        self.clock
+            .set_skip_speed(Some(skipped.0 as f64 / elapsed.max(1.0)));
         Some(now + skipped)
     }
 
@@ -106,11 +107,12 @@ impl Playback {
                 .hurried_speed(left, self.clock.speed(), elapsed)
                 .filter(|_| rest.is_awaited());
         }
-        self.clock.hurry(if self.is_speed_chosen() || is_told {
-            None
-        } else {
-            hurried
-        });
+        self.clock
+            .set_skip_speed(if self.is_speed_chosen() || is_told {
+                None
+            } else {
+                hurried
+            });
     }
 
     /// Plays a frame of `elapsed` milliseconds, or continues a pending seek while `has_time` allows.
@@ -180,7 +182,7 @@ impl Playback {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::playback::Command;
+    use crate::playback::PlaybackCommand;
     use quorumscope_engine::scenario::Scenario;
 
     fn frames(limits: &Limits, frames: usize) -> (Session, Vec<Option<Pause>>) {
@@ -193,8 +195,8 @@ mod tests {
         frames: usize,
     ) -> (Session, Vec<Option<Pause>>) {
         let mut session = Session::open(&Scenario::default());
-        playback.apply(Command::OverrideSpeed(20_000.0));
-        playback.apply(Command::Play);
+        playback.apply(PlaybackCommand::OverrideSpeed(20_000.0));
+        playback.apply(PlaybackCommand::Play);
         let mut frame = || playback.play_frame(&mut session, limits, 50.0, &mut || true);
         let stops = (0..frames).map(|_| frame()).collect();
         (session, stops)
@@ -206,7 +208,7 @@ mod tests {
         assert_eq!(stops.last(), Some(&Some(Pause::Automatic)));
         assert!(session.now() > Time::ZERO);
         let mut looping = Playback::default();
-        looping.apply(Command::Loop(true));
+        looping.apply(PlaybackCommand::Loop(true));
         let (_, stops) = play(looping, &Limits::default(), 400);
         assert!(stops.iter().all(Option::is_none));
     }

@@ -36,7 +36,7 @@ const REMAINDER_MS: f64 = 100.0;
 
 /// How playback gets to the deciding event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Approach {
+pub enum Approach {
     /// Nobody has asked for it, so playback stops there only if it is a violation.
     Unasked,
     /// Playback plays up to it.
@@ -66,11 +66,7 @@ pub struct Rest {
 
 impl Rest {
     /// A rest that is still to come.
-    pub(crate) const fn ahead(
-        approach: Approach,
-        action: Option<usize>,
-        departure: Option<Time>,
-    ) -> Self {
+    pub const fn ahead(approach: Approach, action: Option<usize>, departure: Option<Time>) -> Self {
         Self {
             approach,
             action,
@@ -86,7 +82,7 @@ impl Rest {
     }
 
     /// The same rest, reached by the deadline.
-    pub(crate) const fn with_deadline(self) -> Self {
+    pub const fn with_deadline(self) -> Self {
         Self {
             end_ms: BRISK.end_ms,
             schedule: BRISK,
@@ -105,12 +101,12 @@ impl Rest {
     }
 
     /// Whether playback is on its way, and has a deadline.
-    pub(super) fn has_deadline(self) -> bool {
+    pub fn has_deadline(self) -> bool {
         self.has_deadline && self.is_awaited()
     }
 
     /// Whether playback skips to the event, to keep the deadline.
-    pub(super) fn is_skipping(self) -> bool {
+    pub fn is_skipping(self) -> bool {
         self.has_deadline() && self.arrival_ms.is_some()
     }
 
@@ -136,7 +132,7 @@ impl Rest {
     }
 
     /// The rest at the moment of a link.
-    pub(crate) const fn of_link(action: Option<usize>, at: Time) -> Self {
+    pub const fn of_link(action: Option<usize>, at: Time) -> Self {
         Self {
             reached: Some(at),
             is_unconfirmed: true,
@@ -144,22 +140,23 @@ impl Rest {
         }
     }
 
-    pub(crate) const fn approach(self) -> Approach {
+    /// How playback gets to the deciding event.
+    pub const fn approach(self) -> Approach {
         self.approach
     }
 
     /// The index of the script action that the change has added, if it has.
-    pub(crate) const fn action(self) -> Option<usize> {
+    pub const fn action(self) -> Option<usize> {
         self.action
     }
 
     /// Where playback set out, until the deciding event is known or the user has moved.
-    pub(crate) const fn departure(self) -> Option<Time> {
+    pub const fn departure(self) -> Option<Time> {
         self.departure
     }
 
     /// For how long the run has played towards it, in milliseconds.
-    pub(crate) const fn played_ms(self) -> f64 {
+    pub const fn played_ms(self) -> f64 {
         self.played_ms
     }
 
@@ -169,7 +166,7 @@ impl Rest {
     }
 
     /// Where a link says that the deciding event is, until the replays have confirmed that.
-    pub(crate) const fn unconfirmed(self) -> Option<Time> {
+    pub const fn unconfirmed(self) -> Option<Time> {
         if self.is_unconfirmed {
             self.reached
         } else {
@@ -178,11 +175,12 @@ impl Rest {
     }
 
     /// Whether it was asked for, and playback has yet to get there.
-    pub(crate) fn is_awaited(self) -> bool {
+    pub fn is_awaited(self) -> bool {
         self.approach != Approach::Unasked && self.reached.is_none()
     }
 
-    pub(super) const fn reach(&mut self, at: Time) {
+    /// Records that playback has come to rest at this time.
+    pub const fn reach(&mut self, at: Time) {
         self.reached = Some(at);
     }
 

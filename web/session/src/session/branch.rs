@@ -1,7 +1,7 @@
 //! One branch of a run's history, with its snapshots.
 
-use crate::run::marks::{ViolationMark, reported_violations};
-use crate::run::snapshots::SnapshotCache;
+use crate::marks::{ViolationMark, reported_violations};
+use crate::snapshots::SnapshotCache;
 use quorumscope_engine::analysis::budget::{Budget, in_flight_bytes};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::FaultInjection;
@@ -300,7 +300,7 @@ impl Branch {
         has_time: &mut dyn FnMut() -> bool,
     ) -> bool {
         let newest = |world: &dyn World| {
-            crate::run::intercepted::pending(world)
+            crate::intercepted::pending(world)
                 .last()
                 .map(|held| held.transit.message)
         };

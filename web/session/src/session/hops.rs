@@ -17,7 +17,7 @@ const STEPS: u64 = 1_000;
 
 /// The fewest messages in a row from a request to its response, with the settings of this scenario;
 /// `None` for a system that decides nothing for clients.
-pub(crate) fn message_delays(scenario: &Scenario) -> Option<usize> {
+pub fn message_delays(scenario: &Scenario) -> Option<usize> {
     scenario.spec.decision.filter(|_| scenario.clients() > 0)?;
     let given = scenario.canonical();
     let mut document =

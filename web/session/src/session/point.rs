@@ -10,12 +10,16 @@ use quorumscope_explain::outcome::story;
 /// How far both runs are measured.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Point {
+    /// Up to the first response that a client accepts.
     FirstResponse,
+    /// Up to a time.
     Instant(Time),
+    /// To the end of the run.
     End,
 }
 
 impl Point {
+    /// The point that a run has reached.
     pub fn of(world: &dyn World) -> Self {
         if world.ended() {
             Self::End
@@ -37,6 +41,7 @@ impl Point {
         })
     }
 
+    /// Runs a scenario up to this point; `None` if that exceeds the replays' budget.
     pub async fn replay(self, scenario: &Scenario) -> Option<Box<dyn World>> {
         let trials = Trials::default();
         let end = match self {

@@ -1,9 +1,9 @@
 //! The run at one instant, as plain values.
 
 use super::*;
-use crate::run::board::{ActiveNodes, Board};
-use crate::run::exercise::with_faults_hidden;
-use crate::run::present::sampling_shift;
+use crate::board::{ActiveNodes, Board};
+use crate::exercise::with_faults_hidden;
+use crate::present::sampling_shift;
 use quorumscope_engine::analysis::situation;
 use quorumscope_engine::analysis::staleness;
 use quorumscope_engine::model::removable;
@@ -62,7 +62,7 @@ impl Session {
         present
     }
 
-    fn build_present(&self, recent: Span, active: ActiveNodes) -> Present {
+    pub(crate) fn build_present(&self, recent: Span, active: ActiveNodes) -> Present {
         let world = self.branch.world.borrow();
         let world = world.as_ref();
         let shift = sampling_shift(world.in_flight_count());
@@ -71,7 +71,7 @@ impl Session {
         // Omit the previous run's messages when traffic is dense, where they would be
         // indistinguishable.
         let mut ghosts = Vec::new();
-        if flights.len() <= crate::run::present::DENSE_THRESHOLD {
+        if flights.len() <= crate::present::DENSE_THRESHOLD {
             insertion_sort_by_key(&mut flights, |flight| {
                 (flight.arrives_at, flight.transit.message, flight.transit.to)
             });
@@ -93,17 +93,17 @@ impl Session {
             sample_stride: 1 << shift,
             in_flight_by_kind: world.in_flight_by_kind(),
             flashes: flashes(world, recent),
-            awaited: crate::run::intercepted::pending(world),
+            awaited: crate::intercepted::pending(world),
             stats: world.stats().clone(),
             properties: world.properties().into(),
             trade_off: situation::trade_off(world.scenario()),
             kinds: world.kinds(),
-            impairments: crate::run::link_faults::of(world),
+            impairments: crate::link_faults::active_faults(world),
             one_way: one_way(world),
             no_effect_actions: world.event_log().no_effect.clone(),
             board: Board::default(),
         };
-        crate::run::sides::separate(world, &mut present);
+        crate::sides::separate(world, &mut present);
         if self.concealment != Concealment::None {
             present = with_faults_hidden(present);
         }

@@ -8,13 +8,14 @@ use quorumscope_engine::world::{World, open};
 use serde_json::Value;
 
 /// A run just before the instant at which a message is sent.
-pub(crate) struct Sending {
+pub struct Sending {
     before: Box<dyn World>,
     transit: Transit,
 }
 
 impl Sending {
-    pub(crate) fn of(transit: Transit, scenario: &Scenario) -> Self {
+    /// Runs a scenario up to just before a message is sent.
+    pub fn of(transit: Transit, scenario: &Scenario) -> Self {
         let mut before = open(scenario);
         if transit.sent > Time::ZERO {
             before.run_until(Time(transit.sent.0 - 1), u64::MAX);
@@ -24,7 +25,7 @@ impl Sending {
 
     /// The kinds and contents of the false messages that the recipient gets by this action; `None`
     /// if it changes nothing.
-    pub(crate) fn lie(&self, mut action: FaultInjection) -> Option<Vec<(u8, Option<Value>)>> {
+    pub fn lie(&self, mut action: FaultInjection) -> Option<Vec<(u8, Option<Value>)>> {
         let scenario = self.before.scenario();
         let Transit { from, to, sent, .. } = self.transit;
         action.at = sent;

@@ -1,7 +1,7 @@
 //! Steps forward and back, in time slices.
 
 use super::branch::{Branch, SeekTarget};
-use crate::ui::{StepDirection, StepUnit};
+use crate::step::{StepDirection, StepUnit};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, Label, Rule};
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};

@@ -1,10 +1,12 @@
 //! Tests of seeking, stepping, fault injection and undo.
 
 use super::*;
-use crate::ui::Target;
+use crate::target::Target;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::action_from_value;
 use quorumscope_engine::trace::Event;
+use quorumscope_systems::attack::with_traitors;
 use quorumscope_systems::presets;
 use serde_json::{Value, json};
 
@@ -14,7 +16,8 @@ fn open() -> Session {
 
 fn inject(session: &mut Session, entries: &[Value]) {
     let scenario = session.scenario();
-    session.inject(crate::edit::setup::parse_actions(entries, &scenario).expect("a sound order"));
+    let parse = |entry| action_from_value(entry, &scenario, "").expect("a valid action");
+    session.inject(entries.iter().map(parse).collect());
 }
 
 fn seek(session: &mut Session, at: Time) -> (u64, u64) {
@@ -281,18 +284,18 @@ fn amending_coalesces_undo_steps() {
 
 #[test]
 fn playback_pauses_for_an_intercepted_message() {
-    let scenario = crate::edit::setup::with_traitors(&Scenario::default(), 1, "puppet");
+    let scenario = with_traitors(&Scenario::default(), 1, "puppet");
     let mut session = Session::open(&scenario);
     let end = Time(5_000_000);
     let mut prompts = 0;
     while session.advance(end, &mut || true) {
         let awaited = session.present(Span::ZERO).awaited;
-        let question = crate::run::intercepted::first(&awaited);
+        let question = crate::intercepted::first(&awaited);
         assert!(!question.is_empty() && session.now() < end);
         let choices = vec!["genuine"; question.len()];
         inject(
             &mut session,
-            &crate::run::intercepted::actions(question, &choices),
+            &crate::intercepted::actions(question, &choices),
         );
         session.continue_move(&mut || true);
         prompts += 1;
@@ -373,7 +376,7 @@ fn ghost_exists_after_an_edit_but_not_after_replace() {
 
 #[test]
 fn only_altered_messages_are_marked_as_lies() {
-    let scenario = crate::edit::setup::with_traitors(&Scenario::default(), 1, "double-vote");
+    let scenario = with_traitors(&Scenario::default(), 1, "double-vote");
     let mut session = Session::open(&scenario);
     session.precompute(&mut || true);
     let deliveries = session.reader().event_log(|event_log| {

@@ -10,7 +10,7 @@ const SLICE: u64 = 20;
 const MAX_SLICES: u32 = 500;
 
 /// Returns whether a run comes to a `wanted` state, or is too long to find that out.
-pub(crate) fn comes_to(run: &Scenario, wanted: &dyn Fn(&dyn World) -> bool) -> bool {
+pub fn comes_to(run: &Scenario, wanted: &dyn Fn(&dyn World) -> bool) -> bool {
     let mut world = open(run);
     let mut is_over = false;
     for _ in 0..MAX_SLICES {

@@ -2,14 +2,14 @@
 
 use super::count;
 use super::index::{Key, MAX_OPEN, Slot};
-use crate::run::present::Present;
-use quorumscope_engine::declarations::overview::{Subject, Voting};
+use crate::present::Present;
+use quorumscope_engine::declarations::overview::{VoteSubject, Voting};
 use quorumscope_engine::world::World;
 
 /// The step whose slots the table chooses from. `None` without traitors.
 fn step(present: &Present, votings: &[Voting]) -> Option<usize> {
     // The later steps of a slot only confirm the first.
-    let is_for_values = |voting: &Voting| matches!(voting.subject, Subject::Value);
+    let is_for_values = |voting: &Voting| matches!(voting.subject, VoteSubject::Value);
     let step = votings.iter().position(is_for_values);
     step.filter(|_| present.byzantine_count() > 0)
 }

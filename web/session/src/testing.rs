@@ -1,0 +1,98 @@
+//! Helpers that open and move runs in the tests of this crate and of the crates above it.
+
+use crate::present::Present;
+use crate::session::Session;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::experiment::Plan;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_systems::{self as systems, presets};
+use serde_json::json;
+
+/// How many slices of a run [`at_end`] computes; only the longest runs have more.
+const SLICES: usize = 60;
+
+/// Moves to an instant, at which only what happens then is recent.
+pub fn seek(session: &mut Session, time: Time) -> Present {
+    session.seek(time);
+    session.continue_move(&mut || true);
+    session.present(Span::ZERO)
+}
+
+/// Moves to an instant that is given in milliseconds.
+pub fn at(session: &mut Session, ms: u64) -> Present {
+    seek(session, Time(ms * 1_000))
+}
+
+/// Moves to the end of a run, or of its first slices.
+pub fn at_end(session: &mut Session) -> Present {
+    let mut slices = 0;
+    session.precompute(&mut || {
+        slices += 1;
+        slices < SLICES
+    });
+    let end = session.horizon().0;
+    seek(session, end)
+}
+
+/// The run of the preset with this name, at its start.
+pub fn preset(name: &str) -> Session {
+    Session::open(&presets::find(name).expect("a preset").scenario())
+}
+
+/// A pBFT run in which the first `traitors` replicas have this behaviour.
+pub fn attacked(nodes: u16, traitors: u16, behaviour: &str) -> Session {
+    let corrupt = |node| json!({ "do": "corrupt", "node": node, "behaviour": behaviour });
+    let script = Vec::from_iter((0..traitors).map(corrupt));
+    let document = json!({ "nodes": nodes, "workload": { "requests": 1 }, "script": script });
+    Session::open(&Scenario::parse(&document.to_string()).expect("a scenario"))
+}
+
+/// The presets, the counterexamples of removed rules, and the experiments of each system's first run.
+pub fn runs() -> impl Iterator<Item = (String, Session)> {
+    let all = presets::known().into_iter();
+    let presets = all.map(|it| (it.name.to_owned(), Session::open(&it.scenario())));
+    let others = systems::LISTED.iter().flat_map(|system| {
+        let rules = registry::system(system.name)
+            .removable()
+            .iter()
+            .map(|rule| {
+                let scenario = Scenario::parse(rule.counterexample).expect(rule.name);
+                (
+                    format!("{}/{}", system.name, rule.name),
+                    Session::open(&scenario),
+                )
+            });
+        let preset = registry::system(system.name)
+            .opening()
+            .preset
+            .and_then(presets::find);
+        let first = preset.map_or_else(Scenario::default, Preset::scenario);
+        let experiments = registry::system(system.name)
+            .experiments()
+            .iter()
+            .filter_map(move |experiment| {
+                let mut session = Session::open(&first);
+                match experiment.plan(&first)? {
+                    Plan::Rerun(changed) => session = Session::open(&changed),
+                    Plan::Inject(mut action) => {
+                        session.advance_until(|world| (experiment.ready)(world).then_some(()));
+                        if let Some(node) = session
+                            .reader()
+                            .with_world(|world| experiment.target(world))
+                        {
+                            action["node"] = node.0.into();
+                        }
+                        let action =
+                            action_from_value(&action, &first, "").expect(experiment.title);
+                        session.inject(vec![action]);
+                        session.continue_move(&mut || true);
+                    }
+                }
+                Some((experiment.title.to_owned(), session))
+            });
+        rules.chain(experiments)
+    });
+    presets.chain(others)
+}
