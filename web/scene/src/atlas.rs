@@ -215,7 +215,7 @@ fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site
 #[must_use]
 pub(crate) fn shown_regions(present: &Present) -> Option<&std::rc::Rc<Regions>> {
     let is_chosen = picture::choice(&present.board) == Some(Choice::Map);
-    let is_shown = is_chosen && picture::of(present).is_some();
+    let is_shown = is_chosen && picture::current_picture(present).is_some();
     present.board.regions.as_ref().filter(|_| is_shown)
 }
 

@@ -20,7 +20,7 @@ use crate::hooks;
 use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
-use quorumscope_session::conflict::{Conflict, Fact, Look, Told};
+use quorumscope_session::conflict::{Conflict, ConflictFact, Look, SentValue};
 use quorumscope_session::present::Present;
 
 /// The height of a value's box, and the padding at each side of its text.
@@ -32,11 +32,17 @@ const HEADING: f32 = 15.0;
 pub(super) const TELLS_HEIGHT: f32 = HEADING + CHIP + 5.0;
 
 /// The stage's entry points into the drawings that only a run with a conflict or a partition needs.
-pub(crate) trait Painter {
-    /// See [`tells`].
-    fn tells(&self, scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect);
+pub(crate) trait ConflictPainter {
+    /// See [`draw_sent_values`].
+    fn draw_sent_values(
+        &self,
+        scene: &mut Scene,
+        all: &[SentValue],
+        membership: &Membership,
+        room: Rect,
+    );
     /// Draws a fact at the left of a card's row.
-    fn fact(&self, scene: &mut Scene, fact: &Fact, row: Rect);
+    fn fact(&self, scene: &mut Scene, fact: &ConflictFact, row: Rect);
     /// See [`partition::wall`].
     fn wall(&self, lane: &Lane, present: &Present, layout: &Layout) -> Option<f32>;
     /// Small areas along the line of a partition.
@@ -55,9 +61,15 @@ pub(crate) trait Painter {
 
 pub(crate) struct Conflicts;
 
-impl Painter for Conflicts {
-    fn tells(&self, scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect) {
-        tells(scene, all, membership, room);
+impl ConflictPainter for Conflicts {
+    fn draw_sent_values(
+        &self,
+        scene: &mut Scene,
+        all: &[SentValue],
+        membership: &Membership,
+        room: Rect,
+    ) {
+        draw_sent_values(scene, all, membership, room);
     }
 
     fn wall(&self, lane: &Lane, present: &Present, layout: &Layout) -> Option<f32> {
@@ -70,8 +82,8 @@ impl Painter for Conflicts {
         Vec::from_iter(pieces.map(|[start, _]| Rect::from_center(*start, (1.0, 1.0))))
     }
 
-    fn fact(&self, scene: &mut Scene, fact: &Fact, row: Rect) {
-        let chip = Chip::new(fact.look, &fact.text, row.w);
+    fn fact(&self, scene: &mut Scene, fact: &ConflictFact, row: Rect) {
+        let chip = ValueChip::new(fact.look, &fact.text, row.w);
         let w = chip.width().min(row.w);
         chip.draw(scene, Rect { w, ..row });
     }
@@ -100,7 +112,7 @@ impl Painter for Conflicts {
 }
 
 /// The painter, once it has loaded.
-pub(super) fn painter() -> Option<&'static dyn Painter> {
+pub(super) fn painter() -> Option<&'static dyn ConflictPainter> {
     hooks::installed().conflict_painter
 }
 
@@ -144,9 +156,9 @@ impl LookStyle for Look {
 }
 
 /// A text in the colour and shape of its value.
-pub(super) struct Chip(Look, Option<FittedText>);
+pub(super) struct ValueChip(Look, Option<FittedText>);
 
-impl Chip {
+impl ValueChip {
     /// The longest form of a text that fits in `room`; the box is empty if none does.
     pub(super) fn new(look: Look, text: &Text, room: f32) -> Self {
         Self(
@@ -199,7 +211,7 @@ fn fitted(pen: Pen, text: &Text, width: f32) -> Option<FittedText> {
 }
 
 /// Draws a column for each value that a node has sent, under the names of its recipients.
-fn tells(scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect) {
+fn draw_sent_values(scene: &mut Scene, all: &[SentValue], membership: &Membership, room: Rect) {
     let width = room.w / all.len() as f32;
     let has_heading = room.h >= HEADING + CHIP;
     for (index, told) in all.iter().enumerate() {
@@ -234,12 +246,12 @@ fn tells(scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect) {
             name = Text::from(format!("{node}: {value}")).or(value);
         }
         let column = Rect::from_center(column.center(), (width - 3.0, column.h));
-        Chip::new(told.look, &name, column.w).draw(scene, column);
+        ValueChip::new(told.look, &name, column.w).draw(scene, column);
     }
 }
 
 /// Draws the sign ≠ in a disc. It is made of lines, so that it can lie on the edge of a card.
-pub(super) fn unequal(scene: &mut Scene, centre: Point, radius: f32) {
+pub(super) fn draw_unequal_sign(scene: &mut Scene, centre: Point, radius: f32) {
     scene.sign(centre, Symbol::Unequal);
     scene.disc(centre, radius, Some(Ink::Raised), Some((Ink::Bad, 1.5)));
     for (x, y, slant) in [(0.5, -0.2, 0.0), (0.5, 0.2, 0.0), (0.22, 0.0, 0.55)] {

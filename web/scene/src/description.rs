@@ -5,7 +5,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::primitives::membership::Place;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
-use quorumscope_session::conflict::Fact;
+use quorumscope_session::conflict::ConflictFact;
 use quorumscope_session::present::Present;
 
 /// The template of the stage's screen-reader text.
@@ -59,13 +59,15 @@ fn describe_nodes(present: &Present, viewpoint: Option<NodeId>) -> String {
         .maybe("clients", clients)
         .maybe("traffic", traffic);
     let mut text = say(STAGE, &fields).text;
-    for sentence in picture::of(present).map_or_else(Vec::new, |own| own.describe(present)) {
+    for sentence in
+        picture::current_picture(present).map_or_else(Vec::new, |own| own.describe(present))
+    {
         text.extend([" ", &sentence]);
     }
     for (liar, told) in present.board.false_messages.iter().take(MAX_LIARS) {
-        let tells = t!("tells {node}", node = told.recipients(&present.membership));
+        let recipients = t!("tells {node}", node = told.recipients(&present.membership));
         let liar = present.membership.short(*liar);
-        text = format!("{text} {liar}: {tells}: {}.", told.name.full);
+        text = format!("{text} {liar}: {recipients}: {}.", told.name.full);
     }
     text + &describe_conflict(present).unwrap_or_default()
 }
@@ -79,12 +81,13 @@ fn describe_conflict(present: &Present) -> Option<String> {
         Some(format!("{}: {part}", membership.short(node)))
     };
     let nodes = present.actors.iter().map(|actor| actor.id);
-    let liars = nodes.filter(|node| !conflict.tells(*node).is_empty());
+    let liars = nodes.filter(|node| !conflict.sent_values(*node).is_empty());
     let mut text = String::new();
     for node in liars.take(MAX_LIARS) {
         text = format!("{text} {}.", said(node)?);
     }
-    let stated = |fact: &Fact| format!("{}: {}", membership.short(fact.node), fact.text.full);
+    let stated =
+        |fact: &ConflictFact| format!("{}: {}", membership.short(fact.node), fact.text.full);
     let facts = Vec::from_iter(conflict.facts.iter().map(stated));
     let sentence = match &facts[..] {
         [] => return Some(text),

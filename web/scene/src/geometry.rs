@@ -35,7 +35,7 @@ pub fn sin_cos(angle: f32) -> (f32, f32) {
 impl Point {
     /// Interpolates linearly from this point to `other`.
     #[must_use]
-    pub(crate) fn lerp(self, other: Self, fraction: f32) -> Self {
+    pub fn lerp(self, other: Self, fraction: f32) -> Self {
         at(
             self.x + (other.x - self.x) * fraction,
             self.y + (other.y - self.y) * fraction,
@@ -77,8 +77,13 @@ pub const fn rect(x: f32, y: f32, w: f32, h: f32) -> Rect {
 impl Rect {
     /// A rectangle of the given size, centered on a point.
     #[must_use]
-    pub(crate) fn from_center(center: Point, (w, h): (f32, f32)) -> Self {
-        rect(center.x - w / 2.0, center.y - h / 2.0, w, h)
+    pub fn from_center(center: Point, (width, height): (f32, f32)) -> Self {
+        rect(
+            center.x - width / 2.0,
+            center.y - height / 2.0,
+            width,
+            height,
+        )
     }
 
     /// Its center.

@@ -46,7 +46,7 @@ impl Picture for Illustrator {
             return;
         };
         let drawn = self.drawn(canvas);
-        let mut drawing = Drawing {
+        let mut drawing = IllustrationDrawing {
             below: canvas.below,
             above: canvas.above,
             taken: canvas.taken,
@@ -97,7 +97,7 @@ impl Picture for Illustrator {
 }
 
 /// An illustration being drawn.
-struct Drawing<'a> {
+struct IllustrationDrawing<'a> {
     /// The layer below the messages.
     below: &'a mut Scene,
     /// The layer of nodes and texts.
@@ -110,7 +110,7 @@ struct Drawing<'a> {
     orbit: Orbit,
 }
 
-impl Drawing<'_> {
+impl IllustrationDrawing<'_> {
     /// Draws in order of importance, because a text without room is left out.
     fn draw(&mut self, picture: &Illustration) {
         let has_discs = self.layout.cards.is_empty();

@@ -151,7 +151,7 @@ impl Layout {
             ellipse::place(&mut layout, present);
         }
         layout.node_panel = place.map(|place| place.panel);
-        if let Some(picture) = picture::of(present) {
+        if let Some(picture) = picture::current_picture(present) {
             picture.rearrange(present, area, &mut layout);
         }
         // On a map, the nodes of a region stand too close together for notes.

@@ -1,8 +1,8 @@
 //! The projection and the land of the world map, for the stage and for charts.
 
 use crate::geometry::{Point, Rect};
-use crate::scene::recent::Recent;
-use crate::scene::{Ink, Scene, Seg};
+use crate::recent::Recent;
+use crate::{Ink, Scene, Seg};
 use std::cell::RefCell;
 
 /// A degree of longitude is drawn this much shorter than one of latitude, as it is at 30°.
@@ -21,7 +21,7 @@ thread_local! {
 
 /// An equirectangular projection.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(in crate::scene) struct Projection {
+pub(crate) struct Projection {
     /// Where the equator meets the prime meridian.
     origin: Point,
     pixels_per_degree: f32,
@@ -29,7 +29,7 @@ pub(in crate::scene) struct Projection {
 
 impl Projection {
     /// The largest that shows all these places in an area.
-    pub(in crate::scene) fn fitting(places: &[(f32, f32)], area: Rect) -> Self {
+    pub(crate) fn fitting(places: &[(f32, f32)], area: Rect) -> Self {
         let range = |of: fn(&(f32, f32)) -> f32| {
             let ends = |(low, high): (f32, f32), it: f32| (low.min(it), high.max(it));
             let (low, high) = places.iter().map(of).fold((f32::MAX, f32::MIN), ends);
@@ -44,14 +44,15 @@ impl Projection {
         }
     }
 
-    pub(in crate::scene) fn of(self, (east, north): (f32, f32)) -> Point {
+    pub(crate) fn of(self, degrees: (f32, f32)) -> Point {
+        let (east, north) = degrees;
         let scale = self.pixels_per_degree;
         self.origin.offset(east * SQUEEZE * scale, -north * scale)
     }
 }
 
 /// Fills the land within an area.
-pub(in crate::scene) fn draw(scene: &mut Scene, projection: Projection, area: Rect) {
+pub(crate) fn draw(scene: &mut Scene, projection: Projection, area: Rect) {
     let project = |_: &_| LAND.with_borrow(|land| projected(land, projection, area));
     let segs = PROJECTED.with_borrow_mut(|it| it.get_or((projection, area), project));
     if !segs.is_empty() {

@@ -2,13 +2,17 @@
 
 use super::land::END;
 use super::*;
-use crate::run::session::Session;
-use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
-use crate::scene::{Mark, Seg, chart};
+use crate::stage::legibility::{STAGES, problems, render};
+use crate::testing::texts;
+use crate::{Mark, Seg, chart};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::{Head, Key, Look, Map, Plot, Shape, Spot, places};
+use quorumscope_engine::declarations::chart::{
+    ChartShape, Head, Key, Look, Map, Plot, Spot, places,
+};
 use quorumscope_engine::network::latency::{KNOWN_REGIONS, Latency};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::session::Session;
+use quorumscope_session::testing::seek;
 use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
@@ -145,7 +149,7 @@ fn a_chart_of_regions_has_the_land_and_reads_the_region_under_the_pointer() {
     }];
     let plot = Plot {
         caption: String::new(),
-        shape: Shape::Map(Map {
+        shape: ChartShape::Map(Map {
             keys,
             lines: Vec::new(),
             spots,

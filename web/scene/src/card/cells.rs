@@ -69,7 +69,7 @@ fn fit(row: &Cells, count: usize, room: f32, lines: usize) -> (f32, usize, Optio
 
 /// How many places a log leaves for the entries up to `end` that it lacks; none if that would hide
 /// all of its own.
-fn lacking(row: &Cells, end: Option<u64>, room: f32, lines: usize) -> usize {
+fn missing_cells(row: &Cells, end: Option<u64>, room: f32, lines: usize) -> usize {
     let own = row
         .cells
         .last()
@@ -105,7 +105,7 @@ pub(super) fn draw(
         label.draw(scene, at(bounds.x, middle(0)), Align::Start);
     }
     let room = bounds.right() - left;
-    let lacking = lacking(row, style.status.log_end, room, lines);
+    let lacking = missing_cells(row, style.status.log_end, room, lines);
     let (cell_w, places, reserved) = fit(row, row.cells.len() + lacking, room, lines);
     let shown = places - lacking;
     let total = row.cells.len() + row.more;

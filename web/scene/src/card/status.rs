@@ -9,7 +9,7 @@ use quorumscope_engine::drawing::stage::{Text, Tone};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
-use quorumscope_session::conflict::{Conflict, Fact, Look, Told};
+use quorumscope_session::conflict::{Conflict, ConflictFact, Look, SentValue};
 use quorumscope_session::present::{Actor, Present};
 
 /// A figure has a pie only for a timeout of which less than this is left.
@@ -46,9 +46,9 @@ pub(crate) struct Status<'a> {
     /// The look of the votes that its node is counting.
     pub(crate) counts: Option<Look>,
     /// What its node tells whom, which replaces the rows.
-    pub(crate) tells: &'a [Told],
+    pub(crate) sent_values: &'a [SentValue],
     /// Its node's part in a violation, which replaces one row.
-    pub(crate) fact: Option<&'a Fact>,
+    pub(crate) fact: Option<&'a ConflictFact>,
 }
 
 impl<'a> Status<'a> {
@@ -91,10 +91,10 @@ impl<'a> Status<'a> {
                 .parts
                 .get(node.index())
                 .and_then(|part| part.counts);
-            status.tells = if status.down {
+            status.sent_values = if status.down {
                 &[]
             } else {
-                conflict.tells(node)
+                conflict.sent_values(node)
             };
             status.fact = conflict.fact(node);
         }

@@ -1,7 +1,7 @@
 //! Bar charts, stacked or grouped.
 
 use super::{Frame, block, legend, number, row_labels, ticks, x_tick};
-use crate::scene::Scene;
+use crate::Scene;
 use quorumscope_engine::declarations::chart::Bars;
 
 /// The size and pitch of unit squares.

@@ -1,11 +1,11 @@
 //! Shared axes and histogram bins for the charts of two compared runs.
 
 use super::bars;
-use quorumscope_engine::declarations::chart::{Plot, Shape, Stroke};
+use quorumscope_engine::declarations::chart::{ChartShape, Plot, Stroke};
 
 /// The ranges of a chart's axes.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Axes {
+pub(super) struct AxisRanges {
     /// The maxima of the x and y axes.
     pub(super) x: f64,
     pub(super) y: f64,
@@ -15,7 +15,7 @@ pub(super) struct Axes {
     pub(super) min_positive: f64,
 }
 
-impl Axes {
+impl AxisRanges {
     /// The axes that hold a plot, and the `other` one that it is compared with.
     pub(super) fn of(plot: &Plot, other: Option<&Plot>) -> Self {
         let own = Self::of_shape(&plot.shape);
@@ -28,7 +28,7 @@ impl Axes {
         }
     }
 
-    fn of_shape(shape: &Shape) -> Self {
+    fn of_shape(shape: &ChartShape) -> Self {
         let horizontal = |x| Self {
             x,
             y: 1.0,
@@ -36,7 +36,7 @@ impl Axes {
             min_positive: 1.0,
         };
         match shape {
-            Shape::Curves(shape) => {
+            ChartShape::Curves(shape) => {
                 let (x, y) = shape.extent();
                 let values = shape
                     .curves
@@ -50,8 +50,8 @@ impl Axes {
                     min_positive: values.filter(|value| *value > 0.0).fold(y, f64::min),
                 }
             }
-            Shape::Bars(shape) => horizontal(bars::longest(shape).max(1.0)),
-            Shape::Lanes(shape) => horizontal(shape.until.ms().max(0.001)),
+            ChartShape::Bars(shape) => horizontal(bars::longest(shape).max(1.0)),
+            ChartShape::Lanes(shape) => horizontal(shape.until.ms().max(0.001)),
             _ => horizontal(1.0),
         }
     }
@@ -60,7 +60,7 @@ impl Axes {
 /// Merges a histogram's bins to a common multiple of both bin widths, so that heights are
 /// comparable; `None` if no merging is needed.
 #[must_use]
-pub(crate) fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
+pub fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
     let own = bin_micros(plot)?;
     let theirs = bin_micros(other)?;
     // Widths are 1, 2 or 5 times a power of ten.
@@ -71,7 +71,7 @@ pub(crate) fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
         2 * wider
     };
     let mut plot = (common > own).then(|| plot.clone())?;
-    let Shape::Curves(shape) = &mut plot.shape else {
+    let ChartShape::Curves(shape) = &mut plot.shape else {
         return None;
     };
     let width = common as f64 / 1000.0;
@@ -96,7 +96,7 @@ pub(crate) fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
 }
 
 fn bin_micros(plot: &Plot) -> Option<u64> {
-    let Shape::Curves(shape) = &plot.shape else {
+    let ChartShape::Curves(shape) = &plot.shape else {
         return None;
     };
     let width = shape.curves.first()?.points.get(1)?.0;
@@ -106,7 +106,7 @@ fn bin_micros(plot: &Plot) -> Option<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::{Mark, chart};
+    use crate::{Mark, chart};
     use quorumscope_engine::base::time::Time;
     use quorumscope_engine::declarations::common_charts::latencies;
     use quorumscope_engine::scenario::Scenario;
@@ -128,7 +128,7 @@ mod tests {
         assert_eq!([&fast, &slow].map(bin_micros), [Some(2000), Some(5000)]);
         let merged = [(&fast, &slow), (&slow, &fast)].map(|(a, b)| with_common_bins(a, b).unwrap());
         for (plot, bin) in merged.iter().zip([50.0, 150.0]) {
-            let Shape::Curves(shape) = &plot.shape else {
+            let ChartShape::Curves(shape) = &plot.shape else {
                 unreachable!()
             };
             assert!(

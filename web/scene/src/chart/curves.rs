@@ -1,11 +1,11 @@
 //! Line charts, with each curve labelled at its end.
 
-use super::compared::Axes;
+use super::compared::AxisRanges;
 use super::frame::{MAX_MARGIN, SWATCH};
 use super::{Frame, SMALL, clipped, ink, legend_label, margin_text, number, ticks, x_axis};
 use crate::geometry::{Point, at};
-use crate::scene::{Align, Ink, Scene, Seg};
 use crate::text::quantity;
+use crate::{Align, Ink, Scene, Seg};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::declarations::chart::{Curve, Curves, Stroke};
 use quorumscope_engine::declarations::metric::Unit;
@@ -49,7 +49,7 @@ fn named(shape: &Curves) -> impl Iterator<Item = &Curve> {
 }
 
 /// The width of the widest value on the vertical axis.
-pub(super) fn left_margin(shape: &Curves, axes: Axes) -> f32 {
+pub(super) fn left_margin(shape: &Curves, axes: AxisRanges) -> f32 {
     let ticks = Scale::of(shape, axes).ticks().into_iter();
     ticks
         .map(|tick| super::text_width(&tick_label(shape, tick)))
@@ -97,7 +97,7 @@ struct Scale {
 }
 
 impl Scale {
-    fn of(shape: &Curves, axes: Axes) -> Self {
+    fn of(shape: &Curves, axes: AxisRanges) -> Self {
         let min = axes.min_positive.max(axes.y / 1e9);
         let max = axes.y;
         let min = 10.0_f64.powf(min.log10().floor());

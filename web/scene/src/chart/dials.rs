@@ -2,10 +2,10 @@
 
 use super::{Frame, LINE, SMALL, number, text_width};
 use crate::geometry::{Point, at, sin_cos};
-use crate::scene::{Align, Ink, Scene, Seg};
-use crate::ui::Target;
-use quorumscope_engine::declarations::chart::{Dial, scale, step};
+use crate::{Align, Ink, Scene, Seg};
+use quorumscope_engine::declarations::chart::{OffsetDial, scale, step};
 use quorumscope_engine::t;
+use quorumscope_session::target::Target;
 use std::f32::consts::TAU;
 
 /// The minimum width of a dial with its name.
@@ -13,7 +13,7 @@ const MIN_WIDTH: f32 = 30.0;
 /// A smaller dial has no tick marks and no second line of text.
 const MIN_DETAIL_RADIUS: f32 = 14.0;
 
-pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
+pub(super) fn draw(scene: &mut Scene, dials: &[OffsetDial], frame: Frame) {
     let count = dials.len().max(1);
     let rows = count.div_ceil((frame.width() / MIN_WIDTH).max(1.0) as usize);
     let columns = count.div_ceil(rows);
@@ -41,7 +41,7 @@ pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
         );
         draw_dial(scene, dial, middle, radius, full_scale);
         let below = middle.offset(0.0, radius + 9.0);
-        let name = crate::scene::measure::short_name(&dial.head.name);
+        let name = crate::measure::short_name(&dial.head.name);
         scene.text(below, name, SMALL, Ink::Ink, Align::Middle);
         let sign = match dial.value {
             ..=-0.5 => "−",
@@ -72,12 +72,12 @@ fn polar(middle: Point, turn: f32, length: f32) -> Point {
     middle.offset(sin * length, -cos * length)
 }
 
-fn draw_dial(scene: &mut Scene, dial: &Dial, middle: Point, radius: f32, full_scale: f64) {
+fn draw_dial(scene: &mut Scene, dial: &OffsetDial, middle: Point, radius: f32, full_scale: f64) {
     scene.disc(middle, radius, Some(Ink::Node), Some((Ink::Edge, 1.25)));
-    let turn = Dial::turn(dial.value, full_scale) as f32;
+    let turn = OffsetDial::turn(dial.value, full_scale) as f32;
     if let Some(within) = dial.within {
         // The error bound on both sides of the hand. Arc angles start at the x axis.
-        let half = Dial::turn(within, full_scale) as f32;
+        let half = OffsetDial::turn(within, full_scale) as f32;
         let from = (turn - half - 0.25) * TAU;
         let to = (turn + half - 0.25) * TAU;
         let arc = Seg::Arc(middle, radius - 1.0, from, to);

@@ -1,10 +1,10 @@
 //! The margins of a chart, which grow with its labels, and the legend above it.
 
-use super::compared::Axes;
+use super::compared::AxisRanges;
 use super::{LINE, curves, layers, logs, map, matrix, text_width};
+use crate::atlas::land::Projection;
 use crate::geometry::{Point, Rect, at};
-use crate::scene::atlas::land::Projection;
-use quorumscope_engine::declarations::chart::{Head, Key, Plot, Shape};
+use quorumscope_engine::declarations::chart::{ChartShape, Head, Key, Plot};
 use quorumscope_engine::t;
 use std::ops::Range;
 
@@ -34,7 +34,7 @@ pub struct Frame {
     /// The number of side-by-side panels, for logs that overflow one. This frame is the first
     /// panel.
     pub(super) panels: usize,
-    pub(super) axes: Axes,
+    pub(super) axes: AxisRanges,
     /// The fraction of the horizontal axis that the plot covers.
     pub(super) filled: f32,
     /// The projection of a world map, and the area that it fills.
@@ -45,7 +45,7 @@ pub struct Frame {
 
 /// The labels around a chart, which determine its margins.
 #[derive(Default)]
-struct Labels<'a> {
+struct AxisLabels<'a> {
     /// The maximum label widths at the left and right.
     left: f32,
     right: f32,
@@ -53,39 +53,39 @@ struct Labels<'a> {
     legend: Vec<&'a str>,
 }
 
-impl<'a> Labels<'a> {
-    fn of(shape: &'a Shape, axes: Axes, width: f32) -> Self {
+impl<'a> AxisLabels<'a> {
+    fn of(shape: &'a ChartShape, axes: AxisRanges, width: f32) -> Self {
         let mut all = Self::default();
         match shape {
-            Shape::Curves(shape) => {
+            ChartShape::Curves(shape) => {
                 all.left = curves::left_margin(shape, axes);
                 all.right = curves::right_margin(shape, width);
                 all.legend = curves::legend(shape, width);
             }
-            Shape::Bars(shape) => {
+            ChartShape::Bars(shape) => {
                 all.keys(&shape.keys);
                 shape.rows.iter().for_each(|row| all.head(&row.0));
             }
-            Shape::Matrix(shape) if layers::is_stack(shape) => {
+            ChartShape::Matrix(shape) if layers::is_stack(shape) => {
                 shape.rows.iter().for_each(|row| all.head(&row.0));
             }
-            Shape::Matrix(shape) => {
+            ChartShape::Matrix(shape) => {
                 all.keys(shape.states);
                 all.right = text_width(t(shape.of.1));
                 shape.rows.iter().for_each(|row| all.head(&row.0));
             }
-            Shape::Lanes(shape) => {
+            ChartShape::Lanes(shape) => {
                 all.keys(shape.states);
                 shape.rows.iter().for_each(|row| all.head(&row.0));
             }
-            Shape::Logs(shape) => {
+            ChartShape::Logs(shape) => {
                 all.legend = logs::legend().to_vec();
                 all.right = text_width(t(shape.of.0));
                 shape.rows.iter().for_each(|row| all.head(&row.0));
             }
-            Shape::Map(shape) => all.keys(shape.keys),
-            Shape::Tree(shape) => all.keys(shape.keys),
-            Shape::Dials(_) => {}
+            ChartShape::Map(shape) => all.keys(shape.keys),
+            ChartShape::Tree(shape) => all.keys(shape.keys),
+            ChartShape::Dials(_) => {}
         }
         all
     }
@@ -116,14 +116,14 @@ impl Frame {
     /// Like [`Self::of`], with axes and margins shared with an `other` plot.
     #[must_use]
     pub fn compared(plot: &Plot, other: Option<&Plot>, (width, height): (f32, f32)) -> Self {
-        let axes = Axes::of(plot, other);
-        let mut labels = Labels::of(&plot.shape, axes, width);
-        if let Some(other) = other.map(|it| Labels::of(&it.shape, axes, width)) {
+        let axes = AxisRanges::of(plot, other);
+        let mut labels = AxisLabels::of(&plot.shape, axes, width);
+        if let Some(other) = other.map(|it| AxisLabels::of(&it.shape, axes, width)) {
             (labels.left, labels.right) =
                 (labels.left.max(other.left), labels.right.max(other.right));
         }
         let panels = match plot.shape {
-            Shape::Logs(_) => {
+            ChartShape::Logs(_) => {
                 let fit = ((height - TOP - BOTTOM) / LINE).max(1.0) as usize;
                 labels
                     .rows
@@ -136,7 +136,7 @@ impl Frame {
         let outer_width = width;
         let width = width / panels as f32;
         let min = match plot.shape {
-            Shape::Dials(_) => (0.0, 0.0),
+            ChartShape::Dials(_) => (0.0, 0.0),
             _ if width < NARROW => (44.0, 28.0),
             _ => (60.0, 76.0),
         };
@@ -159,7 +159,7 @@ impl Frame {
             stagger,
             panels,
             axes,
-            filled: (Axes::of(plot, None).x / axes.x) as f32,
+            filled: (AxisRanges::of(plot, None).x / axes.x) as f32,
             world: None,
             rows: labels.rows,
         };
@@ -168,10 +168,10 @@ impl Frame {
         }
         match &plot.shape {
             // The title of the vertical axis has a line of its own below a legend.
-            Shape::Curves(_) if !labels.legend.is_empty() => frame.top += LINE + 2.0,
-            Shape::Map(shape) => map::fit(shape, &mut frame),
-            Shape::Logs(shape) => frame.limit_columns(shape.count, logs::MAX_CELL_WIDTH),
-            Shape::Matrix(shape) => {
+            ChartShape::Curves(_) if !labels.legend.is_empty() => frame.top += LINE + 2.0,
+            ChartShape::Map(shape) => map::fit(shape, &mut frame),
+            ChartShape::Logs(shape) => frame.limit_columns(shape.count, logs::MAX_CELL_WIDTH),
+            ChartShape::Matrix(shape) => {
                 if layers::is_stack(shape) {
                     (frame.right, frame.bottom) = ((width - 8.0).max(left + 1.0), height - 2.0);
                 }

@@ -2,8 +2,8 @@
 
 use super::{Frame, block, fill_area, label_block, legend, rectangle, row_labels, x_axis};
 use crate::geometry::at;
-use crate::scene::measure::SMALL;
-use crate::scene::{Ink, Scene};
+use crate::measure::SMALL;
+use crate::{Ink, Scene};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{Lanes, Look, Piece};
 use quorumscope_engine::declarations::metric::Unit;
@@ -125,7 +125,8 @@ fn lane(scene: &mut Scene, shape: &Lanes, row: usize, frame: Frame) {
 }
 
 /// The wider of the two parts of a span that lie beside `cover`.
-fn uncovered((left, right): (f32, f32), cover: (f32, f32)) -> (f32, f32) {
+fn uncovered(span: (f32, f32), cover: (f32, f32)) -> (f32, f32) {
+    let (left, right) = span;
     if cover.0 - left > right - cover.1 {
         (left, right.min(cover.0))
     } else {

@@ -6,7 +6,7 @@
 
 use super::{Frame, SMALL, fits_bold, row_labels, text_width};
 use crate::geometry::{Rect, at, rect};
-use crate::scene::{Align, Ink, Scene};
+use crate::{Align, Ink, Scene};
 use quorumscope_engine::declarations::chart::{Key, Look, Matrix};
 use quorumscope_engine::t;
 

@@ -3,7 +3,7 @@
 //! The chart and the grid on the stage have different margins, and share the drawing of the logs.
 
 use super::{Frame, LINE, SMALL, fits_bold, legend_label, margin_text, row_labels, text_width};
-use crate::conflict::unequal;
+use crate::conflict::draw_unequal_sign;
 use crate::geometry::{Point, Rect, at, rect};
 use crate::{Ink, Scene};
 use quorumscope_engine::declarations::chart::{Head, Logs};
@@ -164,9 +164,9 @@ pub(crate) fn draw_record(scene: &mut Scene, record: &Record, area: Rect) {
 pub(crate) fn draw_divergent(scene: &mut Scene, record: &Record, area: Rect) {
     scene.rounded_rect(area, CORNER, Some(Ink::BadWash), Some((Ink::Bad, 2.0)));
     if area.w >= 60.0 {
-        unequal(scene, at(area.x + 10.0, area.center().y), 7.0);
+        draw_unequal_sign(scene, at(area.x + 10.0, area.center().y), 7.0);
     } else if area.w >= 22.0 {
-        unequal(scene, at(area.right() - 2.0, area.y + 3.0), 5.5);
+        draw_unequal_sign(scene, at(area.right() - 2.0, area.y + 3.0), 5.5);
     }
     label(scene, record, Ink::Bad, area);
 }

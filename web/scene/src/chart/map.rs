@@ -1,13 +1,13 @@
 //! Points on a world map or a circle, with lines between them.
 
 use super::{Frame, LINE, SMALL, block, ink, legend, text_width};
+use crate::atlas::land::{self, Projection};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::regions;
-use crate::scene::atlas::land::{self, Projection};
-use crate::scene::{Align, Ink, Scene};
-use crate::ui::Target;
-use quorumscope_engine::declarations::chart::{Map, Plot, Shape, Spot};
+use crate::{Align, Ink, Scene};
+use quorumscope_engine::declarations::chart::{ChartShape, Map, Plot, Spot};
 use quorumscope_engine::t;
+use quorumscope_session::regions;
+use quorumscope_session::target::Target;
 
 /// The normal size of a marker, and its size when there are `MANY` or more.
 const MARKER_SIZE: (f32, f32) = (10.0, 6.0);
@@ -28,7 +28,7 @@ fn coordinates(shape: &Map) -> Option<Vec<(f32, f32)>> {
 /// Whether a plot is drawn on the world map.
 #[must_use]
 pub fn is_world_map(plot: &Plot) -> bool {
-    matches!(&plot.shape, Shape::Map(shape) if coordinates(shape).is_some())
+    matches!(&plot.shape, ChartShape::Map(shape) if coordinates(shape).is_some())
 }
 
 /// Narrows the frame of a world map to the part of the Earth that the positions of spots span.

@@ -5,7 +5,7 @@ use super::{
     row_labels, text_width,
 };
 use crate::geometry::{at, rect};
-use crate::scene::{Align, Ink, Scene};
+use crate::{Align, Ink, Scene};
 use quorumscope_engine::declarations::chart::Matrix;
 use quorumscope_engine::t;
 

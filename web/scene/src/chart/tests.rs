@@ -1,13 +1,14 @@
 //! Tests that every system's charts render legibly at any size and have a description.
 
 use super::*;
-use crate::scene::Mark;
-use crate::scene::stage::legibility::{text_problems, texts};
+use crate::Mark;
+use crate::testing::{text_problems, texts};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::sweep::Sweep;
 use quorumscope_engine::declarations::chart::{
-    Axis, Bars, Chart, Curve, Curves, Head, Lanes, Pick, Piece, Source, Stroke,
+    Axis, Bars, Chart, ChartSource, Curve, Curves, Head, Lanes, Pick, Piece, Stroke,
 };
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 use quorumscope_exploration::chart::Sweeping;
@@ -26,9 +27,9 @@ fn partial_sweep(sweep: Sweep, world: &dyn World) -> Plot {
 
 fn plotted(chart: &Chart, world: &dyn World) -> Plot {
     match chart.plot {
-        Source::Run(plot) => plot(world),
-        Source::Picked(plot) => plot(world, Pick::default()),
-        Source::Sweep(sweep) => partial_sweep(sweep, world),
+        ChartSource::Run(plot) => plot(world),
+        ChartSource::Picked(plot) => plot(world, Pick::default()),
+        ChartSource::Sweep(sweep) => partial_sweep(sweep, world),
     }
 }
 
@@ -36,7 +37,7 @@ fn plotted(chart: &Chart, world: &dyn World) -> Plot {
 fn plot_of(system: &str, name: &str) -> Plot {
     let mut world = open(&Scenario::of(systems::find(system).expect("a system")));
     world.run_until(Time::NEVER, u64::MAX);
-    let mut charts = systems::charts_of(system).iter();
+    let mut charts = registry::system(system).charts().iter();
     let chart = charts.find(|chart| chart.name == name).expect("a chart");
     plotted(chart, world.as_ref())
 }
@@ -48,13 +49,13 @@ const SIZES: [(f32, f32); 3] = [(890.0, 150.0), (370.0, 190.0), (620.0, 120.0)];
 fn the_charts_of_every_preset_are_legible_at_every_size() {
     let mut problems = Vec::new();
     for spec in systems::known() {
-        for (index, preset) in systems::presets_of(spec.name).iter().enumerate() {
+        for (index, preset) in registry::system(spec.name).presets().iter().enumerate() {
             let mut world = open(&preset.scenario());
             for steps in [60, 400, 3000] {
                 world.run_until(Time::NEVER, steps);
-                for one in systems::charts_of(spec.name) {
+                for one in registry::system(spec.name).charts() {
                     // A sweep takes many runs, and its labels differ little between presets.
-                    if index > 0 && matches!(one.plot, Source::Sweep(_)) {
+                    if index > 0 && matches!(one.plot, ChartSource::Sweep(_)) {
                         continue;
                     }
                     let plot = plotted(one, world.as_ref());
@@ -128,7 +129,7 @@ fn every_chart_is_drawn_at_the_start_in_the_middle_and_at_the_end() {
         let mut world = open(&Scenario::parse(&document).unwrap());
         for until in [Time::ZERO, Time(900_000), Time::NEVER] {
             world.run_until(until, u64::MAX);
-            for one in systems::charts_of(spec.name) {
+            for one in registry::system(spec.name).charts() {
                 let plot = plotted(one, world.as_ref());
                 assert!(
                     plot.caption.ends_with('.') && one.question.ends_with('?'),
@@ -149,7 +150,7 @@ fn every_chart_is_drawn_at_the_start_in_the_middle_and_at_the_end() {
 #[test]
 fn only_non_empty_bars_have_an_axis() {
     let numbers = |value: f64| {
-        let shape = Shape::Bars(Bars {
+        let shape = ChartShape::Bars(Bars {
             axis: Axis {
                 title: "Things",
                 unit: Unit::Count,
@@ -183,7 +184,7 @@ fn points_normalize_to_the_plot_area() {
 fn cursor_rows_match_the_labels_of_sixteen_logs() {
     let mut world = open(&Scenario::parse(r#"{ "protocol": "raft", "nodes": 16 }"#).unwrap());
     world.run_until(Time(900_000), u64::MAX);
-    let plot = plotted(systems::charts_of("raft")[0], world.as_ref());
+    let plot = plotted(registry::system("raft").charts()[0], world.as_ref());
     for size in SIZES {
         let scene = chart(&plot, size, None);
         let frame = Frame::of(&plot, size);
@@ -219,7 +220,7 @@ fn gantt(rows: usize, intervals: &[(&str, u64, u64, bool)]) -> Scene {
         name: name.into(),
         ticks: Vec::new(),
     };
-    let shape = Shape::Lanes(Lanes {
+    let shape = ChartShape::Lanes(Lanes {
         until: Time(1_000_000),
         states: STATES,
         rows: vec![(Head::default(), intervals.iter().map(piece).collect()); rows],
@@ -277,7 +278,7 @@ fn negative_values_lie_below_zero_and_inside_the_frame() {
         title: "b",
         unit: Unit::Ms,
     };
-    let shape = Shape::Curves(Curves {
+    let shape = ChartShape::Curves(Curves {
         x: axis,
         y: axis,
         logarithmic: false,
@@ -307,7 +308,7 @@ fn the_column_of_a_lost_block_says_so() {
     for (preset, lost) in [("two-of-three", 0), ("three-of-three", 2)] {
         let mut world = open(&systems::presets::find(preset).unwrap().scenario());
         world.run_until(Time(4_800_000), u64::MAX);
-        let plot = plotted(systems::charts_of("hadoop")[0], world.as_ref());
+        let plot = plotted(registry::system("hadoop").charts()[0], world.as_ref());
         let scene = compared_chart(&plot, None, SIZES[0], None);
         let labels = texts(&scene)
             .into_iter()
@@ -319,7 +320,7 @@ fn the_column_of_a_lost_block_says_so() {
 #[test]
 fn a_label_beside_its_marker_spares_the_peak_and_names_one_line() {
     let mut plot = plot_of("service", "latencies");
-    let Shape::Curves(shape) = &mut plot.shape else {
+    let ChartShape::Curves(shape) = &mut plot.shape else {
         panic!("a histogram");
     };
     shape.curves.truncate(1);

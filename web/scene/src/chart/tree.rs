@@ -2,10 +2,10 @@
 
 use super::{Frame, LINE, SMALL, block, clipped, label_block, legend, text_width};
 use crate::geometry::{at, rect};
-use crate::scene::{Align, Ink, Scene};
-use crate::ui::Target;
+use crate::{Align, Ink, Scene};
 use quorumscope_engine::declarations::chart::Tree;
 use quorumscope_engine::t;
+use quorumscope_session::target::Target;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
     legend(scene, shape.keys, frame);

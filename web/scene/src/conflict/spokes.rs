@@ -4,7 +4,7 @@
 //! A lie is over in one message delay, but its effect lasts for the whole request. The spokes let a
 //! reader see at any later instant why two correct nodes hold different values.
 
-use super::{CHIP, Chip, note};
+use super::{CHIP, ValueChip, note};
 use crate::conflict::LookStyle;
 use crate::geometry::{Point, Rect};
 use crate::layout::Layout;
@@ -13,7 +13,7 @@ use crate::token::is_free;
 use crate::{Ink, Scene, picture};
 use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_session::conflict::Told;
+use quorumscope_session::conflict::SentValue;
 use quorumscope_session::present::Present;
 use quorumscope_session::target::Target;
 
@@ -28,7 +28,7 @@ const MAX_LABEL_WIDTH: f32 = 130.0;
 /// One thing that a traitor has told some nodes.
 struct Statement {
     from: NodeId,
-    told: Told,
+    sent: SentValue,
     /// Whether it is a proposal or a vote, which has the look of its value. Any other lie is red.
     is_value: bool,
 }
@@ -45,33 +45,33 @@ pub(super) fn draw(
     let statements = shown_statements(present, view);
     let count: usize = statements
         .iter()
-        .map(|statement| statement.told.to.len())
+        .map(|statement| statement.sent.to.len())
         .sum();
     let width = (14.0 / count.max(1) as f32).clamp(0.8, 3.0);
     for (index, statement) in statements.iter().enumerate() {
-        let told = &statement.told;
+        let sent = &statement.sent;
         let ink = if statement.is_value {
-            told.look.ink()
+            sent.look.ink()
         } else {
             Ink::Bad
         };
         let ends = |to: NodeId| {
             // A node that was told several things has parallel spokes.
             let reaches =
-                |other: &&Statement| other.from == statement.from && other.told.to.contains(&to);
+                |other: &&Statement| other.from == statement.from && other.sent.to.contains(&to);
             let before = statements[..index].iter().filter(reaches).count() as f32;
             let all = statements.iter().filter(reaches).count() as f32;
             let shift = (before - (all - 1.0) / 2.0) * (width + 2.0);
             spoke(layout, statement.from, to, shift)
         };
-        for to in &told.to {
+        for to in &sent.to {
             let [start, end] = ends(*to);
             below.line(start, end, ink, width);
         }
         // The middle recipients come first, so that a single label stands amid its spokes.
-        let (first, second) = told.to.split_at(told.to.len() / 2);
-        let mut wanted = if told.to.len() <= MAX_LABELS {
-            told.to.len()
+        let (first, second) = sent.to.split_at(sent.to.len() / 2);
+        let mut wanted = if sent.to.len() <= MAX_LABELS {
+            sent.to.len()
         } else {
             1
         };
@@ -94,23 +94,24 @@ fn shown_statements(present: &Present, view: &StageView<'_>) -> Vec<Statement> {
         if actor.status.honest || !actor.status.up {
             continue;
         }
-        let in_conflict = || Some(board.conflict.as_ref()?.tells(actor.id).to_vec());
-        let in_picture = picture::of(present).and_then(|own| own.told_by(present, actor.id));
+        let in_conflict = || Some(board.conflict.as_ref()?.sent_values(actor.id).to_vec());
+        let in_picture =
+            picture::current_picture(present).and_then(|own| own.values_sent_by(present, actor.id));
         let values = in_picture.or_else(in_conflict).into_iter().flatten();
         let lies = board
             .false_messages
             .iter()
             .filter(|(from, _)| *from == actor.id);
-        let both = values.map(|told| (told, true));
-        for (told, is_value) in both.chain(lies.map(|(_, told)| (told.clone(), false))) {
+        let both = values.map(|sent| (sent, true));
+        for (sent, is_value) in both.chain(lies.map(|(_, sent)| (sent.clone(), false))) {
             all.push(Statement {
                 from: actor.id,
-                told,
+                sent,
                 is_value,
             });
         }
     }
-    let count: usize = all.iter().map(|statement| statement.told.to.len()).sum();
+    let count: usize = all.iter().map(|statement| statement.sent.to.len()).sum();
     if count > MAX_SPOKES {
         // The selected traitor comes first, and then the first one that tells the most stories.
         let rank = |own: &[Statement]| (view.focus.node == Some(own[0].from), own.len());
@@ -140,9 +141,9 @@ fn write_label(
     layout: &Layout,
     taken: &mut Vec<Rect>,
 ) -> Option<Rect> {
-    let told = &statement.told;
+    let sent = &statement.sent;
     let place = |name: &Text| {
-        let chip = Chip::new(told.look, name, MAX_LABEL_WIDTH);
+        let chip = ValueChip::new(sent.look, name, MAX_LABEL_WIDTH);
         let size = (chip.width(), CHIP);
         let areas = LABEL_AT.map(|along| Rect::from_center(ends[0].lerp(ends[1], along), size));
         let mut areas = areas.into_iter();
@@ -150,12 +151,12 @@ fn write_label(
         Some((chip, area))
     };
     // A short spoke gets the short name, so that its colour is not all that tells its value.
-    let short = Some(Text::from(&*told.name.short)).filter(|short| !short.is_empty());
-    let (chip, area) = place(&told.name).or_else(|| place(&short?))?;
+    let short = Some(Text::from(&*sent.name.short)).filter(|short| !short.is_empty());
+    let (chip, area) = place(&sent.name).or_else(|| place(&short?))?;
     if statement.is_value {
         chip.draw(scene, area);
     } else {
-        note(scene, &told.name, area, 1.0);
+        note(scene, &sent.name, area, 1.0);
     }
     taken.push(area);
     Some(area)

@@ -1,15 +1,18 @@
 //! Lies and violations are drawn, legibly, and only where the observer may see them.
 
 use super::*;
-use crate::run::conflict::facts::tests::{at_end, runs};
-use crate::run::conflict::tests::{at, attacked, preset};
-use crate::scene::signs::Sign;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
-use crate::scene::token::glyphs;
-use crate::scene::{Mark, Seg};
+use crate::description::describe;
+use crate::signs::Sign;
+use crate::stage::draw_stage;
+use crate::stage::legibility::{STAGES, problems, render};
+use crate::testing::texts;
+use crate::token::glyphs;
+use crate::{Mark, Seg};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::testing::seek;
+use quorumscope_session::testing::{at, attacked, preset};
+use quorumscope_session::testing::{at_end, runs};
 
 fn count(scene: &Scene, ink: Ink) -> usize {
     let has = |mark: &&Mark| matches!(mark, Mark::Path { fill, .. } if *fill == Some(ink));
@@ -112,7 +115,7 @@ fn a_vote_has_the_colour_of_its_value_and_the_shape_of_its_type() {
             panic!("no glyph");
         };
         let is_null = flight.transit.label.digest == 0;
-        let corners = crate::scene::shapes::shape(flight.transit.kind).len();
+        let corners = crate::shapes::shape(flight.transit.kind).len();
         let expected = (Ink::Kind(if is_null { 1 } else { 2 }), corners);
         assert_eq!((fill.unwrap(), segs.len() - 1), expected);
         seen[usize::from(is_null)] += 1;
@@ -264,6 +267,16 @@ fn in_every_run_facts_are_legible_at_their_nodes_and_only_faulty_nodes_look_faul
                 found.extend(flaws(&present, size).into_iter().map(place));
             }
         }
+        let spoken = describe(&end, None);
+        for fact in end
+            .board
+            .conflict
+            .iter()
+            .flat_map(|conflict| &conflict.facts)
+        {
+            let is_spoken = spoken.contains(&fact.text.full);
+            found.extend((!is_spoken).then(|| format!("not spoken: {name}: {spoken}")));
+        }
         let has_facts = end
             .board
             .conflict
@@ -294,7 +307,7 @@ fn a_local_view_is_the_same_without_what_only_the_observer_knows() {
             conflict
                 .parts
                 .iter_mut()
-                .for_each(|part| part.tells.clear());
+                .for_each(|part| part.sent_values.clear());
         }
         assert_ne!(plain.board, present.board);
         let layout = Layout::of(STAGES[0], &present);
@@ -308,4 +321,16 @@ fn a_local_view_is_the_same_without_what_only_the_observer_knows() {
             assert_eq!(count(&scene, Ink::Traitor), 0);
         }
     }
+}
+
+#[test]
+fn screen_readers_get_the_conflict_except_in_local_views() {
+    let present = at(&mut attacked(4, 2, "two-faced"), 300);
+    let text = describe(&present, None);
+    assert!(
+        text.contains("R1: tells R2: m1; tells R3: no-op."),
+        "{text}"
+    );
+    assert!(text.contains("R2: position 1: m1") && text.contains("R3: position 1: no-op"));
+    assert!(!describe(&present, Some(NodeId(2))).contains("no-op"));
 }

@@ -1,6 +1,6 @@
 //! Draws the arrows between nodes, and their labels.
 
-use super::Drawing;
+use super::IllustrationDrawing;
 use super::orbit::clockwise;
 use crate::geometry::{Point, Rect};
 use crate::lane::Lane;
@@ -19,7 +19,7 @@ fn sample(steps: u8, curve: &dyn Fn(f32) -> Point) -> Vec<Point> {
         .collect()
 }
 
-impl Drawing<'_> {
+impl IllustrationDrawing<'_> {
     /// An arrow's path between the outlines of its nodes; `None` if there is no room for it.
     fn route(&self, arrow: &Arrow) -> Option<Vec<Point>> {
         let from = self.node(arrow.from)?;

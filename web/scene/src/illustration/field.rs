@@ -1,6 +1,6 @@
 //! Draws a large population and its messages, with one path for all lines of the same style.
 
-use super::Drawing;
+use super::IllustrationDrawing;
 use super::discs::disc_of;
 use crate::geometry::{Point, Rect, at};
 use crate::lane::Lane;
@@ -91,7 +91,7 @@ pub(super) fn dot(scene: &mut Scene, centre: Point, hue: Option<Hue>) {
     scene.disc(centre, 4.5, fill, edge);
 }
 
-impl Drawing<'_> {
+impl IllustrationDrawing<'_> {
     /// Draws the nodes as dots without names: a cross if crashed, and ringed by any other fault.
     pub(super) fn dots(&mut self, discs: &[Disc]) {
         let mut batches = Batches(Vec::new());

@@ -1,7 +1,7 @@
 //! Legend entries for the shapes of illustrations.
 
 use super::orbit::Orbit;
-use super::{Drawing, field, plot, tree};
+use super::{IllustrationDrawing, field, plot, tree};
 use crate::Scene;
 use crate::card::Status;
 use crate::geometry::{Point, Rect, at};
@@ -17,7 +17,7 @@ use quorumscope_engine::{t, text};
 use quorumscope_session::present::Present;
 
 /// A description, and how to draw what it describes.
-type Sample = (&'static str, fn(&mut Drawing<'_>));
+type Sample = (&'static str, fn(&mut IllustrationDrawing<'_>));
 
 const MIDDLE: Point = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
 const LEFT: NodeId = NodeId(0);
@@ -153,7 +153,7 @@ const TREE: &[Sample] = &[
     }),
 ];
 
-fn disc(drawing: &mut Drawing<'_>, setup: fn(&mut Disc)) -> NodePlace {
+fn disc(drawing: &mut IllustrationDrawing<'_>, setup: fn(&mut Disc)) -> NodePlace {
     let place = NodePlace {
         at: MIDDLE,
         radius: 14.0,
@@ -166,14 +166,14 @@ fn disc(drawing: &mut Drawing<'_>, setup: fn(&mut Disc)) -> NodePlace {
 }
 
 /// Draws a shape with both sample nodes.
-fn between(drawing: &mut Drawing<'_>, shape: Shape) {
+fn between(drawing: &mut IllustrationDrawing<'_>, shape: Shape) {
     for place in &drawing.layout.nodes {
         drawing.outline(&Disc::new(LEFT), *place, &Status::default());
     }
     drawing.shapes(&[shape]);
 }
 
-fn block(drawing: &mut Drawing<'_>, branch: BranchKind, count: &str) {
+fn block(drawing: &mut IllustrationDrawing<'_>, branch: BranchKind, count: &str) {
     let mut block = TreeBlock::default();
     (block.name, block.count) = ("1.4".into(), count.into());
     (block.branch, block.solid) = (branch, count.is_empty());
@@ -204,7 +204,7 @@ pub(super) fn entries(picture: &Illustration, present: &Present) -> Vec<Entry> {
     let sample = |(description, draw): &Sample| {
         let mut below = Scene::default();
         let mut above = Scene::default();
-        draw(&mut Drawing {
+        draw(&mut IllustrationDrawing {
             below: &mut below,
             above: &mut above,
             taken: &mut Vec::new(),

@@ -13,7 +13,7 @@ const SPACING: f32 = 44.0;
 
 /// A node on the ellipse.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Position {
+pub(super) struct OrbitPosition {
     pub(super) node: NodeId,
     /// The angle that the system asks for.
     wanted: f32,
@@ -25,7 +25,7 @@ pub(super) struct Position {
 pub(super) struct Orbit {
     middle: Point,
     radii: (f32, f32),
-    pub(super) positions: Vec<Position>,
+    pub(super) positions: Vec<OrbitPosition>,
 }
 
 /// The clockwise angle between two angles, in (0, 1].
@@ -41,7 +41,7 @@ pub(super) fn min_angle(count: usize, radius: f32) -> f32 {
 
 impl Orbit {
     pub(super) fn of(placement: &Placement, layout: &Layout) -> Self {
-        let position = |node, wanted| Position {
+        let position = |node, wanted| OrbitPosition {
             node,
             wanted,
             shown: wanted,
@@ -90,7 +90,7 @@ impl Orbit {
 }
 
 /// Sorts the nodes, and moves neighbours at least `gap` apart.
-fn spread(positions: &mut Vec<Position>, gap: f32) {
+fn spread(positions: &mut Vec<OrbitPosition>, gap: f32) {
     insertion_sort_by_key(positions, |it| it.wanted);
     // The circle is cut open in the middle of its widest gap.
     let count = positions.len();

@@ -1,6 +1,6 @@
 //! Draws the panel: the box of a shared resource, a table, a plot or a tree.
 
-use super::Drawing;
+use super::IllustrationDrawing;
 use super::shapes::{first_tags, tags_width};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::measure::SMALL;
@@ -20,7 +20,7 @@ const COLUMNS: [(f32, f32); 2] = [(-0.21, 0.52), (0.27, 0.44)];
 /// The most waiting nodes that are named.
 const MAX_WAITING: usize = 8;
 
-impl Drawing<'_> {
+impl IllustrationDrawing<'_> {
     pub(super) fn panel(&mut self, panel: &Panel) {
         let area = self.layout.panel.unwrap_or_default();
         match panel {

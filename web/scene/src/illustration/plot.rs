@@ -1,6 +1,6 @@
 //! Draws a measured curve over its prediction.
 
-use super::Drawing;
+use super::IllustrationDrawing;
 use crate::geometry::{Point, Rect, at, rect};
 use crate::measure::{SMALL, width};
 use crate::pen::Pen;
@@ -30,7 +30,7 @@ pub(super) fn curve(scene: &mut Scene, points: &[Point], hue: Option<Hue>) {
     }
 }
 
-impl Drawing<'_> {
+impl IllustrationDrawing<'_> {
     pub(super) fn plot(&mut self, area: Rect, plot: &PredictionPlot) {
         let area = Rect::from_center(area.center(), (area.w, area.h.min(area.w + 70.0)));
         let title = at(area.center().x, area.y + 7.0);

@@ -1,6 +1,6 @@
 //! Draws the shapes of an illustration.
 
-use super::Drawing;
+use super::IllustrationDrawing;
 use super::orbit::clockwise;
 use crate::geometry::{Point, Rect, at, rect};
 use crate::lane::Lane;
@@ -32,7 +32,7 @@ pub(super) fn tags_width(tags: &[Text]) -> f32 {
         .sum()
 }
 
-impl Drawing<'_> {
+impl IllustrationDrawing<'_> {
     /// Draws lines from back to front, and then texts from front to back. Each method returns
     /// `None` where it leaves something out.
     pub(super) fn shapes(&mut self, shapes: &[Shape]) {

@@ -2,7 +2,7 @@
 
 mod grid;
 
-use super::Drawing;
+use super::IllustrationDrawing;
 use crate::geometry::{Point, Rect, at, rect};
 use crate::measure::{SMALL, short_name, width};
 use crate::pen::{Pen, observer_icon};
@@ -108,7 +108,7 @@ fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: Br
     );
 }
 
-impl Drawing<'_> {
+impl IllustrationDrawing<'_> {
     pub(super) fn tree(&mut self, area: Rect, tree: &BlockTree) {
         let blocks = self.known_blocks(tree);
         let below_key = self.tree_key(area, tree);

@@ -3,7 +3,7 @@
 //! A message that passed behind a node would seem to arrive there, and then to be sent on.
 
 use super::Lane;
-use crate::scene::layout::{Layout, NodePlace};
+use crate::layout::{Layout, NodePlace};
 
 /// Among more nodes than this, links cross everything, and one detour would not help.
 const MAX_NODES: usize = 9;
@@ -15,7 +15,7 @@ const MAX_BEND: f32 = 0.4;
 impl Lane {
     /// Returns the path between two round nodes. The messages of each direction keep `bend` to the
     /// right of their link, so the link itself is the path with a `bend` of 0.
-    pub(in crate::scene) fn between_rings(
+    pub(crate) fn between_rings(
         layout: &Layout,
         sender: NodePlace,
         recipient: NodePlace,

@@ -1,7 +1,7 @@
 //! A field of dots takes few paths, and shows only what its viewer can know.
 
 use super::*;
-use crate::scene::Seg;
+use crate::Seg;
 
 /// The segments of all paths with a style.
 fn segments(scene: &Scene, wanted: fn(Option<Ink>, f32) -> bool) -> Vec<Seg> {
