@@ -7,20 +7,20 @@ use crate::geometry::{Rect, at};
 impl Scene {
     /// Writes one line into an area, in a font of this size and weight. A line that is too long gets
     /// smaller type, and then loses its middle.
-    pub(crate) fn write(
+    pub fn write(
         &mut self,
         text: &str,
         area: Rect,
-        font: (f32, bool),
+        mut size: f32,
+        bold: bool,
         ink: Ink,
         align: Align,
     ) {
-        let (mut size, bold) = font;
         let needed = width(text, size, bold);
         if needed > area.w {
             size = (size * area.w / needed).floor().max(SMALL);
         }
-        let Some(text) = abridged(text, (size, bold), area.w) else {
+        let Some(text) = abridged(text, size, bold, area.w) else {
             return;
         };
         let x = match align {
@@ -40,7 +40,7 @@ impl Scene {
     }
 
     /// Draws a path without a fill.
-    pub(crate) fn stroke(&mut self, segments: Vec<Seg>, ink: Ink, thickness: f32) {
+    pub fn stroke(&mut self, segments: Vec<Seg>, ink: Ink, thickness: f32) {
         self.path(segments, None, Some((ink, thickness)));
     }
 }

@@ -1,6 +1,6 @@
 //! How each grade looks, in a verdict and in the table of failure models.
 
-use crate::scene::Ink;
+use crate::Ink;
 use quorumscope_explain::outcome::Grade;
 
 /// The look of a grade.
@@ -29,7 +29,7 @@ impl Look {
 
     /// That of a cell, which says whether the system survived. Its icon is a character.
     #[must_use]
-    pub(crate) const fn in_table(grade: Grade) -> Self {
+    pub const fn in_table(grade: Grade) -> Self {
         let (icon, class, ink) = match grade {
             Grade::Good => ("✓", "good", Ink::Good),
             Grade::Doubtful | Grade::Unchecked => ("!", "doubtful", Ink::Warn),

@@ -106,7 +106,7 @@ fn estimate(text: &str, size: f32, bold: bool) -> f32 {
 
 /// A name in at most `room` pixels; `None` if too little of it would be left.
 #[must_use]
-pub(crate) fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<String> {
+pub fn abridged(name: &str, size: f32, bold: bool, room: f32) -> Option<String> {
     const MIN_CHARS: usize = 3;
     // No letter is narrower than a quarter of the size, and a word may have thousands.
     let most = (4.0 * room / size) as usize;
@@ -119,14 +119,14 @@ pub(crate) fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Opti
 
 /// Breaks a text into lines that fit `room`, but never within a word.
 #[must_use]
-pub fn wrap(text: &str, (size, bold): (f32, bool), room: f32) -> Vec<String> {
+pub fn wrap(text: &str, size: f32, bold: bool, room: f32) -> Vec<String> {
     wrap_words(text, &|line| width(line, size, bold) <= room)
 }
 
 /// Abbreviates a node name for use as a label, so that it does not overlap its neighbours.
 #[must_use]
 pub fn short_name(name: &str) -> String {
-    abridged(name, (SMALL, false), 84.0).unwrap_or_default()
+    abridged(name, SMALL, false, 84.0).unwrap_or_default()
 }
 
 /// The bounding box of a text anchored at a point.
@@ -144,7 +144,7 @@ pub fn bounds(at: Point, text: &str, size: f32, bold: bool, align: Align) -> Rec
 impl Mark {
     /// The bounding box, if this mark is text.
     #[must_use]
-    pub(crate) fn text_bounds(&self) -> Option<Rect> {
+    pub fn text_bounds(&self) -> Option<Rect> {
         match self {
             Self::Text {
                 at,
@@ -188,7 +188,7 @@ mod tests {
     #[test]
     fn no_line_ends_between_a_number_and_its_unit() {
         assert_eq!(
-            super::wrap("after 1.6 s, so", (12.0, false), 1.0),
+            super::wrap("after 1.6 s, so", 12.0, false, 1.0),
             ["after", "1.6 s,", "so"]
         );
     }

@@ -6,8 +6,8 @@ use super::conflict::TELLS_HEIGHT;
 use super::layout::Layout;
 use super::links;
 use crate::geometry::{Rect, rect};
-use crate::run::present::Present;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::present::Present;
 
 /// The bounds of a node's card once it is open, if that card is built. A schematic opens none.
 #[must_use]
@@ -17,7 +17,8 @@ pub fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rec
         .arrangement
         .slots()
         .find(|slot| slot.nodes.contains(&node))?;
-    let tells = (board.conflict.as_ref()).is_some_and(|conflict| !conflict.tells(node).is_empty());
+    let tells =
+        (board.conflict.as_ref()).is_some_and(|conflict| !conflict.sent_values(node).is_empty());
     let height = height_steps(&board.card(node)?.rows).pop()? + f32::from(tells) * TELLS_HEIGHT;
     let place = *layout.nodes.get(node.index())?;
     Some(open_place(place, (slot.width.into(), height), layout))
@@ -25,7 +26,12 @@ pub fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rec
 
 /// Where a button of this size touches a node's card or dot, and covers the least of other nodes.
 #[must_use]
-pub fn place(node: NodeId, (w, h): (f32, f32), present: &Present, layout: &Layout) -> Option<Rect> {
+pub fn place(
+    node: NodeId,
+    (width, height): (f32, f32),
+    present: &Present,
+    layout: &Layout,
+) -> Option<Rect> {
     let own = layout.nodes.get(node.index())?;
     let open = open_card(node, present, layout);
     let anchor = match (own.card, open) {
@@ -35,10 +41,10 @@ pub fn place(node: NodeId, (w, h): (f32, f32), present: &Present, layout: &Layou
         _ => own.bounds().inflate((16.0 - own.radius).max(4.0)),
     };
     let start = anchor.x;
-    let end = anchor.right() - w;
-    let above = anchor.y - h;
+    let end = anchor.right() - width;
+    let above = anchor.y - height;
     let below = anchor.bottom();
-    let left = anchor.x - w;
+    let left = anchor.x - width;
     let right = anchor.right();
     let corners = [
         (end, above),
@@ -49,11 +55,11 @@ pub fn place(node: NodeId, (w, h): (f32, f32), present: &Present, layout: &Layou
         (start, below),
     ];
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-2.0);
-    let places = corners.map(|(x, y)| rect(x, y, w, h).clamp_to(stage));
+    let places = corners.map(|(x, y)| rect(x, y, width, height).clamp_to(stage));
     // Where the middle of a node is covered, that node could not be selected.
     let cost = |place: &Rect| {
         let others = layout.nodes.iter().map(|node| {
-            overlap(*place, node.bounds()) + f32::from(place.contains(node.at)) * w * h
+            overlap(*place, node.bounds()) + f32::from(place.contains(node.at)) * width * height
         });
         let own = [Some(anchor), open].into_iter().flatten();
         (others.sum::<f32>() + 2.0 * own.map(|it| overlap(*place, it)).sum::<f32>()) as u32
@@ -98,17 +104,17 @@ pub fn on_links(
 /// the way of messages is the last choice, and none if the stage `is_busy` with them.
 #[must_use]
 pub fn free_place(
-    (w, h): (f32, f32),
+    (width, height): (f32, f32),
     present: &Present,
     layout: &Layout,
     is_busy: bool,
 ) -> Option<Rect> {
     /// The steps upwards. They end below the headline.
     const STEPS: u8 = 8;
-    let right = layout.size.0 - w - 4.0;
-    let bottom = layout.size.1 - h - 2.0;
+    let right = layout.size.0 - width - 4.0;
+    let bottom = layout.size.1 - height - 2.0;
     let rows = (0..STEPS).map(|step| bottom * (1.0 - f32::from(step) / 10.0));
-    let places = rows.flat_map(|y| [4.0, right, right / 2.0].map(|x| rect(x, y, w, h)));
+    let places = rows.flat_map(|y| [4.0, right, right / 2.0].map(|x| rect(x, y, width, height)));
     // A dot has its label beside it.
     let margin = if layout.cards.is_empty() { 14.0 } else { 2.0 };
     let labels = links::label_areas(present, layout);
@@ -165,10 +171,12 @@ fn overlap(a: Rect, b: Rect) -> f32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::session::Session;
-    use crate::scene::stage::legibility::{NARROW_FRAME, STAGES, render, seek, texts};
+    use crate::stage::legibility::{NARROW_FRAME, STAGES, render};
+    use crate::testing::texts;
     use quorumscope_engine::base::time::Time;
     use quorumscope_engine::scenario::Scenario;
+    use quorumscope_session::session::Session;
+    use quorumscope_session::testing::seek;
     use quorumscope_systems as systems;
 
     #[test]

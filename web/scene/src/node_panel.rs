@@ -39,9 +39,9 @@ const MIN_HEIGHTS: (f32, f32) = (150.0, 200.0);
 const MIN_NODES: (f32, f32) = (160.0, 120.0);
 
 /// What a kind of panel does.
-pub(crate) trait Content {
+pub(crate) trait PanelContent {
     /// Its place, if a stage has room for it below `top`. It must depend only on the scenario.
-    fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<Place>;
+    fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<StageDivision>;
     /// Draws it on the layer of the nodes.
     fn draw(&self, scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>);
     /// What its marks mean.
@@ -50,14 +50,14 @@ pub(crate) trait Content {
 
 /// How a stage is divided.
 #[derive(Clone, Copy)]
-pub(crate) struct Place {
+pub(crate) struct StageDivision {
     /// The size that is left for the nodes, at the top left.
     pub(super) nodes: (f32, f32),
     /// The panel.
     pub(super) panel: Rect,
 }
 
-impl Place {
+impl StageDivision {
     /// A panel of this height at the right of a low stage, if that leaves the servers enough room.
     fn beside(stage_size: (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
         let (stage_width, stage_height) = stage_size;
@@ -93,9 +93,9 @@ impl Place {
 }
 
 /// Finds the drawing code for the data of one kind of panel.
-pub(crate) type Reader = fn(&dyn Any) -> Option<&dyn Content>;
+pub(crate) type PanelReader = fn(&dyn Any) -> Option<&dyn PanelContent>;
 
-fn read<T: Content + 'static>(data: &dyn Any) -> Option<&dyn Content> {
+fn read<T: PanelContent + 'static>(data: &dyn Any) -> Option<&dyn PanelContent> {
     Some(data.downcast_ref::<T>()?)
 }
 
@@ -131,13 +131,13 @@ pub fn view_change_picture(
 
 // For `hooks` alone: any other use would link the panel into the caller's part.
 pub(crate) const DRAW_HANDOVER: HandoverPainter = table::handover::draw;
-pub(crate) const VOTE_TABLE: &dyn TablePainter = &table::Table;
-pub(crate) const READ_VOTES: Reader = read::<VoteTable>;
-pub(crate) const READ_CHAIN: Reader = read::<ChainDiagram>;
-pub(crate) const READ_LOGS: Reader = read::<LogGrid>;
+pub(crate) const VOTE_TABLE: &dyn TablePainter = &table::TallyTable;
+pub(crate) const READ_VOTES: PanelReader = read::<VoteTable>;
+pub(crate) const READ_CHAIN: PanelReader = read::<ChainDiagram>;
+pub(crate) const READ_LOGS: PanelReader = read::<LogGrid>;
 
 /// The system's own panel, unless it shows what the viewpoint node cannot know.
-pub(super) fn own(present: &Present, viewpoint: Option<NodeId>) -> Option<&dyn Content> {
+pub(super) fn own(present: &Present, viewpoint: Option<NodeId>) -> Option<&dyn PanelContent> {
     let data = &*present.node_panel(viewpoint)?.data;
     let hooks = hooks::installed();
     let readers = [hooks.read_votes, hooks.read_chain, hooks.read_logs];

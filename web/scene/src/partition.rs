@@ -11,8 +11,8 @@ use super::measure::{SMALL, bounds};
 use super::shapes::on_circle;
 use super::{Align, Ink, Scene, Seg, headline};
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::present::Present;
 use quorumscope_engine::t;
+use quorumscope_session::present::Present;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -28,7 +28,7 @@ const LABELS: [(f32, f32); 2] = [(120.0, 34.0), (58.0, 34.0)];
 /// A straight piece of the line.
 type Piece = [Point; 2];
 /// The area of a node, and its side.
-type Site = (Rect, u8);
+type NodeSite = (Rect, u8);
 
 /// The line of a partition.
 #[derive(Debug, PartialEq)]
@@ -41,7 +41,7 @@ pub struct Border {
 
 /// A border, and what it was computed from.
 struct Cached {
-    sites: Vec<Site>,
+    sites: Vec<NodeSite>,
     layout: Layout,
     border: Option<Rc<Border>>,
 }
@@ -79,7 +79,7 @@ impl Border {
         })
     }
 
-    fn new(sites: &[Site], layout: &Layout) -> Option<Self> {
+    fn new(sites: &[NodeSite], layout: &Layout) -> Option<Self> {
         let top = if layout.has_headline {
             headline::HEIGHT
         } else {
@@ -142,7 +142,7 @@ pub(super) fn wall(lane: &Lane, border: &Border) -> Option<f32> {
 }
 
 /// The nodes that have a side. A card whose nodes are on several is divided among them.
-fn sites(present: &Present, layout: &Layout) -> Vec<Site> {
+fn sites(present: &Present, layout: &Layout) -> Vec<NodeSite> {
     let mut sites = Vec::new();
     for (actor, place) in present.actors.iter().zip(&layout.nodes) {
         let (Some(side), mut area) = (actor.status.side, place.bounds()) else {
@@ -165,7 +165,7 @@ fn sites(present: &Present, layout: &Layout) -> Vec<Site> {
 }
 
 /// The pieces of a line within the stage that separates every two sites of different sides.
-fn pieces(sites: &[Site], stage: Rect) -> Vec<Piece> {
+fn pieces(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
     let mut pieces = straight(sites, stage).unwrap_or_else(|| traced(sites, stage));
     pieces.retain(|piece| {
         stage.inflate(STEP).contains(piece[0]) && piece[0].y.min(piece[1].y) >= stage.y
@@ -174,7 +174,7 @@ fn pieces(sites: &[Site], stage: Rect) -> Vec<Piece> {
 }
 
 /// The same, but clear of the nodes without a side too, such as a client that reaches all.
-fn pieces_around(sites: &[Site], layout: &Layout, stage: Rect) -> Vec<Piece> {
+fn pieces_around(sites: &[NodeSite], layout: &Layout, stage: Rect) -> Vec<Piece> {
     let line = pieces(sites, stage);
     let areas = layout.nodes.iter().map(|node| node.bounds());
     let neutral = areas.filter(|area| sites.iter().all(|(site, _)| !site.intersects(*area)));
@@ -195,7 +195,7 @@ fn pieces_around(sites: &[Site], layout: &Layout, stage: Rect) -> Vec<Piece> {
 }
 
 /// The straight line with the widest margin between two sides, if there is one.
-fn straight(sites: &[Site], stage: Rect) -> Option<Vec<Piece>> {
+fn straight(sites: &[NodeSite], stage: Rect) -> Option<Vec<Piece>> {
     const DIRECTIONS: u8 = 72;
     let first = sites[0].1;
     let second = sites.iter().find(|site| site.1 != sites[0].1)?.1;
@@ -246,7 +246,7 @@ fn distance(point: Point, area: Rect) -> f32 {
 }
 
 /// The border between the points that are nearest to each side, by marching squares.
-fn traced(sites: &[Site], stage: Rect) -> Vec<Piece> {
+fn traced(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
     let columns = (stage.w / STEP) as usize + 2;
     let rows = (stage.h / STEP) as usize + 2;
     let point = |index: usize| {

@@ -1,7 +1,7 @@
 //! Chooses the picture of a run: a schematic, an illustration or the world map.
 //!
 //! Without one, the stage has cards or small nodes. The layout, the stage, the legend and the text
-//! for screen readers ask [`of`], and know no picture by name. Each is reached through `hooks`, so
+//! for screen readers ask [`current_picture`], and know no picture by name. Each is reached through `hooks`, so
 //! its code loads with the runs that need it.
 
 use super::Scene;
@@ -13,7 +13,7 @@ use crate::hooks;
 use quorumscope_engine::drawing::stage::Arrangement;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_session::board::Board;
-use quorumscope_session::conflict::Told;
+use quorumscope_session::conflict::SentValue;
 use quorumscope_session::present::Present;
 use quorumscope_session::schematic::Sizes;
 
@@ -46,7 +46,7 @@ pub(crate) trait Picture {
         }
     }
     /// Returns what a Byzantine node has told whom, if the picture keeps its own record of that.
-    fn told_by(&self, _: &Present, _sender: NodeId) -> Option<Vec<Told>> {
+    fn values_sent_by(&self, _: &Present, _sender: NodeId) -> Option<Vec<SentValue>> {
         None
     }
     /// What it shows beyond the cards, in sentences.
@@ -92,7 +92,7 @@ pub(super) fn choice(board: &Board) -> Option<Choice> {
 }
 
 /// The picture of an instant, if it has one and its code has loaded.
-pub(crate) fn of(present: &Present) -> Option<&dyn Picture> {
+pub(crate) fn current_picture(present: &Present) -> Option<&dyn Picture> {
     match choice(&present.board)? {
         Choice::Schematic => schematic::read(present, present.board.schematic.as_ref()?),
         Choice::Illustration => hooks::installed().illustration,
@@ -104,7 +104,7 @@ pub(crate) fn of(present: &Present) -> Option<&dyn Picture> {
 pub(super) fn place(present: &Present, layout: &mut Layout) -> Option<()> {
     let board = &present.board;
     let area = layout.area();
-    let own = of(present).filter(|own| own.fits(&board.arrangement, area))?;
+    let own = current_picture(present).filter(|own| own.fits(&board.arrangement, area))?;
     let other_fits = board.layout_partner().and_then(|other| {
         let picture = schematic::read(present, other.schematic.as_ref()?)?;
         Some(picture.fits(&other.arrangement, area))

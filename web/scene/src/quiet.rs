@@ -10,10 +10,10 @@ use super::layout::Layout;
 use super::stage_view::StageView;
 use super::{Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, Rect, rect};
-use crate::run::conflict::Told;
-use crate::run::present::Present;
-use crate::run::spotlight::Spotlight;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::conflict::SentValue;
+use quorumscope_session::present::Present;
+use quorumscope_session::spotlight::Spotlight;
 
 /// What is left of the opacity of a colour, of a traitor's fill, and of a line.
 const TINT: f32 = 0.22;
@@ -24,7 +24,7 @@ const CARD_REACH: f32 = 8.0;
 const NODE_REACH: f32 = 20.0;
 
 /// Quiets the marks of a layer from an index on.
-pub(crate) type Painter = fn((&mut Scene, usize), &Present, (&Layout, &StageView<'_>));
+pub(crate) type QuietPainter = fn(&mut Scene, usize, &Present, &Layout, &StageView<'_>);
 
 /// What lies behind a text.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,16 +37,18 @@ enum Ground {
 }
 
 /// The room of a node, and whether it is quiet.
-struct Place {
+struct NodeArea {
     bounds: Rect,
     reach: f32,
     is_quiet: bool,
 }
 
 pub(crate) fn unnamed_nodes(
-    (layer, first): (&mut Scene, usize),
+    layer: &mut Scene,
+    first: usize,
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
 ) {
     let Some(named) = view.spotlight.filter(|named| !named.nodes.is_empty()) else {
         return;
@@ -91,7 +93,7 @@ fn places(
     present: &Present,
     layout: &Layout,
     view: &StageView<'_>,
-) -> Vec<Place> {
+) -> Vec<NodeArea> {
     let facts = present.board.conflict.iter().flat_map(|own| &own.facts);
     let mut lit: Vec<NodeId> = facts.map(|fact| fact.node).collect();
     lit.extend(named.nodes.iter().chain(&view.focus.node));
@@ -99,21 +101,22 @@ fn places(
     let mut flights = present.flights.iter();
     let has_traffic = flights.any(|flight| named.messages.contains(&flight.transit.message));
     if let Some(conflict) = present.board.conflict.as_ref().filter(|_| !has_traffic) {
-        let is_heard = |told: &Told| told.to.iter().any(|node| lit.contains(node));
+        let is_heard = |told: &SentValue| told.to.iter().any(|node| lit.contains(node));
         let nodes = present.actors.iter().map(|actor| actor.id);
-        let liars = Vec::from_iter(nodes.filter(|node| conflict.tells(*node).iter().any(is_heard)));
+        let liars =
+            Vec::from_iter(nodes.filter(|node| conflict.sent_values(*node).iter().any(is_heard)));
         lit.extend(liars);
     }
     let lit = Vec::from_iter(lit.iter().filter_map(|node| layout.nodes.get(node.index())));
     let mut places = Vec::new();
     for (id, node) in (0..).map(NodeId).zip(&layout.nodes) {
         let is_quiet = lit.iter().all(|other| other.at != node.at);
-        places.push(Place {
+        places.push(NodeArea {
             bounds: node.bounds(),
             reach: node.card.map_or(NODE_REACH, |_| CARD_REACH),
             is_quiet,
         });
-        places.extend(layout.note(id).map(|note| Place {
+        places.extend(layout.note(id).map(|note| NodeArea {
             bounds: note.area,
             reach: 1.0,
             is_quiet,
@@ -122,7 +125,7 @@ fn places(
     places
 }
 
-impl Place {
+impl NodeArea {
     fn holds(&self, area: Rect) -> bool {
         let room = self.bounds.inflate(self.reach);
         let fits = area.w <= room.w && area.h <= room.h;
@@ -130,9 +133,9 @@ impl Place {
     }
 }
 
-fn nearest(places: &[Place], area: Rect) -> Option<&Place> {
+fn nearest(places: &[NodeArea], area: Rect) -> Option<&NodeArea> {
     let middle = Rect::from_center(area.center(), (0.0, 0.0));
-    let distance = |place: &&Place| place.bounds.gap(middle);
+    let distance = |place: &&NodeArea| place.bounds.gap(middle);
     places
         .iter()
         .min_by(|one, other| distance(one).total_cmp(&distance(other)))
@@ -173,14 +176,14 @@ fn add_pale(layer: &mut Scene, path: Mark) {
             _ => TINT,
         };
         if !is_paper(ink) {
-            let tint = layer.path(segs.clone(), Some(upright(ink)), None);
+            let tint = layer.path(segs.clone(), Some(uninverted(ink)), None);
             tint.faded(strength * alpha.max(0.5));
         }
     }
     if let Some((ink, width)) = stroke {
         let ink = match ink {
             Ink::Ink | Ink::Traitor => Ink::Edge,
-            other => upright(other),
+            other => uninverted(other),
         };
         // A ring of votes keeps its width, or its filled slots would look like empty ones.
         let is_ring = fill.is_none() && matches!(ink, Ink::Kind(_));
@@ -194,7 +197,7 @@ fn add_pale(layer: &mut Scene, path: Mark) {
 }
 
 /// An ink for a card that is no longer inverted.
-const fn upright(ink: Ink) -> Ink {
+const fn uninverted(ink: Ink) -> Ink {
     match ink {
         Ink::OnTraitor => Ink::Edge,
         other => other,

@@ -33,14 +33,14 @@ use quorumscope_session::schematic::{BUILDERS, Builder, KINDS, Sizes, Subject, i
 use std::any::Any;
 
 /// Finds the picture in a schematic's data, if the data is of the reader's kind.
-pub(crate) type Reader = fn(&dyn Any) -> Option<&dyn Picture>;
+pub(crate) type SchematicReader = fn(&dyn Any) -> Option<&dyn Picture>;
 
 /// The reader of each kind of schematic, in the order of [`index`].
-pub(crate) const READERS: [Reader; KINDS] = [
-    downcast::<Queues>,
+pub(crate) const READERS: [SchematicReader; KINDS] = [
+    downcast::<ServiceQueues>,
     downcast::<Caches>,
     downcast::<Job>,
-    downcast::<Quorums>,
+    downcast::<QuorumOperation>,
     downcast::<Arrows>,
 ];
 
@@ -53,7 +53,7 @@ fn downcast<T: Picture + 'static>(data: &dyn Any) -> Option<&dyn Picture> {
 pub struct Kind {
     pub(crate) index: usize,
     pub(crate) build: Builder,
-    pub(crate) read: Reader,
+    pub(crate) read: SchematicReader,
 }
 
 impl Kind {

@@ -12,7 +12,7 @@ const MARGIN: f32 = 12.0;
 const ROW: f32 = 32.0;
 
 /// The band, in a box of this width and height.
-pub(crate) fn sentence_band(sentence: &str, (width, height): (f32, f32)) -> Scene {
+pub fn sentence_band(sentence: &str, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
     let bounds = Rect::from_center(at(width / 2.0, height / 2.0), (width, height));
     scene.rounded_rect(bounds, 0.0, Some(Ink::Raised), None);
@@ -45,7 +45,7 @@ pub(crate) fn sentence_band(sentence: &str, (width, height): (f32, f32)) -> Scen
 
 /// The size of type for a sentence, and its lines, which are about equally long.
 fn fitted(sentence: &str, room: f32) -> (f32, Vec<String>) {
-    let count = |size: f32, room: f32| wrap(sentence, (size, false), room).len();
+    let count = |size: f32, room: f32| wrap(sentence, size, false, room).len();
     let fitting = SIZES
         .iter()
         .find(|(size, most)| count(*size, room) <= *most);
@@ -55,5 +55,5 @@ fn fitted(sentence: &str, room: f32) -> (f32, Vec<String>) {
     while least > room / 2.0 && count(size, least - MARGIN) == lines {
         least -= MARGIN;
     }
-    (size, wrap(sentence, (size, false), least))
+    (size, wrap(sentence, size, false, least))
 }

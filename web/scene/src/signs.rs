@@ -93,7 +93,7 @@ pub enum Sign {
 
 impl Scene {
     /// Notes that a symbol is drawn around a point.
-    pub(super) fn sign(&mut self, middle: Point, symbol: Symbol) {
+    pub(crate) fn sign(&mut self, middle: Point, symbol: Symbol) {
         self.symbols.push((middle, symbol));
     }
 
@@ -111,7 +111,7 @@ impl Scene {
     }
 
     /// The sign at a point, with its area.
-    pub(crate) fn sign_at(&self, point: Point) -> Option<(Rect, Sign)> {
+    pub fn sign_at(&self, point: Point) -> Option<(Rect, Sign)> {
         self.signs().find(|sign| sign.0.contains(point))
     }
 }

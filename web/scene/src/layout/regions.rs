@@ -1,9 +1,9 @@
 //! Stands the small nodes of each region in a cluster on its pin, and finds room for its name.
 
 use super::{Layout, NodePlace};
+use crate::atlas::Site;
 use crate::geometry::{Point, Rect, at, rect};
-use crate::scene::atlas::Site;
-use crate::scene::node::MIN_NAMED_RADIUS;
+use crate::node::MIN_NAMED_RADIUS;
 
 /// The radii that nodes try in turn.
 const RADII: [f32; 12] = [
@@ -20,14 +20,14 @@ const ROUNDS: usize = 16;
 
 /// The size of the nodes, and the room for a crown above them.
 #[derive(Clone, Copy)]
-struct Grid {
+struct NodeSizing {
     radius: f32,
     crown: f32,
 }
 
 /// Moves the nodes to their sites, at the largest size at which each cluster covers its pin and
 /// has a name. Only a map does without that; otherwise the layout stays, and the result is `None`.
-pub(in crate::scene) fn gather(
+pub(crate) fn gather(
     sites: &mut [Site],
     area: Rect,
     has_map: bool,
@@ -36,7 +36,7 @@ pub(in crate::scene) fn gather(
 ) -> Option<()> {
     let grids = RADII.map(|radius| {
         let crown = (radius * 0.85).max(10.0) * f32::from(has_crowns);
-        Grid { radius, crown }
+        NodeSizing { radius, crown }
     });
     let fitting = grids.iter().find(|grid| grid.arrange(sites, area));
     let grid = fitting.or(grids.last().filter(|_| has_map))?;
@@ -57,7 +57,7 @@ fn shape(count: usize) -> (usize, usize) {
     (columns, count.div_ceil(columns))
 }
 
-impl Grid {
+impl NodeSizing {
     /// The distances between the centres of neighbours. A crown covers no name in the row above.
     fn pitch(self) -> (f32, f32) {
         let across = self.radius * 2.5;

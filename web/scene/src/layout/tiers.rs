@@ -13,7 +13,7 @@ const FRAME: f32 = 6.0;
 const TITLE: f32 = 14.0;
 
 /// The spacing parameters of a flow direction.
-struct Axes {
+struct FlowSpacing {
     vertical: bool,
     /// The minimum, ideal and maximum gap between tiers.
     gaps: (f32, f32, f32),
@@ -21,19 +21,19 @@ struct Axes {
     pitch: f32,
 }
 
-const DOWN: Axes = Axes {
+const DOWN: FlowSpacing = FlowSpacing {
     vertical: true,
     gaps: (22.0, 70.0, 110.0),
     pitch: 290.0,
 };
-const ACROSS: Axes = Axes {
+const ACROSS: FlowSpacing = FlowSpacing {
     vertical: false,
     gaps: (30.0, 130.0, 260.0),
     pitch: 170.0,
 };
 
 /// How a tier wraps into lines.
-struct Band {
+struct TierLines {
     lines: usize,
     /// The length of a card along the main axis.
     depth: f32,
@@ -89,7 +89,13 @@ fn columns(tier: &Tier<'_>, lines: usize) -> usize {
     groups.map(|group| group.slots.len().div_ceil(lines)).sum()
 }
 
-fn band(tier: &Tier<'_>, axes: &Axes, per_line: usize, scale: f32, tallest: f32) -> Band {
+fn band(
+    tier: &Tier<'_>,
+    axes: &FlowSpacing,
+    per_line: usize,
+    scale: f32,
+    tallest: f32,
+) -> TierLines {
     let deepest = tier.groups.iter().map(|group| group.slots.len()).max();
     let deepest = deepest.unwrap_or(1);
     let lines = (1..deepest).find(|lines| columns(tier, *lines) <= per_line);
@@ -103,7 +109,7 @@ fn band(tier: &Tier<'_>, axes: &Axes, per_line: usize, scale: f32, tallest: f32)
     let framed = tier.groups.iter().any(|group| !group.title.is_empty());
     let pad_x = 2.0 * FRAME;
     let pad_y = 2.0 * FRAME + TITLE;
-    Band {
+    TierLines {
         lines: lines.unwrap_or(deepest),
         depth: depths.fold(0.0, f32::max),
         padding: match (framed, axes.vertical) {
@@ -117,7 +123,7 @@ fn band(tier: &Tier<'_>, axes: &Axes, per_line: usize, scale: f32, tallest: f32)
 fn place(
     candidate: &mut Candidate,
     tiers: &[Tier<'_>],
-    axes: &Axes,
+    axes: &FlowSpacing,
     area: Rect,
     per_line: usize,
     scale: f32,
@@ -127,8 +133,8 @@ fn place(
     let bands = tiers
         .iter()
         .map(|tier| band(tier, axes, per_line, scale, tallest));
-    let bands: Vec<Band> = bands.collect();
-    let length = |band: &Band| band.lines as f32 * (band.depth + GAP) - GAP + band.padding.0;
+    let bands: Vec<TierLines> = bands.collect();
+    let length = |band: &TierLines| band.lines as f32 * (band.depth + GAP) - GAP + band.padding.0;
     let taken: f32 = bands.iter().map(length).sum();
     let main = if axes.vertical { area.h } else { area.w };
     // A single tier is preceded by a gap for its messages.
@@ -152,8 +158,8 @@ fn place(
 fn place_tier(
     candidate: &mut Candidate,
     tier: &Tier<'_>,
-    band: &Band,
-    axes: &Axes,
+    band: &TierLines,
+    axes: &FlowSpacing,
     area: Rect,
     start: f32,
 ) -> Option<()> {

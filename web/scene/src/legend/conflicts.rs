@@ -2,14 +2,14 @@
 
 use super::super::Scene;
 use super::super::card::{CardStyle, Status, draw};
-use super::super::conflict::{Chip, note, unequal};
+use super::super::conflict::{ValueChip, draw_unequal_sign, note};
 use super::{Entry, SIZE, entry};
 use crate::conflict::LookStyle;
 use crate::geometry::{Point, at, rect};
 use quorumscope_engine::drawing::stage::Card;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::{t, text};
-use quorumscope_session::conflict::{Look, Told};
+use quorumscope_session::conflict::{Look, SentValue};
 use quorumscope_session::present::Present;
 
 /// Each look, with a sample value and its meaning.
@@ -35,7 +35,7 @@ const LOOKS: [(Look, &str, &str); 3] = [
 
 fn chip(scene: &mut Scene, index: usize, (x, y): (f32, f32)) {
     let (look, name, _) = LOOKS[index];
-    Chip::new(look, &name.into(), 28.0).draw(scene, rect(x, y, 28.0, 20.0));
+    ValueChip::new(look, &name.into(), 28.0).draw(scene, rect(x, y, 28.0, 20.0));
 }
 
 /// How conflicting values, lies and the facts of a violation look.
@@ -70,7 +70,7 @@ pub fn conflicts(present: &Present) -> Vec<Entry> {
     };
     fact(&mut scene, "A", 1.0);
     fact(&mut scene, "B", SIZE.0 - 28.0);
-    unequal(&mut scene, middle, 11.0);
+    draw_unequal_sign(&mut scene, middle, 11.0);
     let description = t!("two facts that contradict each other; a dashed line joins them");
     all.push(entry(scene, description));
     let mut scene = Scene::default();
@@ -94,7 +94,7 @@ fn traitor(present: &Present) -> Scene {
     let told = |index: u16| {
         let (look, name, _) = LOOKS[usize::from(index)];
         let to = (present.membership.servers() + index).saturating_sub(2);
-        Told {
+        SentValue {
             look,
             name: name.into(),
             to: vec![NodeId(to)],
@@ -104,7 +104,7 @@ fn traitor(present: &Present) -> Scene {
     let style = CardStyle {
         status: Status {
             byzantine: true,
-            tells: &[told(0), told(1)],
+            sent_values: &[told(0), told(1)],
             membership: Some(present.membership),
             ..Status::default()
         },

@@ -1,17 +1,17 @@
 //! The marks of the legend differ, and are those of the stage.
 
 use super::*;
-use crate::run::session::Session;
-use crate::scene::Seg;
-use crate::scene::stage::legibility::{STAGES, render, seek};
-use crate::ui::Target;
+use crate::Seg;
+use crate::stage::legibility::{STAGES, render};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::demo;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world;
-use quorumscope_systems::{LISTED, known, presets, presets_of};
+use quorumscope_session::session::Session;
+use quorumscope_session::target::Target;
+use quorumscope_session::testing::seek;
+use quorumscope_systems::{LISTED, known, presets};
 
 #[test]
 fn no_two_marks_look_the_same() {
@@ -76,8 +76,10 @@ fn message_glyphs(scene: &Scene) -> Vec<Glyph> {
 fn a_schematic_has_a_key_for_each_glyph_that_it_draws() {
     let openings = LISTED
         .iter()
-        .filter_map(|system| Opening::of(system.name).preset);
-    let demos = LISTED.iter().flat_map(|system| demo::all(system.name));
+        .filter_map(|system| registry::system(system.name).opening().preset);
+    let demos = LISTED
+        .iter()
+        .flat_map(|system| registry::system(system.name).demos());
     let mut checked = 0;
     for name in openings.chain(demos.map(|demo| demo.name)) {
         let mut session = Session::open(&presets::find(name).unwrap().scenario());
@@ -87,7 +89,7 @@ fn a_schematic_has_a_key_for_each_glyph_that_it_draws() {
             if layout.schematic.is_none() {
                 break;
             }
-            let strip = Strip::of(&present, &layout);
+            let strip = LegendStrip::of(&present, &layout);
             assert_eq!(strip.kinds, Kinds::Replaced, "{name}");
             let marks = strip.keys.iter().flat_map(|key| &key.icon.marks);
             let listed = Vec::from_iter(marks.filter_map(glyph).map(|(glyph, _)| glyph));
@@ -109,7 +111,7 @@ fn every_key_has_its_mark_before_the_run_begins() {
     let mut keys = 0;
     for preset in presets::known() {
         let present = Session::open(&preset.scenario()).present(Span::ZERO);
-        for key in Strip::of(&present, &Layout::of((640.0, 290.0), &present)).keys {
+        for key in LegendStrip::of(&present, &Layout::of((640.0, 290.0), &present)).keys {
             assert!(!key.icon.marks.is_empty(), "{}: {}", preset.name, key.name);
             keys += 1;
         }
@@ -122,7 +124,7 @@ fn every_key_has_its_mark_before_the_run_begins() {
 fn a_system_whose_nodes_enter_rounds_has_a_word_for_them() {
     let all = known().into_iter();
     for spec in all.filter(|spec| spec.entered_word().is_none()) {
-        for preset in presets_of(spec.name) {
+        for preset in registry::system(spec.name).presets() {
             let mut run = world::open(&preset.scenario());
             run.record(true);
             run.run_until(Time::NEVER, 5_000);

@@ -4,7 +4,7 @@ mod block;
 mod columns;
 
 use super::marks::{Palette, STRONG, TITLE, background, centred, write};
-use super::{Content, PAD, Place, ROOMY_WIDTH};
+use super::{PAD, PanelContent, ROOMY_WIDTH, StageDivision};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::layout::Layout;
 use crate::legend::Entry;
@@ -25,10 +25,10 @@ const ANNOTATION_Y: f32 = 28.0;
 const ROWS_Y: [f32; 2] = [39.0, 59.0];
 const VIEWS_Y: f32 = 98.0;
 
-impl Content for ChainDiagram {
-    fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<Place> {
-        let beside = Place::beside(size, top, servers, HEIGHT);
-        Place::below(size, top, servers, HEIGHT)
+impl PanelContent for ChainDiagram {
+    fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<StageDivision> {
+        let beside = StageDivision::beside(size, top, servers, HEIGHT);
+        StageDivision::below(size, top, servers, HEIGHT)
             .or(beside.filter(|_| self.is_pipelined || size.0 >= ROOMY_WIDTH))
     }
 
@@ -41,7 +41,7 @@ impl Content for ChainDiagram {
         let observes = view.viewpoint.is_none() && !present.board.is_concealed;
         let chain = self.fork.as_deref().filter(|_| observes).unwrap_or(self);
         let (sizes, columns) = columns::fit(chain, area);
-        let mut drawing = Drawing {
+        let mut drawing = ChainDrawing {
             scene,
             chain,
             area,
@@ -54,7 +54,7 @@ impl Content for ChainDiagram {
         }
         drawing.links();
         drawing.annotation();
-        let style = block::Style {
+        let style = block::BlockStyle {
             palette: Palette::of(present, view),
             sizes,
             viewer: (!observes).then_some(self.node),
@@ -72,7 +72,7 @@ impl Content for ChainDiagram {
 }
 
 /// A chain being drawn.
-struct Drawing<'a> {
+struct ChainDrawing<'a> {
     scene: &'a mut Scene,
     chain: &'a ChainDiagram,
     area: Rect,
@@ -81,7 +81,7 @@ struct Drawing<'a> {
     boxes: Vec<Option<Rect>>,
 }
 
-impl Drawing<'_> {
+impl ChainDrawing<'_> {
     /// Writes the title, and the note in the room that its short form leaves.
     fn header(&mut self, observes: bool) {
         let ChainDiagram { title, note, .. } = self.chain;

@@ -7,7 +7,7 @@
 mod tests;
 
 use super::marks::{PLAIN, STRONG, TITLE, background, centred, write};
-use super::{Content, MARGIN, MIN_NODES, PAD, Place, ROOMY_WIDTH};
+use super::{MARGIN, MIN_NODES, PAD, PanelContent, ROOMY_WIDTH, StageDivision};
 use crate::card::Status;
 use crate::chart::logs::{self, Columns};
 use crate::geometry::{Point, Rect, at, rect};
@@ -48,8 +48,8 @@ const MIN_COLUMN: f32 = 13.0;
 const SIGN_WIDTH: f32 = 15.0;
 const MAX_NAME_WIDTH: f32 = 52.0;
 
-impl Content for LogGrid {
-    fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<Place> {
+impl PanelContent for LogGrid {
+    fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<StageDivision> {
         let (w, h) = size;
         let height_of = |rows: usize, row: f32| HEADER + rows as f32 * row + BOTTOM;
         let least = height_of(servers.min(MIN_ROWS), MIN_ROW);
@@ -59,7 +59,7 @@ impl Content for LogGrid {
         if is_upright && spare >= least && w >= MIN_WIDTH + 2.0 * MARGIN {
             let height = (height_of(rows, LOW_ROW) + TITLE_HEIGHT).min(spare).floor();
             let rest = h - height - MARGIN / 2.0;
-            return Some(Place {
+            return Some(StageDivision {
                 nodes: (w, rest),
                 panel: rect(MARGIN, rest, w - 2.0 * MARGIN, height),
             });
@@ -69,7 +69,7 @@ impl Content for LogGrid {
         let room = h - top - MARGIN;
         let height = (height_of(rows, MAX_ROW) + TITLE_HEIGHT).min(room);
         let y = top + (h - top - height) / 2.0;
-        (left >= MIN_NODES.0 && room >= least).then_some(Place {
+        (left >= MIN_NODES.0 && room >= least).then_some(StageDivision {
             nodes: (left, h),
             panel: rect(left, y, width, height),
         })
@@ -81,7 +81,7 @@ impl Content for LogGrid {
         };
         background(scene, outer);
         let area = rect(outer.x + PAD, outer.y, outer.w - 2.0 * PAD, outer.h);
-        let table = Table::new(self, area, present, view);
+        let table = FittedGrid::new(self, area, present, view);
         table.draw_header(scene);
         table.draw_counted_columns(scene, present, view);
         for (position, row) in table.rows.iter().enumerate() {
@@ -116,7 +116,7 @@ impl Content for LogGrid {
 }
 
 /// A grid that is fitted into its area.
-struct Table<'a> {
+struct FittedGrid<'a> {
     area: Rect,
     /// The rows that have room, in the order of their servers.
     rows: Vec<&'a LogRow>,
@@ -129,7 +129,7 @@ struct Table<'a> {
     columns: Columns,
 }
 
-impl<'a> Table<'a> {
+impl<'a> FittedGrid<'a> {
     fn new(grid: &'a LogGrid, area: Rect, present: &Present, view: &StageView<'_>) -> Self {
         let servers = present.servers();
         let room = area.h - HEADER - BOTTOM;

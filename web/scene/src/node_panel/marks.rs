@@ -1,5 +1,6 @@
 //! What both kinds of panel draw: their background, values and padlocks.
 
+use crate::conflict::LookStyle;
 use crate::geometry::{Point, Rect};
 use crate::measure::SMALL;
 use crate::pen::Pen;

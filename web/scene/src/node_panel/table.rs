@@ -35,7 +35,7 @@ const MAX_PITCH: f32 = 72.0;
 /// A narrower box has no tick.
 const MIN_TICKED: f32 = 11.0;
 
-pub(super) struct Table;
+pub(super) struct TallyTable;
 
 /// What sets a voter apart.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -56,7 +56,7 @@ impl Standing {
 }
 
 /// The places of the boxes. Row 0 holds the names.
-struct Grid {
+struct BoxGrid {
     /// All boxes of row 0.
     head: Rect,
     pitch: f32,
@@ -69,7 +69,7 @@ struct Grid {
     text_size: f32,
 }
 
-impl Grid {
+impl BoxGrid {
     fn of(tally: &Tally, picture_size: (f32, f32)) -> Self {
         let (picture_width, picture_height) = picture_size;
         let side = (picture_width * 0.16).clamp(54.0, 110.0);
@@ -118,13 +118,13 @@ fn within((width, height): (f32, f32)) -> Rect {
     rect(0.0, 0.0, width, height).inflate(-MARGIN)
 }
 
-impl TablePainter for Table {
+impl TablePainter for TallyTable {
     fn layout(&self, present: &Present, size: (f32, f32)) -> Layout {
         let mut layout = Layout::empty(size, &present.membership);
         let Some(tally) = present.tally() else {
             return layout;
         };
-        let grid = handover::grid(tally, within(size)).unwrap_or_else(|| Grid::of(tally, size));
+        let grid = handover::grid(tally, within(size)).unwrap_or_else(|| BoxGrid::of(tally, size));
         for (slot, voter) in tally.voters.iter().enumerate() {
             let rect = grid.cell(0, slot, 1);
             layout.nodes[voter.index()] = NodePlace {
@@ -150,7 +150,7 @@ impl TablePainter for Table {
         if handover::draw(&mut scene, tally, within(size), present).is_some() {
             return scene;
         }
-        let grid = Grid::of(tally, size);
+        let grid = BoxGrid::of(tally, size);
         if size.1 >= MIN_TITLED {
             let needed = t!("{count} needed", count = tally.quorum);
             let pen = Pen::new(grid.text_size.min(13.0), false, Ink::Muted);
@@ -190,7 +190,7 @@ impl TablePainter for Table {
 }
 
 /// Draws the head of each column. Where names have no room, neighbours that are alike share one.
-fn draw_names(scene: &mut Scene, present: &Present, tally: &Tally, grid: &Grid) {
+fn draw_names(scene: &mut Scene, present: &Present, tally: &Tally, grid: &BoxGrid) {
     let room = grid.cell(0, 0, 1).w;
     let names = Vec::from_iter(tally.voters.iter().map(|node| present.names().short(*node)));
     let number = |name: &str| name.trim_start_matches(char::is_alphabetic).to_owned();
@@ -265,7 +265,7 @@ fn hue_of(row: &Row, index: usize, tally: &Tally, present: &Present) -> Hue {
 }
 
 /// Draws a value, its votes, and their count, which stands out once it is a quorum.
-fn draw_row(scene: &mut Scene, row: &Row, hue: Hue, tally: &Tally, grid: &Grid, line: usize) {
+fn draw_row(scene: &mut Scene, row: &Row, hue: Hue, tally: &Tally, grid: &BoxGrid, line: usize) {
     let look = match hue {
         Hue::BLUE => Look::First,
         Hue::ORANGE => Look::Second,

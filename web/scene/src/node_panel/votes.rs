@@ -4,7 +4,7 @@
 mod tally;
 
 use super::marks::{PLAIN, Palette, STRONG, TITLE, background, centred, padlock, write};
-use super::{Content, MARGIN, PAD, Place};
+use super::{MARGIN, PAD, PanelContent, StageDivision};
 use crate::geometry::{Rect, at, rect};
 use crate::layout::Layout;
 use crate::legend::Entry;
@@ -38,28 +38,28 @@ const MAX_VOTERS: usize = 7;
 /// The height of the table below the nodes.
 const STRIP: f32 = 100.0;
 
-impl Content for VoteTable {
-    fn place(&self, stage_size: (f32, f32), top: f32, servers: usize) -> Option<Place> {
+impl PanelContent for VoteTable {
+    fn place(&self, stage_size: (f32, f32), top: f32, servers: usize) -> Option<StageDivision> {
         let (stage_width, stage_height) = stage_size;
         if servers > MAX_VOTERS {
             return None;
         }
         if stage_width < MIN_STAGE.0 || stage_height - top < MIN_STAGE.1 {
-            return Place::below((stage_width, stage_height), top, servers, STRIP);
+            return StageDivision::below((stage_width, stage_height), top, servers, STRIP);
         }
         let spare = (stage_width - RING_WIDTH).max(WIDTHS.0);
         let width = spare.min(WIDTHS.1).floor();
         let left = stage_width - width - MARGIN;
         let room = stage_height - top - 2.0 * MARGIN;
         let height = room.min(HEAD + MAX_ROW * servers as f32 + FOOT);
-        Some(Place {
+        Some(StageDivision {
             nodes: (left, stage_height),
             panel: rect(left, top + MARGIN + (room - height) / 2.0, width, height),
         })
     }
 
     fn draw(&self, scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
-        let mut drawing = Drawing {
+        let mut drawing = VotesDrawing {
             scene,
             table: self,
             present,
@@ -83,7 +83,7 @@ impl Content for VoteTable {
 }
 
 /// A table being drawn.
-struct Drawing<'a> {
+struct VotesDrawing<'a> {
     scene: &'a mut Scene,
     table: &'a VoteTable,
     present: &'a Present,
@@ -99,7 +99,7 @@ fn chosen_rounds(rounds: &[VoteRound], count: usize) -> Vec<&VoteRound> {
     shown
 }
 
-impl Drawing<'_> {
+impl VotesDrawing<'_> {
     /// Hangs a padlock on each locked node that the viewpoint knows. That of a Byzantine node
     /// binds it to nothing, and is left out.
     fn padlocks(&mut self, layout: &Layout, view: &StageView<'_>) {

@@ -1,16 +1,17 @@
 //! The line separates exactly the sides of a partition, for as long as that lasts.
 
 use super::*;
-use crate::run::conflict::facts::tests::{at as seek, at_end, runs};
-use crate::run::exercise::Concealment;
-use crate::run::session::Session;
-use crate::scene::Mark;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage::legibility::{STAGES, problems, render, texts};
-use crate::scene::stage_view::StageView;
+use crate::Mark;
+use crate::stage::draw_stage;
+use crate::stage::legibility::{STAGES, problems, render};
+use crate::stage_view::StageView;
+use crate::testing::texts;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::session::Session;
+use quorumscope_session::testing::{at_end, runs, seek};
 use quorumscope_systems as systems;
 use serde_json::{Value, json};
 

@@ -1,16 +1,17 @@
 //! What a sentence does not name is quiet and legible, in every system.
 
 use super::*;
-use crate::run::session::Session;
-use crate::scene::lane::Lane;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage::legibility::seek;
-use crate::scene::svg::themed::colour;
-use crate::scene::traffic::progress;
-use crate::ui::Theme;
+use crate::lane::Lane;
+use crate::stage::draw_stage;
+use crate::svg::themed::colour;
+use crate::theme::Theme;
+use crate::traffic::progress;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
 use quorumscope_engine::world::InFlight;
-use quorumscope_systems::{LISTED, presets_of};
+use quorumscope_session::session::Session;
+use quorumscope_session::testing::seek;
+use quorumscope_systems::LISTED;
 
 const SIZES: [(f32, f32); 2] = [(640.0, 260.0), (360.0, 260.0)];
 
@@ -18,7 +19,7 @@ const SIZES: [(f32, f32); 2] = [(640.0, 260.0), (360.0, 260.0)];
 fn instants() -> Vec<(String, Present)> {
     let mut all = Vec::new();
     for system in LISTED.iter() {
-        for preset in presets_of(system.name).iter().take(4) {
+        for preset in registry::system(system.name).presets().iter().take(4) {
             let mut session = Session::open(&preset.scenario());
             for ms in [45, 130, 900] {
                 let present = seek(&mut session, Time(ms * 1000));
@@ -206,7 +207,7 @@ fn a_message_that_was_just_sent_rests_in_mid_flight() {
                     reduced_motion,
                     ..StageView::still(now)
                 };
-                let along = progress(flight, &lane, (&present, &layout), &view);
+                let along = progress(flight, &lane, &present, &layout, &view);
                 assert!((0.3..0.85).contains(&along), "{name}: {along}");
                 seen += 1;
             }

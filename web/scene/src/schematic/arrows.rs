@@ -10,11 +10,11 @@ use quorumscope_engine::drawing::schematic::Arrows;
 use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
-use quorumscope_session::conflict::{Look, Told};
+use quorumscope_session::conflict::{Look, SentValue};
 use quorumscope_session::present::Present;
 
 impl Picture for Arrows {
-    fn told_by(&self, present: &Present, sender: NodeId) -> Option<Vec<Told>> {
+    fn values_sent_by(&self, present: &Present, sender: NodeId) -> Option<Vec<SentValue>> {
         let mut all = Vec::new();
         for (index, kind) in (0..).zip(present.kinds) {
             let own = self.received.iter();
@@ -25,7 +25,7 @@ impl Picture for Arrows {
             }
             to.sort_unstable();
             let title = t(kind.title);
-            all.push(Told {
+            all.push(SentValue {
                 look: Look::of_kind(present.spec, index).unwrap_or(Look::Other),
                 name: Text::from(title).or(String::from_iter(title.chars().take(1))),
                 to,

@@ -11,7 +11,7 @@ use crate::legend::{Entry, Key};
 use crate::measure::SMALL;
 use crate::pen::Pen;
 use crate::{Align, Ink, Scene};
-use plan::{MIN_ROW, ORIGIN, Plan, home_rows, readers};
+use plan::{CachePlan, MIN_ROW, ORIGIN, home_rows, readers};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::drawing::schematic::{Caches, Read};
 use quorumscope_engine::drawing::shape::{CROSS, DIAMOND, DOT};
@@ -44,7 +44,7 @@ impl Picture for Caches {
     }
 
     fn place(&self, present: &Present, layout: &mut Layout) -> Option<()> {
-        let plan = Plan::of(self, present, layout.area());
+        let plan = CachePlan::of(self, present, layout.area());
         arrange(present, layout, Flow::Across, &mut |_, slot| {
             let node = slot.nodes[0];
             match plan.readers.iter().find(|(first, _)| *first == node) {

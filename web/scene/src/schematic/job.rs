@@ -16,7 +16,7 @@ use crate::layout::Layout;
 use crate::legend::{Entry, Key};
 use crate::pen::{Pen, observer_icon};
 use crate::{Align, Ink, Scene};
-use plan::{Grid, Place, Plan};
+use plan::{AttemptPlace, ItemGrid, JobPlan};
 use quorumscope_engine::drawing::schematic::{Job, TaskAttempt, TaskState};
 use quorumscope_engine::drawing::shape::{CROSS, DOT};
 use quorumscope_engine::drawing::stage::{Arrangement, Flow, Text, Tone};
@@ -37,11 +37,11 @@ impl Picture for Job {
     }
 
     fn fits(&self, _: &Arrangement, area: Rect) -> bool {
-        Plan::of(self, area).is_some()
+        JobPlan::of(self, area).is_some()
     }
 
     fn place(&self, present: &Present, layout: &mut Layout) -> Option<()> {
-        let plan = Plan::of(self, layout.area())?;
+        let plan = JobPlan::of(self, layout.area())?;
         arrange(
             present,
             layout,
@@ -56,7 +56,7 @@ impl Picture for Job {
     }
 
     fn draw(&self, canvas: &mut Canvas<'_>) {
-        let Some(plan) = Plan::of(self, canvas.layout.area()) else {
+        let Some(plan) = JobPlan::of(self, canvas.layout.area()) else {
             return;
         };
         let titles = [
@@ -170,7 +170,13 @@ fn predecessor(job: &Job, index: usize) -> Option<usize> {
 }
 
 /// Draws a DataNode's lane and its blocks. A block that was read elsewhere is a spare copy.
-fn draw_lane(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job, plan: &Plan, places: &[Place]) {
+fn draw_lane(
+    canvas: &mut Canvas<'_>,
+    node: &Node<'_>,
+    job: &Job,
+    plan: &JobPlan,
+    places: &[AttemptPlace],
+) {
     let id = node.ids[0];
     let is_down = node.status.down;
     let fill = if is_down { Ink::BadWash } else { Ink::Node };
@@ -185,7 +191,7 @@ fn draw_lane(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job, plan: &Plan, p
     );
     let replicas = &job.workers[id.index() - job.masters.len()].replicas;
     let share = (job.blocks.len() * job.replication).div_ceil(job.workers.len());
-    let grid = Grid::of(
+    let grid = ItemGrid::of(
         plan.cell(id, plan::STORE),
         share.max(replicas.len()),
         words::block_width(job),
@@ -235,7 +241,7 @@ fn draw_lane(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job, plan: &Plan, p
 
 /// Returns the places where a DataNode's map and reduce tasks will stand, while it has none. Their
 /// outlines show that the node has room for work, which an empty lane would not.
-fn idle_columns(job: &Job, plan: &Plan, node: NodeId) -> impl Iterator<Item = Rect> {
+fn idle_columns(job: &Job, plan: &JobPlan, node: NodeId) -> impl Iterator<Item = Rect> {
     let columns = [(plan::MAP, false), (plan::REDUCE, true)].into_iter();
     let idle = columns.filter(move |(_, is_reduce)| {
         let mut tasks = job.tasks.iter();
@@ -259,7 +265,7 @@ fn draw_read(scene: &mut Scene, block: Rect, map: Rect, is_remote: bool) {
         scene.disc(from, 2.5, Some(Ink::Edge), None);
     }
     scene.path(
-        shuffle::Curve(from, to).up_to(1.0),
+        shuffle::ShuffleCurve(from, to).up_to(1.0),
         None,
         Some((Ink::Edge, 1.25)),
     );
@@ -285,7 +291,7 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job) {
     );
     if job.is_storing {
         let count = job.blocks.len();
-        let grid = Grid::of(at_most(area, area.w, 26.0 * count as f32), count, area.w);
+        let grid = ItemGrid::of(at_most(area, area.w, 26.0 * count as f32), count, area.w);
         (0..count)
             .for_each(|block| words::draw_block(canvas.above, job, block, grid.chip(block), true));
     }
@@ -295,7 +301,7 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job) {
     }
 }
 
-fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place: Place) {
+fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place: AttemptPlace) {
     let bounds = place.bounds;
     if task.state == TaskState::Lost {
         return draw_lost(scene, &task.name, at_most(bounds, bounds.w, 24.0));

@@ -15,7 +15,7 @@ use crate::measure::{SMALL, bounds};
 use crate::queue::Queue;
 use crate::token::is_free;
 use crate::{Align, Ink, Scene, Seg, links};
-use plan::{Part, Plan};
+use plan::{Part, QueuePlan};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::drawing::schematic::{
     RequestEnding, ServiceMachine, ServiceQueues, Uptime,
@@ -46,7 +46,7 @@ impl Picture for ServiceQueues {
     }
 
     fn fits(&self, arrangement: &Arrangement, area: Rect) -> bool {
-        strips_in(self, area).is_some() || Plan::of(self, arrangement, area).is_some()
+        strips_in(self, area).is_some() || QueuePlan::of(self, arrangement, area).is_some()
     }
 
     fn place(&self, present: &Present, layout: &mut Layout) -> Option<()> {
@@ -57,7 +57,7 @@ impl Picture for ServiceQueues {
             return Some(());
         }
         let arrangement = &present.board.arrangement;
-        let plan = Plan::of(self, arrangement, layout.area())?;
+        let plan = QueuePlan::of(self, arrangement, layout.area())?;
         arrange(present, layout, Flow::Across, &mut |slot, _| {
             (plan.parts[slot].bounds, plan.parts[slot].tier)
         });
@@ -75,7 +75,8 @@ impl Picture for ServiceQueues {
             }
             return;
         }
-        let Some(plan) = Plan::of(self, &canvas.present.board.arrangement, layout.area()) else {
+        let Some(plan) = QueuePlan::of(self, &canvas.present.board.arrangement, layout.area())
+        else {
             return;
         };
         for (node, part) in canvas.nodes().iter().zip(&plan.parts) {
@@ -108,7 +109,7 @@ impl Picture for ServiceQueues {
     }
 
     fn keys(&self, present: &Present) -> Vec<Key> {
-        keys::of(self, present)
+        keys::legend_keys(self, present)
     }
 
     fn describe(&self, present: &Present) -> Vec<String> {
@@ -200,9 +201,9 @@ impl Picture for ServiceQueues {
 }
 
 /// The strips of a run about availability, if they fit.
-fn strips_in(service: &ServiceQueues, area: Rect) -> Option<(&Uptime, strips::Plan)> {
+fn strips_in(service: &ServiceQueues, area: Rect) -> Option<(&Uptime, strips::StripPlan)> {
     let uptime = service.uptime.as_ref()?;
-    Some((uptime, strips::Plan::of(uptime, area)?))
+    Some((uptime, strips::StripPlan::of(uptime, area)?))
 }
 
 fn is_full(machine: &ServiceMachine) -> bool {

@@ -18,7 +18,7 @@ pub(super) const HEIGHT: f32 = 31.0;
 
 /// How blocks are drawn.
 #[derive(Clone, Copy)]
-pub(super) struct Style<'a> {
+pub(super) struct BlockStyle<'a> {
     pub(super) palette: Palette<'a>,
     pub(super) sizes: Sizes,
     /// The node to whose knowledge the picture is limited, if it is.
@@ -26,7 +26,7 @@ pub(super) struct Style<'a> {
 }
 
 /// Draws a block in its box, and its certificates to the right.
-pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Style<'_>) {
+pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: BlockStyle<'_>) {
     let hue = style.palette.hue(&block.value);
     let corner = style.palette.corner(&block.value, 20.0);
     let mut outline = |fill, edge, is_dashed| {
@@ -170,7 +170,7 @@ const SAMPLES: [(&str, Setup); 6] = [
 
 /// What the marks of a chain mean.
 pub(super) fn legend() -> Vec<Entry> {
-    let style = Style {
+    let style = BlockStyle {
         palette: Palette::default(),
         sizes: Sizes::NARROW,
         viewer: None,

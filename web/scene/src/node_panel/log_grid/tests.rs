@@ -1,18 +1,18 @@
 //! The grid of logs shows what the servers store, stays in its place, and hides what it must.
 
 use super::*;
-use crate::narration::stage::describe;
-use crate::run::board::ActiveNodes;
-use crate::run::exercise::Concealment;
-use crate::run::session::Session;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage::legibility::{
-    NARROW_FRAME, STAGES, covered, problems, render, seek, texts,
-};
-use crate::ui::Target;
+use crate::description::describe;
+use crate::stage::draw_stage;
+use crate::stage::legibility::{NARROW_FRAME, STAGES, covered, problems, render};
+use crate::testing::texts;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::session::Session;
+use quorumscope_session::target::Target;
+use quorumscope_session::testing::seek;
 use quorumscope_systems::presets;
 
 /// The stages of two and of three runs side by side.

@@ -4,7 +4,7 @@
 mod tests;
 
 use super::super::marks::{centred, write};
-use super::{Grid, NOTES, ROW_HEIGHTS, TITLE, draw_blank, draw_names};
+use super::{BoxGrid, NOTES, ROW_HEIGHTS, TITLE, draw_blank, draw_names};
 use crate::geometry::{Rect, at, rect};
 use crate::measure::SMALL;
 use crate::pen::Pen;
@@ -30,7 +30,7 @@ const MAX_PITCH: f32 = 96.0;
 const MAX_HEIGHT: f32 = 44.0;
 
 /// The places of the boxes, if the tally is of a change of view and the area has room for that.
-pub(super) fn grid(tally: &Tally, area: Rect) -> Option<Grid> {
+pub(super) fn grid(tally: &Tally, area: Rect) -> Option<BoxGrid> {
     tally.handover.as_ref()?;
     let is_roomy = area.w >= ROOMY_WIDTH;
     let least = NOTES + LINES * ROW_HEIGHTS.0;
@@ -47,7 +47,7 @@ pub(super) fn grid(tally: &Tally, area: Rect) -> Option<Grid> {
     let pitch = ((area.w - left - right) / columns).min(MAX_PITCH);
     let spare = area.w - left - right - pitch * columns;
     let top = area.y + above + ((room - height * LINES) / 2.0).floor();
-    (area.h >= least && (is_stacked || area.w >= MIN_WIDTH)).then(|| Grid {
+    (area.h >= least && (is_stacked || area.w >= MIN_WIDTH)).then(|| BoxGrid {
         head: rect(area.x + left + spare / 2.0, top, pitch * columns, height),
         pitch,
         side: left + spare / 2.0,
@@ -100,7 +100,7 @@ pub(in crate::node_panel) fn draw(
 }
 
 /// Where an entry has no room in its own column, neighbours that are alike share a box.
-fn draw_entries(scene: &mut Scene, line: &Line, grid: &Grid, row: usize) {
+fn draw_entries(scene: &mut Scene, line: &Line, grid: &BoxGrid, row: usize) {
     let room = grid.cell(row, 0, 1).w - 2.0;
     let is_tight = |entry: &Entry| {
         let pen = Pen::new(SMALL, matches!(entry.fill, Fill::Value(_)), Ink::Ink);
@@ -136,7 +136,7 @@ fn draw_entry(scene: &mut Scene, entry: &Entry, area: Rect, size: f32) {
 }
 
 /// Frames the columns in which the quorums of both rows overlap. The frame crosses no row's name.
-fn draw_frame(scene: &mut Scene, [upper, lower]: [Rect; 2], grid: &Grid) {
+fn draw_frame(scene: &mut Scene, [upper, lower]: [Rect; 2], grid: &BoxGrid) {
     let both = rect(upper.x, upper.y, upper.w, lower.bottom() - upper.y);
     let frames: &[Rect] = if grid.caption > 0.0 {
         &[upper, lower]
@@ -150,7 +150,7 @@ fn draw_frame(scene: &mut Scene, [upper, lower]: [Rect; 2], grid: &Grid) {
 }
 
 /// The middle of the line above a row.
-fn caption_y(grid: &Grid, row: usize) -> f32 {
+fn caption_y(grid: &BoxGrid, row: usize) -> f32 {
     grid.cell(row, 0, 1).y - CAPTION / 2.0 - 3.0
 }
 
@@ -159,7 +159,7 @@ fn draw_count(
     scene: &mut Scene,
     line: &Line,
     quorum: usize,
-    grid: &Grid,
+    grid: &BoxGrid,
     row: usize,
     area: Rect,
 ) -> f32 {
@@ -186,7 +186,7 @@ fn draw_count(
 }
 
 /// Writes a row's name. Above the row, its count has `taken` some of the width.
-fn draw_name(scene: &mut Scene, name: &Text, grid: &Grid, row: usize, taken: f32) {
+fn draw_name(scene: &mut Scene, name: &Text, grid: &BoxGrid, row: usize, taken: f32) {
     let first = grid.cell(row, 0, 1);
     let pen = Pen::new(grid.text_size, true, Ink::Ink);
     let (anchor, align, room) = if grid.caption > 0.0 {

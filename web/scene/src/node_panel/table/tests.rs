@@ -1,14 +1,17 @@
 //! The table has a tick for each vote so far, and is legible at every size.
 
 use super::*;
-use crate::run::session::Session;
-use crate::run::staging::Staging;
-use crate::scene::Mark;
-use crate::scene::stage::legibility::{render, seek, text_problems, texts};
+use crate::Mark;
+use crate::stage::legibility::render;
+use crate::testing::{text_problems, texts};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::session::Session;
+use quorumscope_session::staging::Staging;
+use quorumscope_session::testing::seek;
+use quorumscope_systems::LISTED;
 use quorumscope_systems::attack::{leading, with_servers, with_traitors};
-use quorumscope_systems::{LISTED, presets_of};
 
 const SIZES: [(f32, f32); 3] = [(640.0, 260.0), (320.0, 260.0), (316.0, 150.0)];
 
@@ -47,7 +50,8 @@ fn check_boxes(present: &Present, size: (f32, f32)) -> usize {
 #[test]
 fn every_system_that_votes_has_a_table() {
     for system in LISTED.iter() {
-        let Some(scenario) = presets_of(system.name)
+        let Some(scenario) = registry::system(system.name)
+            .presets()
             .first()
             .map(|preset| preset.scenario())
         else {

@@ -16,7 +16,7 @@ pub(super) const MIN_ROW: f32 = 38.0;
 const MIN_LINK: f32 = 14.0;
 
 /// The boxes of all nodes.
-pub(super) struct Plan {
+pub(super) struct CachePlan {
     pub(super) origin: Rect,
     /// By the order of their IDs.
     pub(super) caches: Vec<Rect>,
@@ -24,7 +24,7 @@ pub(super) struct Plan {
     pub(super) readers: Vec<(NodeId, Rect)>,
 }
 
-impl Plan {
+impl CachePlan {
     pub(super) fn of(data: &Caches, present: &Present, area: Rect) -> Self {
         let firsts = readers(present);
         let count = present.servers() - 1;

@@ -7,7 +7,7 @@ use crate::schematic::{at_most, column, row};
 use quorumscope_engine::drawing::schematic::{Job, TaskAttempt};
 use quorumscope_engine::model::protocol::NodeId;
 
-/// Indices into [`Plan::columns`].
+/// Indices into [`JobPlan::columns`].
 pub(super) const STORE: usize = 0;
 pub(super) const MAP: usize = 1;
 const SHUFFLE: usize = 2;
@@ -91,7 +91,7 @@ pub(super) fn client_rows(job: &Job) -> usize {
     job.blocks.len().max(job.words.len())
 }
 
-pub(super) struct Plan {
+pub(super) struct JobPlan {
     /// The room of the NameNodes' names, and their number.
     masters: (Rect, usize),
     pub(super) lanes: Rect,
@@ -102,7 +102,7 @@ pub(super) struct Plan {
     pub(super) client: Rect,
 }
 
-impl Plan {
+impl JobPlan {
     pub(super) fn of(job: &Job, area: Rect) -> Option<Self> {
         let whole = words::whole_widths(job);
         let (name, client) = if area.w >= 560.0 {
@@ -192,7 +192,7 @@ impl Plan {
     }
 
     /// The place of each attempt. A lane has room for its share of the tasks before they begin.
-    pub(super) fn tasks(&self, job: &Job) -> Vec<Place> {
+    pub(super) fn tasks(&self, job: &Job) -> Vec<AttemptPlace> {
         Vec::from_iter(job.tasks.iter().enumerate().map(|(index, task)| {
             let is_beside =
                 |other: &&TaskAttempt| (other.node, other.is_reduce) == (task.node, task.is_reduce);
@@ -208,7 +208,7 @@ impl Plan {
                 .count()
                 .max(all.div_ceil(self.count));
             let cell = self.cell(task.node, column);
-            let room = Grid::of(cell, count, cell.w)
+            let room = ItemGrid::of(cell, count, cell.w)
                 .cell(job.tasks[..index].iter().filter(is_beside).count());
             // The gap between tasks gives way if that gives the words another row.
             let rows = task.counts.len().min(text_rows(room.h));
@@ -218,7 +218,7 @@ impl Plan {
             let room = at_most(room, room.w - GAP, room.h - gap);
             let height = (HEIGHT + GAP) * words::rows(job, task, room) as f32;
             let bounds = at_most(room, room.w, height);
-            Place {
+            AttemptPlace {
                 bounds,
                 words: words::listed(job, task, bounds),
             }
@@ -228,21 +228,21 @@ impl Plan {
 
 /// Where an attempt is drawn.
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct AttemptPlace {
     pub(super) bounds: Rect,
     /// The chips of its words, unless they are stripes.
-    pub(super) words: Option<Grid>,
+    pub(super) words: Option<ItemGrid>,
 }
 
 /// Places for equal things, in as few columns as leave each the height of a text.
 #[derive(Clone, Copy)]
-pub(super) struct Grid {
+pub(super) struct ItemGrid {
     area: Rect,
     columns: usize,
     pub(super) rows: usize,
 }
 
-impl Grid {
+impl ItemGrid {
     /// That for `count` things, which have no use for more than this width.
     pub(super) fn of(area: Rect, count: usize, width: f32) -> Self {
         let fitting = |height: f32| count.div_ceil(((area.h / (height + GAP)) as usize).max(1));

@@ -1,6 +1,6 @@
 //! The paths of the words from map tasks to reduce tasks and on to the client, and what is in flight.
 
-use super::plan::Place;
+use super::plan::AttemptPlace;
 use super::words;
 use crate::geometry::{Point, Rect, at};
 use crate::schematic::canvas::{Canvas, ink};
@@ -15,9 +15,9 @@ const MAX_BOLD: usize = 24;
 
 /// A path that leaves and arrives horizontally.
 #[derive(Clone, Copy)]
-pub(super) struct Curve(pub(super) Point, pub(super) Point);
+pub(super) struct ShuffleCurve(pub(super) Point, pub(super) Point);
 
-impl Curve {
+impl ShuffleCurve {
     fn at(self, fraction: f32) -> Point {
         let rise = if fraction < 0.5 {
             2.0 * fraction * fraction
@@ -44,10 +44,10 @@ impl Curve {
 }
 
 /// Where a word leaves a task: at the right of its chip, or of the stripes.
-fn exit(job: &Job, places: &[Place], task: usize, word: usize) -> Point {
+fn exit(job: &Job, places: &[AttemptPlace], task: usize, word: usize) -> Point {
     let counts = &job.tasks[task].counts;
     let index = counts.iter().position(|(own, _)| *own == word).unwrap_or(0);
-    let Place { bounds, words } = places[task];
+    let AttemptPlace { bounds, words } = places[task];
     match words {
         Some(grid) => at(grid.chip(index).right(), grid.level(index)),
         None => at(bounds.right(), row(bounds, index, counts.len()).center().y),
@@ -55,16 +55,16 @@ fn exit(job: &Job, places: &[Place], task: usize, word: usize) -> Point {
 }
 
 /// The path of a word from the edge of a map task to that of a reduce task.
-fn path(job: &Job, places: &[Place], ends: (usize, usize), word: usize) -> Curve {
+fn path(job: &Job, places: &[AttemptPlace], ends: (usize, usize), word: usize) -> ShuffleCurve {
     let (map, reduce) = ends;
-    Curve(
+    ShuffleCurve(
         at(places[map].bounds.right(), exit(job, places, map, word).y),
         at(places[reduce].bounds.x, exit(job, places, reduce, word).y),
     )
 }
 
 /// A curve up to a fraction, after a straight line that leads to it behind the chips of a row.
-fn led_from(start: Point, curve: Curve, fraction: f32) -> Vec<Seg> {
+fn led_from(start: Point, curve: ShuffleCurve, fraction: f32) -> Vec<Seg> {
     let mut path = curve.up_to(fraction);
     path[0] = Seg::Line(curve.0);
     path.insert(0, Seg::Move(start));
@@ -91,7 +91,7 @@ fn draw_word(scene: &mut Scene, job: &Job, word: usize, path: Vec<Seg>) {
 }
 
 /// Draws the way of every count that has arrived, as one path for each word.
-pub(super) fn draw_paths(scene: &mut Scene, job: &Job, places: &[Place], result: Rect) {
+pub(super) fn draw_paths(scene: &mut Scene, job: &Job, places: &[AttemptPlace], result: Rect) {
     let mut paths = vec![Vec::new(); job.words.len()];
     let results = words::grid(result, job.words.len());
     for (reduce, task) in job
@@ -113,7 +113,7 @@ pub(super) fn draw_paths(scene: &mut Scene, job: &Job, places: &[Place], result:
         {
             let start = exit(job, places, reduce, word);
             let edge = at(places[reduce].bounds.right(), start.y);
-            let curve = Curve(edge, at(result.x, results.level(word)));
+            let curve = ShuffleCurve(edge, at(result.x, results.level(word)));
             paths[word].extend(led_from(start, curve, 1.0));
         }
     }
@@ -127,7 +127,7 @@ pub(super) fn draw_paths(scene: &mut Scene, job: &Job, places: &[Place], result:
 }
 
 /// Draws blocks as stripes, map outputs as words on their paths, and all else as grey dots.
-pub(super) fn draw_messages(canvas: &mut Canvas<'_>, job: &Job, places: &[Place]) {
+pub(super) fn draw_messages(canvas: &mut Canvas<'_>, job: &Job, places: &[AttemptPlace]) {
     for message in canvas.begin_messages() {
         let message = message.plain(DOT);
         let middle = message.lane.at(message.lane.inset(message.fraction, 10.0));

@@ -1,6 +1,6 @@
 //! Words as chips with their counts. Too many become stripes, whose widths are their shares.
 
-use super::plan::{Grid, Place};
+use super::plan::{AttemptPlace, ItemGrid};
 use crate::geometry::{Rect, at, rect};
 use crate::measure::{SMALL, abridged, width};
 use crate::schematic::canvas::ink;
@@ -21,12 +21,12 @@ const NAME_PADDING: f32 = 5.0;
 /// With more blocks, a reduce task does not show the terms of its sums.
 const FEW: usize = 4;
 
-pub(super) fn grid(area: Rect, count: usize) -> Grid {
-    Grid::of(area, count, WIDTH * 1.5)
+pub(super) fn grid(area: Rect, count: usize) -> ItemGrid {
+    ItemGrid::of(area, count, WIDTH * 1.5)
 }
 
 /// The places of a task's words, unless one has no room, and so all are stripes.
-pub(super) fn listed(job: &Job, task: &TaskAttempt, place: Rect) -> Option<Grid> {
+pub(super) fn listed(job: &Job, task: &TaskAttempt, place: Rect) -> Option<ItemGrid> {
     let grid = grid(place, task.counts.len());
     let has_room =
         |&(word, count): &(usize, u32)| label(job, word, Some(count), grid.chip(0).w).is_some();
@@ -81,7 +81,7 @@ pub(super) fn whole_widths(job: &Job) -> Option<(f32, f32)> {
 }
 
 /// The text and the width of each word of a block, if each has room to be whole or to have an ellipsis.
-fn spelled(job: &Job, text: &[usize], room: f32) -> Option<Vec<(String, f32)>> {
+fn fitted_words(job: &Job, text: &[usize], room: f32) -> Option<Vec<(String, f32)>> {
     /// The least that an abridged word may take.
     const ABRIDGED: f32 = 40.0;
     let words = text.iter().map(|word| job.words[*word]);
@@ -107,7 +107,7 @@ fn spelled(job: &Job, text: &[usize], room: f32) -> Option<Vec<(String, f32)>> {
 
 pub(super) fn draw_block(scene: &mut Scene, job: &Job, index: usize, bounds: Rect, is_used: bool) {
     let block = &job.blocks[index];
-    let Some(words) = spelled(job, &block.text, bounds.w) else {
+    let Some(words) = fitted_words(job, &block.text, bounds.w) else {
         // A bare number would read as a count.
         let number = match block.name.trim_start_matches(char::is_alphabetic) {
             "" => String::new(),
@@ -214,7 +214,7 @@ pub(super) fn draw_count(
 }
 
 /// Draws the words of a task. A reduce task also shows the counts that it adds, where they fit.
-pub(super) fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place: Place) {
+pub(super) fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place: AttemptPlace) {
     let is_done = task.state == TaskState::Done;
     let Some(grid) = place.words else {
         // A bare number would read as a count, and a name must leave room for the stripes.

@@ -10,7 +10,7 @@ use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::{t, text};
 use quorumscope_session::present::Present;
 
-pub(super) fn of(service: &ServiceQueues, present: &Present) -> Vec<Key> {
+pub(super) fn legend_keys(service: &ServiceQueues, present: &Present) -> Vec<Key> {
     let message = |name, form, hue| {
         Key::new(name, &|scene, middle| {
             glyph(scene, form, ink(hue), middle, 6.0);

@@ -1,6 +1,6 @@
 //! Delegation: one frame around the machines of the service, and one around those of its providers.
 
-use super::plan::Plan;
+use super::plan::QueuePlan;
 use crate::geometry::{Rect, rect};
 use crate::schematic::at_most;
 use quorumscope_engine::drawing::schematic::ServiceQueues;
@@ -28,7 +28,7 @@ pub(super) fn inner(service: &ServiceQueues, area: Rect) -> Option<Rect> {
 pub(super) fn frames(
     service: &ServiceQueues,
     arrangement: &Arrangement,
-    plan: &Plan,
+    plan: &QueuePlan,
 ) -> Option<[(Rect, String); 2]> {
     let around = |is_external: bool| {
         let parts = arrangement.slots().zip(&plan.parts);

@@ -21,7 +21,7 @@ pub(super) const HEADER: f32 = 22.0;
 const COLUMNS: usize = 6;
 const MAX_RESULTS: usize = 60;
 
-pub(super) struct Plan {
+pub(super) struct QueuePlan {
     /// By slot.
     pub(super) parts: Vec<Part>,
     /// Whether it leaves room for the frames of the owners.
@@ -49,7 +49,7 @@ pub(super) fn places(machine: &ServiceMachine) -> usize {
             .map_or(UNBOUNDED, |all| all.min(MAX_PLACES))
 }
 
-impl Plan {
+impl QueuePlan {
     pub(super) fn of(
         service: &ServiceQueues,
         arrangement: &Arrangement,

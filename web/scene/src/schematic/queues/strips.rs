@@ -32,7 +32,7 @@ const MIN_OUTAGE: f32 = 1.5;
 type Period = (Time, Time);
 
 /// The columns and rows of the picture.
-pub(super) struct Plan {
+pub(super) struct StripPlan {
     /// The rows of all servers, and that of the service, over the whole width.
     servers: Rect,
     service: Rect,
@@ -43,7 +43,7 @@ pub(super) struct Plan {
     strips: (f32, f32),
 }
 
-impl Plan {
+impl StripPlan {
     pub(super) fn of(uptime: &Uptime, area: Rect) -> Option<Self> {
         let count = uptime.servers.len();
         let (rows, highest) = if uptime.are_separate {
@@ -99,7 +99,7 @@ impl Plan {
 }
 
 /// Draws all but the messages.
-pub(super) fn draw(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
+pub(super) fn draw(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan) {
     for node in canvas.nodes() {
         canvas.frame(&node, node.bounds);
         let title = title(canvas, uptime, node.ids);
@@ -143,7 +143,7 @@ fn title(canvas: &Canvas<'_>, uptime: &Uptime, nodes: &[NodeId]) -> Text {
     }
 }
 
-fn draw_service(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
+fn draw_service(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan) {
     let bounds = plan.strip(plan.service);
     let observed = uptime.observed;
     let failures = &uptime.failures;
@@ -161,7 +161,7 @@ fn draw_service(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
 }
 
 /// Writes a figure at the end of a strip. A narrow column has only the number.
-fn beside(canvas: &mut Canvas<'_>, plan: &Plan, strip: Rect, pen: Pen, text: &Text) {
+fn beside(canvas: &mut Canvas<'_>, plan: &StripPlan, strip: Rect, pen: Pen, text: &Text) {
     let left = strip.right() + 6.0;
     let room = plan.service.right() + 4.0 - left;
     let number = Text::from(text.short.as_str());
@@ -228,7 +228,7 @@ fn draw_axis(scene: &mut Scene, strip: Rect, until: Time) {
 }
 
 /// Marks the reliability of the server with this index.
-fn mark_longest_run(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan, index: usize) {
+fn mark_longest_run(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan, index: usize) {
     let now = canvas.present.now.min(uptime.until);
     let Some(period) = longest_run(&uptime.servers[index].1, now) else {
         return;
@@ -251,7 +251,7 @@ fn mark_longest_run(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan, index
 }
 
 /// Marks the longest time with all of several servers down.
-fn mark_all_down(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
+fn mark_all_down(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan) {
     let Some(period) = longest(all_down(uptime)).filter(|_| plan.count > 1) else {
         return;
     };
@@ -267,7 +267,7 @@ fn mark_all_down(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
 }
 
 /// Writes a note above a part of a strip.
-fn draw_note(canvas: &mut Canvas<'_>, plan: &Plan, bounds: Rect, text: &Text) {
+fn draw_note(canvas: &mut Canvas<'_>, plan: &StripPlan, bounds: Rect, text: &Text) {
     let left = plan.strips.0;
     let line = rect(left, bounds.y - 19.0, plan.service.right() - left, 14.0);
     if let Some(fitted) = Pen::new(12.0, true, Ink::Ink).shrink(text, line.w) {
