@@ -9,7 +9,7 @@ use super::{
 };
 use crate::geometry::{Rect, Stroke};
 use crate::hooks;
-use crate::run::present::Present;
+use quorumscope_session::present::Present;
 
 /// Draws the stage.
 #[must_use]
@@ -43,7 +43,8 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
         painter.causes(
             [&mut scene, &mut top, &mut front],
             present,
-            (layout, view),
+            layout,
+            view,
             &mut taken,
         );
     }
@@ -51,8 +52,8 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     if let Some(overlay) = view.overlay {
         overlay.on_stage(&mut highlight, layout, &mut taken);
     }
-    if let Some(link) = view.focus.link {
-        links::draw_selected(&mut scene, layout, link);
+    if let Some((from, to)) = view.focus.link {
+        links::draw_selected(&mut scene, layout, from, to);
     }
     traffic::ghosts(&mut scene, present, layout, view);
     let mut losses = Scene::default();
@@ -73,7 +74,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     }
     messages.append(&mut losses);
     taken.append(&mut crosses);
-    links::draw(&mut scene, present, (layout, view), &mut taken);
+    links::draw(&mut scene, present, layout, view, &mut taken);
     scene.append(&mut highlight);
     traffic::selected_path(&mut scene, present, layout, view);
     links::labels(&mut scene, present, layout, &mut taken);
@@ -97,7 +98,7 @@ fn draw_backdrop(
     view: &StageView<'_>,
     taken: &mut Vec<Rect>,
 ) {
-    if let Some(picture) = picture::of(present) {
+    if let Some(picture) = picture::current_picture(present) {
         picture.backdrop([scene, front], layout, taken);
     }
     if layout.has_rings {
@@ -126,7 +127,7 @@ fn draw_nodes(
     let first = top.marks.len();
     // A schematic shows what only the observer knows.
     let is_hidden = view.viewpoint.is_some() && present.board.schematic.is_some();
-    let picture = picture::of(present).filter(|_| !is_hidden);
+    let picture = picture::current_picture(present).filter(|_| !is_hidden);
     let has_placed = layout.schematic.or(layout.panel).is_some();
     if let Some(picture) = picture.filter(|_| has_placed) {
         let mut canvas = schematic::Canvas {
@@ -142,7 +143,7 @@ fn draw_nodes(
         drawn = picture.drawn(&canvas);
     } else if layout.cards.is_empty() {
         let mut nodes = Scene::default();
-        node::draw_all(&mut nodes, present, (layout, view), taken);
+        node::draw_all(&mut nodes, present, layout, view, taken);
         // Traffic passes behind the labels too.
         let texts = nodes.marks.iter().filter_map(Mark::text_bounds);
         for label in texts.filter(|text| !layout.nodes.iter().any(|node| text.contains(node.at))) {
@@ -156,10 +157,10 @@ fn draw_nodes(
         taken.extend(layout.cards.iter().copied().map(card::outline::sign_area));
     }
     if let Some(quiet) = hooks::installed().quiet_nodes {
-        quiet((top, first), present, (layout, view));
+        quiet(top, first, present, layout, view);
     }
     if let Some(panel) = node_panel::own(present, view.viewer()) {
-        panel.draw(top, present, (layout, view));
+        panel.draw(top, present, layout, view);
     }
     taken.extend(layout.node_panel);
     drawn

@@ -2,13 +2,13 @@
 
 use super::overlay::Overlay;
 use crate::geometry::Stroke;
-use crate::run::focus::Focus;
-use crate::run::knowledge::LastReceived;
-use crate::run::present::Present;
-use crate::run::spotlight::Spotlight;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::Transit;
+use quorumscope_session::focus::Focus;
+use quorumscope_session::knowledge::LastReceived;
+use quorumscope_session::present::Present;
+use quorumscope_session::spotlight::Spotlight;
 
 /// The view options of the stage.
 #[derive(Clone, Copy, Debug)]

@@ -1,6 +1,6 @@
 //! Exports a scene as a standalone SVG file.
 
-pub(crate) mod themed;
+pub mod themed;
 
 use super::measure::{BASELINE, width};
 use super::{Align, Ink, Mark, Scene, Seg};
@@ -197,7 +197,8 @@ fn element(segs: &[Seg]) -> String {
     format!("rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"{r}\"")
 }
 
-pub(crate) fn path(segs: &[Seg]) -> String {
+/// The `d` attribute of an SVG path with these segments.
+pub fn path(segs: &[Seg]) -> String {
     let mut d = String::new();
     for seg in segs {
         let _ = match seg {
@@ -281,7 +282,7 @@ mod tests {
         };
         let files = [
             svg(&Scene::default(), &style),
-            crate::scene::figure::image_of_width(&[], style.size, 100.0, ""),
+            crate::figure::image_of_width(&[], style.size, 100.0, ""),
             themed::image_url(&[], None),
         ];
         for file in files {

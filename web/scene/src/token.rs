@@ -11,7 +11,7 @@ use super::layout::Layout;
 use super::shapes::{colour, shape, star, style};
 use super::signs::Symbol;
 use super::stage_view::StageView;
-use super::traffic::crowd::{Crowd, Style};
+use super::traffic::crowd::{Crowd, PathStyle};
 use super::traffic::{flight_hue, is_visible, progress};
 use super::{Ink, Scene};
 use crate::geometry::{Point, Rect, rect};
@@ -128,7 +128,7 @@ impl<'a> Token<'a> {
     /// Adds the message to the crowd, and returns its position.
     fn join(&self, crowd: &mut Crowd, view: &StageView<'_>, look: Option<Look>) -> Point {
         let transit = &self.flight.transit;
-        let style = Style {
+        let style = PathStyle {
             ink: if view.focus.is_related(transit) {
                 Ink::Ink
             } else {

@@ -10,12 +10,12 @@ use super::signs::Symbol;
 use super::stage_view::StageView;
 use super::{Ink, Scene, conflict};
 use crate::geometry::Rect;
-use crate::run::present::{FlashKind, Present};
-use crate::scene::shapes::{colour, shape, style};
-use crate::ui::Target;
+use crate::shapes::{colour, shape, style};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::trace::{DropReason, Transit};
 use quorumscope_engine::world::InFlight;
+use quorumscope_session::present::{FlashKind, Present};
+use quorumscope_session::target::Target;
 
 /// With more lost messages than this, or more of the other run, their marks are small.
 const MAX_LARGE: usize = 16;
@@ -38,16 +38,19 @@ pub(super) fn flight_hue(present: &Present, index: usize) -> u8 {
 pub(super) fn progress(
     flight: &InFlight,
     lane: &Lane,
-    stage: Stage<'_>,
+    present: &Present,
+    layout: &Layout,
     view: &StageView<'_>,
 ) -> f32 {
     let is_blocked = flight.lost == Some(DropReason::Partition) || flight.arrives_at == Time::NEVER;
-    let wall = is_blocked.then(|| wall(lane, stage, view)).flatten();
+    let wall = is_blocked
+        .then(|| wall(lane, present, layout, view))
+        .flatten();
     let fraction = wall.map_or_else(
-        || unhindered(flight, flight.lost.map_or(1.0, drop_progress), view),
-        |wall| unhindered(flight, wall, view).min(wall),
+        || unblocked_progress(flight, flight.lost.map_or(1.0, drop_progress), view),
+        |wall| unblocked_progress(flight, wall, view).min(wall),
     );
-    if is_covered(flight, stage.0) {
+    if is_covered(flight, present) {
         fraction + 1.4 * fraction * (1.0 - fraction) * (1.0 - fraction)
     } else {
         fraction
@@ -82,16 +85,13 @@ fn simultaneous<'a>(flight: &InFlight, present: &'a Present) -> &'a [InFlight] {
     &later[..later.partition_point(|other| other.arrives_at == flight.arrives_at)]
 }
 
-/// What a stage shows, and where.
-type Stage<'a> = (&'a Present, &'a Layout);
-
 /// The fraction of a lane at which a message stands before the line of a partition, if it meets one.
-fn wall(lane: &Lane, (present, layout): Stage<'_>, view: &StageView<'_>) -> Option<f32> {
+fn wall(lane: &Lane, present: &Present, layout: &Layout, view: &StageView<'_>) -> Option<f32> {
     let painter = conflict::painter().filter(|_| view.viewpoint.is_none())?;
     painter.wall(lane, present, layout)
 }
 
-fn unhindered(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32 {
+fn unblocked_progress(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32 {
     let stagger = (flight.transit.message.0 % 5) as f32;
     if flight.arrives_at == Time::NEVER {
         // What waits for a paused node has arrived. A partition holds a message on its way.
@@ -140,7 +140,7 @@ pub(super) fn ghosts(scene: &mut Scene, present: &Present, layout: &Layout, view
     for ghost in present.ghosts.iter().filter(|_| view.viewpoint.is_none()) {
         if let Some(lane) = lane(layout, &ghost.transit) {
             let (hue, outline) = style(present.spec, ghost.transit.kind);
-            let fraction = progress(ghost, &lane, (present, layout), view);
+            let fraction = progress(ghost, &lane, present, layout, view);
             let ink = Ink::Kind(hue);
             if present.ghosts.len() > MAX_LARGE {
                 scene
@@ -227,7 +227,7 @@ pub(super) fn flashes(
         let fade = weight * (1.0 - view.age(at));
         let r = if is_large { 5.0 } else { 2.5 };
         let place = manual_drop_progress(present, at, &transit);
-        let wall = (reason == DropReason::Partition).then(|| wall(&lane, (present, layout), view));
+        let wall = (reason == DropReason::Partition).then(|| wall(&lane, present, layout, view));
         let usual = || lane.inset(place.unwrap_or_else(|| drop_progress(reason)), r);
         let place = wall.flatten().unwrap_or_else(usual);
         if is_large {

@@ -16,18 +16,21 @@ const TABLE_HEIGHT: f32 = 280.0;
 
 /// What each half shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Content {
+pub enum TwinContent {
+    /// The stage with its nodes.
     Stage,
+    /// The table of who voted for what.
     Table,
     /// A diagram or a chart. Two of them stand above each other at any width, to share an axis.
     Plot,
 }
 
 /// The words of one run.
-pub(crate) struct Heading<'a> {
-    pub(crate) title: &'a str,
+pub struct Heading<'a> {
+    /// The name of the run.
+    pub title: &'a str,
     /// Whether the run passes its test, and in what words.
-    pub(crate) verdict: Option<(bool, &'a str)>,
+    pub verdict: Option<(bool, &'a str)>,
 }
 
 /// Where the parts of one run are.
@@ -38,7 +41,7 @@ struct Half {
 }
 
 /// The arrangement of both runs.
-pub(crate) struct Halves {
+pub struct Halves {
     halves: [Half; 2],
     divider: [Point; 2],
     text_size: f32,
@@ -46,10 +49,10 @@ pub(crate) struct Halves {
 
 impl Halves {
     /// The room for verdicts is kept at every step, so that nothing moves when they appear.
-    pub(crate) fn of((width, height): (f32, f32), content: Content, has_verdicts: bool) -> Self {
-        let stacks = content == Content::Plot;
+    pub fn of((width, height): (f32, f32), content: TwinContent, has_verdicts: bool) -> Self {
+        let stacks = content == TwinContent::Plot;
         let used = match content {
-            Content::Table => height.min(TABLE_HEIGHT),
+            TwinContent::Table => height.min(TABLE_HEIGHT),
             _ => height,
         };
         let is_wide = width >= WIDE;
@@ -108,13 +111,13 @@ impl Halves {
     }
 
     /// The size of each run's picture.
-    pub(crate) fn picture_size(&self) -> (f32, f32) {
+    pub fn picture_size(&self) -> (f32, f32) {
         let picture = self.halves[0].picture;
         (picture.w.max(1.0), picture.h.max(1.0))
     }
 
     /// Puts two pictures of that size in their places, with their words.
-    pub(crate) fn draw(&self, pictures: [Scene; 2], headings: &[Heading<'_>; 2]) -> Scene {
+    pub fn draw(&self, pictures: [Scene; 2], headings: &[Heading<'_>; 2]) -> Scene {
         let mut scene = Scene::default();
         scene
             .line(self.divider[0], self.divider[1], Ink::Edge, 1.0)
@@ -123,19 +126,21 @@ impl Halves {
             let corner = at(half.picture.x, half.picture.y);
             let marks = picture.marks.into_iter();
             scene.marks.extend(marks.map(|mark| moved(mark, corner)));
-            self.write(&mut scene, heading.title, half.title, Ink::Ink);
+            let (line, align) = half.title;
+            self.write(&mut scene, heading.title, line, align, Ink::Ink);
             if let Some((holds, verdict)) = heading.verdict {
                 let look = Look::in_table(if holds { Grade::Good } else { Grade::Violated });
                 let text = format!("{} {verdict}", look.icon);
-                self.write(&mut scene, &text, half.verdict, look.ink);
+                let (line, align) = half.verdict;
+                self.write(&mut scene, &text, line, align, look.ink);
             }
         }
         scene
     }
 
-    fn write(&self, scene: &mut Scene, text: &str, (line, align): (Rect, Align), ink: Ink) {
+    fn write(&self, scene: &mut Scene, text: &str, line: Rect, align: Align, ink: Ink) {
         const SMALLEST: f32 = 12.0;
-        let is_whole = |size| abridged(text, (size, true), line.w).as_deref() == Some(text);
+        let is_whole = |size| abridged(text, size, true, line.w).as_deref() == Some(text);
         let size = if is_whole(self.text_size) {
             self.text_size
         } else {
@@ -148,7 +153,7 @@ impl Halves {
         };
         scene.marks.push(Mark::Text {
             at: at(x, line.center().y),
-            text: abridged(text, (size, true), line.w).unwrap_or_default(),
+            text: abridged(text, size, true, line.w).unwrap_or_default(),
             size,
             ink,
             bold: true,
@@ -159,7 +164,7 @@ impl Halves {
 }
 
 /// What stands in place of a picture that a run cannot have.
-pub(crate) fn absent(reason: &str, (width, height): (f32, f32)) -> Scene {
+pub fn absent(reason: &str, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
     scene.plain_text(
         at(width / 2.0, height / 2.0),

@@ -22,6 +22,7 @@ const MARGIN: f32 = 12.0;
 /// What is shown of one run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Strip {
+    /// The name of the run.
     pub title: String,
     /// Its figures, the most important first.
     pub figures: Vec<String>,
@@ -32,7 +33,9 @@ pub struct Strip {
 /// The picture that the strips share.
 #[derive(Clone, Copy)]
 pub struct Sheet {
+    /// The width and the height of the picture.
     pub size: (f32, f32),
+    /// The number of strips.
     pub strips: usize,
     /// The time across the picture.
     pub span: Span,

@@ -5,11 +5,11 @@ use super::Sources;
 use super::markers::event_radius;
 use super::sketch::{Arrow, Sketch};
 use crate::geometry::{Point, at};
-use crate::run::colours;
-use crate::scene::shapes::{COLOURS, colour, star};
-use crate::visibility::Fact;
+use crate::shapes::{COLOURS, colour, star};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::trace::DropReason;
+use quorumscope_session::colours;
+use quorumscope_session::visibility::Fact;
 
 /// With more arrows than this, arrowheads are omitted.
 const MAX_ARROWHEADS: usize = 260;
@@ -58,7 +58,8 @@ fn hue(sketch: &Sketch<'_>, arrow: &Arrow) -> u8 {
         .conflict_for(!sources.visibility.allows(Fact::OtherNodes));
     colour(
         colours::of_message(
-            (sources.scenario, sources.event_log),
+            sources.scenario,
+            sources.event_log,
             conflict,
             &arrow.transit,
         )

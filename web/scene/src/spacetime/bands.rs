@@ -4,12 +4,12 @@ use super::super::{Align, Ink, Mark, Scene, Seg};
 use super::sketch::Sketch;
 use super::{FOOTER, HEADER};
 use crate::geometry::{Rect, at};
-use crate::scene::measure::{bounds, width};
-use crate::scene::shapes::{self, style};
+use crate::measure::{bounds, width};
+use crate::shapes::{self, style};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
-use quorumscope_systems as systems;
 
 /// With more visible phases than this, none is drawn: they would be indistinguishable.
 const MAX_BANDS: usize = 90;
@@ -27,9 +27,9 @@ pub(super) struct PhaseLabel {
 }
 
 /// Identifies a phase: message kind, sequence number and view.
-type Key = (u8, u64, u32);
+type PhaseKey = (u8, u64, u32);
 /// A band with its start, its end and its title.
-type Band = (Key, Time, Time, &'static str);
+type PhaseBand = (PhaseKey, Time, Time, &'static str);
 
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
     let mut names: Vec<PhaseLabel> = Vec::new();
@@ -104,13 +104,13 @@ pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect
     }
 }
 
-pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
+pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<PhaseBand> {
     let sources = &sketch.sources;
-    let mut bands = Vec::<Band>::new();
+    let mut bands = Vec::<PhaseBand>::new();
     let index = &sources.marks.phases;
     let present = sources.present;
     if sources.shows_faults() && !index.stretches.is_empty() {
-        let phases = systems::phases(present.spec.name);
+        let phases = registry::system(present.spec.name).phases();
         let begun = &index.stretches[..index.begun(present.position())];
         let first = begun
             .partition_point(|begun| sketch.grid.x(begun.to.min(sources.now)) < sketch.grid.left());

@@ -2,7 +2,7 @@
 
 use super::{Grid, Sources};
 use crate::geometry::at;
-use crate::scene::{Ink, Scene};
+use crate::{Ink, Scene};
 use quorumscope_engine::analysis::causality::{Cone, cone};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;

@@ -3,7 +3,7 @@
 use super::arrows::clip;
 use super::sketch::Sketch;
 use crate::geometry::at;
-use crate::scene::{Ink, Scene, Seg};
+use crate::{Ink, Scene, Seg};
 use quorumscope_engine::analysis::cuts::{Crossing, Cuts};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_index;
@@ -27,7 +27,7 @@ pub(super) fn visible(sketch: &Sketch<'_>) -> Cuts {
 }
 
 /// Whether the window has a cut, or will have one when the playhead gets there.
-pub(super) fn occur(sketch: &Sketch<'_>) -> bool {
+pub(super) fn has_cut(sketch: &Sketch<'_>) -> bool {
     let sources = sketch.sources;
     let window = sketch.window(sources.event_log);
     let events = &sources.event_log.events[window.start.saturating_sub(SEARCH_RANGE)..window.end];

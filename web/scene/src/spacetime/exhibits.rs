@@ -4,12 +4,12 @@ use super::labels::Labels;
 use super::sketch::{Arrow, Sketch};
 use super::{FOOTER, Grid, HEADER, SPAN_LIMITS, Window, arrows};
 use crate::geometry::{Rect, at};
-use crate::run::time_scale::TimeScale;
-use crate::scene::measure::width;
-use crate::scene::{Ink, Scene};
-use quorumscope_course::lesson::Exhibit;
+use crate::measure::width;
+use crate::{Ink, Scene};
 use quorumscope_engine::analysis::space_time;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::Event;
+use quorumscope_session::time_scale::TimeScale;
 
 /// The opacity factor of messages that are not highlighted.
 const DIMMED: f32 = 0.22;
@@ -19,18 +19,29 @@ const MARGIN: f64 = 0.08;
 const SIZE: f32 = 13.0;
 const ROW: f32 = 19.0;
 
+/// A piece of evidence that the diagram marks.
+#[derive(Clone, Debug)]
+pub struct Exhibit<'a> {
+    /// The events to highlight. A message is represented by its delivery or loss at each recipient.
+    pub events: &'a [Event],
+    /// The start and end of the interval, if the evidence measures one.
+    pub interval: Option<(Time, Time)>,
+    /// The measured value with its unit, which is written on the interval's line.
+    pub label: String,
+}
+
 /// The messages to highlight for an `Exhibit` (evidence for a lesson's answer); none if it measures
 /// a time interval.
-fn messages(exhibit: &Exhibit) -> impl Iterator<Item = space_time::Arrow> {
+fn messages(exhibit: &Exhibit<'_>) -> impl Iterator<Item = space_time::MessageArrow> {
     let counted = exhibit.events.iter().filter(|_| exhibit.interval.is_none());
-    counted.filter_map(space_time::Arrow::of)
+    counted.filter_map(space_time::MessageArrow::of)
 }
 
 impl Window {
     /// The window that shows all of a lesson's `exhibits`. It applies only while `now` is between
     /// the start of the exhibits and either their end or the lesson step's `stop` time.
     #[must_use]
-    pub fn around(self, exhibits: &[&Exhibit], now: Time, stop: Time) -> Option<Self> {
+    pub fn around(self, exhibits: &[Exhibit<'_>], now: Time, stop: Time) -> Option<Self> {
         let default_span = self.default_span.filter(|_| self.follow)?;
         let times = || {
             exhibits.iter().flat_map(|exhibit| {
@@ -71,7 +82,8 @@ impl Window {
     }
 
     /// The window that shows an interval, unless the user has panned or zoomed it.
-    pub(crate) fn framing(self, (from, to): (Time, Time), scale: &TimeScale) -> Option<Self> {
+    pub fn framing(self, interval: (Time, Time), scale: &TimeScale) -> Option<Self> {
+        let (from, to) = interval;
         self.default_span.filter(|_| self.follow)?;
         let [first, last] = [from, to].map(|it| scale.position(it.0 as f64));
         let margin = (last - first) * MARGIN;
@@ -131,8 +143,9 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) 
             };
             arrows::highlight(scene, sketch, &arrow);
         }
-        for event in &exhibit.events {
-            let is_point = exhibit.interval.is_some() || space_time::Arrow::of(event).is_none();
+        for event in exhibit.events {
+            let is_point =
+                exhibit.interval.is_some() || space_time::MessageArrow::of(event).is_none();
             if is_point
                 && event.node.0 < grid.lanes.membership.services().end
                 && grid.x(event.at) >= grid.left()
@@ -150,7 +163,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) 
 pub(super) fn intervals(
     scene: &mut Scene,
     labels: &mut Labels,
-    exhibits: &[&Exhibit],
+    exhibits: &[Exhibit<'_>],
     grid: &Grid,
 ) -> Vec<Rect> {
     let mut taken: Vec<Rect> = Vec::new();
@@ -163,7 +176,7 @@ pub(super) fn intervals(
         if left > right {
             continue;
         }
-        let text = exhibit.text();
+        let text = exhibit.label.clone();
         let label_width = width(&text, SIZE, true) + 12.0;
         let middle = left.midpoint(right).min(grid.size.0 - label_width / 2.0);
         let mut row = Rect::from_center(

@@ -5,11 +5,11 @@
 //! blank.
 
 use super::{SPAN_LIMITS, Window};
-use crate::run::present::Present;
-use crate::run::session::Session;
-use crate::run::time_scale::TimeScale;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::trace::{Event, EventKind, event_index};
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
+use quorumscope_session::time_scale::TimeScale;
 
 /// The number of messages that fill a window, and the number kept visible while paused.
 const MESSAGES: usize = 60;
@@ -83,7 +83,7 @@ impl Extent {
     }
 
     /// The same extent in positions on `scale`.
-    pub(crate) fn on(self, scale: &TimeScale) -> Self {
+    pub fn on(self, scale: &TimeScale) -> Self {
         let position = |micros| scale.position(micros);
         Self {
             fill_time: position(self.fill_time),
@@ -95,7 +95,7 @@ impl Extent {
     }
 
     /// The same extent, for a window `factor` times as wide as that of `other`.
-    pub(crate) fn sized_like(self, other: Self, factor: f64) -> Self {
+    pub fn sized_like(self, other: Self, factor: f64) -> Self {
         Self {
             fill_time: other.fill_time * factor,
             usual_end: other.end * factor,

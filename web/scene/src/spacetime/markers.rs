@@ -5,11 +5,11 @@ use super::labels::Labels;
 use super::sketch::{LaneMarker, Sketch};
 use super::{FOOTER, HEADER};
 use crate::geometry::{Point, Rect, at};
-use crate::scene::measure::width;
-use crate::scene::shapes::{polygon, star};
-use crate::ui::Target;
-use quorumscope_engine::analysis::space_time::{self, Kind, Marker};
+use crate::measure::width;
+use crate::shapes::{polygon, star};
+use quorumscope_engine::analysis::space_time::{self, Marker, MarkerKind};
 use quorumscope_engine::trace::Event;
+use quorumscope_session::target::Target;
 
 /// The radius of event dots in systems whose events are scripted one by one, such as logical
 /// clocks; otherwise 0.
@@ -38,7 +38,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
         return;
     };
     let x = point.x;
-    if item.is_ghost && matches!(marker.kind, Kind::Executed(_) | Kind::Answered) {
+    if item.is_ghost && matches!(marker.kind, MarkerKind::Executed(_) | MarkerKind::Answered) {
         return draw_ghost(scene, point, item.alpha);
     }
     let (corners, radius, ink) = marker_style(marker.kind);
@@ -51,7 +51,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
         .filter(|_| item.is_own_event());
     let is_labelled = event
         .is_some_and(|event| space_time::stage_label(event, sketch.sources.scenario).is_some());
-    let is_hollow = marker.over || is_labelled && matches!(marker.kind, Kind::Reached(_));
+    let is_hollow = marker.over || is_labelled && matches!(marker.kind, MarkerKind::Reached(_));
     let radius = radius.max(event_radius(sketch)) + if is_labelled { 1.5 } else { 0.0 };
     let alpha = item.alpha.max(0.3);
     if marker.node.is_none() {
@@ -80,25 +80,27 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
 }
 
 /// The shape, radius and colour of a marker.
-pub(in crate::scene) fn marker_style(kind: Kind) -> (Vec<(f32, f32)>, f32, Ink) {
+pub(crate) fn marker_style(kind: MarkerKind) -> (Vec<(f32, f32)>, f32, Ink) {
     let (corners, ink) = match kind {
-        Kind::Reached(_) | Kind::Final(_) | Kind::Noted => (polygon(8, 0.0, 1.0), Ink::Ink),
-        Kind::Executed(_) | Kind::Answered => (polygon(4, 0.125, 1.0), Ink::Good),
-        Kind::Timeout => (polygon(12, 0.0, 1.0), Ink::Warn),
-        Kind::Action => (polygon(4, 0.0, 1.0), Ink::Warn),
-        Kind::Entered(_) => (polygon(3, 0.25, 1.0), Ink::Accent),
-        Kind::Violated => (star(8, 1.0, 0.5), Ink::Bad),
+        MarkerKind::Reached(_) | MarkerKind::Final(_) | MarkerKind::Noted => {
+            (polygon(8, 0.0, 1.0), Ink::Ink)
+        }
+        MarkerKind::Executed(_) | MarkerKind::Answered => (polygon(4, 0.125, 1.0), Ink::Good),
+        MarkerKind::Timeout => (polygon(12, 0.0, 1.0), Ink::Warn),
+        MarkerKind::Action => (polygon(4, 0.0, 1.0), Ink::Warn),
+        MarkerKind::Entered(_) => (polygon(3, 0.25, 1.0), Ink::Accent),
+        MarkerKind::Violated => (star(8, 1.0, 0.5), Ink::Bad),
     };
     (corners, marker_radius(kind), ink)
 }
 
-const fn marker_radius(kind: Kind) -> f32 {
+const fn marker_radius(kind: MarkerKind) -> f32 {
     match kind {
-        Kind::Reached(_) | Kind::Final(_) | Kind::Noted => 3.0,
-        Kind::Timeout => 5.0,
-        Kind::Executed(_) | Kind::Answered | Kind::Entered(_) => 6.5,
-        Kind::Action => 7.0,
-        Kind::Violated => 10.0,
+        MarkerKind::Reached(_) | MarkerKind::Final(_) | MarkerKind::Noted => 3.0,
+        MarkerKind::Timeout => 5.0,
+        MarkerKind::Executed(_) | MarkerKind::Answered | MarkerKind::Entered(_) => 6.5,
+        MarkerKind::Action => 7.0,
+        MarkerKind::Violated => 10.0,
     }
 }
 
@@ -188,8 +190,8 @@ pub(super) fn label_events(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
         };
         for LaneMarker { marker, .. } in sketch.markers.iter().filter(|_| room) {
             let wanted = match marker.kind {
-                Kind::Action => faults,
-                Kind::Entered(_) => !faults,
+                MarkerKind::Action => faults,
+                MarkerKind::Entered(_) => !faults,
                 _ => false,
             };
             let event = sources.event_log.event(marker.event).filter(|_| wanted);

@@ -2,8 +2,8 @@
 
 use super::labels::LINE;
 use crate::geometry::at;
-use crate::scene::measure::width;
-use crate::scene::{Align, Ink, Scene};
+use crate::measure::width;
+use crate::{Align, Ink, Scene};
 
 const SIZE: f32 = 11.0;
 const MARGIN: f32 = 6.0;

@@ -13,15 +13,15 @@ use super::labels::LINE;
 use super::sketch::Sketch;
 use super::{Grid, Sources, Window, playhead, time_axis};
 use crate::geometry::at;
-use crate::run::time_scale::TimeScale;
-use crate::scene::measure::{abridged, width};
-use crate::scene::{Align, Ink, Scene};
-use crate::ui::Target;
+use crate::measure::{abridged, width};
+use crate::{Align, Ink, Scene};
 use placing::Placing;
-use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_session::target::Target;
+use quorumscope_session::time_scale::TimeScale;
 use router::Router;
 use std::ops::Range;
 
@@ -37,37 +37,39 @@ const REACH: f32 = 12.0;
 
 /// Draws a run that rests at the end of its `replay`; `None` if it needs the full diagram, for its many nodes or
 /// messages, or because it is about timestamps or critical sections.
-pub(crate) fn draw(sources: &Sources<'_>, replay: Range<Time>, size: (f32, f32)) -> Option<Scene> {
-    let axis = (range(sources, &replay), names_width(sources, size));
-    draw_on(sources, &replay, replay.end, axis, size)
+pub fn draw(sources: &Sources<'_>, replay: Range<Time>, size: (f32, f32)) -> Option<Scene> {
+    let axis = time_axis(sources, &replay);
+    let left = names_width(sources, size);
+    draw_on(sources, &replay, replay.end, axis, left, size)
 }
 
 /// Draws two runs with one linear time axis.
-pub(crate) fn draw_twins(
+pub fn draw_twins(
     both: &[Sources<'_>; 2],
     replay: &Range<Time>,
     size: (f32, f32),
 ) -> Option<[Scene; 2]> {
-    let [first, second] = both.each_ref().map(|sources| range(sources, replay));
-    let shared = (
-        first.0.min(second.0),
-        first.1.max(second.1),
-        TimeScale::default(),
-    );
+    let [first, second] = both.each_ref().map(|sources| time_axis(sources, replay));
+    let shared = TimeAxis {
+        from: first.from.min(second.from),
+        to: first.to.max(second.to),
+        scale: TimeScale::default(),
+    };
     let left = names_width(&both[0], size).max(names_width(&both[1], size));
     // A timeout that only one run lets expire would set them apart before their nodes can.
     let draw =
-        |sources: &Sources<'_>| draw_on(sources, replay, sources.now, (shared.clone(), left), size);
+        |sources: &Sources<'_>| draw_on(sources, replay, sources.now, shared.clone(), left, size);
     Some([draw(&both[0])?, draw(&both[1])?])
 }
 
-/// The time axis has a [`range`], and begins at `left`. A timeout that expires by `horizon` is
-/// drawn while it runs.
+/// Draws a run on a time axis that begins `left` pixels from the edge. A timeout that expires by
+/// `horizon` is drawn while it runs.
 fn draw_on(
     sources: &Sources<'_>,
     replay: &Range<Time>,
     horizon: Time,
-    (range, left): ((Time, Time, TimeScale), f32),
+    axis: TimeAxis,
+    left: f32,
     size: (f32, f32),
 ) -> Option<Scene> {
     let spec = sources.scenario.spec;
@@ -76,9 +78,9 @@ fn draw_on(
         ghost: None,
         ..*sources
     };
-    let mut sketch = Sketch::new(grid(sources, range, left, size), sources);
+    let mut sketch = Sketch::new(grid(sources, axis, left, size), sources);
     let is_crowded = sketch.stride > 1 || sketch.grid.lane_height() < LINE;
-    let has_own_marks = spec.uses.events || spec.stays.is_some() || super::cuts::occur(&sketch);
+    let has_own_marks = spec.uses.events || spec.stays.is_some() || super::cuts::has_cut(&sketch);
     if is_crowded || has_own_marks {
         return None;
     }
@@ -115,30 +117,41 @@ fn draw_on(
     Some(scene)
 }
 
-/// The times at both edges, and the scale between them.
-fn range(sources: &Sources<'_>, replay: &Range<Time>) -> (Time, Time, TimeScale) {
-    let arrows = sources.event_log.events.iter().filter_map(Arrow::of);
+/// The times at both edges of the diagram, and the scale between them.
+#[derive(Clone)]
+struct TimeAxis {
+    from: Time,
+    to: Time,
+    scale: TimeScale,
+}
+
+/// Chooses the time axis for a run that rests at the end of `replay`.
+fn time_axis(sources: &Sources<'_>, replay: &Range<Time>) -> TimeAxis {
+    let arrows = sources.event_log.events.iter().filter_map(MessageArrow::of);
     let crowded_from = arrows.map(|arrow| arrow.ended).nth(FEW_MESSAGES);
     let until = sources.scenario.until;
     // A short run keeps its axis while a setting moves, so that the change can be seen.
     if crowded_from.is_none() && until.0 <= replay.end.0.saturating_mul(5) {
-        return (Time::ZERO, until, TimeScale::default());
+        return TimeAxis {
+            from: Time::ZERO,
+            to: until,
+            scale: TimeScale::default(),
+        };
     }
     let from = match crowded_from {
         Some(crowded) if crowded < replay.start => replay.start,
         _ => Time::ZERO,
     };
-    (from, replay.end, sources.marks.scale.clone())
+    TimeAxis {
+        from,
+        to: replay.end,
+        scale: sources.marks.scale.clone(),
+    }
 }
 
-fn grid(
-    sources: &Sources<'_>,
-    (from, to, scale): (Time, Time, TimeScale),
-    left: f32,
-    size: (f32, f32),
-) -> Grid {
-    let window = Window::over(from, to, &scale);
-    Grid::with(window, scale, left, size, sources)
+fn grid(sources: &Sources<'_>, axis: TimeAxis, left: f32, size: (f32, f32)) -> Grid {
+    let window = Window::over(axis.from, axis.to, &axis.scale);
+    Grid::with(window, axis.scale, left, size, sources)
 }
 
 /// The room for the names of the lanes.
@@ -155,7 +168,7 @@ fn draw_lane(scene: &mut Scene, sketch: &Sketch<'_>, node: NodeId) {
     let sources = sketch.sources;
     let y = grid.y(node);
     let title = sources.present.names().title(&[node]);
-    let name = abridged(&title.full, (SIZE, false), grid.left() - 2.0 * MARGIN + 1.0);
+    let name = abridged(&title.full, SIZE, false, grid.left() - 2.0 * MARGIN + 1.0);
     // The end of a name tells it from its neighbours.
     let name = name.filter(|name| *name == title.full || title.short == title.full);
     let end = at(grid.left() - MARGIN, y);

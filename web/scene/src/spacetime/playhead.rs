@@ -2,7 +2,7 @@
 
 use super::{FOOTER, Grid, HEADER};
 use crate::geometry::{at, rect};
-use crate::scene::{Ink, Mark, Scene};
+use crate::{Ink, Mark, Scene};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::Time;
 

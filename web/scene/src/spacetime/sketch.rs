@@ -2,15 +2,15 @@
 
 use super::super::Scene;
 use super::{Grid, Sources, arrows, bands, markers};
-use crate::run::marks::{sample, stride};
-use crate::ui::Target;
-use crate::visibility::Fact;
-use quorumscope_engine::analysis::space_time::{self, Kind, Marker};
+use quorumscope_engine::analysis::space_time::{self, Marker, MarkerKind};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{DropReason, Event, EventKind, Transit};
+use quorumscope_session::marks::{sample, stride};
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use std::ops::Range;
 
 /// Windows with more events than this are sampled.
@@ -62,19 +62,19 @@ pub(super) struct LaneMarker {
 impl LaneMarker {
     /// Whether it stands for the event that it selects. A violation may only borrow the last one.
     pub(super) fn is_own_event(&self) -> bool {
-        !self.is_ghost && self.marker.kind != Kind::Violated
+        !self.is_ghost && self.marker.kind != MarkerKind::Violated
     }
 
     /// The z-order: more important markers are on top.
     const fn rank(&self) -> u8 {
         match self.marker.kind {
             _ if self.is_ghost => 0,
-            Kind::Reached(_) | Kind::Final(_) | Kind::Noted => 1,
-            Kind::Timeout => 2,
-            Kind::Executed(_) | Kind::Answered => 3,
-            Kind::Entered(_) => 4,
-            Kind::Action => 5,
-            Kind::Violated => 6,
+            MarkerKind::Reached(_) | MarkerKind::Final(_) | MarkerKind::Noted => 1,
+            MarkerKind::Timeout => 2,
+            MarkerKind::Executed(_) | MarkerKind::Answered => 3,
+            MarkerKind::Entered(_) => 4,
+            MarkerKind::Action => 5,
+            MarkerKind::Violated => 6,
         }
     }
 }
@@ -158,8 +158,9 @@ impl<'a> Sketch<'a> {
                 });
             }
             let marker = Marker::of(event, self.sources.scenario);
-            let decided =
-                |marker: &Marker| matches!(marker.kind, Kind::Executed(_) | Kind::Answered);
+            let decided = |marker: &Marker| {
+                matches!(marker.kind, MarkerKind::Executed(_) | MarkerKind::Answered)
+            };
             self.markers
                 .extend(marker.filter(decided).map(|marker| LaneMarker {
                     marker,
@@ -215,7 +216,7 @@ impl<'a> Sketch<'a> {
             let at = marker.at;
             let arrival = causes
                 .take_while(|cause| cause.at == at)
-                .find_map(space_time::Arrow::of);
+                .find_map(space_time::MessageArrow::of);
             if let Some(arrow) = arrival.filter(|_| !is_ghost) {
                 self.add_arrow(arrow.transit, at, None, true, alpha);
             }
@@ -294,7 +295,7 @@ impl<'a> Sketch<'a> {
         let logged = self
             .markers
             .iter()
-            .filter(|marker| marker.marker.kind == Kind::Violated);
+            .filter(|marker| marker.marker.kind == MarkerKind::Violated);
         let logged = Vec::from_iter(logged.map(|it| it.marker.at));
         let mut last_x = f32::NEG_INFINITY;
         for (at, node) in all.filter(|(at, _)| sources.shows_faults() && !logged.contains(at)) {
@@ -311,7 +312,7 @@ impl<'a> Sketch<'a> {
                         event: event.id,
                         at,
                         node,
-                        kind: Kind::Violated,
+                        kind: MarkerKind::Violated,
                         over: false,
                     },
                     is_ghost: false,
@@ -337,8 +338,8 @@ impl<'a> Sketch<'a> {
     }
 
     /// The arrow of an arrival or loss, if it may be shown.
-    fn visible_arrow(&self, event: &Event) -> Option<space_time::Arrow> {
-        let arrow = space_time::Arrow::of(event)?;
+    fn visible_arrow(&self, event: &Event) -> Option<space_time::MessageArrow> {
+        let arrow = space_time::MessageArrow::of(event)?;
         // An exercise hides messages that were withheld.
         let withheld = matches!(arrow.lost, Some(DropReason::Silent | DropReason::Withheld));
         (self.sources.visibility.allows(Fact::Faults) || !withheld).then_some(arrow)
@@ -396,7 +397,7 @@ impl<'a> Sketch<'a> {
     /// Whether actions are few enough to label.
     pub(super) fn labels_actions(&self) -> bool {
         const MAX_NAMED: usize = 12;
-        let is_action = |item: &&LaneMarker| item.marker.kind == Kind::Action;
+        let is_action = |item: &&LaneMarker| item.marker.kind == MarkerKind::Action;
         self.grid.lane_height() > 11.0 && self.markers.iter().filter(is_action).count() <= MAX_NAMED
     }
 

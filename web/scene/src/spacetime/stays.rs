@@ -2,7 +2,7 @@
 
 use super::sketch::Sketch;
 use crate::geometry::rect;
-use crate::scene::{Ink, Scene};
+use crate::{Ink, Scene};
 use quorumscope_engine::analysis::stays::{Stay, find};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_index;

@@ -2,10 +2,9 @@
 
 use super::*;
 use crate::geometry::Rect;
-use crate::run::session::Session;
-use crate::scene::{Mark, Seg};
-use quorumscope_course::lesson::{Evaluation, Lesson};
+use crate::{Mark, Seg};
 use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_session::session::Session;
 use quorumscope_systems as systems;
 use quorumscope_systems::presets;
 
@@ -29,7 +28,7 @@ fn with_exhibits(
     ms: u64,
     size: (f32, f32),
     select: fn(&Event) -> bool,
-    exhibits: &[&Exhibit],
+    exhibits: &[Exhibit<'_>],
 ) -> Scene {
     let mut session = Session::open(scenario);
     session.advance(Time(ms * 1000), &mut || true);
@@ -207,18 +206,29 @@ fn a_following_window_shows_the_present() {
 
 #[test]
 fn evidence_highlights_each_counted_message_and_measures_its_interval() {
-    let text = "# Cost\n## Step\n```run\nlatency: { model: constant, ms: 10 }\nworkload: { requests: 1 }\n```\n\
-        ```task\nshow:\n- { label: A, count: sent(kind = commit) }\n- { label: B, from: request, to: response }\n```";
-    let step = &Lesson::parse(text).unwrap().steps[0];
-    let runs = step.scenarios().unwrap();
-    let outcome = Evaluation::new(step, &runs).finish().unwrap();
-    let scene = with_exhibits(
-        &runs[0],
-        50,
-        SIZES[0],
-        |_| false,
-        &Vec::from_iter(&outcome.exhibits),
-    );
+    let document = r#"{"latency": {"model": "constant", "ms": 10}, "workload": {"requests": 1}}"#;
+    let scenario = Scenario::parse(document).unwrap();
+    let mut session = Session::open(&scenario);
+    session.advance(Time(50_000), &mut || true);
+    let mut kinds = scenario.spec.kinds.iter();
+    let commit = kinds.position(|kind| kind.name == "commit").unwrap();
+    let mut commits = session.reader().event_log(|log| log.events.to_vec());
+    commits.retain(|event| {
+        matches!(event.kind, EventKind::Delivered(transit) if usize::from(transit.kind) == commit)
+    });
+    let exhibits = [
+        Exhibit {
+            events: &commits,
+            interval: None,
+            label: "12".into(),
+        },
+        Exhibit {
+            events: &[],
+            interval: Some((Time::ZERO, Time(50_000))),
+            label: "50 ms".into(),
+        },
+    ];
+    let scene = with_exhibits(&scenario, 50, SIZES[0], |_| false, &exhibits);
     let is_halo = |mark: &&Mark| {
         matches!(
             mark,
@@ -288,7 +298,7 @@ fn opening(document: &str, ms: u64, size: (f32, f32)) -> Scene {
     let mut marks = Marks::default();
     marks.update(&session.reader());
     session.reader().event_log(|event_log| {
-        let sources = Sources::plain((&scenario, &present), (event_log, &marks), present.now);
+        let sources = Sources::plain(&scenario, &present, event_log, &marks, present.now);
         spacetime(&sources, Window::following(280e3), size)
     })
 }

@@ -2,12 +2,12 @@
 
 use super::{FOOTER, Grid, HEADER, bands};
 use crate::geometry::at;
-use crate::run::time_scale::Break;
-use crate::scene::measure::width;
-use crate::scene::{Align, Ink, Scene};
+use crate::measure::width;
+use crate::{Align, Ink, Scene};
 use quorumscope_engine::analysis::space_time;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::text::language::numeral;
+use quorumscope_session::time_scale::Break;
 
 /// The minimum distance between time labels, in pixels.
 const TICK_SPACING: f64 = 90.0;

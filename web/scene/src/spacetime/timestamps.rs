@@ -3,8 +3,8 @@
 use super::labels::{LINE, Labels};
 use super::{Grid, Sources, bands};
 use crate::geometry::{Point, Rect, at};
-use crate::scene::measure::width;
-use crate::scene::{Align, Ink, Mark, Scene};
+use crate::measure::width;
+use crate::{Align, Ink, Mark, Scene};
 use quorumscope_engine::analysis::causality::cone;
 use quorumscope_engine::analysis::logical_time::{
     LamportTimestamp, LogicalTime, format_vector, name_of,
@@ -68,17 +68,19 @@ impl Detail {
             if let Some(last) = lane.last().filter(|_| vectors) {
                 // Events are not evenly spread, so only a part of a lane's room can be used.
                 let room = 0.6 * sides * (grid.size.0 - grid.left()) / lane.len() as f32;
-                let label = Label::new(last, cached_vector_text(stamps, actor.id, last), grid);
+                let label =
+                    TimestampLabel::new(last, cached_vector_text(stamps, actor.id, last), grid);
                 vectors = !label.vector.is_empty() && label.size().0 <= room;
             }
         }
-        Some(
-            match count > MAX_TIMESTAMPS || grid.lane_height() < MIN_LANE_HEIGHT {
-                true => Self::Crowded,
-                false if vectors => Self::Vectors,
-                false => Self::Lamport,
-            },
-        )
+        let is_crowded = count > MAX_TIMESTAMPS || grid.lane_height() < MIN_LANE_HEIGHT;
+        Some(if is_crowded {
+            Self::Crowded
+        } else if vectors {
+            Self::Vectors
+        } else {
+            Self::Lamport
+        })
     }
 
     /// The footnote that explains the timestamps, or their absence.
@@ -120,14 +122,14 @@ struct Anchor {
 }
 
 /// The timestamp label of one event.
-struct Label {
+struct TimestampLabel {
     number: String,
     vector: String,
     /// Whether the vector has a line of its own.
     stacked: bool,
 }
 
-impl Label {
+impl TimestampLabel {
     fn new(stamp: &LamportTimestamp, vector: String, grid: &Grid) -> Self {
         Self {
             number: stamp.number.to_string(),
@@ -226,7 +228,8 @@ impl Label {
 pub(super) fn draw(
     scene: &mut Scene,
     labels: &mut Labels,
-    (sources, grid): (&Sources<'_>, &Grid),
+    sources: &Sources<'_>,
+    grid: &Grid,
     detail: Detail,
 ) {
     let Some(stamps) = sources.timestamps.filter(|_| detail != Detail::Unknown) else {
@@ -243,7 +246,7 @@ pub(super) fn draw(
         };
         let name = name_of(stamp, sources.event_log, sources.scenario);
         for (name, vector) in [(name, vector), (name, String::new()), (None, String::new())] {
-            let label = Label::new(stamp, vector, grid).named(name);
+            let label = TimestampLabel::new(stamp, vector, grid).named(name);
             if label.write(scene, labels, anchor, ink) {
                 break;
             }

@@ -286,12 +286,12 @@ fn first_row(card: &Card) -> Vec<&Text> {
 }
 
 /// The texts that a card must show: what its node tells whom, or else its first row.
-fn foremost<'a>(present: &'a Present, node: NodeId, card: &'a Card) -> Vec<&'a Text> {
+fn required_texts<'a>(present: &'a Present, node: NodeId, card: &'a Card) -> Vec<&'a Text> {
     match present
         .board
         .conflict
         .as_ref()
-        .map(|conflict| conflict.tells(node))
+        .map(|conflict| conflict.sent_values(node))
     {
         Some(told @ [_, ..]) => told.iter().map(|it| &it.name).collect(),
         _ => first_row(card),
@@ -341,7 +341,7 @@ fn opening_runs_show_card_data_and_metrics() {
                     );
                     continue;
                 }
-                let wanted = foremost(&present, slot.nodes[0], card)
+                let wanted = required_texts(&present, slot.nodes[0], card)
                     .into_iter()
                     .chain([&card.title]);
                 for text in wanted.filter(|text| !text.is_empty()) {

@@ -9,14 +9,14 @@ mod voters;
 
 use super::super::Mark;
 use super::*;
-use crate::run::present::FlashKind;
-use crate::run::session::Session;
-use crate::scene::Ink;
-use crate::ui::{StepDirection, StepUnit};
+use crate::Ink;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{DropReason, Transit};
+use quorumscope_session::present::FlashKind;
+use quorumscope_session::session::Session;
+use quorumscope_session::step::{StepDirection, StepUnit};
 use quorumscope_systems::presets;
 
 const SIZE: (f32, f32) = (912.0, 380.0);

@@ -6,7 +6,7 @@
 use super::super::{Align, Ink, Mark, Scene, Seg, figure};
 use super::{BASELINE, FONT, FONT_FIT, anchor, element, path};
 use crate::geometry::{Point, at};
-use crate::ui::Theme;
+use crate::theme::Theme;
 use std::f32::consts::TAU;
 use std::fmt::Write;
 
@@ -18,13 +18,13 @@ const DARK_KINDS: [&str; 8] = [
 /// also selects the dark theme.
 const ROOT: &str = "<svg xmlns='http://www.w3.org/2000/svg' id='dark'";
 /// The attribute that tells our files from an author's other pictures.
-pub(crate) const FILE_MARK: &str = "class='quorumscope'";
+pub const FILE_MARK: &str = "class='quorumscope'";
 /// A drawing gives way to a narrower one when it would shrink to less than this part of its width.
 const LEAST_SCALE: f32 = 0.84;
 
 /// The colour of an ink in a theme of the page.
 #[must_use]
-pub(crate) const fn colour(ink: Ink, theme: Theme) -> &'static str {
+pub const fn colour(ink: Ink, theme: Theme) -> &'static str {
     match (ink, theme) {
         (Ink::Paper, Theme::Light) => "#f4f2ec",
         (_, Theme::Light) => figure::colour(ink),
@@ -54,7 +54,7 @@ pub(crate) const fn colour(ink: Ink, theme: Theme) -> &'static str {
 /// A text for HTML or SVG that no later step reads as markup: neither Markdown, nor a template
 /// engine, nor a renderer of formulas. It has one line.
 #[must_use]
-pub(crate) fn inert(text: &str) -> String {
+pub fn inert(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in quorumscope_export::escape(text).chars() {
         if "*_`[]{}\\$|~".contains(letter) {
@@ -68,7 +68,7 @@ pub(crate) fn inert(text: &str) -> String {
 
 /// A picture as it is drawn for one width.
 #[derive(Clone)]
-pub(crate) struct Drawing {
+pub struct Drawing {
     /// That width.
     pub width: f32,
     /// The height that the image has at that width.
@@ -80,8 +80,8 @@ pub(crate) struct Drawing {
 /// The `data:` URL of an image, for an attribute in double quotes. The widest drawing comes first.
 /// Without a `theme`, the image follows the reader's.
 #[must_use]
-pub(crate) fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
-    let mut sheet = Sheet::default();
+pub fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
+    let mut sheet = StyleSheet::default();
     let mut body = sheet.background();
     let mut switches = String::new();
     let mut wider = None;
@@ -111,8 +111,8 @@ pub(crate) fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
 /// An image as a file of its drawing's size. `title` is its text, in the language of that code.
 ///
 /// It has one line and no line ending, which version control might convert.
-pub(crate) fn file(drawing: &Drawing, theme: Option<Theme>, title: &str, language: &str) -> String {
-    let mut sheet = Sheet::default();
+pub fn file(drawing: &Drawing, theme: Option<Theme>, title: &str, language: &str) -> String {
+    let mut sheet = StyleSheet::default();
     let mut body = sheet.background();
     sheet.draw_all(&mut body, &drawing.scenes);
     let width = drawing.width;
@@ -140,7 +140,7 @@ fn percent_encoded(svg: &str) -> String {
 
 /// The style sheet of an image, which grows with its marks.
 #[derive(Default)]
-struct Sheet {
+struct StyleSheet {
     /// The light and the dark value of each variable.
     colours: Vec<[&'static str; 2]>,
     /// The declarations of each class.
@@ -156,7 +156,7 @@ fn intern<T: PartialEq>(all: &mut Vec<T>, item: T) -> usize {
     })
 }
 
-impl Sheet {
+impl StyleSheet {
     fn variable(&mut self, colours: [&'static str; 2]) -> String {
         format!("var(--{})", intern(&mut self.colours, colours))
     }
@@ -315,7 +315,7 @@ mod tests {
 
     #[test]
     fn both_themes_have_the_colours_of_the_page() {
-        let light = include_str!("../../../../../static/page.css");
+        let light = include_str!("../../../../static/page.css");
         let (_, dark) = light.split_once("[data-theme=\"dark\"] {").unwrap();
         let (dark, _) = dark.split_once('}').unwrap();
         let named = [

@@ -4,13 +4,13 @@
 //! than many short ones.
 
 use crate::geometry::Point;
-use crate::scene::lane::Lane;
-use crate::scene::{Ink, Scene, Seg};
+use crate::lane::Lane;
+use crate::{Ink, Scene, Seg};
 use std::f32::consts::TAU;
 
 /// What the messages of one path have in common.
 #[derive(Clone, Copy, PartialEq)]
-pub(in crate::scene) struct Style {
+pub(crate) struct PathStyle {
     pub ink: Ink,
     pub is_faint: bool,
     pub is_lie: bool,
@@ -19,13 +19,13 @@ pub(in crate::scene) struct Style {
 
 /// The messages of one style.
 struct Group {
-    style: Style,
+    style: PathStyle,
     lanes: Vec<Seg>,
     dots: Vec<Seg>,
 }
 
 /// The messages that are too many for glyphs.
-pub(in crate::scene) struct Crowd {
+pub(crate) struct Crowd {
     radius: f32,
     /// Whether each dot lies on a line from its sender to its recipient, since it does not move.
     shows_lanes: bool,
@@ -34,7 +34,7 @@ pub(in crate::scene) struct Crowd {
 
 impl Crowd {
     /// Returns an empty crowd, with dots of the right size for this many messages.
-    pub(in crate::scene) fn new(messages: usize, shows_lanes: bool) -> Self {
+    pub(crate) fn new(messages: usize, shows_lanes: bool) -> Self {
         Self {
             radius: (19.0 / (messages.max(1) as f32).sqrt()).clamp(1.3, 3.0),
             shows_lanes,
@@ -43,11 +43,11 @@ impl Crowd {
     }
 
     /// Adds a message that has come this far, and returns its position.
-    pub(in crate::scene) fn add(
+    pub(crate) fn add(
         &mut self,
         lane: Lane,
         fraction: f32,
-        style: Style,
+        style: PathStyle,
         is_square: bool,
     ) -> Point {
         let known = self.groups.iter().position(|group| group.style == style);
@@ -77,7 +77,7 @@ impl Crowd {
     }
 
     /// Draws the dots, with the first messages on top.
-    pub(in crate::scene) fn draw(self, scene: &mut Scene) {
+    pub(crate) fn draw(self, scene: &mut Scene) {
         // A line of less than a pixel is much cheaper to paint without a GPU.
         let width = (self.radius * 0.4).max(0.8);
         for Group { style, lanes, dots } in self.groups.into_iter().rev() {

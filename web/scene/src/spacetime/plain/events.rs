@@ -4,15 +4,16 @@ use super::super::sketch::{LaneMarker, Sketch};
 use super::super::{HEADER, markers};
 use super::placing::{Label, Placing, outward};
 use crate::geometry::{Point, at, rect};
-use crate::scene::{Ink, Scene};
-use quorumscope_engine::analysis::space_time::{self, Kind};
+use crate::{Ink, Scene};
+use quorumscope_engine::analysis::space_time::{self, MarkerKind};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::trace::annotation::{Annotation, TimedAnnotation};
-use quorumscope_systems::declared::{self, Meaning};
 
 /// The actions that the lanes or the arrows already show.
 const SHOWN: [&str; 3] = [names::CRASH, names::RESTART, names::SLOW];
@@ -34,7 +35,7 @@ pub(super) fn draw(
     for item in &sketch.markers {
         let marker = &item.marker;
         // A false suspicion is its own mark.
-        let is_drawn = marker.kind == Kind::Violated && suspicions.contains(&marker.at);
+        let is_drawn = marker.kind == MarkerKind::Violated && suspicions.contains(&marker.at);
         let Some(text) = name(sketch, item).filter(|_| !is_drawn) else {
             continue;
         };
@@ -61,11 +62,11 @@ fn name(sketch: &Sketch<'_>, item: &LaneMarker) -> Option<String> {
     let own = || space_time::marker_texts(event, sources.scenario, &sources.present.properties);
     match (item.marker.kind, &event.kind) {
         // A violation that is found at the end of the run has no place in it.
-        (Kind::Executed(_), _) | (Kind::Violated, EventKind::Violated { .. }) => {
+        (MarkerKind::Executed(_), _) | (MarkerKind::Violated, EventKind::Violated { .. }) => {
             Some(item.marker.kind.name())
         }
-        (Kind::Entered(_), _) => Some(own()?.0),
-        (Kind::Action, EventKind::ActionStarted(index) | EventKind::ActionEnded(index)) => {
+        (MarkerKind::Entered(_), _) => Some(own()?.0),
+        (MarkerKind::Action, EventKind::ActionStarted(index) | EventKind::ActionEnded(index)) => {
             let action = sources.scenario.script.get(*index as usize)?;
             // A fault that is there from the start is the premise, which the sentence states.
             let is_news = action.is_failure() && event.at > Time::ZERO;
@@ -134,7 +135,8 @@ fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) 
     let last = heard.map(|arrow| arrow.arrival).max();
     let last = last.filter(|last| *last < sources.now)?;
     let scenario = sources.scenario;
-    declared::named(scenario.spec.name, Meaning::Timeout)
+    registry::system(scenario.spec.name)
+        .names_meaning(Meaning::Timeout)
         .find(|name| scenario.settings.span(name) == Some(past.at.since(last)))?;
     let end = grid.point(past.at.min(sources.now), past.node);
     let left = grid.x(last).max(grid.left());

@@ -6,7 +6,7 @@ use super::REACH;
 use super::events::cross;
 use super::placing::{Label, Placing};
 use crate::geometry::Point;
-use crate::scene::{Ink, Scene};
+use crate::{Ink, Scene};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::t;
@@ -27,7 +27,7 @@ pub(super) fn draw(
         };
         placing.avoid_arrow(ends.0, ends.1);
         let is_past = arrow.transit.sent <= sketch.sources.now;
-        let is_unnamed = |text: &str| is_past && !labels.iter().any(|label| label.says(text));
+        let is_unnamed = |text: &str| is_past && !labels.iter().any(|label| label.has_text(text));
         let grid = &sketch.grid;
         let label = if let Some(reason) = arrow.lost {
             let line = scene.line(ends.0, ends.1, Ink::Bad, 1.6);

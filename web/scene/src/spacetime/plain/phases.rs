@@ -3,9 +3,9 @@
 use super::super::sketch::Sketch;
 use super::super::{FOOTER, HEADER, bands};
 use crate::geometry::{Rect, at};
-use crate::scene::measure::{SMALL, width};
-use crate::scene::shapes::style;
-use crate::scene::{Ink, Scene};
+use crate::measure::{SMALL, width};
+use crate::shapes::style;
+use crate::{Ink, Scene};
 use quorumscope_engine::t;
 
 /// The least room between two titles, so that they do not read as one word.

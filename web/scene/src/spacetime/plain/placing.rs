@@ -4,8 +4,8 @@ use super::super::labels::Labels;
 use super::super::{Grid, HEADER};
 use super::SIZE;
 use crate::geometry::{Point, Rect, rect};
-use crate::scene::measure::width;
-use crate::scene::{Align, Ink, Scene};
+use crate::measure::width;
+use crate::{Align, Ink, Scene};
 
 /// The distance from a mark to the middle of a label above or below it.
 const RISE: f32 = 17.0;
@@ -34,7 +34,8 @@ impl Label {
     }
 
     /// The label of an arrow: beside its middle, or else at its start.
-    pub(super) fn of_arrow(text: &str, ink: Ink, (from, to): (Point, Point), grid: &Grid) -> Self {
+    pub(super) fn of_arrow(text: &str, ink: Ink, ends: (Point, Point), grid: &Grid) -> Self {
+        let (from, to) = ends;
         let mut label = Self::of_mark(text, ink, from, grid);
         // A flat arrow needs more room, or it would pass through a corner of the text.
         let slant = (to.x - from.x).abs() / (to.y - from.y).abs().max(1.0);
@@ -46,7 +47,7 @@ impl Label {
     }
 
     /// Whether it has this text.
-    pub(super) fn says(&self, text: &str) -> bool {
+    pub(super) fn has_text(&self, text: &str) -> bool {
         self.text == text
     }
 }
@@ -101,7 +102,8 @@ impl Placing {
 }
 
 /// Whether an arrow, which never points to the left, passes through an area.
-fn crosses((from, to): (Point, Point), area: Rect) -> bool {
+fn crosses(arrow: (Point, Point), area: Rect) -> bool {
+    let (from, to) = arrow;
     let left = from.x.max(area.x);
     let right = to.x.min(area.right());
     let on_arrow = |x: f32| from.lerp(to, (x - from.x) / (to.x - from.x).max(0.01));

@@ -2,14 +2,15 @@
 
 use super::*;
 use crate::geometry::{Point, Rect};
-use crate::run::marks::Marks;
-use crate::run::session::Session;
-use crate::run::{present::Present, spotlight::Spotlight};
-use crate::scene::spacetime::HEADER;
-use crate::scene::{Mark, Seg};
-use crate::visibility::Visibility;
+use crate::spacetime::HEADER;
+use crate::{Mark, Seg};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_session::marks::Marks;
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
+use quorumscope_session::spotlight::Spotlight;
+use quorumscope_session::visibility::Visibility;
 use quorumscope_systems::presets;
 
 /// The texts of a preset's diagram at an instant. They are inside of it, and apart.
@@ -21,7 +22,7 @@ fn texts(preset: &str, ms: u64, width: f32) -> Option<Vec<String>> {
     let mut marks = Marks::default();
     marks.update(&session.reader());
     let scene = session.reader().event_log(|event_log| {
-        let sources = Sources::plain((&scenario, &present), (event_log, &marks), present.now);
+        let sources = Sources::plain(&scenario, &present, event_log, &marks, present.now);
         draw(&sources, Time::ZERO..present.now, (width, 296.0))
     })?;
     let areas: Vec<Rect> = scene.marks.iter().filter_map(Mark::text_bounds).collect();
@@ -88,13 +89,13 @@ fn lines(preset: &str, ms: u64, named: &dyn Fn(&Present) -> Spotlight) -> (Vec<(
         let sources = Sources {
             visibility: Visibility::default().in_figure(true),
             spotlight: Some(&named),
-            ..Sources::plain((&scenario, &present), (event_log, &marks), present.now)
+            ..Sources::plain(&scenario, &present, event_log, &marks, present.now)
         };
         let replay = Time::ZERO..Time(900_000);
         let size = (640.0, 296.0);
         let playhead = grid(
             &sources,
-            range(&sources, &replay),
+            time_axis(&sources, &replay),
             names_width(&sources, size),
             size,
         )

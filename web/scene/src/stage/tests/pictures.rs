@@ -1,13 +1,15 @@
 //! Tests what crowded pictures keep: phase names, lane names, news, and the sides of clients.
 
-use crate::run::conflict::tests::{at, attacked};
-use crate::run::marks::Marks;
-use crate::run::present::Present;
-use crate::run::session::Session;
-use crate::scene::Scene;
-use crate::scene::stage::legibility::{STAGES, diagram, render, seek, texts};
-use crate::ui::Target;
+use crate::Scene;
+use crate::stage::legibility::{STAGES, diagram, render};
+use crate::testing::texts;
 use quorumscope_engine::base::time::Time;
+use quorumscope_session::marks::Marks;
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
+use quorumscope_session::target::Target;
+use quorumscope_session::testing::seek;
+use quorumscope_session::testing::{at, attacked};
 use quorumscope_systems::presets;
 
 fn preset_at(name: &str, ms: u64) -> (Present, Scene) {

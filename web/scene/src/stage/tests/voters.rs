@@ -3,12 +3,13 @@
 
 use super::*;
 use crate::geometry::Rect;
-use crate::run::conflict::tests::{at, preset};
-use crate::run::exercise::Concealment;
-use crate::run::rings::describe;
-use crate::scene::legend;
-use crate::scene::signs::{Sign, Symbol};
-use crate::scene::stage::legibility::{self, NARROW_FRAME, STAGES, covered, problems, texts};
+use crate::legend;
+use crate::signs::{Sign, Symbol};
+use crate::stage::legibility::{self, NARROW_FRAME, STAGES, covered, problems};
+use crate::testing::texts;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::rings::describe;
+use quorumscope_session::testing::{at, preset};
 use quorumscope_systems as systems;
 use serde_json::json;
 
