@@ -5,17 +5,13 @@ pub mod commands;
 use crate::address::options::options;
 use crate::address::{has_course_fragment, has_own_lessons};
 use crate::edit::by_hand::Intervention;
-use crate::edit::forms::Draft;
+use crate::edit::forms::FormDraft;
 use crate::edit::setup::{Field, ScriptField, reconciled};
 use crate::edit::sliders::{Edited, Move, Sliders};
 use crate::edit::variation::Variation;
 use crate::embed::HostMessage;
-pub use crate::playback::Pacing;
 use crate::study::CourseAction;
-use crate::ui::{
-    BottomPanel, Dialog, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase, StepDirection,
-    StepUnit, Target, Theme,
-};
+use crate::ui::{BottomPanel, Dialog, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase};
 use quorumscope_course::glossary::Term;
 use quorumscope_course::library::TOUR;
 use quorumscope_course::prebuilt;
@@ -27,6 +23,10 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{EventId, MessageId};
 use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::query_of;
+use quorumscope_scene::theme::Theme;
+pub use quorumscope_session::playback::Pacing;
+use quorumscope_session::step::{StepDirection, StepUnit};
+use quorumscope_session::target::Target;
 use quorumscope_systems::Presentation;
 use quorumscope_systems::bound_map::Cost;
 use std::fmt;
@@ -204,9 +204,9 @@ pub enum UiAction {
     /// Opens or closes a fault's form.
     ChooseFault(Option<&'static str>),
     /// Opens a fault's form with these values.
-    FillFault(&'static str, Draft),
+    FillFault(&'static str, FormDraft),
     /// Replaces the values of the open form.
-    EditFault(Draft),
+    EditFault(FormDraft),
     /// Ends the undo step of the field that loses the focus.
     LeaveField,
     /// Opens the context menu at a point of the stage, or closes it.
@@ -295,7 +295,7 @@ pub enum UiAction {
     /// Presses a button of a presenter's clicker, which sends Page Down or Page Up.
     Clicker(StepDirection),
     /// Chooses what each recipient of a Byzantine node's held message is to get.
-    Tell((MessageId, Vec<&'static str>)),
+    ChooseContents((MessageId, Vec<&'static str>)),
 }
 
 /// A step of a figure.

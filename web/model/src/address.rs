@@ -3,17 +3,17 @@
 use crate::edit::setup::first_run;
 use crate::edit::setup::has_opening_speed;
 use crate::place::TOOLS;
-use crate::run::trail::Trail;
 use crate::study::ROUTE;
 use link_view::LinkView;
 use quorumscope_course::{assignment, code, curriculum};
 use quorumscope_engine::base::problem::Problem;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{
     ENGINE, LinkExtras, damaged, decode, find_in, fragment, has_stray_code, is_parameter, query_of,
     read_query,
 };
+use quorumscope_session::trail::Trail;
 use serde_json::json;
 use std::rc::Rc;
 
@@ -218,7 +218,7 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
         });
     }
     let (scenario, notices) = read_query(&query);
-    let opening = Opening::of(scenario.spec.name);
+    let opening = registry::system(scenario.spec.name).opening();
     let names = |(key, value): &(String, String)| {
         key == "preset" && has_opening_speed(scenario.spec.name, value)
     };

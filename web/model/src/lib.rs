@@ -1,4 +1,5 @@
-//! The page without a browser: runs, scenes, narration, edits, addresses, and [`state::update`].
+//! The page's state without a browser: narration, edits, addresses, and [`state::update`]. The crate
+//! `quorumscope-session` moves the runs, and `quorumscope-scene` draws them.
 //!
 //! 1. Components, keys and the address emit an `Action`. `update` applies it, and returns the
 //!    effects for the browser to perform. Menus and Search share one list of commands.
@@ -16,22 +17,12 @@
 //!
 //! The modules are listed in dependency order: each imports only from those before it.
 
-pub mod geometry;
 pub(crate) mod gesture;
 pub mod study;
-pub mod text;
 pub mod ui;
 
 pub mod place;
-pub mod run;
-
-pub mod playback;
-
-pub mod visibility;
-
-pub mod scene;
-
-pub mod hooks;
+pub mod plain;
 
 pub mod edit;
 

@@ -1,6 +1,6 @@
 //! Text generated from a run: captions, narration and suggestions.
 //!
-//! This layer may depend on `run` and `edit`. It neither draws nor modifies a run.
+//! This layer may depend on `edit`. It neither draws nor modifies a run.
 
 pub mod answer;
 pub mod comparison;
@@ -9,8 +9,6 @@ pub mod narrator;
 pub(crate) mod ongoing;
 pub mod puppet;
 pub mod reason_figure;
-pub mod stage;
 pub mod throughput;
 pub mod tolerance;
-pub mod verdict;
 pub mod vote_columns;

@@ -51,9 +51,9 @@ impl PlainRun {
 
     /// The request of the client with this index.
     #[must_use]
-    pub fn request(&self, client: usize, present: &Present) -> Request {
+    pub fn request(&self, client: usize, present: &Present) -> PlainRequest {
         self.0
-            .with_world(|it| Request::of_client(client, it, present))
+            .with_world(|it| PlainRequest::of_client(client, it, present))
     }
 }
 
@@ -75,14 +75,14 @@ impl SecondRun {
 
 /// A request, as it is shown.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Request {
+pub struct PlainRequest {
     /// Its display name.
     pub name: String,
     /// Its colour.
     pub hue: Hue,
 }
 
-impl Request {
+impl PlainRequest {
     fn named(name: String, present: &Present) -> Self {
         let hue = request_at(&name, present).map_or(Hue::SLATE, |it| it.1);
         Self { name, hue }
@@ -110,7 +110,7 @@ impl Request {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Votes {
     /// That request; `None` before any proposal.
-    pub request: Option<Request>,
+    pub request: Option<PlainRequest>,
     /// The voters in order of arrival, up to a quorum, and whether each is Byzantine.
     pub voters: Vec<(NodeId, bool)>,
     /// The size of a quorum.
@@ -168,7 +168,7 @@ pub struct Card {
     /// Its first timer, if that is shown.
     pub timer: Option<Timer>,
     /// The request that it executed first.
-    pub executed: Option<Request>,
+    pub executed: Option<PlainRequest>,
     /// Its state while it has executed nothing; may be empty.
     pub state: &'static str,
 }
@@ -238,7 +238,10 @@ fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
     votes.voters = voters
         .map(|voter| (voter, is_traitor(voter, scenario)))
         .collect();
-    votes.request = Some(Request::named((values.name)(world, value).1.full, present));
+    votes.request = Some(PlainRequest::named(
+        (values.name)(world, value).1.full,
+        present,
+    ));
     Some(votes)
 }
 
@@ -332,7 +335,7 @@ pub fn cards(
                 .then(|| votes(node, world, present))
                 .flatten(),
             timer,
-            executed: executed.map(|op| Request::of(op, world, present)),
+            executed: executed.map(|op| PlainRequest::of(op, world, present)),
             state: match executed {
                 _ if !status.up => t!("crashed"),
                 Some(_) => "",
@@ -355,7 +358,7 @@ pub struct Flight {
     /// The part of its way that it has covered, from 0 to 1.
     pub progress: f32,
     /// The request that it is about, if any.
-    pub request: Option<Request>,
+    pub request: Option<PlainRequest>,
 }
 
 /// The messages in flight at `micros`, without routine ones and those about later decisions.
@@ -383,7 +386,7 @@ pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight>
         shown.push(Flight {
             ends: [it.from, it.to],
             progress: (micros.saturating_sub(it.sent.0) as f32 / length as f32).min(1.0),
-            request: request.map(|op| Request::of(op, world, present)),
+            request: request.map(|op| PlainRequest::of(op, world, present)),
         });
     }
     shown

@@ -6,7 +6,7 @@
 //! | Owner | Of |
 //! |---|---|
 //! | [`Playback`] | whether the run plays, how fast, and why it is paused |
-//! | [`Visibility`](crate::visibility::Visibility) | what may be shown |
+//! | [`Visibility`](quorumscope_session::visibility::Visibility) | what may be shown |
 //! | [`features`] | each its own results, such as the chart, the caption and the outcome |
 //! | `settings` | the values of the main settings |
 //! | `workspace` | whose run is on the stage, with all that leaves the stage with it |
@@ -63,7 +63,6 @@ pub use need::Need;
 
 use crate::action::{Action, External};
 use crate::gesture::Pointers;
-use crate::playback::Playback;
 use crate::ui::Notice;
 use crate::view::{Ui, View};
 use controller::LoadState;
@@ -73,6 +72,7 @@ use history::AddressState;
 use lesson::LessonState;
 use narration::NarrationState;
 use pictures::Pictures;
+use quorumscope_session::playback::Playback;
 use std::cell::Cell;
 use std::rc::Rc;
 use track::Track;
@@ -87,8 +87,6 @@ const LOOK_AHEAD_MS: f64 = 50.0;
 const BEFORE_PAINT_MS: f64 = 1.0;
 /// The most servers of a cluster that is cheap to simulate and to draw.
 const SMALL_CLUSTER: u16 = 16;
-/// The duration of an event's flash on the stage, in milliseconds of wall time.
-pub const FLASH_MS: f64 = 700.0;
 
 /// The state of the page.
 pub struct State {

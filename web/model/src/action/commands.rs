@@ -1,18 +1,19 @@
 //! The commands of the page, by menu. Search finds all of them.
 
 use super::{Action, Change, History, Navigation, Pacing, Pointer, UiAction};
-use crate::playback::Pace;
 use crate::study::{CourseAction, Section};
 use crate::ui::{
-    BottomPanel, Dialog, EditorStart, LANGUAGES, LoopMark, PageRegion, Panel, Part, StepDirection,
-    StepUnit, SweepRequest, Theme,
+    BottomPanel, Dialog, EditorStart, LANGUAGES, LoopMark, PageRegion, Panel, Part, SweepRequest,
 };
 use crate::view::View;
-use crate::visibility::Fact;
 use quorumscope_course::library;
 use quorumscope_engine::audit::is_offered;
+use quorumscope_engine::registry;
 use quorumscope_engine::text;
-use quorumscope_systems::declared::has_cases;
+use quorumscope_scene::theme::Theme;
+use quorumscope_session::playback::Pace;
+use quorumscope_session::step::{StepDirection, StepUnit};
+use quorumscope_session::visibility::Fact;
 use serde_json::json;
 use std::rc::Rc;
 
@@ -188,7 +189,7 @@ pub fn tools(view: &View) -> Vec<Command> {
         sweep(view),
         bound_map(view),
         audit(view),
-        game(view).enabled(has_cases(view.scenario.spec.name)),
+        game(view).enabled(registry::system(view.scenario.spec.name).has_cases()),
         counterexample(view),
     ])
 }
@@ -214,13 +215,13 @@ pub fn game(view: &View) -> Command {
 pub fn failure_table(view: &View) -> Command {
     let show = UiAction::ShowBottomPanel(BottomPanel::Failures);
     let mode = &view.ui.mode;
-    let title = text!("Failure models");
+    let title = BottomPanel::Failures.title();
     let command = if view.ui.place.study.is_some() {
         let explore = Change::Study(CourseAction::GoTo(Section::Explore));
         let is_open = mode.offers_editors() && mode.hidden.is_empty();
         Command::new(title, explore).then(show).enabled(is_open)
     } else {
-        Command::new(title, show).enabled(view.ui.offers_failure_table())
+        Command::new(title, show).enabled(view.offers(BottomPanel::Failures))
     };
     command.then(UiAction::ScrollTo(PageRegion::Bottom)).keywords(text!(
         "types, kinds, classes, failures, faults, compare, comparison, difference, table, fail-stop, fail-restart, fail-silent, omission, timing, partition, Byzantine"
@@ -230,12 +231,12 @@ pub fn failure_table(view: &View) -> Command {
 /// The command that opens the map of n against f, for a system with a bound on traitors.
 pub fn bound_map(view: &View) -> Command {
     let show = UiAction::ShowBottomPanel(BottomPanel::Bound);
-    Command::new(text!("Which n and f work?"), show)
+    Command::new(BottomPanel::Bound.title(), show)
         .then(UiAction::ScrollTo(PageRegion::Bottom))
         .keywords(text!(
             "3f + 1, map of the bound, fault threshold, how many replicas, traitors, experiment, cost"
         ))
-        .enabled(view.offers_bound_map())
+        .enabled(view.offers(BottomPanel::Bound))
 }
 
 /// The command that reopens this scenario's last parameter sweep, or else sweeps over cluster size.
@@ -450,9 +451,11 @@ pub fn all(view: &View) -> Vec<Command> {
         }
     }
     for (panel, title) in view.bottom_panels() {
-        // A panel with runs of its own has its command already.
-        if !panel.has_own_runs() {
-            all.push(Command::new(title, UiAction::ShowBottomPanel(panel)));
+        let command = Command::new(title, UiAction::ShowBottomPanel(panel));
+        // A view with runs of its own may have a command with keywords already. Such a view can also
+        // be open without being offered, as in a step of the course.
+        if !panel.has_own_runs() || view.offers(panel) && !all.contains(&command) {
+            all.push(command);
         }
         if panel == BottomPanel::SpaceTime {
             all.extend(

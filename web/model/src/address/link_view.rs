@@ -6,20 +6,20 @@
 
 mod packed;
 
-use super::options::{COMPARISON, options};
+use super::options::options;
 use crate::edit::typed_link::millionths;
 use crate::edit::variation::Variation;
-use crate::playback::{Command, Pace, Pacing, Playback};
-use crate::scene::spacetime::Window;
-use crate::ui::{BottomPanel, Panel, RestPoint, Target};
+use crate::ui::{BottomPanel, Content, Panel, RestPoint};
 use crate::view::{Clock, ReasonMode, Ui};
-use crate::visibility::Fact;
-pub(crate) use packed::{BOTTOM_PANELS, SIDE_PANELS};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::query_of;
+use quorumscope_scene::spacetime::Window;
+use quorumscope_session::playback::{Pace, Pacing, Playback, PlaybackCommand};
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::bound_map::Cost;
 use serde_json::Value;
 
@@ -83,6 +83,17 @@ pub struct Tabs {
     pub witnesses: Option<u64>,
 }
 
+/// The optional parts of a [`LinkView`] that a link keeps.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct KeptParts {
+    /// The playback position.
+    pub moment: bool,
+    /// The open panels, and what they show.
+    pub tabs: bool,
+    /// The selection.
+    pub selection: bool,
+}
+
 impl LinkView {
     /// The default view at a moment.
     #[must_use]
@@ -117,15 +128,15 @@ impl LinkView {
 
     /// The view with or without its moment, its open tabs and its selection.
     #[must_use]
-    pub fn keeping(mut self, [moment, tabs, selection]: [bool; 3]) -> Self {
-        if !moment {
+    pub fn keeping(mut self, kept: KeptParts) -> Self {
+        if !kept.moment {
             (self.moment, self.rest, self.tabs.reason) = (None, None, ReasonMode::Automatic);
             self.event = None;
         }
-        if !tabs {
+        if !kept.tabs {
             self.tabs = Tabs::default();
         }
-        self.selected.take_if(|_| !selection);
+        self.selected.take_if(|_| !kept.selection);
         self
     }
 
@@ -185,13 +196,8 @@ impl LinkView {
 
     /// The selection and the viewpoint, if their nodes are among a run's `nodes`.
     pub(crate) fn focus(&self, nodes: u16) -> (Option<Target>, Option<NodeId>) {
-        let exists = |target: &Target| match *target {
-            Target::Node(it) | Target::Message(_, it) | Target::Cell(it, _) => it.0 < nodes,
-            Target::Link(from, to) => from.0.max(to.0) < nodes,
-            Target::Event(_) => true,
-        };
         (
-            self.selected.filter(exists),
+            self.selected.filter(|target| target.exists_among(nodes)),
             self.tabs.viewpoint.filter(|viewpoint| viewpoint.0 < nodes),
         )
     }
@@ -213,7 +219,8 @@ impl LinkView {
         if shows_faults {
             bottom.reason = tabs.reason;
         }
-        selection.focus_on(self.focus(nodes));
+        let (target, viewpoint) = self.focus(nodes);
+        selection.focus_on(target, viewpoint);
         if let Some(witnesses) = tabs.witnesses {
             (selection.witnesses, ui.side.panel) = (witnesses, Panel::Audit);
         }
@@ -223,14 +230,14 @@ impl LinkView {
     /// Sets the chosen speed and pace.
     pub(crate) fn set_pacing(&self, playback: &mut Playback) {
         if let Some(speed) = self.speed {
-            playback.apply(Command::Choose(Pacing::Speed(speed)));
+            playback.apply(PlaybackCommand::Choose(Pacing::Speed(speed)));
         }
         let pace = if self.by_events {
             Pace::Events
         } else {
             playback.pace()
         };
-        playback.apply(Command::RestorePace(
+        playback.apply(PlaybackCommand::RestorePace(
             pace,
             self.rate.unwrap_or(playback.rate()),
         ));
@@ -241,11 +248,9 @@ impl Tabs {
     fn of(ui: &Ui, scenario: &Scenario) -> Self {
         let bottom = &ui.bottom;
         let is_compared = ui.comparison.is_some();
-        let is_named = |panel: &Panel| {
-            SIDE_PANELS.iter().any(|it| it.1 == *panel)
-                || *panel == Panel::Comparison && is_compared
-        };
-        let panel = Some(bottom.panel).filter(|it| *it != BottomPanel::of(scenario));
+        let is_named =
+            |panel: &Panel| panel.code().is_some() && (*panel != Panel::Comparison || is_compared);
+        let panel = Some(bottom.panel).filter(|it| *it != BottomPanel::default_for(scenario));
         let window = bottom.window;
         let has_diagram = bottom.panel.has(BottomPanel::SpaceTime);
         let is_zoomed = has_diagram && (window.default_span.is_none() || !window.follow);
@@ -277,23 +282,21 @@ impl Tabs {
     /// The value of `view=` for the one panel that a frame has room for; never one that edits the run.
     pub(super) fn framed(self, is_exercise: bool) -> Option<&'static str> {
         let is_adjusted = self.zoom.is_some() || self.timestamps.is_some();
+        let is_allowed = |content| match content {
+            Content::Run => true,
+            Content::Analysis | Content::OwnRuns => !is_exercise,
+            Content::Editor => false,
+        };
         let bottom = match self
             .bottom
             .or(is_adjusted.then_some(BottomPanel::SpaceTime))
         {
-            Some(BottomPanel::SpaceTime) => Some("spacetime"),
-            Some(BottomPanel::Table) => Some("table"),
             Some(BottomPanel::Both) => Some("spacetime,table"),
-            Some(BottomPanel::Chart(_)) if !is_exercise => Some("charts"),
-            Some(BottomPanel::Path) if !is_exercise => Some("path"),
-            Some(BottomPanel::Failures) if !is_exercise => Some("failures"),
-            Some(BottomPanel::Bound) if !is_exercise => Some("bound"),
+            Some(panel) if panel.is_tab() && is_allowed(panel.content()) => panel.name(),
             _ => None,
         };
         let side = match self.side {
-            Some(Panel::Log) => Some("log"),
-            Some(Panel::Inspect) => Some("inspect"),
-            Some(Panel::Comparison) if !is_exercise => Some(COMPARISON),
+            Some(panel) if is_allowed(panel.content()) => panel.name(),
             _ => None,
         };
         bottom.or(side)

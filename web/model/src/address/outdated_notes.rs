@@ -5,10 +5,10 @@
 //! the top-level fields in which it differs. So the author loses no note, in any tab.
 
 use super::extras;
-use crate::run::trail::Trail;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{LinkExtras, fragment};
+use quorumscope_session::trail::Trail;
 use serde_json::{Map, Value};
 
 /// The key in a link's view object.

@@ -2,12 +2,12 @@
 
 use super::Survey;
 use super::picture::Contents;
-use crate::geometry::rect;
-use crate::scene::measure::{SMALL, wrap};
-use crate::scene::{Align, Ink, Scene, figure};
 use quorumscope_engine::t;
 use quorumscope_exploration::sweep::Status;
 use quorumscope_export::{Size, text_cell};
+use quorumscope_scene::geometry::rect;
+use quorumscope_scene::measure::{SMALL, wrap};
+use quorumscope_scene::{Align, Ink, Scene, figure};
 use quorumscope_systems::bound_map::{Cost, Measurement};
 
 /// The height of a line of the notes below the picture, and the room beside them.
@@ -56,7 +56,7 @@ impl Survey {
         let (width, most_height) = figure::room(size);
         let cost = cost.filter(|cost| self.metric(*cost).is_some());
         let notes = format!("{} {}", self.subject(None), self.conditions());
-        let lines = wrap(&notes, (SMALL, false), width - 2.0 * MARGIN);
+        let lines = wrap(&notes, SMALL, false, width - 2.0 * MARGIN);
         let notes_height = LINE * lines.len() as f32 + MARGIN;
         let height = (width * 0.8).min(most_height - notes_height).floor();
         let contents = Contents {
@@ -67,7 +67,7 @@ impl Survey {
         let mut below = Scene::default();
         for (index, line) in lines.iter().enumerate() {
             let place = rect(MARGIN, LINE * index as f32, width - 2.0 * MARGIN, LINE);
-            below.write(line, place, (SMALL, false), Ink::Muted, Align::Start);
+            below.write(line, place, SMALL, false, Ink::Muted, Align::Start);
         }
         let scenes = [
             (self.picture(contents, width, height), (0.0, 0.0)),

@@ -1,9 +1,9 @@
 //! The signs that stand for outcomes on the map.
 
-use crate::geometry::{Point, at};
-use crate::scene::{Ink, Seg, svg};
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::OutcomeKind;
+use quorumscope_scene::geometry::{Point, at};
+use quorumscope_scene::{Ink, Seg, svg};
 use quorumscope_systems::bound_map::Measurement;
 
 /// The side of the square in which the strokes of a sign are given.

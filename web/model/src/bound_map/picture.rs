@@ -2,9 +2,9 @@
 //! and each step of a figure fills one row.
 
 use super::{Mark, Survey, short_number};
-use crate::geometry::{Point, Rect, at, rect};
-use crate::scene::measure::{SMALL, width, wrap};
-use crate::scene::{Align, Ink, Scene};
+use quorumscope_scene::geometry::{Point, Rect, at, rect};
+use quorumscope_scene::measure::{SMALL, width, wrap};
+use quorumscope_scene::{Align, Ink, Scene};
 use quorumscope_systems::bound_map::{Cell, Cost};
 
 /// The height of a line of text, in sizes of its type.
@@ -24,7 +24,7 @@ pub(crate) struct Contents {
 }
 
 /// An entry of the legend.
-struct Key {
+struct LegendEntry {
     /// The mark that it explains; `None` for the line of the bound.
     mark: Option<Mark>,
     text: String,
@@ -34,14 +34,14 @@ struct Key {
 }
 
 /// The places of the cells.
-struct Grid {
+struct MapGrid {
     area: Rect,
     first_n: u16,
     cell_width: f32,
     cell_height: f32,
 }
 
-impl Grid {
+impl MapGrid {
     fn bounds(&self, cell: Cell) -> Rect {
         rect(
             self.area.x + self.cell_width * f32::from(cell.n - self.first_n),
@@ -63,11 +63,11 @@ impl Survey {
 
         // The legend explains the signs, but numbers need a heading.
         let heading = contents.cost.map(|cost| self.subject(Some(cost)));
-        let heading = heading.map_or_default(|text| wrap(&text, (size, false), room));
+        let heading = heading.map_or_default(|text| wrap(&text, size, false, room));
         let mut top = margin / 2.0;
         for text in &heading {
             let place = rect(margin, top, room, line);
-            scene.write(text, place, (size, false), Ink::Ink, Align::Middle);
+            scene.write(text, place, size, false, Ink::Ink, Align::Middle);
             top += line;
         }
 
@@ -82,7 +82,7 @@ impl Survey {
         let left = margin + 1.4 * size;
         let bottom = legend_top - 2.2 * line;
         let area = rect(left, top + line, w - margin - left, bottom - top - line);
-        let grid = Grid {
+        let grid = MapGrid {
             area,
             first_n: *self.map.sizes().start(),
             cell_width: area.w / self.map.sizes().count().max(1) as f32,
@@ -94,7 +94,7 @@ impl Survey {
     }
 
     /// The entries of the legend, in as many lines as they need.
-    fn keys(&self, size: f32, room: f32) -> Vec<Key> {
+    fn keys(&self, size: f32, room: f32) -> Vec<LegendEntry> {
         let marks = self.marks().into_iter();
         let mut entries = vec![(None, self.line_meaning())];
         entries.extend(marks.map(|mark| (Some(mark), mark.meaning().into())));
@@ -107,7 +107,7 @@ impl Survey {
                 x = 0.0;
                 line += 1;
             }
-            keys.push(Key {
+            keys.push(LegendEntry {
                 mark,
                 text,
                 x,
@@ -118,17 +118,17 @@ impl Survey {
         keys
     }
 
-    fn draw_axes(&self, scene: &mut Scene, grid: &Grid, size: f32) {
+    fn draw_axes(&self, scene: &mut Scene, grid: &MapGrid, size: f32) {
         let area = grid.area;
         let line = size * LINE;
         let [servers, traitors] = self.axis_titles();
         let above = rect(area.x - 1.4 * size, area.y - line, area.w, line);
-        scene.write(&traitors, above, (size, true), Ink::Ink, Align::Start);
+        scene.write(&traitors, above, size, true, Ink::Ink, Align::Start);
         let below = rect(area.x, area.bottom() + line, area.w, line);
-        scene.write(&servers, below, (size, true), Ink::Ink, Align::Middle);
+        scene.write(&servers, below, size, true, Ink::Ink, Align::Middle);
         let mut number = |value: u16, place| {
             let text = value.to_string();
-            scene.write(&text, place, (size, false), Ink::Muted, Align::Middle);
+            scene.write(&text, place, size, false, Ink::Muted, Align::Middle);
         };
         for n in self.map.sizes() {
             let column = grid.bounds(Cell { n, f: 0 });
@@ -140,7 +140,7 @@ impl Survey {
         }
     }
 
-    fn draw_cells(&self, scene: &mut Scene, grid: &Grid, contents: Contents, size: f32) {
+    fn draw_cells(&self, scene: &mut Scene, grid: &MapGrid, contents: Contents, size: f32) {
         let gap = size / 7.0;
         for cell in self.cells() {
             let bounds = grid.bounds(cell).inflate(-gap);
@@ -156,8 +156,8 @@ impl Survey {
             let cost = contents.cost.and_then(|cost| run.cost(cost));
             // A cell that is too narrow for its number keeps its sign.
             if let Some(number) = cost.map(short_number).filter(|text| fits(text, false)) {
-                let font = (size, fits("0.0k", true) && fits(&number, true));
-                scene.write(&number, whole, font, Ink::Ink, Align::Middle);
+                let is_bold = fits("0.0k", true) && fits(&number, true);
+                scene.write(&number, whole, size, is_bold, Ink::Ink, Align::Middle);
             } else {
                 let side = (bounds.w.min(bounds.h) * 0.7).min(2.0 * size);
                 draw_sign(scene, mark, bounds.center(), side);
@@ -210,7 +210,7 @@ fn draw_sign(scene: &mut Scene, mark: Mark, middle: Point, side: f32) {
 }
 
 /// Draws an entry of the legend, from the middle of its left edge.
-fn draw_key(scene: &mut Scene, key: &Key, start: Point, size: f32) {
+fn draw_key(scene: &mut Scene, key: &LegendEntry, start: Point, size: f32) {
     let side = 1.2 * size;
     if let Some(mark) = key.mark {
         let sample = rect(start.x, start.y - side / 2.0, side, side);
@@ -222,5 +222,5 @@ fn draw_key(scene: &mut Scene, key: &Key, start: Point, size: f32) {
     }
     let room = width(&key.text, size, false);
     let place = rect(start.x + 1.6 * size, start.y - size / 2.0, room, size);
-    scene.write(&key.text, place, (size, false), Ink::Ink, Align::Start);
+    scene.write(&key.text, place, size, false, Ink::Ink, Align::Start);
 }

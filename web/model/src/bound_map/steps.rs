@@ -62,7 +62,7 @@ impl Survey {
         let (least, cheapest) = measured().min_by(|a, b| a.0.total_cmp(&b.0))?;
         let (most, dearest) = measured().max_by(|a, b| a.0.total_cmp(&b.0))?;
         let in_cell = |value, Cell { n, f }| {
-            let value = crate::text::quantity(metric.unit, value);
+            let value = quorumscope_scene::text::quantity(metric.unit, value);
             t!("{value} (n = {n}, f = {f})", value, n, f)
         };
         Some(t!(

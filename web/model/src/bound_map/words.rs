@@ -1,14 +1,15 @@
 //! Puts a map into words: its cells, its attacks, its costs, and the conditions of its runs.
 
-use super::{Run, Survey};
+use super::{MapRun, Survey};
 use crate::edit::setup::latency;
-use crate::text::quantity;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::metric::Unit;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::text::template::list;
+use quorumscope_scene::text::quantity;
 use quorumscope_systems::bound_map::{Attempt, Cell, Cost, Measurement};
-use quorumscope_systems::declared::{Meaning, named};
 
 /// A cost in at most four characters, so that it fits into a cell: `87`, `1.2k` or `250k`.
 #[must_use]
@@ -62,7 +63,7 @@ impl Survey {
 
     /// The outcome of a run, which may not have been made yet.
     #[must_use]
-    pub fn outcome(&self, run: Option<Run<'_>>) -> String {
+    pub fn outcome(&self, run: Option<MapRun<'_>>) -> String {
         match run.map(|run| run.measurement) {
             Some(Measurement::Violated(property)) => {
                 self.map.scenario().spec.violation(property.name)
@@ -76,7 +77,7 @@ impl Survey {
 
     /// The cost of a tolerated run, with its name: "Messages per response: 32".
     #[must_use]
-    pub fn cost_in_words(&self, run: Run<'_>, cost: Cost) -> Option<String> {
+    pub fn cost_in_words(&self, run: MapRun<'_>, cost: Cost) -> Option<String> {
         let metric = self.metric(cost)?;
         let value = quantity(metric.unit, run.cost(cost)?);
         Some(t!("{name}: {value}", name = t(metric.title), value))
@@ -97,7 +98,7 @@ impl Survey {
     /// Why a cell was not run, if it was not.
     #[must_use]
     pub fn refusal(&self, cell: Cell) -> Option<String> {
-        let is_rejected = |run: &Run<'_>| matches!(run.measurement, Measurement::Rejected);
+        let is_rejected = |run: &MapRun<'_>| matches!(run.measurement, Measurement::Rejected);
         let run = self.worst(cell).filter(is_rejected)?;
         let problem = self.map.scenario_of(run.attempt).err()?;
         let Cell { n, f } = cell;
@@ -167,7 +168,10 @@ impl Survey {
         if !scenario.script.is_empty() {
             sentences.push(t!("They include the other faults of the scenario.").into());
         }
-        if let Some(setting) = named(scenario.spec.name, Meaning::Tolerance).next() {
+        if let Some(setting) = registry::system(scenario.spec.name)
+            .names_meaning(Meaning::Tolerance)
+            .next()
+        {
             sentences.push(t!(
                 "The setting {setting} is raised to f where its default is lower.",
                 setting

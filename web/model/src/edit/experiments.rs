@@ -3,9 +3,9 @@
 pub(crate) mod changes;
 pub(crate) mod moment;
 
-use crate::run::session::trial::comes_to;
 use quorumscope_engine::declarations::experiment::{Experiment, Plan, has_leader};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::session::trial::comes_to;
 use quorumscope_systems::Presentation;
 
 /// Up to three experiments. The recovery from the last fault comes last, so that the others keep their places.

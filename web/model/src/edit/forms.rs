@@ -23,9 +23,9 @@ pub const DURATION_FIELD: &str = "until_ms";
 
 /// The raw text of each form field, by parameter name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Draft(Vec<(&'static str, String)>);
+pub struct FormDraft(Vec<(&'static str, String)>);
 
-impl Draft {
+impl FormDraft {
     /// The text of a field; empty if unset.
     #[must_use]
     pub fn get(&self, name: &str) -> &str {
@@ -44,7 +44,11 @@ impl Draft {
 
 /// The currently applicable parameters of the fault and of its chosen Byzantine behaviour.
 #[must_use]
-pub fn parameters(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<&'static Parameter> {
+pub fn parameters(
+    fault: &'static Fault,
+    draft: &FormDraft,
+    spec: &Spec,
+) -> Vec<&'static Parameter> {
     let mut all: Vec<&'static Parameter> = fault.parameters.iter().collect();
     let chosen = fault
         .parameters
@@ -68,8 +72,8 @@ pub fn initial_draft(
     fault: &'static Fault,
     selected: Option<Target>,
     scenario: &Scenario,
-) -> Draft {
-    let mut draft = Draft::default();
+) -> FormDraft {
+    let mut draft = FormDraft::default();
     let first = scenario.spec.behaviours.first();
     for parameter in fault.parameters {
         let text = match parameter.value_type {
@@ -112,7 +116,7 @@ pub fn initial_draft(
 /// Fills the fields that match the target and keeps the others.
 pub(crate) fn apply_target(
     fault: &'static Fault,
-    draft: &mut Draft,
+    draft: &mut FormDraft,
     target: Target,
     membership: &Membership,
 ) {
@@ -201,7 +205,7 @@ fn halves(membership: &Membership) -> String {
 /// Returns the invalid parameter's name and an error message.
 pub fn entry(
     fault: &'static Fault,
-    draft: &Draft,
+    draft: &FormDraft,
     spec: &Spec,
     now: Time,
 ) -> Result<Value, (&'static str, String)> {

@@ -3,20 +3,23 @@
 //! The field `must_act` sees to its node. This module writes that field, and sees to its work.
 
 use super::by_hand::{further_requests, has_story};
-use crate::run::session::point::replayed_to;
 use quorumscope_engine::analysis::requests::is_steady;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{Family, FaultInjection, NodeReference};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
+use quorumscope_session::session::point::replayed_to;
 use quorumscope_systems::comparison::leading;
 
 /// A move of a slider pays for the replay up to each fault.
 const MAX_STEPS: u64 = 200_000;
 
 /// A fault or repair that is added to a run now, as one that must act.
-pub(crate) fn insisting(mut action: FaultInjection, world: &dyn World) -> FaultInjection {
+pub(crate) fn with_required_effect(
+    mut action: FaultInjection,
+    world: &dyn World,
+) -> FaultInjection {
     // Traitors have their own rules for moving.
     if !has_story(&action) || action.fault.family == Family::Byzantine {
         return action;

@@ -2,11 +2,11 @@
 
 use super::setup::regions::{moved, to_each};
 use super::setup::{check, parse_actions};
-use crate::run::regions::title;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::critical_path::trials::{first_leader, measure, running_at_start};
+use quorumscope_session::regions::title;
 use std::rc::Rc;
 
 pub use quorumscope_export::critical_path::trials::Measured;

@@ -30,14 +30,14 @@ pub use traitors::with_traitor_toggled;
 
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_systems::attack::leading;
-use quorumscope_systems::declared::{self, Meaning};
 use quorumscope_systems::{self as systems, presets};
 
 /// The run of the bare address. Its latency is constant, so that its phases are distinct.
@@ -52,7 +52,11 @@ pub fn first_run() -> Scenario {
 /// The run with which a system opens.
 #[must_use]
 pub fn opening_run(spec: &'static Spec) -> Scenario {
-    match Opening::of(spec.name).preset.and_then(presets::find) {
+    match registry::system(spec.name)
+        .opening()
+        .preset
+        .and_then(presets::find)
+    {
         Some(preset) => preset.scenario(),
         None if spec == systems::first() => first_run(),
         None => Scenario::of(spec),
@@ -61,8 +65,8 @@ pub fn opening_run(spec: &'static Spec) -> Scenario {
 
 /// Whether a preset plays at the speed that its system's opening declares.
 pub(crate) fn has_opening_speed(system: &str, preset: &str) -> bool {
-    Opening::of(system).preset == Some(preset)
-        || declared::means(system, preset, Meaning::OpeningSpeed)
+    registry::system(system).opening().preset == Some(preset)
+        || registry::system(system).means(preset, Meaning::OpeningSpeed)
 }
 
 /// Validates a scenario with the scenario parser.
@@ -131,7 +135,7 @@ mod after_edit_tests;
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::run::session::Session;
+    use quorumscope_session::session::Session;
 
     /// Runs the scenario, and returns it with symbolic node names such as `leader` resolved to node
     /// ids.

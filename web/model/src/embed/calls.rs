@@ -2,7 +2,6 @@
 //! response.
 
 use crate::embed::notifications::Topic;
-use crate::ui::{StepDirection, StepUnit};
 use quorumscope_engine::base::json::{self, Field, Object};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
@@ -10,6 +9,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use quorumscope_export::link;
 use quorumscope_export::{self as export, Stretch};
+use quorumscope_session::step::{StepDirection, StepUnit};
 use quorumscope_systems::Absent;
 use serde_json::{Value, json};
 
@@ -22,7 +22,7 @@ const MAX_STEPS: i64 = 10_000;
 
 /// A call and its request id.
 #[derive(Clone, Debug, PartialEq)]
-pub struct HostMessage {
+pub struct NativeMessage {
     /// The request id; `null` if missing or invalid.
     pub id: Value,
     /// The parsed call, or the reason it is invalid.
@@ -115,10 +115,10 @@ pub(crate) const METHODS: [(&str, &[&str], ParamsParser); 13] = [
 
 /// Parses a message of the native protocol.
 #[must_use]
-pub fn read(message: &Value) -> HostMessage {
+pub fn read(message: &Value) -> NativeMessage {
     let id = &message["id"];
     let id = Some(id.clone()).filter(is_valid_id).unwrap_or_default();
-    HostMessage {
+    NativeMessage {
         id,
         call: parse_call(message),
     }
@@ -127,7 +127,7 @@ pub fn read(message: &Value) -> HostMessage {
 /// Rejects a native message that could not be parsed, for example because it is too long or too
 /// deeply nested.
 #[must_use]
-pub(crate) fn reject_unparsed(text: &str, problem: Problem) -> Option<HostMessage> {
+pub(crate) fn reject_unparsed(text: &str, problem: Problem) -> Option<NativeMessage> {
     if !text.contains("\"context\":\"quorumscope\"") {
         return None;
     }
@@ -140,7 +140,7 @@ pub(crate) fn reject_unparsed(text: &str, problem: Problem) -> Option<HostMessag
         code: "bad-message",
         problem,
     };
-    Some(HostMessage {
+    Some(NativeMessage {
         id: id.filter(is_valid_id).unwrap_or_default(),
         call: Err(error),
     })

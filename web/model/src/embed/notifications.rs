@@ -1,13 +1,13 @@
 //! Event notifications for the host page, derived from changes to the view.
 
 use super::{calls, player, status};
-use crate::playback::Playback;
-use crate::ui::StepDirection;
 use crate::view::View;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, value_name};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, EventKind, event_index};
+use quorumscope_session::playback::Playback;
+use quorumscope_session::step::StepDirection;
 use serde_json::{Value, json};
 use std::rc::Rc;
 

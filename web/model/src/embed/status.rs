@@ -1,9 +1,9 @@
 //! The state of a run, as reported to host pages.
 
-use crate::run::present::Actor;
 use crate::view::View;
 use quorumscope_engine::analysis::verdict::verdicts;
 use quorumscope_engine::base::time::Time;
+use quorumscope_session::present::Actor;
 use serde_json::{Value, json};
 
 /// The state of the run.

@@ -3,11 +3,12 @@
 use super::calls::{Call, CallError, response};
 use super::*;
 use crate::embed::notifications::Topic;
-use crate::ui::{Part, StepDirection, StepUnit};
+use crate::ui::Part;
 use quorumscope_engine::base::time::Time;
+use quorumscope_session::step::{StepDirection, StepUnit};
 use serde_json::{Value, json};
 
-fn parse_native(message: &Value) -> calls::HostMessage {
+fn parse_native(message: &Value) -> calls::NativeMessage {
     match read(&message.to_string()) {
         Some(HostMessage::Native(parsed)) => parsed,
         other => panic!("{other:?}"),
@@ -26,7 +27,7 @@ fn error_of(method: &str, params: &Value) -> (&'static str, String) {
     (error.code, error.problem.path.clone())
 }
 
-fn parse_player(method: &str, value: &Value) -> player::HostMessage {
+fn parse_player(method: &str, value: &Value) -> player::PlayerJsMessage {
     let message = json!({ "context": "player.js", "version": "0.0.11", "method": method, "value": value, "listener": "a" });
     match read(&message.to_string()) {
         Some(HostMessage::Player(parsed)) => parsed,
@@ -200,11 +201,11 @@ fn response_echoes_a_valid_request_id() {
 fn player_js_calls_parse() {
     assert_eq!(
         parse_player("setCurrentTime", &json!(1.5)).call,
-        player::Call::SetCurrentTime(Time(1_500_000))
+        player::PlayerJsCall::SetCurrentTime(Time(1_500_000))
     );
     assert_eq!(
         parse_player("addEventListener", &json!("ended")).call,
-        player::Call::Listen("ended")
+        player::PlayerJsCall::Listen("ended")
     );
     assert_eq!(
         parse_player("play", &Value::Null).listener.as_deref(),
@@ -219,7 +220,7 @@ fn player_js_calls_parse() {
     ] {
         assert_eq!(
             parse_player(method, &value).call,
-            player::Call::Unknown,
+            player::PlayerJsCall::Unknown,
             "{method}"
         );
     }
@@ -228,7 +229,7 @@ fn player_js_calls_parse() {
         assert!(
             values
                 .into_iter()
-                .any(|value| parse_player(method, &value).call != player::Call::Unknown),
+                .any(|value| parse_player(method, &value).call != player::PlayerJsCall::Unknown),
             "{method}"
         );
     }
@@ -259,7 +260,7 @@ fn docs_list_every_method_parameter_event_and_part() {
     let parameters = calls::METHODS.iter().flat_map(|(_, names, _)| *names);
     let events = Topic::ALL.iter().map(|(name, _)| *name);
     let names = methods.chain(parameters.copied()).chain(events);
-    let names = names.chain(Part::ALL.map(Part::name));
+    let names = names.chain(Part::all().into_iter().map(Part::name));
     for name in names.chain(player::METHODS).chain(player::EVENTS) {
         assert!(page.contains(&format!("`{name}`")), "{name}");
     }

@@ -4,14 +4,14 @@
 //! them, and the verdict. Without a proof, the picture says what the logs hold against each node.
 
 use super::{Evidence, Finding, Message, names};
-use crate::geometry::{Point, Rect, at, rect};
-use crate::run::conflict::Look;
-use crate::scene::measure::{SMALL, width, wrap};
-use crate::scene::shapes::colour;
-use crate::scene::{Align, Ink, Scene, Seg};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
+use quorumscope_scene::geometry::{Point, Rect, at, rect};
+use quorumscope_scene::measure::{SMALL, width, wrap};
+use quorumscope_scene::shapes::colour;
+use quorumscope_scene::{Align, Ink, Scene, Seg};
+use quorumscope_session::conflict::Look;
 
 /// The height of the picture, and its least width, in sizes of its type.
 const ROWS: f32 = 21.0;
@@ -47,13 +47,13 @@ impl Drawing {
     /// Writes a centred line, in a room of this width.
     fn text(&mut self, text: &str, middle: Point, room: f32, is_bold: bool, ink: Ink) {
         let place = Rect::from_center(middle, (room, self.size));
-        let font = (self.size, is_bold);
-        self.scene.write(text, place, font, ink, Align::Middle);
+        self.scene
+            .write(text, place, self.size, is_bold, ink, Align::Middle);
     }
 
     /// Writes a centred text on one line or two. It breaks after its first clause, if the rest fits.
     fn paragraph(&mut self, text: &str, middle: Point, room: f32, ink: Ink) {
-        let mut lines = wrap(text, (self.size, false), room);
+        let mut lines = wrap(text, self.size, false, room);
         let clauses = text
             .find([',', ':'])
             .map(|end| [&text[..=end], text[end + 1..].trim_start()]);
@@ -102,7 +102,7 @@ impl Drawing {
     }
 
     /// Draws the sign ≠.
-    fn unequal(&mut self, middle: Point) {
+    fn draw_unequal_sign(&mut self, middle: Point) {
         let point = |x: f32, y: f32| middle.offset(x * self.size, y * self.size);
         let segments = vec![
             Seg::Move(point(-0.7, -0.3)),
@@ -130,8 +130,8 @@ impl Drawing {
             middle = middle.offset(0.0, -0.7 * self.size);
         }
         let place = Rect::from_center(middle, (room, self.size));
-        let font = (1.2 * self.size, true);
-        self.scene.write(verdict, place, font, ink, Align::Middle);
+        self.scene
+            .write(verdict, place, 1.2 * self.size, true, ink, Align::Middle);
     }
 }
 
@@ -169,7 +169,7 @@ impl Evidence {
             return;
         }
         if count == 2 {
-            drawing.unequal(at(accused.x, drawing.y(8.4)));
+            drawing.draw_unequal_sign(at(accused.x, drawing.y(8.4)));
         }
         let unexamined = self.lies().map(|lies| t!("Not examined: {lies}.", lies));
         let remark = unexamined.or_else(|| self.other_culprits());
@@ -193,8 +193,8 @@ impl Evidence {
             _ => Look::Other,
         };
         let hue = colour(look.hue().0);
-        let font = (1.25 * size, true);
-        let needed = width(&message.value.name, font.0, font.1) + 1.6 * size;
+        let name_size = 1.25 * size;
+        let needed = width(&message.value.name, name_size, true) + 1.6 * size;
         let chip = Rect::from_center(row(4.0), (needed.min(room), 2.0 * size));
         // As on the stage, the first value is square and the second is round.
         let corner = if look == Look::First { 2.0 } else { size };
@@ -204,7 +204,8 @@ impl Evidence {
         scene.write(
             name,
             chip.inflate(-2.0),
-            font,
+            name_size,
+            true,
             Ink::OnKind(hue),
             Align::Middle,
         );

@@ -1,11 +1,11 @@
 //! The table as a file: CSV, and a figure in SVG.
 
-use super::{Line, Row, Table};
-use crate::geometry::{Rect, at, rect};
-use crate::scene::measure::wrap;
-use crate::scene::{Align, Ink, Mark, Scene, figure};
+use super::{FailureTable, Row, TableLine};
 use quorumscope_engine::t;
 use quorumscope_export::{Size, text_cell};
+use quorumscope_scene::geometry::{Rect, at, rect};
+use quorumscope_scene::measure::wrap;
+use quorumscope_scene::{Align, Ink, Mark, Scene, figure};
 
 /// The size of the figure's text, and the height of a line.
 const TYPE: f32 = 12.0;
@@ -17,14 +17,14 @@ const NOTES: f32 = 720.0;
 const SLIDE: f32 = 980.0;
 
 /// A figure that is written from the top.
-struct Sheet {
+struct TableSheet {
     scene: Scene,
     /// The widths of its columns.
     columns: Vec<f32>,
     y: f32,
 }
 
-impl Sheet {
+impl TableSheet {
     /// Writes a row, whose cells wrap. Returns the area of its second cell, which has the picture.
     fn row(&mut self, cells: impl Iterator<Item = (String, Ink)>, bold: bool) -> Rect {
         let top = self.y;
@@ -53,7 +53,7 @@ impl Sheet {
 
     /// Writes a text of this left edge and width, and returns the number of its lines.
     fn paragraph(&mut self, x: f32, w: f32, text: &str, ink: Ink, bold: bool) -> usize {
-        let lines = wrap(text, (TYPE, bold), w);
+        let lines = wrap(text, TYPE, bold, w);
         for (index, line) in lines.iter().enumerate() {
             let at = at(x, self.y + GAP / 2.0 + LINE * (index as f32 + 0.5));
             self.scene.marks.push(Mark::Text {
@@ -70,7 +70,7 @@ impl Sheet {
     }
 }
 
-impl Table {
+impl FailureTable {
     /// One line for each cell.
     #[must_use]
     pub fn csv(&self) -> String {
@@ -126,7 +126,7 @@ impl Table {
 
     fn figure(&self, width: f32, size: Size) -> String {
         let count = self.columns.len() + 2;
-        let mut sheet = Sheet {
+        let mut sheet = TableSheet {
             scene: Scene::default(),
             columns: vec![(width - 2.0 * GAP) / count as f32; count],
             y: 0.0,
@@ -138,8 +138,8 @@ impl Table {
         sheet.row(titles.map(|title| (title, Ink::Ink)), true);
         for line in self.lines() {
             match line {
-                Line::Heading(group) => sheet.note(&format!("{}:", group.title()), true),
-                Line::Row(row) => {
+                TableLine::Heading(group) => sheet.note(&format!("{}:", group.title()), true),
+                TableLine::Row(row) => {
                     let results = row.cells.iter().map(|cell| (cell.text(), cell.look().ink));
                     let picture = sheet.row(
                         [label(row), String::new()]
@@ -156,9 +156,9 @@ impl Table {
             }
         }
         let notes = self
-            .sameness()
+            .marked_stretch_note()
             .into_iter()
-            .chain(self.treason().map(String::from))
+            .chain(self.traitor_note().map(String::from))
             .chain(self.reasons());
         notes
             .chain([self.caveat()])

@@ -28,12 +28,12 @@ pub struct Heard {
 }
 
 /// A finished run, with as much time as its work needs.
-pub(super) struct Run {
+pub(super) struct FinishedRun {
     pub(super) world: Box<dyn World>,
     pub(super) heard: Vec<Heard>,
 }
 
-impl Run {
+impl FinishedRun {
     /// `None` if it is too long. Without a plan, nobody listens.
     pub(super) async fn of(scenario: &Scenario, plan: Option<&Plan>) -> Option<Self> {
         let mut world = until(scenario, Time::NEVER).await?;
@@ -55,7 +55,7 @@ impl Run {
                 heard.extend(
                     events
                         .iter()
-                        .filter_map(|event| hear(event, scenario, plan)),
+                        .filter_map(|event| received_by_witness(event, scenario, plan)),
                 );
                 replay::until(past.now() >= window.end)
             })
@@ -66,7 +66,7 @@ impl Run {
     }
 }
 
-fn hear(event: &Event, scenario: &Scenario, plan: &Plan) -> Option<Heard> {
+fn received_by_witness(event: &Event, scenario: &Scenario, plan: &Plan) -> Option<Heard> {
     let EventKind::Delivered(it) = event.kind else {
         return None;
     };
@@ -93,7 +93,7 @@ pub(super) async fn read(world: &dyn World, reader: &mut dyn FnMut(&dyn World, &
 }
 
 /// The first instant at which two runs differ for the witness.
-pub(super) fn parting(ours: &[Heard], theirs: &[Heard]) -> Time {
+pub(super) fn first_difference(ours: &[Heard], theirs: &[Heard]) -> Time {
     let seen = |all: &[Heard], index: usize| all.get(index).map(|it| (it.at, it.kind, it.label));
     let mut pairs = (0..ours.len().max(theirs.len())).map(|it| [seen(ours, it), seen(theirs, it)]);
     let first = pairs.find(|[ours, theirs]| ours != theirs);
@@ -111,11 +111,11 @@ pub(super) fn mark_same(rows: &mut [Row], plan: &Plan) -> Option<Range<Time>> {
     };
     let crash = heard(Class::FailStop)?;
     // Until a message is missed, a crash looks like no failure at all.
-    let missed = parting(&heard(Class::None)?, &crash);
+    let missed = first_difference(&heard(Class::None)?, &crash);
     let least = missed.max(plan.at + Span(plan.long.0 / 2));
     let mut end = plan.window().end;
     for row in rows.iter_mut().filter(|row| row.scenario.is_some()) {
-        let until = parting(&row.heard, &crash);
+        let until = first_difference(&row.heard, &crash);
         row.is_like_crash = until > least;
         if row.is_like_crash {
             end = end.min(until);

@@ -1,11 +1,11 @@
 //! The table as the picture of a figure. All rows have their place from the start, and each step
 //! fills one.
 
-use super::{Line, Row, Table};
-use crate::geometry::{Rect, at, rect};
-use crate::scene::measure::{SMALL, width, wrap};
-use crate::scene::{Align, Ink, Scene};
+use super::{FailureTable, Row, TableLine};
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_scene::geometry::{Rect, at, rect};
+use quorumscope_scene::measure::{SMALL, width, wrap};
+use quorumscope_scene::{Align, Ink, Scene};
 
 /// The heights of the head, of a group's heading and of the time axis, in rows.
 const HEAD: f32 = 1.5;
@@ -15,7 +15,7 @@ const AXIS: f32 = 0.75;
 const WIDE: f32 = 480.0;
 
 /// A picture that is drawn from the top.
-struct Grid {
+struct TableGrid {
     scene: Scene,
     width: f32,
     /// The height of a row, and the size of its text.
@@ -26,11 +26,12 @@ struct Grid {
     y: f32,
 }
 
-impl Grid {
-    fn new(table: &Table, (w, h): (f32, f32)) -> Self {
+impl TableGrid {
+    fn new(table: &FailureTable, picture_size: (f32, f32)) -> Self {
+        let (picture_width, picture_height) = picture_size;
         let lines = table.lines().len() - table.rows.len();
-        let row = h / (HEAD + HEADING * lines as f32 + table.rows.len() as f32 + AXIS);
-        let size = (row * 0.62).min(w / 48.0).max(SMALL);
+        let row = picture_height / (HEAD + HEADING * lines as f32 + table.rows.len() as f32 + AXIS);
+        let size = (row * 0.62).min(picture_width / 48.0).max(SMALL);
         let widest = |text: fn(&Row) -> &str| {
             let widths = table.rows.iter().map(|own| width(text(own), size, false));
             widths.fold(0.0, f32::max)
@@ -39,21 +40,24 @@ impl Grid {
         let sign = size * 1.2;
         let names = widest(|own| own.class.title());
         let results = widest(|own| &own.cells[0].words);
-        let (names, results) = if w >= WIDE {
-            (names.min(w * 0.33), (sign + results).min(w * 0.38))
+        let (names, results) = if picture_width >= WIDE {
+            (
+                names.min(picture_width * 0.33),
+                (sign + results).min(picture_width * 0.38),
+            )
         } else {
-            (names.min(w * 0.58), sign)
+            (names.min(picture_width * 0.58), sign)
         };
-        let heard = w - names - results - 4.0 * gap;
+        let heard = picture_width - names - results - 4.0 * gap;
         Self {
             scene: Scene::default(),
-            width: w,
+            width: picture_width,
             row,
             size,
             columns: [
                 (gap, names),
                 (names + 2.0 * gap, heard),
-                (w - gap - results, results),
+                (picture_width - gap - results, results),
             ],
             y: 0.0,
         }
@@ -70,8 +74,8 @@ impl Grid {
         (self.size * 0.85).max(SMALL)
     }
 
-    fn write(&mut self, text: &str, cell: Rect, font: (f32, bool), ink: Ink) {
-        self.scene.write(text, cell, font, ink, Align::Start);
+    fn write(&mut self, text: &str, cell: Rect, size: f32, bold: bool, ink: Ink) {
+        self.scene.write(text, cell, size, bold, ink, Align::Start);
     }
 
     /// The part of a line that is in a column.
@@ -82,43 +86,48 @@ impl Grid {
 
     /// Writes the title of a column, on at most two lines.
     fn title(&mut self, text: &str, cell: Rect) {
-        let font = (self.small(), true);
-        let mut lines = wrap(text, font, cell.w);
+        let size = self.small();
+        let mut lines = wrap(text, size, true, cell.w);
         if lines.len() > 2 {
             let rest = lines.split_off(1).join(" ");
             lines.push(rest);
         }
-        let step = font.0 * 1.15;
+        let step = size * 1.15;
         let top = cell.center().y - step * lines.len() as f32 / 2.0;
         for (index, line) in lines.iter().enumerate() {
             let place = rect(cell.x, top + step * index as f32, cell.w, step);
-            self.write(line, place, font, Ink::Muted);
+            self.write(line, place, size, true, Ink::Muted);
         }
     }
 }
 
-impl Table {
+impl FailureTable {
     /// The picture of a step, whose row is drawn to the share `done` of its time. The step after the
     /// last row marks the rows that look alike.
     pub(crate) fn picture(&self, step: usize, done: f32, size: (f32, f32)) -> Scene {
-        let mut grid = Grid::new(self, size);
+        let mut grid = TableGrid::new(self, size);
         let head = grid.next(HEAD);
         grid.title(&self.subject(), grid.cell(head, 0));
         grid.title(&self.hearing(), grid.cell(head, 1));
         let mut index = 0;
         for line in self.lines() {
             let area = grid.next(match line {
-                Line::Heading(_) => HEADING,
-                Line::Row(_) => 1.0,
+                TableLine::Heading(_) => HEADING,
+                TableLine::Row(_) => 1.0,
             });
             let rule = [area.x, area.right()].map(|x| at(x, area.y));
             grid.scene.line(rule[0], rule[1], Ink::Line, 1.0);
             match line {
-                Line::Heading(group) => {
-                    let font = (grid.small(), true);
-                    grid.write(group.title(), grid.cell(area, 0), font, Ink::Muted);
+                TableLine::Heading(group) => {
+                    grid.write(
+                        group.title(),
+                        grid.cell(area, 0),
+                        grid.small(),
+                        true,
+                        Ink::Muted,
+                    );
                 }
-                Line::Row(row) => {
+                TableLine::Row(row) => {
                     self.draw_row(&mut grid, row, index, area, step, done);
                     index += 1;
                 }
@@ -131,27 +140,26 @@ impl Table {
         } else {
             grid.cell(foot, 0)
         };
-        grid.write(&self.columns[0], system, (grid.small(), true), Ink::Muted);
+        grid.write(&self.columns[0], system, grid.small(), true, Ink::Muted);
         grid.scene
     }
 
     fn draw_row(
         &self,
-        grid: &mut Grid,
+        grid: &mut TableGrid,
         row: &Row,
         index: usize,
         line: Rect,
         step: usize,
         done: f32,
     ) {
-        let font = (grid.size, false);
         if index == step {
             let edge = rect(line.x, line.y, 3.0, line.h);
             grid.scene.rounded_rect(line, 0.0, Some(Ink::Wash), None);
             grid.scene.rounded_rect(edge, 0.0, Some(Ink::Accent), None);
         }
         let ink = if index > step { Ink::Muted } else { Ink::Ink };
-        grid.write(row.class.title(), grid.cell(line, 0), font, ink);
+        grid.write(row.class.title(), grid.cell(line, 0), grid.size, false, ink);
         if index > step {
             return;
         }
@@ -170,23 +178,23 @@ impl Table {
         let place = grid.cell(line, 2);
         let look = cell.look();
         let sign = grid.size * 1.2;
-        grid.write(look.icon, place, (grid.size, true), look.ink);
+        grid.write(look.icon, place, grid.size, true, look.ink);
         if grid.width >= WIDE {
             let words = rect(place.x + sign, place.y, place.w - sign, place.h);
-            grid.write(&cell.words, words, font, look.ink);
+            grid.write(&cell.words, words, grid.size, false, look.ink);
         }
     }
 
-    fn draw_axis(&self, grid: &mut Grid, line: Rect) {
+    fn draw_axis(&self, grid: &mut TableGrid, line: Rect) {
         let cell = grid.cell(line, 1);
-        let font = (grid.small(), false);
+        let size = grid.small();
         let rule = [line.x, line.right()].map(|x| at(x, line.y));
         grid.scene.line(rule[0], rule[1], Ink::Line, 1.0);
         let [from, to] = self.axis();
-        let last = width(&to, font.0, font.1);
-        grid.write(&from, cell, font, Ink::Muted);
+        let last = width(&to, size, false);
+        grid.write(&from, cell, size, false, Ink::Muted);
         let end = rect(cell.right() - last, cell.y, last, cell.h);
-        grid.write(&to, end, font, Ink::Muted);
+        grid.write(&to, end, size, false, Ink::Muted);
     }
 
     /// The part of a row's picture in which it looks like a crash.

@@ -1,7 +1,6 @@
 //! Compares a run with and without its last change, as a sentence and a table of metrics.
 
 use crate::edit::rules;
-use crate::text::capital;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::FaultInjection;
@@ -11,6 +10,7 @@ use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
 use quorumscope_engine::trace::{Event, EventId, EventKind};
 use quorumscope_engine::{t, text};
+use quorumscope_scene::text::capital;
 
 /// One of two compared runs.
 #[derive(Clone, Copy)]

@@ -1,13 +1,13 @@
 //! Captions between narrated events: messages in flight, or pending timeouts.
 
-use crate::run::present::Present;
 use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{EventKind, event_index};
 use quorumscope_explain::narrator::ms;
-use quorumscope_systems as systems;
+use quorumscope_session::present::Present;
 
 /// A caption about the normal-case message type that has the most messages in flight.
 pub(crate) fn in_flight(present: &Present) -> Option<String> {
@@ -43,7 +43,7 @@ pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> 
             }
             _ => None,
         })?;
-    let mut phases = systems::phases(spec.name).iter();
+    let mut phases = registry::system(spec.name).phases().iter();
     let changes_leader =
         phases.any(|phase| phase.occurs == Occurs::LeaderChange && phase.kinds.contains(&kind));
     let node = present.membership.name(sent.node);

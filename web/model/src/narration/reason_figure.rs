@@ -68,7 +68,7 @@ fn draw(
     names: Option<Names<'_>>,
     width: f32,
 ) -> (Scene, f32) {
-    let mut sheet = Sheet {
+    let mut sheet = ReasonSheet {
         scene: Scene::default(),
         width,
         y: 30.0,
@@ -92,13 +92,13 @@ fn draw(
 }
 
 /// A scene that is filled from the top.
-struct Sheet {
+struct ReasonSheet {
     scene: Scene,
     width: f32,
     y: f32,
 }
 
-impl Sheet {
+impl ReasonSheet {
     /// Writes a text without a halo, which would hide it on a dark box.
     fn text(&mut self, at: Point, text: &str, size: f32, ink: Ink, align: Align) {
         self.scene.marks.push(Mark::Text {

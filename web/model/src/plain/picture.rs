@@ -1,6 +1,6 @@
 //! Draws the links and the messages of the plain stage, between cards that the page lays out.
 
-use crate::plain::{Flight, Request};
+use crate::plain::{Flight, PlainRequest};
 use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_scene::geometry::{Point, Rect, at};
@@ -73,7 +73,7 @@ pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: b
         let size = name.map_or((13.0, 13.0), |name| {
             (width(&name.name, TEXT_SIZE, true) + 18.0, 26.0)
         });
-        let corner = if request.is_none_or(Request::is_round) {
+        let corner = if request.is_none_or(PlainRequest::is_round) {
             size.1
         } else {
             3.0

@@ -3,7 +3,7 @@
 
 use super::features::captions::Captions;
 use super::features::outcome::Explaining;
-use super::features::stories::{self, Telling};
+use super::features::stories::{self, StoryController};
 use super::follow::{self, Cue};
 use super::{State, still, update};
 use crate::action::{External, Navigation};
@@ -25,7 +25,7 @@ const READING_MS: (u32, u32) = (2_000, 9_000);
 
 /// One instant of the run, for as long as it stays on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Frame {
+pub struct AnimationFrame {
     /// The instant.
     pub at: Time,
     /// Its wall time, in milliseconds.
@@ -41,9 +41,9 @@ pub async fn frames(
     shown: &LinkView,
     normal_speed: Option<f64>,
     hides_faults: bool,
-) -> Vec<Frame> {
+) -> Vec<AnimationFrame> {
     let mut state = still::page(scenario, shown, normal_speed, hides_faults);
-    state.install(0, &Telling);
+    state.install(0, &StoryController);
     state.install(1, &Captions);
     state.install(2, &Explaining);
     let point = if state.ui.allows(Fact::Outcome) {
@@ -65,7 +65,7 @@ pub async fn frames(
             let at = point.at;
             let ms = reading_ms(&caption);
             let caption = caption.into();
-            camera.frames.push(Frame { at, ms, caption });
+            camera.frames.push(AnimationFrame { at, ms, caption });
         }
         None => camera.add(READING_MS.0),
     }
@@ -73,7 +73,7 @@ pub async fn frames(
 }
 
 struct Camera {
-    frames: Vec<Frame>,
+    frames: Vec<AnimationFrame>,
     state: State,
     wall: f64,
 }
@@ -138,7 +138,7 @@ impl Camera {
 
     /// The next fault or repair.
     fn next_action(&self) -> Option<usize> {
-        let all = stories::told(&self.state);
+        let all = stories::shown_stories(&self.state);
         let now = self.state.track.session.now();
         let later = all.iter().filter(|story| story.start() > now);
         later.flat_map(|story| &story.actions).next().copied()
@@ -155,7 +155,7 @@ impl Camera {
         let caption = view.with_operations(&text).into();
         match self.frames.last_mut() {
             Some(last) if (last.at, &last.caption) == (at, &caption) => last.ms += ms,
-            _ => self.frames.push(Frame { at, ms, caption }),
+            _ => self.frames.push(AnimationFrame { at, ms, caption }),
         }
     }
 }

@@ -10,14 +10,16 @@ use super::pointer;
 use super::speed;
 use super::{Effect, LOOK_AHEAD_MS, SLICE_MS, Signal, State, settings};
 use crate::action::{Action, External, History, Navigation, Pointer, UiAction};
-use crate::edit::forms::Draft;
-use crate::geometry::at;
-use crate::playback::{Command, Pause};
-use crate::scene::spacetime::Window;
+use crate::edit::forms::FormDraft;
 use crate::study::Shared;
-use crate::ui::{BottomPanel, Dialog, Panel, Target, Theme};
+use crate::ui::{BottomPanel, Dialog, Panel};
 use crate::view::ReasonMode;
 use crate::view::interface::MenuCause;
+use quorumscope_scene::geometry::at;
+use quorumscope_scene::spacetime::Window;
+use quorumscope_scene::theme::Theme;
+use quorumscope_session::playback::{Pause, PlaybackCommand};
+use quorumscope_session::target::Target;
 use std::rc::Rc;
 
 impl State {
@@ -25,7 +27,7 @@ impl State {
     pub fn dispatch(&mut self, action: Action) -> bool {
         match action {
             Action::Navigation(navigation) => self.navigate(&navigation),
-            Action::Pacing(pacing) => self.playback.apply(Command::Choose(pacing)),
+            Action::Pacing(pacing) => self.playback.apply(PlaybackCommand::Choose(pacing)),
             Action::Edit(edit) => {
                 form::edit(self, &edit);
                 pointer::set_menu(self, None);
@@ -154,7 +156,7 @@ impl State {
             UiAction::PickInto(list) => self.ui.tools.picking = Some(list),
             UiAction::ShowStep(choice) => self.signal(Signal::StepChosen(choice)),
             UiAction::Clicker(direction) => clicker::dispatch(self, direction),
-            UiAction::Tell(told) => self.ui.tools.told = Some(told),
+            UiAction::ChooseContents(told) => self.ui.tools.chosen_contents = Some(told),
         }
     }
 
@@ -189,7 +191,7 @@ impl State {
         );
         if computes && self.playback.is_playing() {
             self.navigate(&Navigation::Toggle);
-            self.playback.apply(Command::Pause(Pause::Moment));
+            self.playback.apply(PlaybackCommand::Pause(Pause::Moment));
         }
     }
 
@@ -209,7 +211,7 @@ impl State {
     }
 
     /// Opens or closes a fault's form.
-    fn choose_fault(&mut self, fault: Option<&'static str>, draft: Option<Draft>) {
+    fn choose_fault(&mut self, fault: Option<&'static str>, draft: Option<FormDraft>) {
         if self.ui.tools.fault != fault {
             self.ui.tools.picking = None;
             // A finger draws the line only while the stage does not scroll.
@@ -222,7 +224,8 @@ impl State {
 
     fn move_in_history(&mut self, step: History) {
         settings::finish_search(self);
-        self.playback.apply(Command::Moved { is_step: false });
+        self.playback
+            .apply(PlaybackCommand::Moved { is_step: false });
         self.edits.field = None;
         let previous = Rc::clone(&self.track.scenario);
         let before = self.track.session.last_change();
@@ -269,10 +272,10 @@ impl State {
             self.deadline(LOOK_AHEAD_MS)
         };
         let system = self.track.scenario.spec.name;
-        let panel = BottomPanel::of(&self.track.scenario);
+        let panel = BottomPanel::default_for(&self.track.scenario);
         self.track.on_run_changed(&mut || !stop.passed());
         let is_other = self.track.scenario.spec.name != system;
-        if (is_other || BottomPanel::of(&self.track.scenario) != panel)
+        if (is_other || BottomPanel::default_for(&self.track.scenario) != panel)
             && !panels::keeps_bottom_panel(self)
         {
             panels::show_default_bottom_panel(self);

@@ -1,8 +1,7 @@
 //! The view as it is packed with a run. Its keys never change, and unknown values are ignored.
 
-use super::{COMPARISON, LinkView, Tabs, zoom};
-use crate::scene::spacetime::Window;
-use crate::ui::{BottomPanel, Panel, RestPoint, Target};
+use super::{LinkView, Tabs, zoom};
+use crate::ui::{BottomPanel, Panel, RestPoint};
 use crate::view::ReasonMode;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::model::protocol::NodeId;
@@ -10,6 +9,8 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::MessageId;
 use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::{LinkExtras, decode, find_in, fragment};
+use quorumscope_scene::spacetime::Window;
+use quorumscope_session::target::Target;
 use quorumscope_systems::bound_map::Cost;
 use serde_json::{Map, Value, json};
 
@@ -17,33 +18,6 @@ const LEVELS: [(&str, Level); 3] = [
     ("first", Level::Summary),
     ("course", Level::Steps),
     ("paper", Level::Paper),
-];
-/// The side panels, by the names under which links and the browser store them. These never change,
-/// and differ from those of `view=`.
-pub(crate) const SIDE_PANELS: [(&str, Panel); Panel::ALL.len()] = [
-    ("setup", Panel::Settings),
-    ("break", Panel::Faults),
-    ("story", Panel::Log),
-    ("inspect", Panel::Inspect),
-    ("gallery", Panel::Presets),
-];
-/// The panels below the stage, by their stored names.
-pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 15] = [
-    ("spacetime", BottomPanel::SpaceTime),
-    ("ledger", BottomPanel::Table),
-    ("hidden", BottomPanel::Hidden),
-    ("both", BottomPanel::Both),
-    ("path", BottomPanel::Path),
-    ("failures", BottomPanel::Failures),
-    ("chart-1", BottomPanel::Chart(0)),
-    ("chart-2", BottomPanel::Chart(1)),
-    ("chart-3", BottomPanel::Chart(2)),
-    ("chart-4", BottomPanel::Chart(3)),
-    ("chart-5", BottomPanel::Chart(4)),
-    ("chart-6", BottomPanel::Chart(5)),
-    ("chart-7", BottomPanel::Chart(6)),
-    ("chart-8", BottomPanel::Chart(7)),
-    ("bound", BottomPanel::Bound),
 ];
 const REASONS: [(&str, ReasonMode); 2] = [
     ("open", ReasonMode::Asked),
@@ -74,7 +48,6 @@ impl LinkView {
                 view.insert(key.into(), value);
             }
         };
-        let compares = (tabs.side == Some(Panel::Comparison)).then(|| COMPARISON.into());
         let pooled = |all: u64| (0..64u16).filter(|node| all >> node & 1 == 1).collect();
         let range = |window: Window| {
             json!([
@@ -83,9 +56,12 @@ impl LinkView {
             ])
         };
         let rest = |it: RestPoint| it.action.map_or(true.into(), Value::from);
-        put("panel", name(&SIDE_PANELS, tabs.side).or(compares));
+        put("panel", tabs.side.and_then(Panel::code).map(Value::from));
         put("level", name(&LEVELS, tabs.level));
-        put("deck", name(&BOTTOM_PANELS, tabs.bottom));
+        put(
+            "deck",
+            tabs.bottom.and_then(BottomPanel::code).map(Value::from),
+        );
         put(
             "through",
             tabs.viewpoint.map(|viewpoint| viewpoint.0.into()),
@@ -125,14 +101,13 @@ impl LinkView {
         let Some(view) = &extras.view else {
             return;
         };
-        let compares = (view["panel"].as_str() == Some(COMPARISON)).then_some(Panel::Comparison);
         let number = view["request"][1]
             .as_u64()
             .and_then(|number| number.try_into().ok());
         let micros = |index: usize| Some(view["zoom"][index].as_u64()?.min(MAX_MICROS) as f64);
         self.tabs = Tabs {
-            side: named(&SIDE_PANELS, &view["panel"]).or(compares),
-            bottom: named(&BOTTOM_PANELS, &view["deck"]),
+            side: view["panel"].as_str().and_then(Panel::from_code),
+            bottom: view["deck"].as_str().and_then(BottomPanel::from_code),
             reason: named(&REASONS, &view["reason"]).unwrap_or_default(),
             zoom: micros(0).map(|span| zoom(span, micros(1))),
             timestamps: view["timestamps"].as_bool(),

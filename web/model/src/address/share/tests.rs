@@ -3,9 +3,10 @@
 use super::*;
 use crate::address;
 use crate::address::options::options;
-use crate::run::trail::Trail;
 use crate::ui::Part;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
+use quorumscope_session::trail::Trail;
 
 const BASE: &str = "https://host/a(b)/";
 
@@ -145,7 +146,7 @@ fn a_figure_hands_its_setting_and_picture_to_the_share_dialog_of_its_system() {
     );
     assert_eq!(handover("any", &query_of("?n=4&figure")), None);
     for spec in quorumscope_systems::known() {
-        for chart in charts_of(spec.name) {
+        for chart in registry::system(spec.name).charts() {
             let figure = format!("?protocol={}&figure&chart={}", spec.name, chart.name);
             assert_eq!(
                 handed(&figure, &figure).1,
@@ -159,10 +160,10 @@ fn a_figure_hands_its_setting_and_picture_to_the_share_dialog_of_its_system() {
 #[test]
 fn the_share_dialog_starts_from_a_presets_point() {
     for system in quorumscope_systems::LISTED {
-        for preset in quorumscope_systems::presets_of(system.name) {
+        for preset in registry::system(system.name).presets() {
             let chosen = FigureOptions::initial("", &preset.scenario(), Some(preset));
             let link = figure_link(BASE, &run(), &LinkView::default(), &chosen).unwrap();
-            let mut point = *point_of(system.name, preset.name).unwrap();
+            let mut point = *registry::system(system.name).point(preset.name).unwrap();
             point.twin = None;
             let own = point.link();
             let (_, parameters) = own.split_once('&').unwrap();

@@ -1,7 +1,7 @@
 //! The faults that people usually want for a node, a link or the whole run, ready to apply.
 
 use crate::edit::faults::{LOSS_PERCENT, NodeFault, delays, slowdown};
-use crate::edit::forms::Draft;
+use crate::edit::forms::FormDraft;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::fault::Fault;
@@ -22,7 +22,7 @@ pub struct CommonFault {
     /// The fault.
     pub fault: &'static Fault,
     /// Its values.
-    pub draft: Draft,
+    pub draft: FormDraft,
 }
 
 /// A builder of the list of common faults.
@@ -64,7 +64,7 @@ impl List<'_> {
         fault: &str,
         values: &[(&'static str, &str)],
     ) {
-        let mut draft = Draft::default();
+        let mut draft = FormDraft::default();
         for (parameter, value) in values {
             draft.set(parameter, (*value).into());
         }

@@ -4,7 +4,7 @@ use crate::edit::by_hand::{
     Spacing, further_load, further_requests, has_story, missing_requests, needed_limit,
     next_instant, requests, time_limit,
 };
-use crate::edit::lasting::insisting;
+use crate::edit::lasting::with_required_effect;
 use quorumscope_engine::analysis::requests::is_steady;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_time_left};
@@ -137,7 +137,7 @@ impl Addition<'_> {
             }
         }
         if self.must_act {
-            action = insisting(action, world);
+            action = with_required_effect(action, world);
         }
         scenario.script.push(action);
         Some(scenario)

@@ -33,9 +33,9 @@ pub(crate) fn add_message_signature(
 mod tests {
     use super::*;
     use crate::edit::setup::parse_actions;
-    use crate::run::session::Session;
     use quorumscope_engine::base::time::{Span, Time};
     use quorumscope_engine::scenario::Scenario;
+    use quorumscope_session::session::Session;
 
     #[test]
     fn signature_matches_the_message_in_flight() {

@@ -1,13 +1,13 @@
 //! Tests that faults are mapped to another system, or omitted with a reason.
 
 use super::{Variation, VariedScenario, apply_variation};
-use crate::run::session::Session;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::comparable::Comparable;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::report::report;
+use quorumscope_session::session::Session;
 use quorumscope_systems as systems;
 use quorumscope_systems::comparison::paired_with;
 use quorumscope_systems::presets;
@@ -115,7 +115,7 @@ fn unsupported_actions_have_plain_reasons() {
 #[test]
 fn comparable_behaviours_exist_and_all_are_mapped_or_explained() {
     for spec in systems::known() {
-        for lie in Comparable::of(spec).behaviours {
+        for lie in registry::system(spec.name).comparable().behaviours {
             assert!(spec.behaviour(lie.behaviour).is_some(), "{lie:?}");
         }
         for behaviour in spec.behaviours {

@@ -1,8 +1,8 @@
 //! Tests of labelling and comparing two runs.
 
 use super::*;
-use crate::run::session::Session;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::session::Session;
 use serde_json::{Value, json};
 
 fn parse_scenario(document: &Value) -> Scenario {

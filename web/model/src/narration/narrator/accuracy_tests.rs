@@ -7,8 +7,6 @@ mod event_fields;
 mod expected;
 
 use super::filter::Search;
-use crate::run::marks::Marks;
-use crate::run::session::Session;
 use event_fields::{claim_field, is_same_message};
 use expected::expected_values;
 use quorumscope_engine::base::time::Span;
@@ -29,6 +27,8 @@ use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_explain::narrator::story::NarratedLog;
 use quorumscope_explain::narrator::*;
 use quorumscope_explain::narrator::{digest, ms};
+use quorumscope_session::marks::Marks;
+use quorumscope_session::session::Session;
 use quorumscope_systems::presets;
 use std::collections::BTreeSet;
 

@@ -8,7 +8,7 @@ use quorumscope_systems::presets;
 #[test]
 fn agreement_is_the_most_severe_violation() {
     let preset = presets::find("two-of-four").expect("a preset");
-    let mut session = crate::run::session::Session::open(&preset.scenario());
+    let mut session = quorumscope_session::session::Session::open(&preset.scenario());
     session.seek(Time(2_000_000));
     session.continue_move(&mut || true);
     let present = session.present(Span::ZERO);

@@ -1,12 +1,12 @@
 //! Similar events of several nodes become one line.
 
-use crate::run::session::Session;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_explain::narrator::{story::*, *};
+use quorumscope_session::session::Session;
 
 /// The narration of the default run.
 fn with_story<R>(level: Level, read: impl FnOnce(NarratedLog<'_>, &[Event]) -> R) -> R {

@@ -3,9 +3,6 @@
 //! A step is a phase, or else an event. It lasts for a span of simulated time, so its caption cannot
 //! outlast its picture.
 
-use crate::playback::Tempo;
-use crate::run::present::Present;
-use crate::visibility::{Fact, Visibility};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
@@ -15,6 +12,9 @@ use quorumscope_explain::narrator::{self, LIE, Topic};
 use quorumscope_explain::narrator::{Line, Narrator, Tone};
 use quorumscope_explain::outcome::story::Story;
 use quorumscope_explain::phases::{Phases, Stretch};
+use quorumscope_session::playback::Tempo;
+use quorumscope_session::present::Present;
+use quorumscope_session::visibility::{Fact, Visibility};
 use std::ops::Range;
 
 /// The topic of the time between two steps.
@@ -34,7 +34,7 @@ pub(crate) struct Viewer {
 
 impl Viewer {
     /// A caption that lasts less than this would only flicker.
-    const fn glimpse(&self) -> Span {
+    const fn min_caption_span(&self) -> Span {
         Span(self.dwell.0 / 2)
     }
 }
@@ -100,7 +100,7 @@ struct Step {
     /// Whether it is an action, or the first of its topic.
     is_new: bool,
     /// Whether it is an action, a violation or a lie, or has a declared caption.
-    matters: bool,
+    is_important: bool,
     /// Whether it is told in place of a phase.
     interrupts: bool,
     /// The kind of its messages, and how many are in flight.
@@ -158,7 +158,9 @@ impl Steps {
     pub(crate) fn caption(
         &mut self,
         narrator: Narrator<'_>,
-        (world, present, phases): (&dyn World, &Present, &Phases),
+        world: &dyn World,
+        present: &Present,
+        phases: &Phases,
         viewer: Viewer,
     ) -> Caption {
         let none = Phases::default();
@@ -211,7 +213,7 @@ impl Steps {
             if it.is_final {
                 it.to.min(next)
             } else {
-                bridged(it.to, next, viewer.glimpse())
+                bridged(it.to, next, viewer.min_caption_span())
             }
         };
         let (during, (topic, text)) = match stretch.filter(|it| now < it.to.max(end(it))) {
@@ -309,13 +311,14 @@ impl Steps {
         let is_new = is_action || !self.topics.contains(&topic);
         let is_urgent = is_action || is_new && is_gravest(narrator, event);
         // A phase has its own caption, and leaves no room for one just before it.
-        let near = stretches.partition_point(|stretch| stretch.from <= at + viewer.glimpse());
+        let near =
+            stretches.partition_point(|stretch| stretch.from <= at + viewer.min_caption_span());
         let phase = stretches[..near].last().filter(|stretch| at < stretch.to);
         let mut moment = self.all.iter().rev().take_while(|it| it.at == at);
         if phase.is_some() && !is_urgent || moment.any(|it| it.topic == topic) {
             return;
         }
-        let matters = match narrator.template(topic) {
+        let is_important = match narrator.template(topic) {
             Some("") if topic.2 == 0 => return,
             Some(_) => true,
             None if !narrator.is_narrated(event, Level::Summary) => return,
@@ -328,13 +331,13 @@ impl Steps {
         let turn = Span((self.delay.0 / 4).max(1));
         let is_late = |last: &Step| last.during.start > at + turn;
         let gives_way = |last: &mut Step| {
-            matters && !last.matters && last.at == at || is_urgent && is_late(last)
+            is_important && !last.is_important && last.at == at || is_urgent && is_late(last)
         };
         let displaced = self.all.pop_if(gives_way).is_some();
         let mut from = at;
         if let Some(last) = self.all.last() {
             let is_free = if last.at == at {
-                matters || is_new && last.topic.0 == "action:"
+                is_important || is_new && last.topic.0 == "action:"
             } else {
                 is_new || displaced || at >= last.during.end.min(last.at + viewer.dwell)
             };
@@ -349,7 +352,7 @@ impl Steps {
             at,
             topic,
             is_new,
-            matters,
+            is_important,
             interrupts: phase.is_some(),
             flying: match event.kind {
                 EventKind::Sent { kind, .. } => Some((kind, 0)),

@@ -1,13 +1,13 @@
 //! Checks every system's text for raw identifiers, other systems' terms and stale captions.
 
-use super::cells::{self, Terms};
-use crate::run::session::Session;
+use super::cells::{self, CellTerms};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_explain::narrator::caption::{fallback, stale_after};
 use quorumscope_explain::narrator::story::NarratedLog;
 use quorumscope_explain::narrator::*;
+use quorumscope_session::session::Session;
 use quorumscope_systems::{self as systems, presets};
 use quorumscope_testkit::expected::expected;
 use std::collections::BTreeSet;
@@ -54,7 +54,7 @@ fn texts(narrator: Narrator<'_>, session: &Session) -> BTreeSet<String> {
     let witnesses = narrator.properties.iter().flat_map(|one| &one.witnesses);
     all.extend(witnesses.map(|witness| names.witness(witness)));
     let spec = narrator.scenario.spec;
-    let terms = Terms::of(spec);
+    let terms = CellTerms::of(spec);
     all.insert(terms.difference().into());
     for node in (0..narrator.scenario.servers().min(8)).map(NodeId) {
         for cell in session.reader().node_details(node).log {

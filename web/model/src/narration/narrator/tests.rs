@@ -1,9 +1,9 @@
 //! The narration of single events.
 
-use crate::run::session::Session;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_explain::narrator::*;
+use quorumscope_session::session::Session;
 use quorumscope_systems::presets;
 
 /// All lines of a whole run.

@@ -2,7 +2,6 @@
 
 use super::{Course, Evaluated, edited};
 use crate::action::Change;
-use crate::playback::{Command, Pause};
 use crate::state::State;
 use crate::state::dialog_links;
 use crate::state::history::{self, Bookmarks};
@@ -16,6 +15,7 @@ use quorumscope_course::lesson::Step;
 use quorumscope_course::prebuilt;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::missing_systems;
+use quorumscope_session::playback::{Pause, PlaybackCommand};
 use quorumscope_systems::Absent;
 use std::rc::Rc;
 
@@ -63,7 +63,7 @@ impl Course<'_> {
             study.curriculum = Shared::new(whole);
         }
         // Load the step's system before showing the name form, so that the step then starts at once.
-        let asks_name = std::mem::take(&mut study.asks_name);
+        let shows_name_form = std::mem::take(&mut study.shows_name_form);
         let step = study.step().cloned();
         let scenarios = step.as_ref().map_or(Ok(Vec::new()), |step| {
             step.scenarios_of_learner(study.progress.seed(&step.name))
@@ -75,8 +75,8 @@ impl Course<'_> {
                 .state
                 .load_then(absent, Change::Study(CourseAction::Retry).into());
         }
-        study.asks_name = asks_name;
-        let step = if asks_name { None } else { step };
+        study.shows_name_form = shows_name_form;
+        let step = if shows_name_form { None } else { step };
         if let (Some(step), Ok([run, ..])) = (&step, scenarios.as_deref())
             && step.screen().is_some_and(Screen::leaves_at_once)
             && self.state.ui.mode.abilities().navigates
@@ -113,7 +113,7 @@ pub(super) fn enter(
     study.update_links();
     state.workspaces.wanted = None;
     let was_followed = history::arrive(state);
-    let is_open = |it: &Study| it.link == study.link && !it.asks_name;
+    let is_open = |it: &Study| it.link == study.link && !it.shows_name_form;
     let restarts = !is_return && state.ui.place.study.as_ref().is_some_and(is_open);
     workspace::leave_page(state);
     state.bookmarks.set(Bookmarks::PAGE, &study.link);
@@ -132,7 +132,9 @@ pub(super) fn enter(
         _ => {
             workspace::show_own_run(state);
             // A page without a run of its own hides the stage.
-            state.playback.apply(Command::Pause(Pause::Automatic));
+            state
+                .playback
+                .apply(PlaybackCommand::Pause(Pause::Automatic));
             if let Some((step, _)) = step {
                 runner.stage(state, &step, &[], restarts);
             }
