@@ -17,15 +17,15 @@ use crate::action::{Action, Change, Navigation};
 use crate::edit::by_hand::Intervention;
 use crate::edit::setup::{add_message_signature, check, parse_actions};
 use crate::edit::variation::Variation;
-use crate::playback::{Command, Pause};
-use crate::run::exercise::Concealment;
-use crate::scene::cut;
 use crate::ui::Notice;
-use crate::visibility::Fact;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_scene::cut;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::playback::{Pause, PlaybackCommand};
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::polyfills;
 use serde_json::Value;
 use std::rc::Rc;
@@ -119,7 +119,7 @@ fn watch(state: &mut State, scenario: &Scenario) {
 fn open_chosen(state: &mut State, scenario: &Scenario) {
     // A speed that was chosen for one system means nothing in another.
     if scenario.spec != state.track.scenario.spec {
-        state.playback.apply(Command::ForgetSpeed);
+        state.playback.apply(PlaybackCommand::ForgetSpeed);
     }
     state.ui.side.scenario_chosen = true;
     open_scenario(state, scenario);
@@ -212,7 +212,7 @@ fn inject_byzantine_choice(state: &mut State, entries: &[Value]) {
     inject(state, entries);
     let answered = state.track.session.present(Span::ZERO).awaited.is_empty();
     if answered {
-        state.playback.apply(Command::Resume(Pause::Choice));
+        state.playback.apply(PlaybackCommand::Resume(Pause::Choice));
     }
 }
 

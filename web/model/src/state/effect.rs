@@ -2,7 +2,8 @@
 
 use super::{HistoryEntry, State};
 use crate::action::Action;
-use crate::ui::{PageRegion, Picture, Theme};
+use crate::ui::{PageRegion, Picture};
+use quorumscope_scene::theme::Theme;
 use quorumscope_systems::Absent;
 
 /// A request to the browser.

@@ -27,7 +27,7 @@ pub trait Environment {
     /// Whether the user's system asks for reduced motion.
     fn prefers_reduced_motion(&self) -> bool;
     /// The colour theme in use.
-    fn theme(&self) -> crate::ui::Theme;
+    fn theme(&self) -> quorumscope_scene::theme::Theme;
 }
 
 /// The end of a time slice, in wall time.

@@ -12,12 +12,12 @@ use super::features::{accounts, stories};
 use super::narration::announcer;
 use super::{LOOK_AHEAD_MS, State};
 use crate::action::Navigation;
-use crate::playback::{Approach, Command, Pause, Rest};
 use crate::ui::RestPoint;
 use crate::view::ReasonMode;
-use crate::visibility::Fact;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::registry;
+use quorumscope_session::playback::{Approach, Pause, PlaybackCommand, Rest};
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 
 /// What playback is to follow.
@@ -75,11 +75,13 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
         if start != now || matches!(cue, Cue::Story | Cue::Passage(..)) {
             state.navigate(&Navigation::Seek(start));
         }
-        state.playback.apply(Command::Moved { is_step: false });
+        state
+            .playback
+            .apply(PlaybackCommand::Moved { is_step: false });
         state.playback.apply(if is_still {
-            Command::Pause(Pause::Moment)
+            PlaybackCommand::Pause(Pause::Moment)
         } else {
-            Command::Play
+            PlaybackCommand::Play
         });
     }
     let (approach, action) = match cue {
@@ -116,7 +118,7 @@ fn prepare_announcement(state: &mut State, cue: Cue, start: Option<Time>) {
 fn wait_for_figure(state: &mut State, cue: Cue) {
     let is_fault = matches!(cue, Cue::Action(_) | Cue::Hand(_));
     if is_fault && !state.ui.preferences.reduced_motion {
-        state.playback.apply(Command::Play);
+        state.playback.apply(PlaybackCommand::Play);
     } else if cue != Cue::Unasked {
         // The same instant of the new run is the nearest picture to the one that is coming.
         state.navigate(&Navigation::PauseAt(state.view.present.now));
@@ -125,7 +127,7 @@ fn wait_for_figure(state: &mut State, cue: Cue) {
 
 /// Replaces the rest. Its deciding event is searched for anew.
 fn expect_rest(state: &mut State, rest: Option<Rest>) {
-    state.playback.apply(Command::ExpectRest(rest));
+    state.playback.apply(PlaybackCommand::ExpectRest(rest));
     state.track.features.outcomes.forget_search();
 }
 
@@ -143,19 +145,23 @@ fn may_rest(state: &State) -> bool {
 /// Whether a violation stops playback unasked: only where its reason appears, and not in a frame.
 fn stops_at_violation(state: &State) -> bool {
     let view = &state.view;
-    view.ui.mode.abilities().volunteers
+    view.ui.mode.abilities().autoplays
         && !state.playback.is_looping()
         && view.can_explain()
         && view.has_own_reasons()
-        && view.volunteers_reason()
+        && view.shows_reason_unasked()
 }
 
 /// Whether the run is its system's opening, and the page tells its account. Playing on would pass
 /// over the answer to the system's question.
 fn stops_at_answer(state: &State) -> bool {
-    let opening = Opening::of(state.track.scenario.spec.name).preset;
+    let opening = registry::system(state.track.scenario.spec.name)
+        .opening()
+        .preset;
     let is_opening = (state.track.preset).is_some_and(|preset| Some(preset.name) == opening);
-    is_opening && state.view.ui.mode.abilities().volunteers && accounts::told(state).is_some()
+    is_opening
+        && state.view.ui.mode.abilities().autoplays
+        && accounts::shown_account(state).is_some()
 }
 
 /// Whether the deciding event is worth its search.
@@ -203,7 +209,7 @@ pub(super) fn rest_point(state: &State) -> Option<RestPoint> {
 pub(super) fn before_failure(state: &State) -> Option<Time> {
     /// The wall time in which the system is seen working, in milliseconds.
     const LEAD_MS: f64 = 800.0;
-    let first = stories::told(state)
+    let first = stories::shown_stories(state)
         .iter()
         .find(|story| !story.is_attack)?
         .start();
@@ -247,7 +253,7 @@ pub(super) fn resume_rest(state: &mut State, RestPoint { action }: RestPoint) {
     if may_rest(state) && !state.playback.is_playing() {
         let rest = Rest::of_link(action, state.track.session.destination());
         expect_rest(state, Some(rest));
-        state.playback.apply(Command::Pause(Pause::Moment));
+        state.playback.apply(PlaybackCommand::Pause(Pause::Moment));
     }
 }
 
@@ -255,7 +261,7 @@ pub(super) fn resume_rest(state: &mut State, RestPoint { action }: RestPoint) {
 /// visitor has changed the run after that point.
 fn deciding_event(state: &State) -> Option<DecidingEvent> {
     let found = state.track.features.outcomes.deciding_event()?;
-    let point = accounts::told(state).map(|account| account.point.at);
+    let point = accounts::shown_account(state).map(|account| account.point.at);
     let point = point.filter(|at| Some(*at) >= state.edits.injected_at);
     let at = point.unwrap_or(found.at);
     Some(DecidingEvent { at, ..found })
@@ -287,7 +293,7 @@ pub(super) fn settle_rest(state: &mut State) {
     if !is_known || state.track.session.is_precomputing() {
         return;
     }
-    state.playback.apply(Command::SettleRest);
+    state.playback.apply(PlaybackCommand::SettleRest);
     if let Some(claimed) = rest.unconfirmed()
         && let Some(DecidingEvent { at, .. }) = deciding_event(state)
     {
@@ -320,5 +326,7 @@ fn jump_to_rest(state: &mut State, from: Time, approach: Approach) {
     state.navigate(&Navigation::PauseAt(at));
     state.narration.announcer.await_result();
     let reached = state.track.session.destination();
-    state.playback.apply(Command::Pause(Pause::Rest(reached)));
+    state
+        .playback
+        .apply(PlaybackCommand::Pause(Pause::Rest(reached)));
 }

@@ -5,14 +5,12 @@ use super::follow;
 use super::history;
 use super::narration::announcer;
 use super::narration::notes;
-use super::{
-    Effect, FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS, Signal, State, settings,
-};
-use crate::playback::{Command, Limits, Pause};
-use crate::scene::stage_view::StageView;
+use super::{Effect, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS, Signal, State, settings};
 use crate::view::figure::FigureView;
 use crate::view::mode::Appearance;
 use quorumscope_engine::base::time::Span;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_session::playback::{FLASH_MS, Limits, Pause, PlaybackCommand};
 use std::rc::Rc;
 
 /// For how long the facts of a violation stay on the stage, in milliseconds of playback.
@@ -77,7 +75,7 @@ impl State {
         if let Some(reason) = pause
             && !awaits_limit
         {
-            self.playback.apply(Command::Pause(reason));
+            self.playback.apply(PlaybackCommand::Pause(reason));
         }
     }
 
@@ -190,7 +188,7 @@ impl State {
     }
 
     pub(crate) fn flash_span(&self) -> Span {
-        Span((FLASH_MS * self.playback.micros_per_ms()) as u64)
+        self.playback.flash_span()
     }
 
     /// Whether the DOM lags behind the state, or a run is being computed.

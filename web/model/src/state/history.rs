@@ -6,13 +6,16 @@ use super::follow;
 use super::workspace::Owner;
 use super::{Effect, State, settings};
 use crate::address::share::{lesson_link, link};
-use crate::address::{self, link_view::LinkView};
+use crate::address::{
+    self,
+    link_view::{KeptParts, LinkView},
+};
 use crate::study::Section;
 use crate::view::ReasonMode;
-use crate::visibility::Fact;
 use quorumscope_engine::base::json;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::find_in;
+use quorumscope_session::visibility::Fact;
 use serde_json::{Map, Value};
 use std::rc::Rc;
 
@@ -249,7 +252,7 @@ fn update_links(state: &mut State, written: &Written) -> Rc<str> {
         return page.cloned().unwrap_or_default();
     }
 
-    let mut shown = link_view(state).keeping([false; 3]);
+    let mut shown = link_view(state).keeping(KeptParts::default());
     if let Some(twin) = state.track.features.twin.variation() {
         shown.comparison = Some(twin.clone());
     }
@@ -277,9 +280,13 @@ fn link_view(state: &State) -> LinkView {
     let now = state.track.session.destination();
     let mut view = LinkView::of(&state.ui, &state.track.scenario, &state.clock(), now);
     // The start needs a moment only where a reload would play from there.
-    let is_still = !state.ui.mode.abilities().volunteers || state.ui.preferences.reduced_motion;
+    let is_still = !state.ui.mode.abilities().autoplays || state.ui.preferences.reduced_motion;
     if state.playback.is_held() && state.options.autoplay.unwrap_or(!is_still) {
         view.moment = Some(now);
     }
-    view.keeping([is_paused, true, true])
+    view.keeping(KeptParts {
+        moment: is_paused,
+        tabs: true,
+        selection: true,
+    })
 }

@@ -2,10 +2,10 @@
 //! that a step hides are a secret from it too.
 
 use super::State;
-use crate::run::notes::for_export;
-use crate::visibility::Fact;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::exercise;
+use quorumscope_session::notes::for_export;
+use quorumscope_session::visibility::Fact;
 use serde_json::{Value, json};
 use std::rc::Rc;
 

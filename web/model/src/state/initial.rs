@@ -9,17 +9,19 @@ use super::track::Track;
 use super::workspace::Owner;
 use super::{Effect, Environment, State, view_model};
 use crate::address;
-use crate::address::options::{COMPARISON, Options, from_seconds};
+use crate::address::options::{Options, from_seconds};
 use crate::place::Place;
-use crate::run::exercise::Concealment;
-use crate::scene::spacetime::Window;
-use crate::ui::{BottomPanel, Panel, StepUnit, Theme};
+use crate::ui::{BottomPanel, Content, Panel};
 use crate::view::interface::{
     BottomState, Dialogs, FaultTools, Preferences, Selection, SideState, Timeline, Ui, Viewport,
 };
 use crate::view::mode::{Appearance, Mode};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::narrator::Level;
+use quorumscope_scene::spacetime::Window;
+use quorumscope_scene::theme::Theme;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::step::StepUnit;
 use std::rc::Rc;
 
 impl State {
@@ -151,12 +153,12 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
 
 /// The panel that the address names, or else the overview.
 fn first_panel(options: &Options) -> Panel {
-    let named = Panel::ALL
-        .into_iter()
-        .map(|(part, panel)| (part.name(), panel))
-        .chain([(COMPARISON, Panel::Comparison)])
-        .find(|(name, _)| options.views.contains(name));
-    named.map_or(Panel::Overview, |(_, panel)| panel)
+    let mut others = Panel::ALL
+        .iter()
+        .copied()
+        .filter(|panel| *panel != Panel::Overview);
+    let named = others.find(|panel| options.names_view(panel.name()));
+    named.unwrap_or(Panel::Overview)
 }
 
 /// The panel below the stage, as a new page has it.
@@ -170,17 +172,18 @@ pub(super) fn first_bottom(options: &Options, scenario: &Scenario) -> BottomStat
 
 /// The bottom panel that the URL selects, or else the system's default.
 fn first_bottom_panel(options: &Options, scenario: &Scenario) -> BottomPanel {
+    // The scenario decides which chart opens, so the charts are left to the default below.
+    let named = BottomPanel::ALL.iter().copied().filter(|panel| {
+        options.names_view(panel.name()) && !matches!(panel, BottomPanel::Chart(_))
+    });
+    // Among several named views the first row opens, but an analysis gives way to any other view.
+    let chosen = named.min_by_key(|panel| panel.content() == Content::Analysis);
     let wants = |name| options.views.contains(&name);
-    match (wants("spacetime"), wants("table")) {
-        (true, _) => BottomPanel::SpaceTime,
-        (_, true) => BottomPanel::Table,
-        _ if wants("failures") => BottomPanel::Failures,
-        _ if wants("bound") => BottomPanel::Bound,
-        _ if wants("audit") => BottomPanel::Audit,
-        _ if wants("path") => BottomPanel::Path,
-        _ if !options.shows_bottom_panel() || wants("stage") && !wants("charts") => {
+    match chosen {
+        Some(panel) => panel,
+        None if !options.shows_bottom_panel() || wants("stage") && !wants("charts") => {
             BottomPanel::Hidden
         }
-        _ => BottomPanel::default_visible(scenario, &options.hidden, options.hides_faults),
+        None => BottomPanel::default_visible(scenario, &options.hidden, options.hides_faults),
     }
 }

@@ -3,11 +3,11 @@
 use super::narration::notes;
 use super::{LOOK_AHEAD_MS, State};
 use crate::action::Navigation;
-use crate::playback::{Command, Pause};
-use crate::run::notes::Move;
+use quorumscope_session::notes::Move;
+use quorumscope_session::playback::{Pause, PlaybackCommand};
 
-use crate::ui::StepDirection;
 use quorumscope_engine::base::time::Time;
+use quorumscope_session::step::StepDirection;
 
 impl State {
     /// Moves to another instant, or plays or pauses.
@@ -24,7 +24,7 @@ impl State {
             | Navigation::End => false,
             Navigation::DropEventLog => true,
         };
-        self.playback.apply(Command::Moved { is_step });
+        self.playback.apply(PlaybackCommand::Moved { is_step });
         match navigation {
             Navigation::End => self.narration.announcer.await_result(),
             _ => self.narration.announcer.unpin(),
@@ -76,9 +76,9 @@ impl State {
         let is_over = matches!(navigation, Navigation::End) || self.has_reached(Time::NEVER);
         let reason = if is_over { Pause::Moment } else { Pause::User };
         self.playback.apply(if plays {
-            Command::Play
+            PlaybackCommand::Play
         } else {
-            Command::Pause(reason)
+            PlaybackCommand::Pause(reason)
         });
     }
 

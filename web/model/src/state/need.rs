@@ -3,7 +3,7 @@
 use super::State;
 use crate::action::Action;
 use crate::ui::{Dialog, Panel};
-use crate::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use std::mem::discriminant;
 
 /// A reason to load a feature.
@@ -11,8 +11,6 @@ use std::mem::discriminant;
 pub enum Need {
     /// Every page needs it.
     Always,
-    /// This side panel is shown.
-    Panel(Panel),
     /// This dialog is open, with any arguments.
     Dialog(Dialog),
     /// Such an action waits for its controller.
@@ -33,15 +31,33 @@ impl State {
             Need::Always => true,
             Need::Framed => self.is_framed(),
             Need::Screen => self.ui.screen().is_some(),
-            Need::Panel(_) if self.ui.screen().is_some() => false,
             Need::If(_) if self.ui.shows_cards() => false,
-            Need::Panel(panel) => self.ui.shown_panel() == Some(panel) && !self.awaits_lesson(),
             Need::Dialog(dialog) => {
                 self.ui.place.dialog.as_ref().map(discriminant) == Some(discriminant(&dialog))
             }
             Need::Action(is_own) => self.loading.queued.iter().any(is_own),
             Need::If(holds) => holds(self),
         }
+    }
+
+    /// Returns the names of the features that draw the open views, as the table of views lists them.
+    #[must_use]
+    pub fn features_of_open_views(&self) -> Vec<&'static str> {
+        let mut features = Vec::new();
+        features.extend(self.visible_panel().and_then(Panel::feature));
+        if !self.ui.shows_cards() {
+            features.extend(self.ui.bottom.panel.features());
+        }
+        features
+    }
+
+    /// Returns the side panel on the screen. There is none in the plain layout, or while the page
+    /// waits for a lesson.
+    pub(crate) fn visible_panel(&self) -> Option<Panel> {
+        if self.ui.screen().is_some() || self.awaits_lesson() {
+            return None;
+        }
+        self.ui.shown_panel()
     }
 
     /// Whether the address names a lesson, which has neither opened nor failed to.
@@ -66,7 +82,7 @@ impl State {
     /// Whether the overview's introduction, or the caption beside it, links its glossary terms.
     #[must_use]
     pub fn shows_terms(&self) -> bool {
-        self.has_need(Need::Panel(Panel::Overview))
+        self.visible_panel() == Some(Panel::Overview)
             && (self.view.is_still() || self.view.introduced_preset().is_some())
     }
 

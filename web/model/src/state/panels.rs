@@ -2,10 +2,9 @@
 //! writes it.
 
 use super::{Effect, State};
-use crate::address::link_view::{BOTTOM_PANELS, SIDE_PANELS};
-use crate::ui::{BottomPanel, Panel, Part, TableKind};
+use crate::ui::{BottomPanel, Panel, TableKind};
 use crate::view::ReasonMode;
-use crate::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 
 const SIDE_KEY: &str = "quorumscope-panel";
 
@@ -22,24 +21,18 @@ fn is_user_layout(state: &State) -> bool {
         && ui.place.study.is_none()
 }
 
-fn save_panel<T: Copy + PartialEq>(
-    state: &mut State,
-    key: String,
-    names: &[(&'static str, T)],
-    panel: T,
-) {
+/// Saves a panel's code. A panel without a code erases the saved choice.
+fn save_panel(state: &mut State, key: String, code: Option<&'static str>) {
     if is_user_layout(state) {
-        let found = names.iter().find(|(_, it)| *it == panel);
-        state.emit(Effect::Store(key, found.map_or("", |(name, _)| name)));
+        state.emit(Effect::Store(key, code.unwrap_or_default()));
     }
 }
 
-fn saved_panel<T: Copy>(state: &State, key: &str, names: &[(&str, T)]) -> Option<T> {
+fn saved_code(state: &State, key: &str) -> Option<String> {
     if !is_user_layout(state) {
         return None;
     }
-    let saved = state.stored(key)?;
-    Some(names.iter().find(|(name, _)| *name == saved)?.1)
+    state.stored(key)
 }
 
 /// Shows a side panel without saving the choice.
@@ -67,7 +60,9 @@ pub(super) fn leave_empty_inspector(state: &mut State) {
 
 pub(super) fn open_panel(state: &mut State, panel: Panel) {
     show_panel(state, panel);
-    save_panel(state, SIDE_KEY.into(), &SIDE_PANELS, panel);
+    // Only a tab is saved, because the next visit has no comparison to return to.
+    let code = panel.code().filter(|_| panel.is_tab());
+    save_panel(state, SIDE_KEY.into(), code);
 }
 
 pub(super) fn open_bottom_panel(state: &mut State, panel: BottomPanel) {
@@ -75,18 +70,19 @@ pub(super) fn open_bottom_panel(state: &mut State, panel: BottomPanel) {
     state.ui.bottom.reason = ReasonMode::Dismissed;
     // Such a panel would take the stage's room, and its runs the processor, at the start of every visit.
     if !panel.has_own_runs() {
-        save_panel(state, bottom_key(state), &BOTTOM_PANELS, panel);
+        save_panel(state, bottom_key(state), panel.code());
     }
 }
 
 pub(super) fn restore_side_panel(state: &mut State) {
-    if let Some(panel) = saved_panel(state, SIDE_KEY, &SIDE_PANELS) {
+    if let Some(panel) = saved_code(state, SIDE_KEY).and_then(|code| Panel::from_code(&code)) {
         state.ui.side.panel = panel;
     }
 }
 
 pub(super) fn restore_bottom_panel(state: &mut State) {
-    let saved = saved_panel(state, &bottom_key(state), &BOTTOM_PANELS);
+    let saved =
+        saved_code(state, &bottom_key(state)).and_then(|code| BottomPanel::from_code(&code));
     if let Some(panel) = saved.filter(|_| !state.ui.bottom.panel.has_own_runs()) {
         state.ui.bottom.show(panel);
     }
@@ -113,16 +109,7 @@ pub(super) fn show_default_bottom_panel(state: &mut State) {
 
 /// Opens a view below the stage, unless the address hides it.
 pub(crate) fn show_bottom_panel(state: &mut State, panel: BottomPanel) {
-    let part = match panel {
-        BottomPanel::Chart(_) => Some(Part::Charts),
-        BottomPanel::Table => Some(Part::Table),
-        BottomPanel::Path => Some(Part::Path),
-        BottomPanel::Failures => Some(Part::Failures),
-        BottomPanel::Bound => Some(Part::Bound),
-        BottomPanel::SpaceTime | BottomPanel::Both => Some(Part::SpaceTime),
-        BottomPanel::Hidden | BottomPanel::Audit => None,
-    };
-    if part.is_none_or(|it| !state.ui.mode.hidden.contains(&it)) {
+    if !panel.is_hidden_by(&state.ui.mode.hidden) {
         (state.ui.bottom.panel, state.ui.bottom.cursor) = (panel, None);
     }
 }

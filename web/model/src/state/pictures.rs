@@ -1,9 +1,10 @@
 //! What the canvases last showed, which pointer input refers to.
 
 use super::{SMALL_CLUSTER, State};
-use crate::geometry::{Point, at};
-use crate::scene::Scene;
-use crate::ui::{Picture, Target};
+use crate::ui::Picture;
+use quorumscope_scene::Scene;
+use quorumscope_scene::geometry::{Point, at};
+use quorumscope_session::target::Target;
 use std::rc::Rc;
 
 /// Converts a point to fractions of a chart's width and height.

@@ -5,15 +5,16 @@ use super::pictures::next_target;
 use super::{Effect, Signal, State};
 use crate::action::{Action, Change, Contact, Edit, Navigation};
 use crate::edit::setup::regions::moved;
-use crate::geometry::{Point, Stroke, at};
 use crate::gesture::Gesture;
-use crate::playback::{Command, Pause};
-use crate::scene::cut;
-use crate::scene::spacetime::Window;
-use crate::ui::{Panel, Picture, PointerPhase, Target};
+use crate::ui::{Panel, Picture, PointerPhase};
 use crate::view::interface::MenuCause;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_scene::cut;
+use quorumscope_scene::geometry::{Point, Stroke, at};
+use quorumscope_scene::spacetime::Window;
+use quorumscope_session::playback::{Pause, PlaybackCommand};
+use quorumscope_session::target::Target;
 
 /// The minimum width for two canvases side by side, in pixels at the default text size.
 const MIN_WIDE_WIDTH: f32 = 1_200.0;
@@ -152,8 +153,8 @@ pub(crate) fn set_menu(state: &mut State, position: Option<Point>) {
     }
     (state.ui.tools.menu, state.ui.tools.menu_cause) = (position, MenuCause::Asked);
     state.playback.apply(match position {
-        Some(_) => Command::Pause(Pause::Menu),
-        None => Command::Resume(Pause::Menu),
+        Some(_) => PlaybackCommand::Pause(Pause::Menu),
+        None => PlaybackCommand::Resume(Pause::Menu),
     });
 }
 
@@ -306,12 +307,12 @@ pub(crate) fn set_partition_tool(state: &mut State, on: bool) {
     }
 }
 
-pub(crate) fn on_resize(state: &mut State, (w, h): (f32, f32), text: f32, narrow: bool) {
+pub(crate) fn on_resize(state: &mut State, (width, height): (f32, f32), text: f32, narrow: bool) {
     state.ui.viewport.text_scale = text;
-    state.ui.viewport.wide = w / text >= MIN_WIDE_WIDTH;
+    state.ui.viewport.wide = width / text >= MIN_WIDE_WIDTH;
     state.ui.viewport.narrow = narrow;
     state.ui.viewport.scale = text;
-    state.ui.viewport.stage = (w / text, h / text);
+    state.ui.viewport.stage = (width / text, height / text);
     state.ui.viewport.fit(&state.track.scenario.membership);
 }
 

@@ -2,13 +2,12 @@
 //! latency changes, so that a slower network looks slower.
 
 use super::State;
-use super::startup::{default_speed, exact_speed};
 use crate::edit::setup::{has_opening_speed, opening_run};
-use crate::playback::Command;
-use crate::scene::spacetime::{Extent, Window};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_scene::spacetime::{Extent, Window};
+use quorumscope_session::playback::{PlaybackCommand, default_speed, exact_speed};
 
 /// A run looks at most this many times slower or faster. Beyond that, speed and axis follow it.
 const MAX_STRETCH: f64 = 3.0;
@@ -17,7 +16,7 @@ const MIN_CHANGE: f64 = 0.05;
 
 /// The run that the speed and the axis were fitted to.
 #[derive(Clone, Copy)]
-pub(crate) struct Baseline {
+pub(crate) struct FittedRun {
     /// The speed that the page calls 1×.
     pub(crate) speed: f64,
     /// The run's [`exact_speed`].
@@ -32,7 +31,7 @@ fn mean_latency(scenario: &Scenario) -> f64 {
     scenario.latency.sampled_mean().0 as f64
 }
 
-impl Baseline {
+impl FittedRun {
     pub(crate) fn of(scenario: &Scenario) -> Self {
         Self {
             speed: default_speed(scenario),
@@ -97,11 +96,11 @@ impl Baseline {
 
 /// Fits the speed and the axis to this run.
 pub(crate) fn fit_speed(state: &mut State) {
-    set_baseline(state, Baseline::of(&state.track.scenario));
+    set_baseline(state, FittedRun::of(&state.track.scenario));
 }
 
 /// Sets the axis for this run, and the speed unless the user or the URL has set one.
-pub(crate) fn set_baseline(state: &mut State, baseline: Baseline) {
+pub(crate) fn set_baseline(state: &mut State, baseline: FittedRun) {
     let scenario = &state.track.scenario;
     let window = &mut state.ui.bottom.window;
     let before = std::mem::replace(&mut state.track.baseline, baseline);
@@ -113,7 +112,7 @@ pub(crate) fn set_baseline(state: &mut State, baseline: Baseline) {
         }
     }
     let speed = baseline.adjusted_speed(scenario).unwrap_or(baseline.speed);
-    state.playback.apply(Command::FitSpeed(speed));
+    state.playback.apply(PlaybackCommand::FitSpeed(speed));
 }
 
 /// Whether the page has changed the speed because of the latency.
@@ -127,7 +126,7 @@ pub(crate) fn is_speed_adjusted(state: &State) -> bool {
 /// Uses the predefined speed of the system's opening run, if that run is open.
 pub(crate) fn apply_opening_speed(state: &mut State) {
     let scenario = &state.track.scenario;
-    let opening = Opening::of(scenario.spec.name);
+    let opening = registry::system(scenario.spec.name).opening();
     let is_opening_run = match opening.preset {
         Some(_) => state
             .track
@@ -141,6 +140,6 @@ pub(crate) fn apply_opening_speed(state: &mut State) {
     if let Some(speed) = opening.speed
         && applies
     {
-        set_baseline(state, Baseline { speed, ..baseline });
+        set_baseline(state, FittedRun { speed, ..baseline });
     }
 }

@@ -81,10 +81,10 @@ use super::startup::Startup;
 use super::{Controller, Effect, Environment, State, update};
 use crate::action::{Action, Change, External};
 use crate::address::{self, options::options};
-use crate::ui::Theme;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{LinkExtras, encode, query_of};
+use quorumscope_scene::theme::Theme;
 use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -95,7 +95,7 @@ const CONTROLLERS: [&dyn Controller; 11] = [
     &super::features::links::Links,
     &super::features::comparison::Comparing,
     &super::editing::Editing,
-    &super::features::stories::Telling,
+    &super::features::stories::StoryController,
     &super::features::captions::Captions,
     &super::features::outcome::Explaining,
     &super::features::audit::Auditing,

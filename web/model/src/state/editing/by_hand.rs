@@ -4,13 +4,12 @@ use super::{injection, open_chosen, remember_original, show_problem};
 use crate::action::Navigation;
 use crate::edit::by_hand::{self, Intervention, further_requests, has_story, in_time, time_limit};
 use crate::edit::experiments::moment::trial;
-use crate::edit::lasting::insisting;
+use crate::edit::lasting::with_required_effect;
 use crate::edit::later_faults::{self, drop_future, keep_restarts};
 use crate::edit::setup::{add_message_signature, check, parse_actions, with_traitor_toggled};
-use crate::playback::Command;
 use crate::state::follow::{Cue, follow};
 use crate::state::{State, editing, panels, speed};
-use crate::ui::{Notice, Target};
+use crate::ui::Notice;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
@@ -18,6 +17,8 @@ use quorumscope_engine::scenario::{Scenario, action_to_value};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_explain::narrator::ms;
+use quorumscope_session::playback::PlaybackCommand;
+use quorumscope_session::target::Target;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
@@ -67,7 +68,11 @@ fn lasting(state: &State, entries: &[Value], names_role: bool) -> Vec<FaultInjec
             _ => entries,
         };
         let actions = parse_actions(entries, &state.track.scenario).unwrap_or_default();
-        Vec::from_iter(actions.into_iter().map(|action| insisting(action, world)))
+        Vec::from_iter(
+            actions
+                .into_iter()
+                .map(|action| with_required_effect(action, world)),
+        )
     })
 }
 
@@ -242,7 +247,9 @@ fn continue_with(state: &mut State, scenario: &Scenario, at: Time) -> bool {
     state.track.session.continue_with(scenario, at);
     state.edits.action_error = None;
     state.notice = None;
-    state.playback.apply(Command::Moved { is_step: false });
+    state
+        .playback
+        .apply(PlaybackCommand::Moved { is_step: false });
     state.continue_seek();
     state.on_run_changed();
     true

@@ -7,13 +7,14 @@ use crate::state::SMALL_CLUSTER;
 use crate::state::editing;
 use crate::state::follow::{self, Cue, follow};
 use crate::state::{State, settings};
-use crate::ui::{Notice, Target};
-use crate::visibility::Fact;
+use crate::ui::Notice;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::Narrator;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use std::mem::discriminant;
 

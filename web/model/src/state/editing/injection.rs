@@ -4,17 +4,18 @@ use super::by_hand;
 use crate::action::{Action, UiAction};
 use crate::edit::applicable::{self, fits};
 use crate::edit::by_hand::{Intervention, has_story};
-use crate::edit::forms::{self, Draft, node_lists};
+use crate::edit::forms::{self, FormDraft, node_lists};
 use crate::edit::setup::parse_actions;
 use crate::state::State;
-use crate::ui::{Picture, Target};
-use crate::visibility::Fact;
+use crate::ui::Picture;
 use quorumscope_engine::fault::{Fault, FaultInjection, actions, brief};
 use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::Narrator;
 use quorumscope_explain::narrator::ms;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -89,7 +90,7 @@ pub(crate) fn drop_fault(state: &mut State, fault: &'static str, position: Optio
 }
 
 /// Injects a form's fault now, or opens the form if arguments are missing.
-fn inject_draft(state: &mut State, fault: &'static Fault, draft: Draft) {
+fn inject_draft(state: &mut State, fault: &'static Fault, draft: FormDraft) {
     let scenario = &state.track.scenario;
     let now = state.track.session.now();
     let entry = forms::entry(fault, &draft, scenario.spec, now).ok();
@@ -100,7 +101,7 @@ fn inject_draft(state: &mut State, fault: &'static Fault, draft: Draft) {
     }
 }
 
-fn open_form(state: &mut State, fault: &'static Fault, draft: Draft) {
+fn open_form(state: &mut State, fault: &'static Fault, draft: FormDraft) {
     state.dispatch(Action::Ui(UiAction::FillFault(fault.name, draft)));
 }
 

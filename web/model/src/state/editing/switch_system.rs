@@ -3,7 +3,6 @@
 use crate::action::Change;
 use crate::edit::setup::transfer::transferred;
 use crate::edit::setup::{byzantine_nodes, opening_run};
-use crate::playback::{Command, Pace};
 use crate::state::editing;
 use crate::state::follow::{Cue, follow};
 use crate::state::narration::notes;
@@ -13,21 +12,22 @@ use crate::state::workspace;
 use crate::state::{State, settings};
 use crate::ui::{Notice, Panel};
 use crate::view::interface::{BottomState, Selection};
-use crate::visibility::Fact;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::comparable::family;
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
+use quorumscope_session::playback::{Pace, PlaybackCommand};
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 
 /// Plays a system once it is loaded: its opening run, which within a family takes the settings
 /// that the user has chosen. Undo brings the earlier run back.
 pub(crate) fn change_system(state: &mut State, name: &Rc<str>) {
-    let preset = Opening::of(name).preset;
+    let preset = registry::system(name).opening().preset;
     let absent = match preset {
-        Some(_) => systems::unseen(name),
-        None => systems::absent(name),
+        Some(_) => registry::system(name).missing_to_show(),
+        None => registry::system(name).missing_to_run(),
     };
     if let Some(absent) = absent {
         return state.load_then(absent, Change::System(Rc::clone(name)).into());
@@ -84,10 +84,11 @@ pub(crate) fn leave_system(state: &mut State) {
     state.compared.clear();
     notes::update_min_end(state);
     (state.ui.timeline.loop_range, state.ui.tools.partitioning) = ((None, None), false);
-    state
-        .playback
-        .apply(Command::RestorePace(Pace::Steady, state.playback.rate()));
-    state.playback.apply(Command::ForgetSpeed);
+    state.playback.apply(PlaybackCommand::RestorePace(
+        Pace::Steady,
+        state.playback.rate(),
+    ));
+    state.playback.apply(PlaybackCommand::ForgetSpeed);
 }
 
 /// Clears what referred to the nodes and charts of the previous system.

@@ -1,16 +1,16 @@
 //! The audit of the run on the stage: turns it on, and hides the observer's marks while it is open.
 
 use crate::action::{Action, Change, Edit};
-use crate::hooks;
-use crate::run::exercise::Concealment;
 use crate::state::editing::form;
 use crate::state::panels;
 use crate::state::workspace;
 use crate::state::{Controller, Effect, Signal, State};
 use crate::ui::{BottomPanel, Notice, PageRegion, Panel};
 use crate::view::table_figure::AuditProof;
+use crate::view::table_figure::hooks;
 use quorumscope_engine::audit::{self, MAX_SERVERS};
 use quorumscope_engine::t;
+use quorumscope_session::exercise::Concealment;
 use quorumscope_systems as systems;
 
 /// Opens and closes the audit, and lets a figure show its proof.
@@ -18,7 +18,7 @@ pub struct Auditing;
 
 impl Controller for Auditing {
     fn start(&self, _: &mut State) {
-        hooks::install_table_figure(&AuditProof);
+        hooks::install(&AuditProof);
     }
 
     fn apply(&self, state: &mut State, action: &Action) -> bool {
@@ -86,7 +86,8 @@ fn follow_audit_panel(state: &mut State) {
     }
     // Charts show what only the observer knows.
     let is_chart = |panel| matches!(panel, BottomPanel::Chart(_));
-    if is_chart(state.ui.bottom.panel) || is_chart(BottomPanel::of(&state.track.scenario)) {
+    if is_chart(state.ui.bottom.panel) || is_chart(BottomPanel::default_for(&state.track.scenario))
+    {
         panels::show_default_bottom_panel(state);
     }
     state.track.refresh(state.flash_span());

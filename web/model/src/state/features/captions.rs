@@ -7,15 +7,12 @@
 use super::closing::{self, Closing};
 use super::{accounts, clicker, no_effect, stories};
 use crate::narration::answer::{measured, proved};
-use crate::narration::narrator::beats::{self, Position};
+use crate::narration::narrator::beats::{self, StoryPosition};
 use crate::narration::narrator::passages::{self, PASSAGE, WORD_MS};
 use crate::narration::narrator::steps::{Caption, LULL, SKIP, Steps, Viewer};
 use crate::narration::narrator::written;
-use crate::playback::{Command, Rest, Tempo, Wait};
-use crate::run::names::Names;
 use crate::state::{Controller, Signal, State, follow};
 use crate::ui::Part;
-use crate::visibility::Fact;
 use quorumscope_course::lesson::Task;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::trace::event_log::EventLog;
@@ -26,6 +23,9 @@ use quorumscope_explain::narrator::caption::{Violation, fallback, most_severe, v
 use quorumscope_explain::narrator::story::NarratedLog;
 use quorumscope_explain::narrator::{Line, Narrator, Tone};
 use quorumscope_explain::outcome::{Outcome, story};
+use quorumscope_session::names::Names;
+use quorumscope_session::playback::{PlaybackCommand, Rest, Tempo, Wait};
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
 use std::task::Poll;
@@ -187,14 +187,14 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
         } else if state.playback.is_playing() {
             let present = &*state.track.present;
             let phases = &state.track.marks.phases;
-            captioner.steps.yield_to(stories::told(state));
-            let position = Position::of(stories::told(state), present.now);
+            captioner.steps.yield_to(stories::shown_stories(state));
+            let position = StoryPosition::of(stories::shown_stories(state), present.now);
             let caption = position.caption(present, || {
-                let mut caption =
-                    captioner
-                        .steps
-                        .caption(narrator, (world, present, phases), viewer);
-                let has_reason = teaches(state) && caption.add_reason(narrator, phases, present);
+                let mut caption = captioner
+                    .steps
+                    .caption(narrator, world, present, phases, viewer);
+                let has_reason =
+                    explains_phases(state) && caption.add_reason(narrator, phases, present);
                 if has_reason && !is_repeat(state, &caption) {
                     // The messages travel for as long as the two sentences take to read.
                     caption.tempo = Tempo::Wait;
@@ -228,29 +228,30 @@ fn keep_deadline(state: &mut State, previous: Option<&Caption>) {
     };
     let shown = state.track.features.captions.playing.as_ref().zip(previous);
     if shown.is_none_or(|(caption, previous)| !caption.line.reads_as(&previous.line)) {
-        state.playback.apply(Command::KeepDeadline(event));
+        state.playback.apply(PlaybackCommand::KeepDeadline(event));
     }
     if state.playback.is_skipping() && state.playback.is_playing() {
         let present = &state.track.present;
-        let place = (present.events.saturating_sub(1), present.now);
-        state.track.features.captions.playing = Some(beats::skipping(place, event));
-        state.playback.apply(Command::WaitFor(None));
+        let last_event = present.events.saturating_sub(1);
+        state.track.features.captions.playing =
+            Some(beats::skipping(last_event, present.now, event));
+        state.playback.apply(PlaybackCommand::WaitFor(None));
     }
 }
 
 /// Whether captions say why each phase is needed. A run with faults is about those, and a visitor who
 /// has moved a setting is waiting for its result.
-fn teaches(state: &State) -> bool {
+fn explains_phases(state: &State) -> bool {
     !story::is_possible(&state.track.scenario) && !state.playback.has_deadline()
 }
 
 /// The written caption of a run that plays, and its remaining wall time.
 fn passage(state: &State, captioner: &mut Captioner) -> Option<(Caption, f64)> {
     let State { track, ui, .. } = state;
-    let stories = stories::told(state);
+    let stories = stories::shown_stories(state);
     let is_told =
         state.playback.is_playing() && ui.allows(Fact::Outcome) && ui.place.study.is_none();
-    if let Some(account) = accounts::told(state).filter(|_| is_told) {
+    if let Some(account) = accounts::shown_account(state).filter(|_| is_told) {
         let delay = track.scenario.latency.sampled_mean();
         return written::caption(account, stories, &track.present, delay);
     }
@@ -275,7 +276,7 @@ fn passage(state: &State, captioner: &mut Captioner) -> Option<(Caption, f64)> {
 /// first fault, among repeated steps or the single steps of several clients.
 fn shortcut(
     state: &State,
-    position: &Position<'_>,
+    position: &StoryPosition<'_>,
     step: &Caption,
     previous: &Caption,
 ) -> Option<Caption> {
@@ -297,7 +298,7 @@ fn shortcut(
 
 /// Whether a caption has no news: it is a filler, or its topic has been read.
 fn is_repeat(state: &State, caption: &Caption) -> bool {
-    matches!(caption.topic, LULL | SKIP) || state.narration.said.contains(&caption.topic)
+    matches!(caption.topic, LULL | SKIP) || state.narration.awaited_topics.contains(&caption.topic)
 }
 
 /// Whether playback hurries past this caption. One that is being read stays.
@@ -308,7 +309,7 @@ fn skips(state: &State, caption: &Caption, previous: Option<&Caption>) -> bool {
         Some(shown) if shown.topic != SKIP => false,
         Some(_) if is_read => true,
         _ => {
-            state.playback.hurries()
+            state.playback.has_skip_speed()
                 && is_repeat(state, caption)
                 && caption.line.tone != Tone::Action
         }
@@ -333,7 +334,7 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: O
     };
     let caption = match &state.track.features.captions.playing {
         Some(caption) if !is_paced => caption,
-        _ => return state.playback.apply(Command::WaitFor(None)),
+        _ => return state.playback.apply(PlaybackCommand::WaitFor(None)),
     };
     let previous = previous.zip(wait);
     // A topic counts as said only if its caption stayed until the last word.
@@ -342,10 +343,10 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: O
         && wait.ms < WORD_MS
         && !is_repeat(state, shown)
     {
-        state.narration.said.push(shown.topic);
+        state.narration.awaited_topics.push(shown.topic);
     }
     let ms = wait_ms(state, caption, previous);
-    state.playback.apply(Command::WaitFor(Some(Wait {
+    state.playback.apply(PlaybackCommand::WaitFor(Some(Wait {
         at: caption.clearest,
         end: caption.during.end,
         ms: passage_ms.unwrap_or(ms),
@@ -432,7 +433,9 @@ fn full_caption(
         .or_else(|| {
             let mut line = violation?.line.clone();
             // Steps that have led to a violation end on their own point.
-            if let Some(account) = accounts::told(state).filter(|own| own.point.at == present.now) {
+            if let Some(account) =
+                accounts::shown_account(state).filter(|own| own.point.at == present.now)
+            {
                 let tone = line.tone;
                 let point = written::point(account, present);
                 return Some(Line { tone, ..point });
@@ -456,15 +459,15 @@ fn paused_beat(state: &State) -> Option<Line> {
     if state.playback.has_stepped() || state.ui.place.study.is_some() {
         return None;
     }
-    let stories = stories::told(state);
-    let of_account = accounts::told(state).and_then(|account| {
+    let stories = stories::shown_stories(state);
+    let of_account = accounts::shown_account(state).and_then(|account| {
         if follow::is_resting(state) || present.now == account.point.at {
             Some(written::point(account, present))
         } else {
             written::line(account, stories, present)
         }
     });
-    let beat = || Position::of(stories, present.now).main_beat();
+    let beat = || StoryPosition::of(stories, present.now).main_beat();
     of_account.or_else(|| Some(beats::line(beat()?, present)))
 }
 

@@ -126,7 +126,7 @@ const SLICE_MS: f64 = 5.0;
 
 /// The source of the comparison run.
 #[derive(Clone, PartialEq)]
-enum Origin {
+enum ComparisonSource {
     /// It is derived from the main run, and follows its edits.
     Variation(Variation),
     /// A lesson's second run or a figure's twin, with its caption.
@@ -135,7 +135,7 @@ enum Origin {
 
 /// The comparison run.
 pub struct Comparison {
-    origin: Origin,
+    origin: ComparisonSource,
     /// The main run's scenario, from which this one was derived.
     main_scenario: Rc<Scenario>,
     pub(crate) scenario: Rc<Scenario>,
@@ -159,10 +159,10 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    fn open(first: &Rc<Scenario>, origin: &Origin) -> Result<Self, Problem> {
+    fn open(first: &Rc<Scenario>, origin: &ComparisonSource) -> Result<Self, Problem> {
         let varied = match origin {
-            Origin::Variation(variation) => apply_variation(first, variation)?,
-            Origin::Given(scenario, _) => VariedScenario {
+            ComparisonSource::Variation(variation) => apply_variation(first, variation)?,
+            ComparisonSource::Given(scenario, _) => VariedScenario {
                 scenario: Scenario::clone(scenario),
                 omitted: Vec::new(),
                 adapted: Vec::new(),
@@ -175,8 +175,8 @@ impl Comparison {
             marks: Marks::default(),
             chart: OpenChart::default(),
             message_delays: match origin {
-                Origin::Variation(_) => [&**first, &varied.scenario].map(message_delays),
-                Origin::Given(..) => [None; 2],
+                ComparisonSource::Variation(_) => [&**first, &varied.scenario].map(message_delays),
+                ComparisonSource::Given(..) => [None; 2],
             },
             main_scenario: Rc::clone(first),
             scenario: Rc::new(varied.scenario),
@@ -191,7 +191,9 @@ impl Comparison {
 
     /// Follows an edit of the main run, without a restart if only future actions were added.
     fn follow_edit(self, first: &Rc<Scenario>) -> Result<Self, Problem> {
-        if Rc::ptr_eq(&self.main_scenario, first) || matches!(self.origin, Origin::Given(..)) {
+        if Rc::ptr_eq(&self.main_scenario, first)
+            || matches!(self.origin, ComparisonSource::Given(..))
+        {
             return Ok(self);
         }
         let mut next = Self::open(first, &self.origin)?;
@@ -298,9 +300,11 @@ impl Comparison {
     fn view(&self) -> ComparisonRun {
         ComparisonRun {
             title: match &self.origin {
-                Origin::Variation(Variation::System(_)) => short_title(self.scenario.spec).into(),
-                Origin::Variation(variation) => title(&self.main_scenario, variation),
-                Origin::Given(_, label) => label.to_string(),
+                ComparisonSource::Variation(Variation::System(_)) => {
+                    short_title(self.scenario.spec).into()
+                }
+                ComparisonSource::Variation(variation) => title(&self.main_scenario, variation),
+                ComparisonSource::Given(_, label) => label.to_string(),
             },
             plot: None,
             present: Rc::clone(&self.present),
@@ -377,7 +381,7 @@ fn share_layout(state: &mut State) {
     let runs = &mut state.compared.runs;
     let second = runs
         .first_mut()
-        .filter(|run| matches!(run.origin, Origin::Given(..)));
+        .filter(|run| matches!(run.origin, ComparisonSource::Given(..)));
     let Some(second) = second.map(|it| &mut it.present) else {
         return;
     };
@@ -399,7 +403,7 @@ fn share_layout(state: &mut State) {
 /// The run from this origin, advanced for one time slice. It continues `existing` if it can.
 fn synced(
     state: &State,
-    origin: &Origin,
+    origin: &ComparisonSource,
     existing: Option<Comparison>,
 ) -> Result<Comparison, Problem> {
     let first = &state.track.scenario;
@@ -425,17 +429,17 @@ fn synced(
 }
 
 /// The sources of the second and the third run.
-fn origins(state: &State) -> [Option<Origin>; 2] {
+fn origins(state: &State) -> [Option<ComparisonSource>; 2] {
     if let Some((scenario, title)) = state.track.features.twin.given() {
-        return [Some(Origin::Given(scenario, title)), None];
+        return [Some(ComparisonSource::Given(scenario, title)), None];
     }
     if let Some(study) = &state.ui.place.study {
         let label = Rc::clone(&study.runs.labels[1]);
         let second = state.ui.second_run().cloned();
-        return [second.map(|it| Origin::Given(it, label)), None];
+        return [second.map(|it| ComparisonSource::Given(it, label)), None];
     }
     let (second, third) = state.ui.shown_comparison().map(Variation::runs).unzip();
-    [second, third.flatten()].map(|it| it.map(Origin::Variation))
+    [second, third.flatten()].map(|it| it.map(ComparisonSource::Variation))
 }
 
 fn has_three_runs(state: &State) -> bool {

@@ -1,10 +1,10 @@
 //! Loads what finds and draws conflicting values, violations and partitions, for the runs that can have them.
 
-use crate::hooks;
-use crate::run::present::Present;
 use crate::state::{Controller, State};
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_scene::hooks;
+use quorumscope_session::present::Present;
 
 /// Enables conflicts on the stage.
 pub struct Conflicts;

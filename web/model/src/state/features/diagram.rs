@@ -1,14 +1,14 @@
 //! The space-time diagram of the main run: its time range, timestamps and scene.
 
-use crate::run::spotlight::Spotlight;
-use crate::scene::Scene;
-use crate::scene::overlay::Overlay;
-use crate::scene::spacetime::{Extent, Sources, Window, plain, spacetime_with};
 use crate::state::{Controller, Signal, State};
 use crate::study::Study;
 use crate::ui::BottomPanel;
-use crate::view::figure::{FigureView, TellingInstant};
-use crate::visibility::Fact;
+use crate::view::figure::{FigureView, KeyInstant};
+use quorumscope_scene::Scene;
+use quorumscope_scene::overlay::Overlay;
+use quorumscope_scene::spacetime::{Extent, Sources, Window, plain, spacetime_with};
+use quorumscope_session::spotlight::Spotlight;
+use quorumscope_session::visibility::Fact;
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::trace::event_log::EventLog;
@@ -128,7 +128,7 @@ pub fn scene(state: &State, size: (f32, f32)) -> Scene {
 /// Draws the diagram: that of a figure, if it has a telling instant.
 pub(crate) fn scene_resting_at(
     State { track, ui, .. }: &State,
-    instant: Option<&TellingInstant>,
+    instant: Option<&KeyInstant>,
     spotlight: Option<&Spotlight>,
     size: (f32, f32),
 ) -> Scene {

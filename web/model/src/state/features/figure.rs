@@ -16,7 +16,7 @@ pub use replays::{Replaying, needs_replays};
 
 use crate::state::{Controller, LOOK_AHEAD_MS, Signal, State, settings};
 use crate::ui::{BottomPanel, Notice, TableKind};
-use crate::view::figure::{Button, FigureView, FurtherPositions, TellingInstant};
+use crate::view::figure::{Button, FigureView, FurtherPositions, KeyInstant};
 use crate::view::table_figure::TableFigure;
 use crate::view::table_figure::hooks;
 use crate::view::telling::Request;
@@ -29,14 +29,14 @@ use std::rc::Rc;
 use std::task::Poll;
 
 /// What the replays have found.
-enum Found {
-    Instant(TellingInstant),
+enum ReplayResult {
+    Instant(KeyInstant),
     Change(Option<String>),
 }
 
 /// How far the steps of the run on the stage are.
 #[derive(Default)]
-enum Work {
+enum StepSearch {
     #[default]
     Done,
     /// The stored steps have not been looked at, or are being downloaded.
@@ -47,18 +47,18 @@ enum Work {
     Table(TableKind),
     /// The next position is a button, and the code that presses it is being downloaded.
     Pressing,
-    Replaying(Sliced<'static, Found>),
+    Replaying(Sliced<'static, ReplayResult>),
 }
 
 /// The figure of a page.
 #[derive(Default)]
-pub(crate) struct Figure {
+pub(crate) struct FigureState {
     shown: Option<Rc<FigureView>>,
     /// What the steps are for, and the run before that.
     request: Option<Request>,
     former: Option<Rc<Scenario>>,
-    work: Work,
-    source: Option<prebuilt::Source>,
+    work: StepSearch,
+    source: Option<prebuilt::StepsSource>,
     replays: Option<&'static dyn replays::Replays>,
     film: Option<Film>,
     presentation: presenting::Presentation,
@@ -71,7 +71,7 @@ pub(crate) struct Figure {
     is_new: bool,
 }
 
-impl Figure {
+impl FigureState {
     pub(crate) fn shown(&self) -> Option<Rc<FigureView>> {
         self.shown.clone()
     }
@@ -84,9 +84,9 @@ impl Figure {
     /// Whether it has replays to do, is moving, or has results that the view lacks.
     pub(super) fn has_news(&self) -> bool {
         // On the way to a position, one frame moves a control and the next one asks for the steps.
-        let is_between_runs = matches!(self.work, Work::Done | Work::Stored)
+        let is_between_runs = matches!(self.work, StepSearch::Done | StepSearch::Stored)
             && (self.shown.as_ref()).is_some_and(|shown| shown.further.goal.is_some());
-        matches!(self.work, Work::Replaying(_))
+        matches!(self.work, StepSearch::Replaying(_))
             || self.film.is_some()
             || self.is_new
             || is_between_runs
@@ -244,18 +244,18 @@ fn follow_run(state: &mut State) {
     figure.film = None;
     figure.request = (!is_searching).then_some(request);
     figure.work = if is_searching {
-        Work::Done
+        StepSearch::Done
     } else {
-        table.map_or(Work::Stored, Work::Table)
+        table.map_or(StepSearch::Stored, StepSearch::Table)
     };
 }
 
 /// Begins the runs of a table; `None` until all that they need has arrived.
-fn tell_table(
+fn start_table_runs(
     kind: TableKind,
     request: &Request,
-    source: Option<prebuilt::Source>,
-) -> Option<Sliced<'static, Found>> {
+    source: Option<prebuilt::StepsSource>,
+) -> Option<Sliced<'static, ReplayResult>> {
     // Only a map has so many runs that the build stores their results.
     let source = source.filter(|_| kind == TableKind::Bound);
     let stored = match source.map(|source| source(request.run.spec.name)) {
@@ -263,8 +263,8 @@ fn tell_table(
         Some(Poll::Ready(file)) => file,
         None => None,
     };
-    let steps = hooks::installed(kind)?.tell(request.clone(), stored);
-    Some(Box::pin(async { Found::Instant(steps.await) }))
+    let steps = hooks::installed(kind)?.find_steps(request.clone(), stored);
+    Some(Box::pin(async { ReplayResult::Instant(steps.await) }))
 }
 
 /// Gives the replays most of a frame: nothing moves while the reader waits for them.
@@ -276,32 +276,34 @@ fn work(state: &mut State) {
             return;
         };
         match &mut figure.work {
-            Work::Done => return,
-            Work::Pressing => {
+            StepSearch::Done => return,
+            StepSearch::Pressing => {
                 positions::proceed(state);
                 return;
             }
-            Work::Stored => match prebuilt::find(figure.source, request) {
+            StepSearch::Stored => match prebuilt::find(figure.source, request) {
                 Poll::Ready(Some(instant)) => return arrive(state, instant),
                 Poll::Ready(None) => {
-                    figure.work = Work::Unstarted;
+                    figure.work = StepSearch::Unstarted;
                     figure.is_new = true;
                 }
                 Poll::Pending => return,
             },
-            Work::Unstarted => match replays::of(figure.replays) {
-                Some(replays) => figure.work = Work::Replaying(replays.tell(request.clone())),
+            StepSearch::Unstarted => match replays::available_replays(figure.replays) {
+                Some(replays) => {
+                    figure.work = StepSearch::Replaying(replays.find_steps(request.clone()))
+                }
                 None => return,
             },
-            Work::Table(kind) => match tell_table(*kind, request, figure.source) {
-                Some(work) => figure.work = Work::Replaying(work),
+            StepSearch::Table(kind) => match start_table_runs(*kind, request, figure.source) {
+                Some(work) => figure.work = StepSearch::Replaying(work),
                 None => return,
             },
-            Work::Replaying(work) => match advance(work) {
-                Poll::Ready(Found::Instant(instant)) => return arrive(state, instant),
-                Poll::Ready(Found::Change(text)) => {
+            StepSearch::Replaying(work) => match advance(work) {
+                Poll::Ready(ReplayResult::Instant(instant)) => return arrive(state, instant),
+                Poll::Ready(ReplayResult::Change(text)) => {
                     figure.change(|shown| shown.change = text.map(Rc::from));
-                    figure.work = Work::Done;
+                    figure.work = StepSearch::Done;
                 }
                 Poll::Pending if stop.passed() => return,
                 Poll::Pending => {}
@@ -311,7 +313,7 @@ fn work(state: &mut State) {
 }
 
 /// Shows a run's steps, unless the figure only passes this run on its way to a position.
-fn arrive(state: &mut State, instant: TellingInstant) {
+fn arrive(state: &mut State, instant: KeyInstant) {
     state.track.session.set_min_end(instant.at);
     state.track.session.set_callouts(instant.callouts);
     let figure = &mut state.track.features.figure;
@@ -339,6 +341,7 @@ fn arrive(state: &mut State, instant: TellingInstant) {
 /// Begins the comparison of the run on the stage with an earlier one.
 fn compare(state: &mut State) {
     let figure = &mut state.track.features.figure;
-    let comparison = replays::of(figure.replays).and_then(|replays| replays.compare(figure));
-    figure.work = comparison.map_or(Work::Done, Work::Replaying);
+    let comparison =
+        replays::available_replays(figure.replays).and_then(|replays| replays.compare(figure));
+    figure.work = comparison.map_or(StepSearch::Done, StepSearch::Replaying);
 }

@@ -5,13 +5,13 @@ mod tests;
 
 use crate::address::figure::Figure;
 use crate::edit::setup::Field;
-use crate::hooks;
-use crate::run::card_sizes::Partner;
-use crate::run::session::Session;
-use crate::run::staging::{Largest, Staging};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_scene::hooks;
+use quorumscope_scene::layout::partner;
+use quorumscope_session::session::Session;
+use quorumscope_session::staging::{Largest, Staging};
 use quorumscope_systems::attack::with_count;
 use quorumscope_systems::bound_map::Cost;
 use std::rc::Rc;
@@ -49,7 +49,7 @@ pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, St
             let start = Session::open(&largest).present(Span::ZERO);
             Staging::Like(Rc::new(Largest {
                 membership: start.membership,
-                partner: Rc::new(Partner::of(&start.board)),
+                partner: Rc::new(partner(&start.board)),
                 board: start.board,
             }))
         }

@@ -1,9 +1,10 @@
 //! Looks up the selected message while the inspector is open.
 
-use crate::run::message_details::MessageDetails;
 use crate::state::track::Track;
 use crate::state::{Controller, Signal, State};
-use crate::ui::{Panel, Target};
+use crate::ui::Panel;
+use quorumscope_session::message_details::MessageDetails;
+use quorumscope_session::target::Target;
 use std::rc::Rc;
 
 /// The details of the selected message.

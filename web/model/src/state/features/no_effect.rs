@@ -1,11 +1,11 @@
 //! Warns of a script action that has no effect.
 
 use crate::state::State;
-use crate::visibility::Fact;
 use quorumscope_engine::analysis::no_effect::warning;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::sentence;
 use quorumscope_engine::t;
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 
 /// The warning about an action that begins now or that the caption reports.

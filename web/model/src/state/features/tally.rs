@@ -1,8 +1,8 @@
 //! Loads what counts the votes for a table of them, for the systems that vote.
 
-use crate::hooks;
 use crate::state::{Controller, State};
 use crate::ui::Dialog;
+use quorumscope_scene::hooks;
 
 /// Enables the tally.
 pub struct Tallies;

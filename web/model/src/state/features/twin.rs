@@ -7,12 +7,12 @@ use super::comparison::{Comparing, comparison_lags, sync_comparison};
 use crate::action::External;
 use crate::edit::twin::{Twin, TwinRun};
 use crate::edit::variation::Variation;
-use crate::scene::layout::LayoutCache;
 use crate::state::{Controller, Signal, State};
 use crate::study::Shared;
 use crate::ui::Notice;
 use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_scene::layout::LayoutCache;
 use std::rc::Rc;
 use std::task::Poll;
 

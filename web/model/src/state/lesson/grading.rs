@@ -10,7 +10,7 @@ use crate::state::course::Evaluated;
 use crate::state::course::attempts;
 use crate::state::course::edited;
 use crate::study::{Answer, Phase, Shared, Study};
-use crate::ui::{Panel, Target};
+use crate::ui::Panel;
 use quorumscope_course::lesson::{
     Accusation, Evaluation, Outcome, Step, Task, Verdict, fingerprint,
 };
@@ -21,6 +21,7 @@ use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_engine::trace::{EventId, EventKind};
 use quorumscope_explain::narrator::Narrator;
 use quorumscope_export::link::{ENGINE, LinkExtras, decode, encode};
+use quorumscope_session::target::Target;
 use serde_json::json;
 use std::rc::Rc;
 

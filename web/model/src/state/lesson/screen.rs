@@ -4,16 +4,16 @@ use super::Runner;
 use super::grading;
 use super::staging;
 use crate::action::{Change, Navigation};
-use crate::playback::Command;
 use crate::state::State;
 use crate::state::follow::{Cue, follow};
 use crate::state::history;
-use crate::state::startup::default_speed;
 use crate::state::workspace;
 use crate::study::{Answer, CourseAction, Phase, Section, Shared};
 use crate::ui::Panel;
 use quorumscope_course::lesson::{Evaluation, Figures, Outcome, Step};
 use quorumscope_engine::scenario::{Commentary, Scenario};
+use quorumscope_session::playback::PlaybackCommand;
+use quorumscope_session::playback::default_speed;
 use std::rc::Rc;
 
 /// The longest playback of a choice, in seconds.
@@ -101,7 +101,7 @@ pub(crate) fn advance_screen(state: &mut State, runner: &dyn Runner) {
             staging::show_result(state, Phase::Explained(Answer::Ungraded), None);
         }
         // The screen has no play button, so nothing else may pause the run.
-        (RUNNING, _) if !state.track.session.busy() => state.playback.apply(Command::Play),
+        (RUNNING, _) if !state.track.session.busy() => state.playback.apply(PlaybackCommand::Play),
         _ => {}
     }
 }
@@ -128,9 +128,9 @@ fn play_choice(state: &mut State, step: &Step, scenarios: &[Scenario], outcome: 
     );
     state.track.has_goal = true;
     let length = outcome.stop.since(outcome.start).ms();
-    state
-        .playback
-        .apply(Command::OverrideSpeed(usual.max(length / MAX_SECONDS)));
+    state.playback.apply(PlaybackCommand::OverrideSpeed(
+        usual.max(length / MAX_SECONDS),
+    ));
     follow(state, Cue::Passage(outcome.start, outcome.stop));
     state.update_study(|it| (it.phase, it.runs.stop_at) = (RUNNING, Some(outcome.stop)));
 }

@@ -2,24 +2,25 @@
 
 use super::grading;
 use crate::action::Navigation;
-use crate::playback::{Command, Pause};
-use crate::run::exercise::Concealment;
 use crate::state::editing;
 use crate::state::follow::{Cue, follow};
 use crate::state::narration::notes;
 use crate::state::panels;
 use crate::state::speed;
-use crate::state::startup::default_speed;
 use crate::state::workspace;
 use crate::state::{Effect, State};
 use crate::study::{Phase, Shared, Study};
-use crate::ui::{BottomPanel, PageRegion, Target};
-use crate::visibility::Fact;
+use crate::ui::{BottomPanel, PageRegion};
 use quorumscope_course::lesson::{Evaluation, Moment, Outcome, Secret, Step, Task, View};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::Level;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::playback::default_speed;
+use quorumscope_session::playback::{Pause, PlaybackCommand};
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::comparison::short_title;
 use std::rc::Rc;
 
@@ -124,7 +125,7 @@ pub(crate) fn open_run(state: &mut State, step: &Step, scenario: &Scenario) {
     state.track.has_goal = step.goal().is_some();
     state
         .playback
-        .apply(Command::OverrideSpeed(default_speed(scenario)));
+        .apply(PlaybackCommand::OverrideSpeed(default_speed(scenario)));
 }
 
 fn inherited_secret<'a>(state: &State, step: &'a Step) -> Option<&'a Secret> {
@@ -161,7 +162,7 @@ pub(crate) fn play_to_stop(state: &mut State, step: &Step, outcome: &Outcome) {
         if outcome.evidence.is_none() {
             speed = speed.max(stop.since(from).ms() / MAX_LEAD_IN_SECONDS);
         }
-        state.playback.apply(Command::OverrideSpeed(speed));
+        state.playback.apply(PlaybackCommand::OverrideSpeed(speed));
         let lead = state.playback.speed() * 1000.0 * MAX_LEAD_IN_SECONDS;
         from = from.max(Time(stop.0.saturating_sub(lead as u64)));
     }
@@ -206,7 +207,7 @@ pub(crate) fn skip_to_result(state: &mut State) {
 /// Stops, reveals what the step had hidden, and highlights the evidence.
 pub(crate) fn show_result(state: &mut State, phase: Phase, evidence: Option<Moment>) {
     state.update_study(|study| (study.phase, study.runs.stop_at) = (phase, None));
-    state.playback.apply(Command::Pause(Pause::Moment));
+    state.playback.apply(PlaybackCommand::Pause(Pause::Moment));
     reveal_step(state);
     speed::set_baseline(state, state.track.baseline);
 

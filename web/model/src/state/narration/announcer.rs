@@ -4,9 +4,9 @@ use crate::state::State;
 use crate::state::features::outcome;
 use crate::state::follow;
 use crate::view::shown_bound;
-use crate::visibility::Fact;
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::{Line, Tone};
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 
 /// The minimum interval between announcements during playback, in milliseconds.

@@ -1,8 +1,6 @@
 //! Shows the author's notes as playback reaches them, and pauses where they ask for it.
 
 use crate::address::RequestedRun;
-use crate::playback::{Command, Pause};
-use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
 use crate::state::features::stories;
 use crate::state::track::Track;
@@ -12,6 +10,8 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Note;
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::caption::stale_span;
+use quorumscope_session::notes::{self, NoteCursor};
+use quorumscope_session::playback::{Pause, PlaybackCommand};
 use std::rc::Rc;
 
 /// The scenario author's timed notes for the main run.
@@ -115,7 +115,9 @@ pub(crate) fn sync_notes(state: &mut State) {
     let now = session.now();
     let playing = state.playback.is_playing();
     if notes.cursor.update(&notes.all, now, notes.linger, playing) {
-        state.playback.apply(Command::Pause(Pause::Automatic));
+        state
+            .playback
+            .apply(PlaybackCommand::Pause(Pause::Automatic));
     }
 }
 

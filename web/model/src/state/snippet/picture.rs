@@ -13,7 +13,7 @@ use crate::state::startup::Startup;
 use crate::state::still::{Headless, TICK_MS, finish_seek};
 use crate::state::{State, update};
 use crate::ui::{BottomPanel, Part, TableKind};
-use crate::view::figure::{FigureView, TellingInstant};
+use crate::view::figure::{FigureView, KeyInstant};
 use crate::view::table_figure::hooks;
 use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::t;
@@ -47,9 +47,9 @@ impl Still {
         if let Some(kind) = snippet.table() {
             return Self::of_table(snippet, kind).await;
         }
-        let instant = &match &snippet.told {
-            Some(told) => told.clone(),
-            None => snippet.request().tell().await,
+        let instant = &match &snippet.live_steps {
+            Some(live_steps) => live_steps.clone(),
+            None => snippet.request().find_steps().await,
         };
         let mut state = page_at(snippet, instant).await;
         let view = Rc::clone(&state.view);
@@ -93,9 +93,9 @@ impl Still {
                 None => pause().await,
             }
         };
-        let instant = match &snippet.told {
-            Some(told) => told.clone(),
-            None => table.tell(snippet.request(), None).await,
+        let instant = match &snippet.live_steps {
+            Some(live_steps) => live_steps.clone(),
+            None => table.find_steps(snippet.request(), None).await,
         };
         let now = instant.at;
         let figure = FigureView::at_point(instant);
@@ -114,7 +114,7 @@ impl Still {
 }
 
 /// A page that has come to rest at an instant, with the figure's panel open.
-async fn page_at(snippet: &Snippet, instant: &TellingInstant) -> State {
+async fn page_at(snippet: &Snippet, instant: &KeyInstant) -> State {
     let environment = Rc::new(Headless {
         tick: TICK_MS,
         ..Headless::default()
@@ -160,7 +160,7 @@ async fn page_at(snippet: &Snippet, instant: &TellingInstant) -> State {
 }
 
 /// The scenes of the picture, each with its distance from the top.
-fn draw(state: &State, instant: &TellingInstant, (width, height): (f32, f32)) -> Vec<(Scene, f32)> {
+fn draw(state: &State, instant: &KeyInstant, (width, height): (f32, f32)) -> Vec<(Scene, f32)> {
     let view = &state.view;
     if state.ui.bottom.panel == BottomPanel::SpaceTime {
         let scene = diagram::scene_resting_at(

@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::action::UiAction;
-use crate::scene::stage::legibility::text_problems;
-use crate::scene::{Ink, Mark, Seg};
 use crate::state::features::comparison::aligned::{Alignment, scene};
 use crate::ui::Panel;
+use quorumscope_scene::testing::text_problems;
+use quorumscope_scene::{Ink, Mark, Seg};
 use quorumscope_systems::ALL;
 
 fn settled(query: &str) -> Page {

@@ -3,9 +3,9 @@
 use super::Page;
 use crate::action::{Change, History, Navigation, Pointer, UiAction};
 use crate::ui::{BottomPanel, Dialog, Panel};
-use crate::visibility::Fact;
 use quorumscope_engine::audit::is_on;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::visibility::Fact;
 
 fn marks_a_traitor(page: &Page) -> bool {
     let actors = &page.state.view.present.actors;

@@ -4,7 +4,7 @@ use super::captions::file;
 use super::experiments::opening;
 use super::*;
 use crate::action::Navigation;
-use crate::playback::Command;
+use quorumscope_session::playback::PlaybackCommand;
 use quorumscope_systems as systems;
 
 const MAX_SECONDS: f64 = 30.0;
@@ -17,7 +17,7 @@ impl Page {
         page.finish(Navigation::PauseAt(Time::ZERO));
         let end = page.state.timeline().end();
         page.finish(Navigation::PauseAt(Time(end.0 * percent / 100)));
-        page.state.playback.apply(Command::Play);
+        page.state.playback.apply(PlaybackCommand::Play);
         page
     }
 }

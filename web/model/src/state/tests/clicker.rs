@@ -12,7 +12,7 @@ use quorumscope_session::step::StepDirection::{self, Back, Forward};
 use quorumscope_session::step::StepUnit;
 
 /// An instant, and what stands below the stage there.
-type Stop = (Time, String);
+type ObservedStop = (Time, String);
 
 fn projected(browser: &Rc<Browser>, query: &str) -> Page {
     let mut page = Page::open_in(browser, &format!("?projector=1&autoplay=0{query}"));
@@ -21,19 +21,19 @@ fn projected(browser: &Rc<Browser>, query: &str) -> Page {
     page
 }
 
-fn click(page: &mut Page, direction: StepDirection) -> Stop {
+fn click(page: &mut Page, direction: StepDirection) -> ObservedStop {
     page.finish(UiAction::Clicker(direction));
     shown(page)
 }
 
-fn shown(page: &Page) -> Stop {
+fn shown(page: &Page) -> ObservedStop {
     let view = &page.state.view;
     let note = view.shown_notes().first().map(|note| note.text.clone());
     (page.now(), note.unwrap_or(caption::choose(view).text))
 }
 
 /// The steps of a run's figure.
-fn steps(run: &Scenario) -> Vec<Stop> {
+fn steps(run: &Scenario) -> Vec<ObservedStop> {
     let account = finish(on_stage(run, Focus::default()));
     let lead = paced(&account.lead, account.point.at, run.latency.sampled_mean());
     let lead = lead.iter().map(|step| (step.at, step.sentence.to_string()));
@@ -41,7 +41,7 @@ fn steps(run: &Scenario) -> Vec<Stop> {
 }
 
 /// Clicks to the point and beyond, and back to the start.
-fn click_through(page: &mut Page, expected: &[Stop], name: &str) {
+fn click_through(page: &mut Page, expected: &[ObservedStop], name: &str) {
     let forward = Vec::from_iter(expected.iter().map(|_| click(page, Forward)));
     assert_eq!(forward, expected, "{name}");
     assert_eq!(Some(&click(page, Forward)), expected.last(), "{name}");
@@ -110,7 +110,7 @@ fn it_goes_on_from_any_instant_and_tells_a_fault_by_hand() {
 #[test]
 fn a_remark_is_one_more_stop_and_an_authors_notes_are_the_only_ones() {
     let run = opening("pbft");
-    let noted = |notes: &[Stop]| {
+    let noted = |notes: &[ObservedStop]| {
         let mut run = run.clone();
         for (at, text) in notes {
             let note = quorumscope_engine::scenario::Note::new(*at, text, false);

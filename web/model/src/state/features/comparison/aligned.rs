@@ -1,10 +1,6 @@
 //! Aligns the diagrams of compared runs: at the same request if all have clients, and otherwise at
 //! the same instant.
 
-use crate::run::present::RunReader;
-use crate::scene::Scene;
-use crate::scene::spacetime::Sources;
-use crate::scene::spacetime::aligned::{Sheet, Strip};
 use crate::state::State;
 use crate::view::View;
 use quorumscope_engine::analysis::operations::Operations;
@@ -14,13 +10,17 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
 use quorumscope_explain::narrator::ms;
+use quorumscope_scene::Scene;
+use quorumscope_scene::spacetime::Sources;
+use quorumscope_scene::spacetime::aligned::{Sheet, Strip};
+use quorumscope_session::present::RunReader;
 use std::iter::once;
 
 /// The message delays across the picture, unless responses decide that.
 const DELAYS: u64 = 12;
 
 /// One of the compared runs.
-struct Run<'a> {
+struct AlignedRun<'a> {
     title: &'a str,
     scenario: &'a Scenario,
     reader: &'a RunReader,
@@ -28,7 +28,7 @@ struct Run<'a> {
     message_delays: Option<usize>,
 }
 
-impl<'a> Run<'a> {
+impl<'a> AlignedRun<'a> {
     fn all(view: &'a View) -> Vec<Self> {
         let first = Self {
             title: view.compared_system().unwrap_or_else(|| t!("This run")),
@@ -124,7 +124,7 @@ impl Alignment {
     /// The latest request that all runs have issued, or else the interval with the latest message.
     #[must_use]
     pub fn of(view: &View) -> Self {
-        let runs = Run::all(view);
+        let runs = AlignedRun::all(view);
         let span = view.scenario.latency.sampled_mean().times(DELAYS);
         let selected = view
             .focus
@@ -149,11 +149,12 @@ impl Alignment {
             })
     }
 
-    fn of_request(runs: &[Run<'_>], client: u16, least: Span) -> Option<Self> {
-        let issued =
-            |run: &Run<'_>| run.requests(client, |all| all.partition_point(|it| it.at <= run.now));
+    fn of_request(runs: &[AlignedRun<'_>], client: u16, least: Span) -> Option<Self> {
+        let issued = |run: &AlignedRun<'_>| {
+            run.requests(client, |all| all.partition_point(|it| it.at <= run.now))
+        };
         let index = runs.iter().map(issued).min()?.saturating_sub(1);
-        let request = |run: &Run<'_>| run.requests(client, |all| all.get(index).copied());
+        let request = |run: &AlignedRun<'_>| run.requests(client, |all| all.get(index).copied());
         let first = &runs[0];
         let strips = runs
             .iter()
@@ -219,14 +220,15 @@ pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
         .compared
         .iter()
         .map(|it| (&it.session, &it.scenario, &it.present, &it.marks));
-    for (strip, (session, scenario, present, marks)) in
+    for ((index, strip), (session, scenario, present, marks)) in
         strips.iter().enumerate().zip(once(first).chain(others))
     {
         session.reader().event_log(|log| {
             sheet.draw(
                 &mut scene,
+                index,
                 strip,
-                &Sources::plain((scenario, present), (log, marks), session.now()),
+                &Sources::plain(scenario, present, log, marks, session.now()),
             );
         });
     }

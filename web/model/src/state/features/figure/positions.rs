@@ -11,12 +11,12 @@ mod reading;
 pub(crate) use reading::edit;
 pub use reading::read;
 
-use super::{Work, stepping};
+use super::{StepSearch, stepping};
 use crate::action::{Action, Change, Navigation};
-use crate::playback::{Command, Pause};
 use crate::state::{State, settings};
 use crate::view::figure::Position;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::playback::{Pause, PlaybackCommand};
 use std::rc::Rc;
 
 /// The runs of the positions that the figure has visited, beginning with the author's run.
@@ -39,7 +39,7 @@ impl Visited {
 /// Whether a figure waits for the code that presses a button.
 #[must_use]
 pub fn needs_editing(state: &State) -> bool {
-    matches!(state.track.features.figure.work, Work::Pressing)
+    matches!(state.track.features.figure.work, StepSearch::Pressing)
 }
 
 /// Finds out whether a new run is that of a position. Any other change ends the way to one.
@@ -128,7 +128,7 @@ pub(super) fn proceed(state: &mut State) -> Option<()> {
         }
     };
     if !is_moved {
-        state.track.features.figure.work = Work::Pressing;
+        state.track.features.figure.work = StepSearch::Pressing;
         return None;
     }
     settings::finish_search(state);
@@ -155,11 +155,11 @@ fn restore(state: &mut State, position: usize) {
 
 /// Lets the figure ask for the steps of the run on the stage, which is that of this position.
 fn await_steps(state: &mut State, position: usize) {
-    state.playback.apply(Command::Pause(Pause::Moment));
+    state.playback.apply(PlaybackCommand::Pause(Pause::Moment));
     let figure = &mut state.track.features.figure;
     figure.request = None;
     figure.film = None;
-    figure.work = Work::Done;
+    figure.work = StepSearch::Done;
     figure.change(|shown| {
         shown.is_current = false;
         shown.further.reached = position;

@@ -2,24 +2,24 @@
 //!
 //! A file belongs to its build, so its format is no promise.
 
-use crate::run::spotlight::Spotlight;
 use crate::state::State;
-use crate::view::figure::{LeadStep, TellingInstant, TwinSide};
+use crate::view::figure::{KeyInstant, LeadStep, TwinSide};
 use crate::view::telling::Request;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::MessageId;
+use quorumscope_session::spotlight::Spotlight;
 use serde_json::{Value, json};
 use std::rc::Rc;
 use std::task::Poll;
 
 /// Gives the file of a system, once it has arrived or has failed to.
-pub type Source = fn(&'static str) -> Poll<Option<Rc<Value>>>;
+pub type StepsSource = fn(&'static str) -> Poll<Option<Rc<Value>>>;
 
 /// Lets a figure look for its steps in these files.
-pub fn set_source(state: &mut State, source: Source) {
+pub fn set_source(state: &mut State, source: StepsSource) {
     state.track.features.figure.source = Some(source);
 }
 
@@ -35,7 +35,7 @@ fn key(request: &Request) -> String {
 }
 
 /// The stored steps of an author's run.
-pub(super) fn find(source: Option<Source>, request: &Request) -> Poll<Option<TellingInstant>> {
+pub(super) fn find(source: Option<StepsSource>, request: &Request) -> Poll<Option<KeyInstant>> {
     let Some(source) = source.filter(|_| request.original.is_none()) else {
         return Poll::Ready(None);
     };
@@ -43,7 +43,7 @@ pub(super) fn find(source: Option<Source>, request: &Request) -> Poll<Option<Tel
 }
 
 /// The steps that a file has for a run.
-pub(crate) fn look_up(file: &Value, request: &Request) -> Option<TellingInstant> {
+pub(crate) fn look_up(file: &Value, request: &Request) -> Option<KeyInstant> {
     let mut instant = read(file.get(key(request))?)?;
     if let Some(caption) = &request.caption {
         instant.sentence = caption.as_str().into();
@@ -54,10 +54,10 @@ pub(crate) fn look_up(file: &Value, request: &Request) -> Option<TellingInstant>
 /// The entry of a run, with its name.
 pub async fn entry(mut request: Request) -> (String, Value) {
     request.caption = None;
-    (key(&request), write(&request.tell().await))
+    (key(&request), write(&request.find_steps().await))
 }
 
-fn write(instant: &TellingInstant) -> Value {
+fn write(instant: &KeyInstant) -> Value {
     let spotlight = |own: &Spotlight| {
         let nodes = Vec::from_iter(own.nodes.iter().map(|node| node.0));
         json!([nodes, own.messages])
@@ -91,7 +91,7 @@ fn write(instant: &TellingInstant) -> Value {
     })
 }
 
-fn read(entry: &Value) -> Option<TellingInstant> {
+fn read(entry: &Value) -> Option<KeyInstant> {
     let numbers =
         |list: &Value| -> Option<Vec<u64>> { list.as_array()?.iter().map(Value::as_u64).collect() };
     let spotlight = |own: &Value| {
@@ -135,7 +135,7 @@ fn read(entry: &Value) -> Option<TellingInstant> {
         return None;
     };
     let lead = entry["lead"].as_array()?.iter().map(step);
-    Some(TellingInstant {
+    Some(KeyInstant {
         start: Time(start),
         at: Time(at),
         sentence: entry["sentence"].as_str()?.into(),

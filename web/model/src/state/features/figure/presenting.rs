@@ -4,9 +4,9 @@
 use super::stepping::{current, go_to, go_to_dot, with_dots};
 use crate::address::options::FirstStep;
 use crate::state::{State, pointer};
-use crate::ui::StepDirection;
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::step::StepDirection;
 use std::rc::Rc;
 
 /// A change of the run, with what going back restores.
@@ -107,7 +107,7 @@ pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
     Some(())
 }
 
-fn first_step(first: FirstStep, instant: &TellingInstant) -> usize {
+fn first_step(first: FirstStep, instant: &KeyInstant) -> usize {
     match first {
         FirstStep::Index(index) => index,
         // The steps of a table are no instants of its run.

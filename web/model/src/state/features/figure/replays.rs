@@ -3,7 +3,7 @@
 //! They link all that explains a run, so the figure reaches them only through a trait object, and
 //! the clicker only through their controller.
 
-use super::{Figure, Found, Work};
+use super::{FigureState, ReplayResult, StepSearch};
 use crate::action::{Action, UiAction};
 use crate::state::features::clicker;
 use crate::state::{Controller, Signal, State};
@@ -15,9 +15,9 @@ use std::rc::Rc;
 
 pub(super) trait Replays {
     /// Finds the steps.
-    fn tell(&self, request: Request) -> Sliced<'static, Found>;
+    fn find_steps(&self, request: Request) -> Sliced<'static, ReplayResult>;
     /// Compares a changed run with an earlier one, unless its sentence needs no comparison.
-    fn compare(&self, figure: &Figure) -> Option<Sliced<'static, Found>>;
+    fn compare(&self, figure: &FigureState) -> Option<Sliced<'static, ReplayResult>>;
 }
 
 /// Lets a figure and the clicker replay their run.
@@ -44,7 +44,9 @@ impl Controller for Replaying {
 }
 
 /// The replays, if their code is here.
-pub(super) const fn of(loaded: Option<&'static dyn Replays>) -> Option<&'static dyn Replays> {
+pub(super) const fn available_replays(
+    loaded: Option<&'static dyn Replays>,
+) -> Option<&'static dyn Replays> {
     if const { IS_SPLIT } {
         loaded
     } else {
@@ -55,15 +57,15 @@ pub(super) const fn of(loaded: Option<&'static dyn Replays>) -> Option<&'static 
 /// Whether a figure waits for them.
 #[must_use]
 pub const fn needs_replays(state: &State) -> bool {
-    matches!(state.track.features.figure.work, Work::Unstarted)
+    matches!(state.track.features.figure.work, StepSearch::Unstarted)
 }
 
 impl Replays for Replaying {
-    fn tell(&self, request: Request) -> Sliced<'static, Found> {
-        Box::pin(async move { Found::Instant(request.tell().await) })
+    fn find_steps(&self, request: Request) -> Sliced<'static, ReplayResult> {
+        Box::pin(async move { ReplayResult::Instant(request.find_steps().await) })
     }
 
-    fn compare(&self, figure: &Figure) -> Option<Sliced<'static, Found>> {
+    fn compare(&self, figure: &FigureState) -> Option<Sliced<'static, ReplayResult>> {
         let shown = figure.shown()?;
         let instant = shown.current().filter(|instant| !instant.stands_alone)?;
         let at = instant.at;
@@ -78,10 +80,10 @@ impl Replays for Replaying {
         Some(Box::pin(async move {
             for older in earlier.iter().flatten() {
                 if let Some(moved) = Moved::of_setting(older, &run, &shown.fields, at).await {
-                    return Found::Change(moved.after(sentence).describe().await);
+                    return ReplayResult::Change(moved.after(sentence).describe().await);
                 }
             }
-            Found::Change(None)
+            ReplayResult::Change(None)
         }))
     }
 }

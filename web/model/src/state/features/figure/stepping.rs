@@ -3,11 +3,12 @@
 use super::film::{Film, Manner};
 use super::positions;
 use crate::action::{Navigation, StepChoice};
-use crate::playback::{Command, Pace, Pause};
 use crate::state::{SLICE_MS, State};
-use crate::ui::{Part, StepDirection};
+use crate::ui::Part;
 use crate::view::figure::FigureView;
 use quorumscope_engine::base::time::Time;
+use quorumscope_session::playback::{Pace, Pause, PlaybackCommand};
+use quorumscope_session::step::StepDirection;
 use std::rc::Rc;
 
 /// The figure, if the steps of the run on the stage are known.
@@ -34,7 +35,7 @@ fn show(state: &mut State, step: usize) {
 /// Stops at a step.
 fn rest(state: &mut State, step: usize, at: Time) {
     state.navigate(&Navigation::PauseAt(at));
-    state.playback.apply(Command::Pause(Pause::Moment));
+    state.playback.apply(PlaybackCommand::Pause(Pause::Moment));
     let figure = &mut state.track.features.figure;
     (figure.film, figure.was_playing) = (None, false);
     show(state, step);
@@ -151,7 +152,7 @@ pub(super) fn play_frame(state: &mut State) -> Option<()> {
         Some((step, speed)) => {
             // Highlights fade in wall time, also while the run stands still.
             let speed = speed.max(state.track.baseline.speed / 4.0);
-            state.playback.apply(Command::FitSpeed(speed));
+            state.playback.apply(PlaybackCommand::FitSpeed(speed));
             show(state, step);
         }
         None if !state.playback.is_playing() => {
@@ -219,7 +220,7 @@ pub(super) fn go_to(state: &mut State, step: usize, glides: bool) {
     if !glides || now >= at || state.ui.preferences.reduced_motion {
         return rest(state, step, at);
     }
-    state.playback.apply(Command::Pause(Pause::Moment));
+    state.playback.apply(PlaybackCommand::Pause(Pause::Moment));
     let delay = state.track.scenario.latency.sampled_mean();
     let figure = &mut state.track.features.figure;
     figure.film = Some(Film::of_glide(step, now, at, delay.times(2)));

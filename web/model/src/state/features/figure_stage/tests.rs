@@ -2,13 +2,14 @@
 
 use super::*;
 use crate::address::options::options;
-use crate::scene::Mark;
-use crate::scene::layout::Layout;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage_view::StageView;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
 use quorumscope_export::link::query_of;
-use quorumscope_systems::{LISTED, presets_of};
+use quorumscope_scene::Mark;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_systems::LISTED;
 
 fn figure(query: &str) -> Figure {
     options(&query_of(query)).figure.unwrap_or_default()
@@ -19,7 +20,7 @@ fn the_kind_of_drawing_and_the_votes_stay_over_the_range_of_n() {
     let mut problems = Vec::new();
     for preset in LISTED
         .iter()
-        .filter_map(|system| presets_of(system.name).first())
+        .filter_map(|system| registry::system(system.name).presets().first())
     {
         let scenario = preset.scenario();
         let figure = figure("?figure=n:4..9");
@@ -62,7 +63,7 @@ fn the_kind_of_drawing_and_the_votes_stay_over_the_range_of_n() {
 fn only_a_figure_of_a_system_that_votes_has_the_table() {
     for preset in LISTED
         .iter()
-        .filter_map(|system| presets_of(system.name).first())
+        .filter_map(|system| registry::system(system.name).presets().first())
     {
         let scenario = preset.scenario();
         let chosen = choose(&figure("?figure&view=votes"), &scenario).ok();

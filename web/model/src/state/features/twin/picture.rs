@@ -1,16 +1,16 @@
 //! The one picture of a figure's two runs, for its canvas and for its still.
 
-use crate::scene::spacetime::{Sources, Window, plain, spacetime};
-use crate::scene::stage::draw_stage;
-use crate::scene::stage_view::StageView;
-use crate::scene::twins::{Content, Halves, Heading, absent};
-use crate::scene::{Scene, chart};
 use crate::state::State;
 use crate::ui::{BottomPanel, Part};
 use crate::view::figure::{FigureView, TwinSide};
 use crate::view::{Ui, View};
 use quorumscope_engine::declarations::chart::Plot;
 use quorumscope_engine::t;
+use quorumscope_scene::spacetime::{Sources, Window, plain, spacetime};
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::twins::{Halves, Heading, TwinContent, absent};
+use quorumscope_scene::{Scene, chart};
 
 /// The panel that takes the place of the stages; `Hidden` if none does.
 fn panel(ui: &Ui) -> BottomPanel {
@@ -38,9 +38,9 @@ pub fn draw(state: &mut State, figure: &FigureView, size: (f32, f32)) -> Option<
     let panel = panel(&state.ui);
     let has_verdicts = sides.iter().any(|side| side.verdict.is_some());
     let content = match panel {
-        BottomPanel::Hidden if state.track.present.board.is_vote_table() => Content::Table,
-        BottomPanel::Hidden => Content::Stage,
-        _ => Content::Plot,
+        BottomPanel::Hidden if state.track.present.board.is_vote_table() => TwinContent::Table,
+        BottomPanel::Hidden => TwinContent::Stage,
+        _ => TwinContent::Plot,
     };
     let halves = Halves::of(size, content, has_verdicts);
     let size = halves.picture_size();
@@ -110,13 +110,17 @@ fn diagrams(state: &mut State, figure: &FigureView, size: (f32, f32)) -> Option<
         reader.event_log(|second_log| {
             let both = [
                 Sources::plain(
-                    (&track.scenario, &track.present),
-                    (first_log, &track.marks),
+                    &track.scenario,
+                    &track.present,
+                    first_log,
+                    &track.marks,
                     now,
                 ),
                 Sources::plain(
-                    (&second.scenario, &second.present),
-                    (second_log, &second.marks),
+                    &second.scenario,
+                    &second.present,
+                    second_log,
+                    &second.marks,
                     now,
                 ),
             ];
@@ -144,7 +148,8 @@ pub fn describe(view: &View, figure: &FigureView) -> String {
     ];
     let halves = [0, 1].map(|side| {
         let Heading { title, verdict } = heading(&sides[side], figure);
-        let shown = view.describe_picture(panel(&view.ui), runs[side], plots(view)[side]);
+        let (scenario, present) = runs[side];
+        let shown = view.describe_picture(panel(&view.ui), scenario, present, plots(view)[side]);
         let verdict = verdict.map_or_else(String::new, |(_, text)| format!(" {text}."));
         format!("{title}.{verdict} {shown}")
     });
