@@ -179,7 +179,7 @@ pub struct View {
     /// Whether playback rests on the deciding event.
     pub is_resting: bool,
     /// Whether the caption of that rest is the point of a written account.
-    pub is_point_told: bool,
+    pub shows_written_point: bool,
     /// Why the script action of the present instant has no effect, if it has none.
     pub action_warning: Option<Rc<str>>,
     /// The first violation of each property; empty in a node's local view.

@@ -4,21 +4,21 @@
 
 use super::features::Features;
 use crate::edit::variation::Variation;
-use crate::run::board::ActiveNodes;
-use crate::run::exercise::Concealment;
-use crate::run::exercise::unscripted;
-use crate::run::focus::Focus;
-use crate::run::knowledge::{LastReceived, last_received};
-use crate::run::marks::{Marks, reported_violations};
-use crate::run::present::Present;
-use crate::run::session::Session;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::exercise::unscripted;
+use quorumscope_session::focus::Focus;
+use quorumscope_session::knowledge::{LastReceived, last_received};
+use quorumscope_session::marks::{Marks, reported_violations};
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
 
-use crate::state::speed::Baseline;
-use crate::ui::Target;
+use crate::state::speed::FittedRun;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::target::Target;
 use std::rc::Rc;
 
 /// A run on the page.
@@ -33,7 +33,7 @@ pub struct Track {
     /// The preset that the scenario equals, if any.
     pub(crate) preset: Option<&'static Preset>,
     /// What the playback speed and the axis of the diagram were fitted to.
-    pub(crate) baseline: Baseline,
+    pub(crate) baseline: FittedRun,
     /// Whether a lesson evaluates the run, in which case playback continues through the final
     /// steady state.
     pub(crate) has_goal: bool,
@@ -57,7 +57,7 @@ pub struct Track {
 /// What an undo or a redo restores with a run.
 pub(super) struct Kept {
     pub(super) comparison: Option<Variation>,
-    pub(super) baseline: Baseline,
+    pub(super) baseline: FittedRun,
     pub(super) annotated: Rc<Scenario>,
 }
 
@@ -66,7 +66,7 @@ impl Track {
     pub(crate) fn of(session: Session) -> Self {
         let scenario = Rc::new(session.scenario());
         Self {
-            baseline: Baseline::of(&scenario),
+            baseline: FittedRun::of(&scenario),
             visible_scenario: visible_scenario(&session, &scenario),
             annotated: Rc::clone(&scenario),
             scenario,
@@ -162,19 +162,9 @@ impl Track {
 
     /// When the run's final steady state of repeated messages begins, once that is known.
     pub(crate) fn steady_since(&self) -> Option<Time> {
-        // A violation without an event may show only when the run is over.
-        let mut violations = self.session.final_violations().iter();
-        let complete = self.session.horizon().1
-            && !violations.any(|violation| self.marks.lacks_event(violation));
-        if !complete || self.has_goal {
-            return None;
-        }
-        Some(
-            self.marks
-                .repeats
-                .steady_from()?
-                .max(self.session.min_end()),
-        )
+        self.session
+            .steady_since(&self.marks)
+            .filter(|_| !self.has_goal)
     }
 
     /// Recomputes the highlights for a target.

@@ -6,16 +6,16 @@ use super::narration::notes;
 use super::speed;
 use super::track::Track;
 use super::{Signal, State};
-use crate::playback::Playback;
-use crate::run::board::ActiveNodes;
-use crate::run::focus::Focus;
-use crate::run::marks::{Tick, TickKind};
-use crate::run::time_scale::TimeScale;
-use crate::run::timeline::Timeline;
-use crate::ui::Target;
 use crate::view::{Clock, Explanation, Ui, View, shown_timeline};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::world::World;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::focus::Focus;
+use quorumscope_session::marks::{Tick, TickKind};
+use quorumscope_session::playback::Playback;
+use quorumscope_session::target::Target;
+use quorumscope_session::time_scale::TimeScale;
+use quorumscope_session::timeline::Timeline;
 use std::rc::Rc;
 
 impl State {
@@ -74,7 +74,8 @@ impl State {
             note,
             caption_is_edit: is_edit,
             is_resting: follow::is_resting(self),
-            is_point_told: follow::is_resting(self) && accounts::told(self).is_some(),
+            shows_written_point: follow::is_resting(self)
+                && accounts::shown_account(self).is_some(),
             action_warning: features.captions.warning(track.present.names()),
             violations: features.captions.violations(),
             explanation: features.outcomes.shown(),
@@ -213,7 +214,7 @@ pub(crate) fn initial(track: &Track, playback: &Playback, ui: &Ui) -> View {
         note: None,
         caption_is_edit: false,
         is_resting: false,
-        is_point_told: false,
+        shows_written_point: false,
         action_warning: None,
         violations: [].into(),
         explanation: None,

@@ -14,11 +14,6 @@ use super::{Effect, Signal, State};
 use crate::action::{External, Navigation};
 use crate::address;
 use crate::edit::variation::Variation;
-use crate::playback::{Command, Pause, Playback};
-use crate::run::exercise::Concealment;
-use crate::run::memory;
-use crate::run::session::Session;
-use crate::scene::spacetime::Window;
 use crate::study::{CourseAction, Phase, Section, Study};
 use crate::ui::{PageRegion, Panel};
 use crate::view::interface::{BottomState, Selection};
@@ -26,6 +21,11 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::missing_systems;
+use quorumscope_scene::spacetime::Window;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::memory;
+use quorumscope_session::playback::{Pause, Playback, PlaybackCommand};
+use quorumscope_session::session::Session;
 use std::mem::{replace, take};
 use std::rc::Rc;
 
@@ -177,7 +177,9 @@ pub(super) fn start_session(state: &mut State, scenario: &Scenario, concealment:
     replace_track(state, Track::of(session));
     switch_system::on_system_changed(state);
     state.ui.timeline.loop_range = (None, None);
-    state.playback.apply(Command::Pause(Pause::Automatic));
+    state
+        .playback
+        .apply(PlaybackCommand::Pause(Pause::Automatic));
     state.ui.bottom.window = Window::initial(scenario, scenario.latency.sampled_mean());
     state.on_run_changed();
 }
@@ -204,7 +206,7 @@ fn clear_stage(state: &mut State) -> Box<Workspace> {
     track.session.shrink();
     let bottom = first_bottom(&state.options, &state.track.scenario);
     let playback = state.playback.clone();
-    state.playback.apply(Command::Reset);
+    state.playback.apply(PlaybackCommand::Reset);
     Box::new(Workspace {
         track,
         playback,

@@ -2,9 +2,9 @@
 
 use super::{ComparisonRun, View};
 use crate::narration::comparison::{ComparedRun, Difference, difference, names, summarize};
-use crate::run::present::RunReader;
-use crate::visibility::Fact;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::present::RunReader;
+use quorumscope_session::visibility::Fact;
 
 impl View {
     /// The scenario that the last change, or its undoing, has replaced.

@@ -3,12 +3,12 @@
 use super::table_figure::TableData;
 use crate::edit::by_hand::{Intervention, Offer};
 use crate::edit::setup::Field;
-use crate::run::spotlight::Spotlight;
-use crate::ui::StepDirection;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_session::spotlight::Spotlight;
+use quorumscope_session::step::StepDirection;
 use std::rc::Rc;
 
 /// A step on the way to the point of a run.
@@ -32,7 +32,7 @@ pub struct LeadStep {
 /// The instant that shows the point of a run, and the steps that lead there.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct TellingInstant {
+pub struct KeyInstant {
     /// Just before its cause.
     pub start: Time,
     /// The instant.
@@ -66,7 +66,7 @@ pub struct TwinSide {
     pub(crate) spotlights: Vec<Spotlight>,
 }
 
-impl TellingInstant {
+impl KeyInstant {
     /// The instant that shows a step best.
     pub(crate) fn time_of(&self, step: usize) -> Time {
         self.lead.get(step).map_or(self.at, |own| own.at)
@@ -166,7 +166,7 @@ pub struct FigureView {
     /// Whether the reader has played it, or chosen a step.
     pub was_stepped: bool,
     /// The instant at which it rests, once one was found.
-    pub instant: Option<TellingInstant>,
+    pub instant: Option<KeyInstant>,
     /// Whether that is the instant of the run on the stage, and not of an earlier one.
     pub is_current: bool,
     /// What a setting has changed: "Failed requests: 0, was 34".
@@ -181,7 +181,7 @@ pub struct FigureView {
 
 impl FigureView {
     /// A figure without controls that rests at its point, as a still does.
-    pub(crate) fn at_point(instant: TellingInstant) -> Self {
+    pub(crate) fn at_point(instant: KeyInstant) -> Self {
         Self {
             step: instant.lead.len(),
             instant: Some(instant),
@@ -199,7 +199,7 @@ impl FigureView {
 
     /// The telling instant of the run on the stage, if that is known.
     #[must_use]
-    pub fn current(&self) -> Option<&TellingInstant> {
+    pub fn current(&self) -> Option<&KeyInstant> {
         self.instant.as_ref().filter(|_| self.is_current)
     }
 

@@ -2,7 +2,7 @@
 
 use super::ReasonMode;
 use super::mode::Mode;
-use crate::edit::forms::Draft;
+use crate::edit::forms::FormDraft;
 use crate::edit::variation::Variation;
 use crate::place::Place;
 use crate::study::{Shared, Study};
@@ -497,7 +497,7 @@ pub struct FaultTools {
     /// The fault whose form is open.
     pub fault: Option<&'static str>,
     /// The form's values, once they are edited.
-    pub draft: Option<Draft>,
+    pub draft: Option<FormDraft>,
     /// The form's node list that receives clicked nodes; by default, the first.
     pub picking: Option<&'static str>,
     /// The position of the open context menu.
@@ -511,7 +511,7 @@ pub struct FaultTools {
     /// The line that is being drawn on the stage.
     pub stroke: Option<Stroke>,
     /// A Byzantine node's held message, and what each recipient is to get.
-    pub told: Option<(MessageId, Vec<&'static str>)>,
+    pub chosen_contents: Option<(MessageId, Vec<&'static str>)>,
 }
 
 /// The inputs of dialogs.

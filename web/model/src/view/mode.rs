@@ -3,8 +3,8 @@
 //! Only the code that assembles a layout or its features asks for the [`Appearance`]. All other code
 //! asks for one of its [`Abilities`], so a new appearance is one row of their table.
 
-use crate::run::exercise::Concealment;
 use crate::ui::Part;
+use quorumscope_session::exercise::Concealment;
 use std::rc::Rc;
 
 /// How the program appears.
@@ -28,7 +28,7 @@ pub struct Abilities {
     /// It can leave its run or lesson for another place.
     pub navigates: bool,
     /// It starts and stops playback unasked.
-    pub volunteers: bool,
+    pub autoplays: bool,
     /// It has menus and gestures for the links and the layout, and not only for a node.
     pub has_editors: bool,
     /// The reader can go to any instant, and the captions, the outcome and the rests follow.
@@ -44,7 +44,7 @@ impl Appearance {
         Abilities {
             fills_window: is_page,
             navigates: is_page,
-            volunteers: is_page,
+            autoplays: is_page,
             has_editors: is_page,
             has_timeline: is_free,
             has_history: is_free,

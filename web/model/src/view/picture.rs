@@ -1,19 +1,20 @@
 //! The picture of a figure in words.
 
 use super::View;
-use crate::narration::stage::{describe, headline};
-use crate::run::present::Present;
 use crate::ui::BottomPanel;
 use quorumscope_engine::declarations::chart::Plot;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_scene::description::{describe, headline};
+use quorumscope_session::present::Present;
 
 impl View {
     /// What a run's stage shows, or else the panel that takes its place.
     pub(crate) fn describe_picture(
         &self,
         panel: BottomPanel,
-        (scenario, present): (&Scenario, &Present),
+        scenario: &Scenario,
+        present: &Present,
         plot: Option<&Plot>,
     ) -> String {
         let description = match (panel, plot) {

@@ -14,11 +14,11 @@ pub use audit::AuditProof;
 pub use bound::BoundFigure;
 pub use failures::FailureModels;
 
-use super::figure::{FigureView, LeadStep, TellingInstant};
+use super::figure::{FigureView, KeyInstant, LeadStep};
 use super::telling::{Request, reading_ms};
 use crate::bound_map::Survey;
 use crate::evidence::Evidence;
-use crate::failure_table::Table;
+use crate::failure_table::FailureTable;
 use crate::study::Shared;
 use crate::ui::TableKind;
 use quorumscope_engine::base::time::{Span, Time};
@@ -39,7 +39,11 @@ pub trait TableFigure: Sync {
         true
     }
     /// Makes the runs, unless the build has `stored` their results, and finds the steps.
-    fn tell(&self, request: Request, stored: Option<Rc<Value>>) -> Sliced<'static, TellingInstant>;
+    fn find_steps(
+        &self,
+        request: Request,
+        stored: Option<Rc<Value>>,
+    ) -> Sliced<'static, KeyInstant>;
     /// The picture of the step on show.
     fn draw(&self, figure: &FigureView, now: Time, size: (f32, f32)) -> Scene;
     /// That picture, for a reader who cannot see it; `None` if there is no picture.
@@ -49,7 +53,7 @@ pub trait TableFigure: Sync {
 /// What the picture of such a figure is drawn from.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum TableData {
-    Failures(Shared<Table>),
+    Failures(Shared<FailureTable>),
     Bound {
         survey: Shared<Survey>,
         /// The n and f of the figure's run.
@@ -64,12 +68,7 @@ fn data_of(figure: &FigureView) -> Option<&TableData> {
 }
 
 /// The steps of a table, which end with its point or with the author's sentence.
-fn with_steps(
-    request: Request,
-    steps: &[String],
-    point: String,
-    data: TableData,
-) -> TellingInstant {
+fn with_steps(request: Request, steps: &[String], point: String, data: TableData) -> KeyInstant {
     // The way to the next step shows two delays, and so all of a row of the failure models.
     let delay = request.run.latency.sampled_mean();
     let stretch = delay.times(2).max(Span::from_ms(1)).0;
@@ -85,7 +84,7 @@ fn with_steps(
         }
     };
     let caption = request.caption.filter(|_| request.original.is_none());
-    TellingInstant {
+    KeyInstant {
         at: Time(steps.len() as u64 * stretch),
         lead: Vec::from_iter((0..).zip(steps).map(step)),
         table: Some(data),
@@ -94,8 +93,8 @@ fn with_steps(
 }
 
 /// A figure without a picture, whose sentence says why it has none.
-fn only_sentence(sentence: &str) -> TellingInstant {
-    TellingInstant {
+fn only_sentence(sentence: &str) -> KeyInstant {
+    KeyInstant {
         start: Time::ZERO,
         at: Time::ZERO,
         sentence: sentence.into(),

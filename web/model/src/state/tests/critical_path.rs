@@ -3,14 +3,14 @@
 use super::{Page, link_to};
 use crate::action::{Navigation, UiAction};
 use crate::edit::placement::{Measured, Placement, Trial};
-use crate::scene::stage::draw_stage;
-use crate::scene::{Ink, Mark, Scene};
 use crate::state::features::diagram;
 use crate::ui::BottomPanel;
 use crate::view::critical_path::PathPanel;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_export::link::LinkExtras;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::{Ink, Mark, Scene};
 use quorumscope_systems as systems;
 use serde_json::json;
 use std::rc::Rc;

@@ -3,11 +3,11 @@
 use super::{CONTROLLERS, Page};
 use crate::action::{Action, Edit, Navigation, UiAction};
 use crate::edit::setup::Field;
-use crate::scene::Mark;
-use crate::scene::chart::compared_chart;
 use crate::state::features::charts::{Charts, axes_partner};
 use crate::state::features::figure::Illustrating;
 use quorumscope_engine::base::time::Time;
+use quorumscope_scene::Mark;
+use quorumscope_scene::chart::compared_chart;
 
 /// The numbers on the axes, and the other marks.
 fn chart(page: &Page) -> (Vec<Mark>, Vec<Mark>) {

@@ -2,13 +2,13 @@
 
 use super::{CONTROLLERS, Page};
 use crate::address;
-use crate::scene::layout::Layout;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Ink, Mark};
 use crate::state::features::figure::Illustrating;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::world;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::{Ink, Mark};
 
 fn figure(query: &str) -> Page {
     let mut page = Page::open(query);

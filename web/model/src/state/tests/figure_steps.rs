@@ -22,7 +22,7 @@ const NEXT: UiAction = UiAction::ShowStep(StepChoice::Beside(StepDirection::Forw
 
 /// A sentence for as long as it was on show.
 #[derive(Debug)]
-pub(super) struct Told {
+pub(super) struct TimedSentence {
     pub(super) sentence: String,
     /// The instant of each of its frames.
     pub(super) instants: Vec<Time>,
@@ -34,8 +34,8 @@ impl Page {
     }
 
     /// Watches a figure until it stands still.
-    pub(super) fn follow_steps(&mut self) -> Vec<Told> {
-        let mut all: Vec<Told> = Vec::new();
+    pub(super) fn follow_steps(&mut self) -> Vec<TimedSentence> {
+        let mut all: Vec<TimedSentence> = Vec::new();
         let mut shown = None;
         for _ in 0..2_000 {
             let wall = self.browser.wall.get() + FRAME_MS as f64;
@@ -47,7 +47,7 @@ impl Page {
             }
             if shown.replace(figure.step) != Some(figure.step) {
                 let sentence = figure.sentence().into();
-                all.push(Told {
+                all.push(TimedSentence {
                     sentence,
                     instants: Vec::new(),
                 });
@@ -62,13 +62,13 @@ impl Page {
         panic!("it plays for ever: {all:?}");
     }
 
-    fn play(&mut self) -> Vec<Told> {
+    fn play(&mut self) -> Vec<TimedSentence> {
         self.act(Navigation::Toggle);
         self.follow_steps()
     }
 }
 
-fn sentences(told: &[Told]) -> Vec<&str> {
+fn sentences(told: &[TimedSentence]) -> Vec<&str> {
     Vec::from_iter(told.iter().map(|own| &*own.sentence))
 }
 
@@ -123,7 +123,7 @@ fn the_next_step_is_played_and_any_other_is_shown_at_once() {
         assert_eq!(page.step(), (2, found.lead[2].at));
         let rest = page.play();
         assert_eq!(rest.len(), found.lead.len() - 1, "it goes on from there");
-        let stands = |own: &Told| own.instants.iter().all(|at| *at == own.instants[0]);
+        let stands = |own: &TimedSentence| own.instants.iter().all(|at| *at == own.instants[0]);
         assert_eq!(rest.iter().all(stands), !motion);
         page.finish(NEXT);
         assert_eq!(page.step(), (found.lead.len(), found.at));

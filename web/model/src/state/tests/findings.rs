@@ -4,7 +4,7 @@ use super::Page;
 use crate::address;
 use crate::state::features::figure::Illustrating;
 use crate::state::snippet::Snippet;
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::Callouts;
@@ -18,7 +18,7 @@ use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
 
 /// The figure of a preset, at its rest.
-fn open(preset: &str) -> (Page, TellingInstant) {
+fn open(preset: &str) -> (Page, KeyInstant) {
     at_rest(&format!("?figure&preset={preset}"))
 }
 
@@ -33,12 +33,12 @@ pub(super) fn alike(preset: &str) -> Scenario {
 }
 
 /// The figure of such a run.
-pub(super) fn open_alike(preset: &str) -> (Page, TellingInstant) {
+pub(super) fn open_alike(preset: &str) -> (Page, KeyInstant) {
     let link = address::link(&alike(preset), None).unwrap();
     at_rest(&format!("?figure{link}"))
 }
 
-fn at_rest(address: &str) -> (Page, TellingInstant) {
+fn at_rest(address: &str) -> (Page, KeyInstant) {
     let mut page = Page::open(address);
     page.state.install(super::CONTROLLERS.len(), &Illustrating);
     page.settle();
@@ -186,7 +186,7 @@ fn a_read_after_a_restart_is_summarized_only_if_the_node_missed_the_write_of_its
     let document = presets::find("read-after-restart").unwrap().document;
     let is_summarized = |document: &str| {
         let run = Scenario::parse(document).unwrap();
-        let instant = finish(TellingInstant::of(&run, None, None));
+        let instant = finish(KeyInstant::of(&run, None, None));
         instant.sentence.contains("was down during the last write")
     };
     assert!(is_summarized(document));

@@ -8,9 +8,9 @@ use crate::action::Navigation;
 use crate::state::lesson::grading::{accuse, enter_number, test_setup};
 use crate::study::{Answer, CourseAction, CoursePage, OwnLessons, ParsedLessons, Phase, Shared};
 use crate::ui::Panel;
-use crate::visibility::Fact;
 use quorumscope_course::curriculum::{Bundle, Curriculum};
 use quorumscope_course::library;
+use quorumscope_session::visibility::Fact;
 
 const LESSON: &str = "---\nlesson: 1\nid: test\ntitle: Test\n---
 ## Commits {#commits}
@@ -268,7 +268,7 @@ fn a_selection_is_right_on_the_row_of_the_event_and_on_that_of_its_rule() {
             rules.map(|rule| rule.id).nth(offset as usize).unwrap()
         });
         page.finish(crate::action::UiAction::Select(Some(
-            crate::ui::Target::Event(rule),
+            quorumscope_session::target::Target::Event(rule),
         )));
         page.finish(Change::Study(CourseAction::SubmitEvent));
         let study = page.state.ui.place.study.as_ref().unwrap();

@@ -208,7 +208,7 @@ fn a_shared_failure_plays_from_before_its_fault_to_the_same_rest() {
 
 #[test]
 fn a_step_back_from_a_rest_is_shared_and_outlasts_a_new_note() {
-    use crate::ui::{StepDirection, StepUnit};
+    use quorumscope_session::step::{StepDirection, StepUnit};
     let mut page = Page::open("");
     page.settle();
     page.break_node(0, "Crash");

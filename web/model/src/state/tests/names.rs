@@ -2,14 +2,14 @@
 
 use super::*;
 use crate::edit::experiments::fitting;
-use crate::narration::stage::describe;
-use crate::run::names::Names;
-use crate::run::present::Present;
 use quorumscope_course::lesson::Figures;
 use quorumscope_course::library;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::open;
 use quorumscope_explain::narrator::Line;
+use quorumscope_scene::description::describe;
+use quorumscope_session::names::Names;
+use quorumscope_session::present::Present;
 use quorumscope_systems as systems;
 
 /// Whether a text has these whole words, in either case.

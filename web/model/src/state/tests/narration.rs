@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::action::Navigation;
-use crate::ui::{StepDirection, StepUnit};
+use quorumscope_session::step::{StepDirection, StepUnit};
 use std::collections::BTreeSet;
 
 /// What the caption says about a fault without an effect.

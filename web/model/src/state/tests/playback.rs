@@ -2,8 +2,10 @@
 
 use super::*;
 use crate::action::{Navigation, Pointer, UiAction};
-use crate::ui::{BottomPanel, Dialog, LoopMark, Panel, StepDirection, StepUnit};
+use crate::ui::{BottomPanel, Dialog, LoopMark, Panel};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
+use quorumscope_session::step::{StepDirection, StepUnit};
 
 #[test]
 fn a_run_plays_to_its_end_and_then_from_its_start() {
@@ -70,7 +72,7 @@ fn saved_panels_open_on_a_plain_visit_only() {
 /// Never change these keys and values.
 #[test]
 fn the_panels_that_version_0_7_1_saved_open() {
-    let mut charts = quorumscope_systems::charts_of("pbft").iter();
+    let mut charts = registry::system("pbft").charts().iter();
     let index = charts
         .position(|chart| chart.title == "Consistency")
         .unwrap();

@@ -6,11 +6,11 @@ use crate::action::{Action, Change, Edit, Navigation, StepChoice, UiAction};
 use crate::edit::by_hand::Intervention;
 use crate::edit::sliders::Move;
 use crate::embed::notifications::{Notifier, Topic};
-use crate::ui::StepDirection::{self, Back, Forward};
 use crate::view::figure::FigureView;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
+use quorumscope_session::step::StepDirection::{self, Back, Forward};
 use quorumscope_systems as systems;
 use std::rc::Rc;
 
@@ -44,7 +44,7 @@ impl Page {
 #[test]
 fn one_key_goes_through_every_step_and_then_asks_for_the_next_figure() {
     for spec in systems::known() {
-        let preset = Opening::of(spec.name).preset;
+        let preset = registry::system(spec.name).opening().preset;
         let run = preset.map_or(format!("protocol={}", spec.name), |name| {
             format!("preset={name}")
         });

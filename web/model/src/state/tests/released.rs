@@ -9,7 +9,7 @@ use crate::address::link_view::{LinkView, Tabs};
 use crate::edit::setup::Field;
 use crate::state::features::figure::Illustrating;
 use crate::study::{CourseAction, Section};
-use crate::ui::{BottomPanel, Panel, RestPoint, Target};
+use crate::ui::{BottomPanel, Panel, RestPoint};
 use crate::view::ReasonMode;
 use quorumscope_course::curriculum::Bundle;
 use quorumscope_course::gradebook::{Flag, Gradebook, Marking};
@@ -19,6 +19,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world;
 use quorumscope_explain::narrator::Level;
 use quorumscope_export::link;
+use quorumscope_session::target::Target;
 use quorumscope_systems::{Presentation, presets};
 
 fn sample(name: &str) -> String {

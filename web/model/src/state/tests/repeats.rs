@@ -1,8 +1,8 @@
 //! Which runs repeat themselves, and from when.
 
-use crate::run::session::Session;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::repeats::Repeats;
+use quorumscope_session::session::Session;
 use quorumscope_systems::presets;
 
 fn repeats(scenario: &Scenario) -> Repeats {

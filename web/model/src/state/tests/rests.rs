@@ -5,11 +5,12 @@ use super::experiments::opening;
 use super::*;
 use crate::action::Navigation;
 use crate::edit::experiments::fitting;
-use crate::playback::Command;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::declarations::demo::{self, Demo};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_explain::outcome::Grade;
+use quorumscope_session::playback::PlaybackCommand;
 use quorumscope_systems::{self as systems, presets};
 
 /// A page that jumps to each rest, and plays a run at a share of its length.
@@ -18,7 +19,7 @@ pub(super) fn playing(scenario: &Scenario, percent: u64) -> Page {
     page.finish(Change::OpenAt(Rc::new(scenario.clone()), Time::ZERO));
     let end = page.state.timeline().end();
     page.finish(Navigation::PauseAt(Time(end.0 * percent / 100)));
-    page.state.playback.apply(Command::Play);
+    page.state.playback.apply(PlaybackCommand::Play);
     page
 }
 
@@ -78,7 +79,7 @@ fn ends_on_lesson(page: &Page, demo: &Demo) -> bool {
 fn demos() -> impl Iterator<Item = (&'static Demo, Scenario)> {
     let all = systems::LISTED
         .iter()
-        .flat_map(|system| demo::all(system.name));
+        .flat_map(|system| registry::system(system.name).demos());
     all.map(|demo| (demo, presets::find(demo.name).unwrap().scenario()))
 }
 

@@ -3,8 +3,9 @@
 use super::*;
 use crate::action::Pointer;
 use crate::edit::applicable::{applicable, common};
-use crate::ui::{Picture, PointerPhase, Target};
+use crate::ui::{Picture, PointerPhase};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::target::Target;
 
 const SERVICE: NodeId = NodeId(6);
 

@@ -2,11 +2,12 @@
 
 use super::*;
 use crate::action::{Navigation, Pointer, UiAction};
-use crate::scene::signs::{Sign, Symbol};
-use crate::scene::stage::draw_stage;
-use crate::scene::{Mark, Scene};
-use crate::ui::{Picture, Target};
+use crate::ui::Picture;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_scene::signs::{Sign, Symbol};
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::{Mark, Scene};
+use quorumscope_session::target::Target;
 
 impl Page {
     fn stage(&mut self) -> Scene {

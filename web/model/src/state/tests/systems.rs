@@ -4,9 +4,9 @@ use super::*;
 use crate::action::{Edit, History, UiAction};
 use crate::edit::setup;
 use crate::edit::setup::{Field, reconciled};
-use crate::ui::Target;
 use quorumscope_engine::model::parameter::{self, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::target::Target;
 use quorumscope_systems::{self as systems, presets};
 
 fn chosen(system: &str) -> Page {

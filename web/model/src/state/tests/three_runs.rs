@@ -4,10 +4,10 @@ use super::*;
 use crate::action::{History, Navigation, UiAction};
 use crate::edit::setup::{byzantine_nodes, with_traitors};
 use crate::edit::variation::{Variation, available_variations};
-use crate::playback::Command;
 use crate::view::totals::{is_unattacked, totals, without_effect};
 use crate::view::{ComparisonRun, View};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::playback::PlaybackCommand;
 
 const FAMILY: [&str; 3] = ["pbft", "tendermint", "hotstuff"];
 
@@ -74,7 +74,7 @@ fn each_offers_the_other_two_first_and_the_link_keeps_them() {
 #[test]
 fn playback_shows_one_instant_and_lasts_until_the_slowest_has_answered() {
     let mut page = open_three("pbft", "latency=10&requests=1&speed=100");
-    page.state.playback.apply(Command::Play);
+    page.state.playback.apply(PlaybackCommand::Play);
     while page.state.playback.is_playing() {
         page.frame();
         let now = page.state.track.session.now();
@@ -105,7 +105,7 @@ fn playback_shows_one_instant_and_lasts_until_the_slowest_has_answered() {
 fn no_time_is_skipped_while_another_run_has_messages_in_flight() {
     let mut page = open_three("pbft", "latency=10&requests=2&speed=100&t=0.06");
     assert!(!page.state.track.session.has_moving_messages());
-    page.state.playback.apply(Command::Play);
+    page.state.playback.apply(PlaybackCommand::Play);
     while page.state.track.session.now() < Time(80_000) {
         page.frame();
         assert!(!page.state.playback.is_fast_forwarding());

@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::action::Navigation;
-use crate::run::exercise::Concealment;
-use crate::run::marks::TickKind;
-use crate::scene::{Ink, Mark};
 use crate::state::features::diagram;
 use crate::ui::BottomPanel;
 use quorumscope_engine::trace::EventKind;
+use quorumscope_scene::{Ink, Mark};
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::marks::TickKind;
 use quorumscope_testkit::sample;
 
 /// A paused page on a slow device, once it has simulated ahead.

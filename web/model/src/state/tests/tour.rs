@@ -1,7 +1,7 @@
 //! The tour: every choice that a visitor has, and the ways in and out.
 
 use super::*;
-use crate::run::plain::{self, Card, Request};
+use crate::plain::{self, Card, PlainRequest};
 use crate::study::{CourseAction, CoursePage, Phase, Section};
 use crate::ui::Panel;
 use quorumscope_export::link;
@@ -72,7 +72,8 @@ fn each_lie_has_the_result_that_its_text_states() {
             let text = page.try_choice(choice);
             let view = &page.state.view;
             let told = (0..correct).map(|bit| {
-                let request = |it: &_| Request::of_client(choice >> bit & 1, it, &view.present);
+                let request =
+                    |it: &_| PlainRequest::of_client(choice >> bit & 1, it, &view.present);
                 view.reader.with_world(request).name
             });
             let told: Vec<_> = told.collect();

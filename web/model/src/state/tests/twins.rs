@@ -8,7 +8,7 @@ use crate::edit::sliders::Move;
 use crate::state::features::figure::Illustrating;
 use crate::state::features::twin::{self, Twinning, picture};
 use crate::state::snippet::Snippet;
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::registry;
@@ -28,7 +28,7 @@ fn open(address: &str) -> Page {
     page
 }
 
-fn shown(page: &Page) -> TellingInstant {
+fn shown(page: &Page) -> KeyInstant {
     let figure = page.state.view.figure.as_ref().expect("a figure");
     figure.current().expect("its steps").clone()
 }
@@ -47,12 +47,12 @@ fn snippet(link: &str) -> Snippet {
     Snippet::of(&address::read(link).expect(link).scenario, link).expect(link)
 }
 
-fn told(link: &str) -> TellingInstant {
-    finish(snippet(link).request().tell())
+fn told(link: &str) -> KeyInstant {
+    finish(snippet(link).request().find_steps())
 }
 
 /// Whether each run passes its test; `None` without a written account.
-fn holds(instant: &TellingInstant) -> Option<[bool; 2]> {
+fn holds(instant: &KeyInstant) -> Option<[bool; 2]> {
     let [first, second] = instant.sides.as_deref()?;
     Some([first.verdict.as_ref()?.0, second.verdict.as_ref()?.0])
 }

@@ -4,14 +4,15 @@ use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::edit::setup::opening_run;
 use crate::edit::variation::Variation;
-use crate::narration::verdict::{Known, Verdict};
-use crate::run::present::Present;
-use crate::run::session::Session;
 use crate::view::totals::verdict_of;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::model::spec::Focus;
+use quorumscope_engine::registry;
 use quorumscope_explain::outcome::Grade;
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
+use quorumscope_session::verdict::{Known, Verdict};
 use quorumscope_systems as systems;
 
 /// The verdict on a session's present instant, without an outcome.
@@ -29,7 +30,8 @@ fn no_system_is_green_without_evidence() {
         .into_iter()
         .filter(|it| !it.is_programmable())
     {
-        let mut session = Session::with_budget(crate::run::memory::budget(), &Scenario::of(spec));
+        let mut session =
+            Session::with_budget(quorumscope_session::memory::budget(), &Scenario::of(spec));
         let mut was_checked = false;
         let mut was_green = false;
         for _ in 0..400 {
@@ -69,12 +71,13 @@ fn a_green_verdict_names_a_property_that_holds_in_few_letters() {
     const MAX_LETTERS: usize = 32;
     let specs = systems::known().into_iter();
     for spec in specs.filter(|spec| !spec.is_programmable()) {
-        let presets = systems::presets_of(spec.name).iter().take(4);
+        let presets = registry::system(spec.name).presets().iter().take(4);
         for scenario in presets
             .map(|preset| preset.scenario())
             .chain([Scenario::of(spec)])
         {
-            let mut session = Session::with_budget(crate::run::memory::budget(), &scenario);
+            let mut session =
+                Session::with_budget(quorumscope_session::memory::budget(), &scenario);
             for _ in 0..100 {
                 let present = session.present(Span::ZERO);
                 let Verdict { grade, text, .. } = verdict_so_far(&session, &present);

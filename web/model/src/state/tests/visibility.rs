@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::action::{Navigation, UiAction};
-use crate::run::exercise::reveals_fault;
-use crate::ui::Target;
 use crate::view::View;
-use crate::visibility::Fact;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::Event;
+use quorumscope_session::exercise::reveals_fault;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 
 /// A run with a crash, simulated to its end and then taken back to just after the crash.
 fn after_the_crash(options: &str) -> Page {

@@ -7,14 +7,15 @@ use crate::edit::experiments::fitting;
 use crate::edit::message_faults::{lies, of_network};
 use crate::edit::setup::{Field, byzantine_nodes};
 use crate::edit::sliders::Move;
-use crate::playback::{Command, Pause};
 use crate::state::features::stories;
 use quorumscope_engine::analysis::voters::best_roll;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::world::open;
 use quorumscope_export::link::read_over;
-use quorumscope_systems::{LISTED, Presentation, accounts, attack, presets};
+use quorumscope_session::playback::{Pause, PlaybackCommand};
+use quorumscope_systems::{LISTED, Presentation, attack, presets};
 
 fn press(page: &mut Page, title: &str) {
     let mut offered = fitting(&page.state.view.scenario).into_iter();
@@ -73,8 +74,10 @@ fn a_crash_and_a_slow_network_end_on_one_comparison() {
     let slow = Move::Latency(Span::from_ms(400));
     page.act(Action::Edit(Edit::moving("mean-latency", slow)));
     // A pause lifts the deadline of a moved setting, under which playback skips steps.
-    page.state.playback.apply(Command::Pause(Pause::User));
-    page.state.playback.apply(Command::Play);
+    page.state
+        .playback
+        .apply(PlaybackCommand::Pause(Pause::User));
+    page.state.playback.apply(PlaybackCommand::Play);
     let all = assert_tells_account(&mut page);
     assert!(all.contains("The timeout is too short, and a healthy primary is voted out."));
 }
@@ -110,7 +113,7 @@ fn a_lost_vote_and_a_lie_rest_on_what_their_recipient_has_counted() {
         } else {
             of_network(vote, Some(now), &run)
         };
-        page.state.playback.apply(Command::Play);
+        page.state.playback.apply(PlaybackCommand::Play);
         page.act(Change::ByHand(offers.remove(0).intervention));
         let all = assert_tells_account(&mut page);
         let count = "Replica 3 still has 3 votes for m1: those of replicas 0 and 2, and its own.";
@@ -132,7 +135,10 @@ fn a_pause_keeps_the_step_and_a_viewpoint_hides_it() {
 #[ignore = "slow tier"]
 fn the_steps_of_every_account_are_in_order_and_fade_no_node_that_they_name() {
     let mut faded = Vec::new();
-    for written in LISTED.iter().flat_map(|system| accounts(system.name)) {
+    for written in LISTED
+        .iter()
+        .flat_map(|system| registry::system(system.name).accounts())
+    {
         for name in written.presets.iter().filter(|_| !written.steps.is_empty()) {
             let world = finished(&presets::find(name).unwrap().scenario());
             let account = super::experiments::written(world.scenario()).expect(name);

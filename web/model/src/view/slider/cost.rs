@@ -5,8 +5,6 @@
 
 use super::change::Cause;
 use super::violated;
-use crate::run::session::point::Point;
-use crate::text::quantity;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::metric::{LATENCY_MEAN, Metric, Unit};
@@ -15,6 +13,8 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_scene::text::quantity;
+use quorumscope_session::session::point::Point;
 use quorumscope_systems::{Presentation, bound};
 use std::rc::Rc;
 
@@ -28,7 +28,8 @@ struct Cost {
 /// The cost until the rest; `None` if there is none to state, or a run is too long to replay.
 pub(super) async fn until(
     [plain, faulty]: &[Rc<Scenario>; 2],
-    (point, now): (Point, Time),
+    point: Point,
+    now: Time,
     cause: Cause,
 ) -> Option<String> {
     let is_over = point == Point::End;
@@ -37,7 +38,7 @@ pub(super) async fn until(
     let without = point.replay(plain).await?;
     let [so_far, usual] = [&with, &without].map(|world| Requests::of(&**world));
     if let Some(failures) = failures(so_far, usual) {
-        return Some(failures.says(cause));
+        return Some(failures.describe(cause));
     }
     if let Some(property) = violated(&*with) {
         let is_new = !property.is_violated_in(&*without);
@@ -56,7 +57,7 @@ pub(super) async fn until(
         .map_or((&*with, &*without), |ends| (&*ends.0, &*ends.1));
     if is_behind && Requests::of(last_with).answered < Requests::of(last_without).answered {
         let answered = Cost::of_counts(t!("Answered requests"), so_far.answered, usual.answered);
-        return (is_over || ends.is_some()).then(|| answered.says(cause));
+        return (is_over || ends.is_some()).then(|| answered.describe(cause));
     }
     // A story measures its delay against a run without any fault, and a second delay would rival that.
     let mut begun = (plain.script.iter()).filter(|action| is_over || action.at <= now);
@@ -87,7 +88,7 @@ pub(super) async fn until(
     let is_trusted = !matches!(cause, Cause::Traitors) || bound.is_none_or(|bound| bound.holds);
     let is_harmless = is_only_fault && is_trusted && !is_behind && so_far.answered > 0;
     let usual = own_time(&*with, &*without).or_else(|| time(&LATENCY_MEAN, &*with, &*without))?;
-    (is_harmless && !usual.differs()).then(|| usual.says(cause))
+    (is_harmless && !usual.differs()).then(|| usual.describe(cause))
 }
 
 impl Cost {
@@ -113,7 +114,7 @@ impl Cost {
         self.with != self.without
     }
 
-    fn says(&self, cause: Cause) -> String {
+    fn describe(&self, cause: Cause) -> String {
         let what = self.title;
         let now = &self.with;
         let before = &self.without;

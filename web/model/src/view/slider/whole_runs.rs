@@ -3,14 +3,14 @@
 
 use super::{contrast, violated, violation_since};
 use crate::edit::setup::Field;
-use crate::run::session::point::Point;
-use crate::text::quantity;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
+use quorumscope_scene::text::quantity;
+use quorumscope_session::session::point::Point;
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
 
@@ -82,7 +82,7 @@ pub(super) async fn compared(
             continue;
         }
         let [now, before] = values.map(|value| Some(quantity(metric.unit, value?)));
-        let part = worded(&title, [&now, &before], sentence.filter(|_| is_of_picture));
+        let part = describe_values(&title, [&now, &before], sentence.filter(|_| is_of_picture));
         if !is_demo && now != before {
             return Some(part);
         }
@@ -109,7 +109,7 @@ fn seeds_of(metric: &Metric, run: &Scenario) -> u8 {
 }
 
 /// Two values of a metric, or only the former if the `sentence` before them has the other.
-fn worded(title: &str, values: [&Option<String>; 2], sentence: Option<&str>) -> String {
+fn describe_values(title: &str, values: [&Option<String>; 2], sentence: Option<&str>) -> String {
     match (sentence, values) {
         (Some(sentence), [Some(now), Some(before)]) if now != before && states(sentence, now) => {
             t!("Before: {value}.", value = before)
@@ -180,7 +180,7 @@ fn counts_violations(metric: &Metric) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::worded;
+    use super::describe_values;
 
     #[test]
     fn a_bare_former_value_follows_only_the_number_that_it_is_about() {
@@ -197,7 +197,7 @@ mod tests {
             ("Most take 12 ms, and the slowest 90 ms.", "12 ms", false),
         ] {
             let [now, before] = [now, "70"].map(|value| Some(value.to_owned()));
-            let said = worded("Metric", [&now, &before], Some(sentence));
+            let said = describe_values("Metric", [&now, &before], Some(sentence));
             assert_eq!(said == "Before: 70.", is_bare, "{sentence} {said}");
         }
     }

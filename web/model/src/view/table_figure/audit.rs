@@ -4,7 +4,7 @@ use super::{TableData, TableFigure, data_of, only_sentence, with_steps};
 use crate::evidence::Evidence;
 use crate::study::Shared;
 use crate::ui::TableKind;
-use crate::view::figure::{FigureView, TellingInstant};
+use crate::view::figure::{FigureView, KeyInstant};
 use crate::view::telling::Request;
 use quorumscope_engine::audit;
 use quorumscope_engine::base::time::Time;
@@ -47,7 +47,7 @@ impl TableFigure for AuditProof {
         quorumscope_systems::absent_auditor().is_none()
     }
 
-    fn tell(&self, request: Request, _: Option<Rc<Value>>) -> Sliced<'static, TellingInstant> {
+    fn find_steps(&self, request: Request, _: Option<Rc<Value>>) -> Sliced<'static, KeyInstant> {
         Box::pin(async move {
             let evidence = match evidence(&request.run).await {
                 Ok(evidence) => evidence,

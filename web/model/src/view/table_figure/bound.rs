@@ -4,7 +4,7 @@ use super::{TableData, TableFigure, data_of, only_sentence, with_steps};
 use crate::bound_map::{Contents, Survey, cell_of, for_figure};
 use crate::study::Shared;
 use crate::ui::TableKind;
-use crate::view::figure::{FigureView, TellingInstant};
+use crate::view::figure::{FigureView, KeyInstant};
 use crate::view::telling::Request;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::replay::slices::Sliced;
@@ -20,7 +20,11 @@ impl TableFigure for BoundFigure {
         TableKind::Bound
     }
 
-    fn tell(&self, request: Request, stored: Option<Rc<Value>>) -> Sliced<'static, TellingInstant> {
+    fn find_steps(
+        &self,
+        request: Request,
+        stored: Option<Rc<Value>>,
+    ) -> Sliced<'static, KeyInstant> {
         Box::pin(async move {
             if let Some(why) = TableKind::Bound.refusal(&request.run) {
                 return only_sentence(why);

@@ -4,7 +4,7 @@ use super::{TableData, TableFigure, data_of, only_sentence, with_steps};
 use crate::failure_table::Question;
 use crate::study::Shared;
 use crate::ui::TableKind;
-use crate::view::figure::{FigureView, TellingInstant};
+use crate::view::figure::{FigureView, KeyInstant};
 use crate::view::telling::Request;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::replay::slices::Sliced;
@@ -20,7 +20,7 @@ impl TableFigure for FailureModels {
         TableKind::Failures
     }
 
-    fn tell(&self, request: Request, _: Option<Rc<Value>>) -> Sliced<'static, TellingInstant> {
+    fn find_steps(&self, request: Request, _: Option<Rc<Value>>) -> Sliced<'static, KeyInstant> {
         Box::pin(async move {
             let table = match Question::new(&request.run, None, None).answer().await {
                 Ok(table) => table,

@@ -5,13 +5,14 @@ use crate::action::{Navigation, UiAction, commands};
 use crate::edit::setup::with_traitors;
 use crate::state::tests::editing::type_nodes;
 use crate::study::CoursePage;
-use crate::ui::{Dialog, EditorStart, Panel, Target};
+use crate::ui::{Dialog, EditorStart, Panel};
 use quorumscope_course::lesson::Task;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_session::target::Target;
 use std::hash::{DefaultHasher, Hasher};
 
 #[derive(Debug)]
-pub(super) enum Move {
+pub(super) enum VisitorMove {
     Reload,
     /// Back or Forward, by so many entries.
     Traverse(isize),
@@ -41,18 +42,22 @@ impl Dice {
         all[self.below(all.len())].clone()
     }
 
-    pub(super) fn next_move(&mut self, page: &Page) -> Move {
+    pub(super) fn next_move(&mut self, page: &Page) -> VisitorMove {
         let view = &page.state.view;
         match self.below(20) {
-            0 => Move::Reload,
-            1..=3 => Move::Traverse(self.pick(&[-1, -1, -2, 1, 1])),
-            4..=12 if matches!(view.ui.place.dialog, Some(Dialog::Editor(_))) => {
-                Move::Stay(UiAction::SaveDraft(format!("seed: {}", self.below(9)).into()).into())
-            }
+            0 => VisitorMove::Reload,
+            1..=3 => VisitorMove::Traverse(self.pick(&[-1, -1, -2, 1, 1])),
+            4..=12 if matches!(view.ui.place.dialog, Some(Dialog::Editor(_))) => VisitorMove::Stay(
+                UiAction::SaveDraft(format!("seed: {}", self.below(9)).into()).into(),
+            ),
             // Dialogs are modal.
-            _ if view.ui.place.dialog.is_some() => Move::Open(UiAction::ShowDialog(None).into()),
-            4..=8 => Move::Go(self.in_course(page)),
-            9 => Move::Open(Change::System(self.pick(&["pbft", "raft", "hotstuff"]).into()).into()),
+            _ if view.ui.place.dialog.is_some() => {
+                VisitorMove::Open(UiAction::ShowDialog(None).into())
+            }
+            4..=8 => VisitorMove::Go(self.in_course(page)),
+            9 => VisitorMove::Open(
+                Change::System(self.pick(&["pbft", "raft", "hotstuff"]).into()).into(),
+            ),
             10 => {
                 let tools = [
                     Dialog::Game,
@@ -61,18 +66,18 @@ impl Dice {
                     Dialog::Editor(EditorStart::Source),
                     Dialog::Share,
                 ];
-                Move::Open(UiAction::ShowDialog(Some(self.pick(&tools))).into())
+                VisitorMove::Open(UiAction::ShowDialog(Some(self.pick(&tools))).into())
             }
             11 | 12 => {
                 // Whatever Search and the menus offer, but for the lesson editor's files.
                 let all = commands::all(view)
                     .into_iter()
                     .map(|it| it.actions[0].clone());
-                Move::Open(self.pick(&Vec::from_iter(all.filter(|it| !it.edits_lessons()))))
+                VisitorMove::Open(self.pick(&Vec::from_iter(all.filter(|it| !it.edits_lessons()))))
             }
             13 => {
                 let run = Rc::new(with_traitors(&Scenario::default(), 1, "silent"));
-                Move::Open(
+                VisitorMove::Open(
                     self.pick(&[
                         Change::Watch(Rc::clone(&run)),
                         Change::OpenAt(run, Time(50_000)),
@@ -80,7 +85,7 @@ impl Dice {
                     .into(),
                 )
             }
-            _ => Move::Stay(self.on_stage(page)),
+            _ => VisitorMove::Stay(self.on_stage(page)),
         }
     }
 

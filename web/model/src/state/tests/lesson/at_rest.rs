@@ -65,7 +65,10 @@ fn every_event_that_a_step_names_is_in_its_diagram() {
             }
             let outcome = page.study().explained_outcome().expect(&step.name);
             let marked = page.state.ui.exhibits().concat();
-            let marked = marked.iter().flat_map(|it| &it.events).map(|it| it.at);
+            let marked = marked
+                .iter()
+                .flat_map(|exhibit| exhibit.events)
+                .map(|it| it.at);
             let mut named = marked.chain(outcome.named_times.iter().copied());
             let missed = named.find(|at| !is_in_window(&page, *at));
             outside.extend(

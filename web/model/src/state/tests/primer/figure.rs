@@ -6,30 +6,30 @@ use super::section;
 use crate::action::{Action, Change, StepChoice, UiAction};
 use crate::address::figure::choices;
 use crate::edit::setup::Field;
-use crate::failure_table::Table;
-use crate::scene::Scene;
-use crate::scene::stage_view::StageView;
+use crate::failure_table::FailureTable;
 use crate::state::features::diagram;
 use crate::state::features::figure::{Illustrating, positions};
 use crate::state::features::twin::Twinning;
-use crate::ui::StepDirection;
 use crate::view::View;
 use crate::view::figure::{FigureView, Position};
 use crate::view::table_figure::TableData;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
-use quorumscope_systems::metrics_of;
+use quorumscope_scene::Scene;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_session::step::StepDirection;
 use std::fmt::Display;
 
 /// A figure at its rest.
-pub(super) struct Figure {
+pub(super) struct RestingFigure {
     anchor: &'static str,
     page: Page,
 }
 
-impl Figure {
+impl RestingFigure {
     /// The figure of a section, untouched.
     pub(super) fn of(anchor: &'static str) -> Self {
         Self::at_link(anchor, section(anchor).figures().next().unwrap())
@@ -136,7 +136,7 @@ impl Figure {
     }
 
     /// Its table of failure models, if it shows that.
-    pub(super) fn table(&self) -> Option<&Table> {
+    pub(super) fn table(&self) -> Option<&FailureTable> {
         match &self.shown().current().unwrap().table {
             Some(TableData::Failures(table)) => Some(table),
             _ => None,
@@ -220,7 +220,7 @@ impl Figure {
 
     /// One of the system's metrics, over the whole run.
     pub(super) fn metric(&self, name: &str) -> f64 {
-        let all = metrics_of(self.scenario().spec.name);
+        let all = registry::system(self.scenario().spec.name).metrics();
         let metric = all.iter().find(|metric| metric.name == name);
         let metric = metric.unwrap_or_else(|| panic!("{}: no metric {name}", self.anchor));
         (metric.measure)(&*self.finished()).unwrap()

@@ -1,16 +1,16 @@
 //! A picture shows what its sentence tells and nothing else, also on a phone.
 
-use super::Figure;
-use crate::geometry::Point;
-use crate::run::session::Session;
-use crate::scene::layout::Layout;
-use crate::scene::stage::draw_stage;
-use crate::scene::{Ink, Mark, Scene, Seg};
+use super::RestingFigure;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::experiment::Plan;
+use quorumscope_scene::geometry::Point;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::{Ink, Mark, Scene, Seg};
+use quorumscope_session::session::Session;
 use quorumscope_systems::{Presentation, presets};
 
-fn stage(figure: &Figure, size: (f32, f32)) -> Scene {
+fn stage(figure: &RestingFigure, size: (f32, f32)) -> Scene {
     let present = &figure.view().present;
     draw_stage(present, &Layout::of(size, present), &figure.stage_view())
 }
@@ -31,7 +31,7 @@ fn a_written_step_rests_while_its_messages_travel() {
         ("byzantine", 0..2),
         ("pbft-phases", 0..5),
     ] {
-        let mut figure = Figure::of(anchor);
+        let mut figure = RestingFigure::of(anchor);
         for step in steps {
             figure.show_step(step);
             let mut flights = figure.view().present.flights.iter();
@@ -44,7 +44,7 @@ fn a_written_step_rests_while_its_messages_travel() {
 #[test]
 fn the_playhead_strikes_through_no_text() {
     for anchor in ["network", "fail-stop", "omission", "pbft-phases"] {
-        let mut figure = Figure::of(anchor);
+        let mut figure = RestingFigure::of(anchor);
         for step in 0..figure.lead().len() {
             figure.show_step(step);
             for width in [638.0, 356.0] {
@@ -81,7 +81,7 @@ fn playhead(scene: &Scene) -> Vec<[Point; 2]> {
 
 #[test]
 fn a_timeout_is_drawn_while_it_runs() {
-    for mut figure in Figure::at_ends("fail-stop") {
+    for mut figure in RestingFigure::at_ends("fail-stop") {
         let lead = figure.lead();
         let waiting = lead.iter().position(|step| step.contains("timeout runs"));
         for (step, bars) in [(0, 0), (waiting.unwrap(), 1)] {
@@ -97,7 +97,7 @@ fn a_timeout_is_drawn_while_it_runs() {
 fn a_late_heartbeat_is_on_its_way_when_a_step_tells_of_it() {
     // The delay begins at 260 ms, between two heartbeats.
     const FIRST_LATE: Time = Time(300_000);
-    for mut figure in Figure::at_ends("timing") {
+    for mut figure in RestingFigure::at_ends("timing") {
         assert!(figure.lead()[1].contains("makes them late"));
         figure.show_step(1);
         assert!(figure.now() > FIRST_LATE);
@@ -115,7 +115,7 @@ fn count_orders(scene: &Scene, order: &str) -> usize {
 fn the_labels_of_a_twin_on_a_phone_stay_above_its_verdict() {
     const HALF: (f32, f32) = (356.0, 130.0);
     for (generals, least) in [(3, 1), (4, 3)] {
-        let scene = stage(&Figure::at("byzantine", generals), HALF);
+        let scene = stage(&RestingFigure::at("byzantine", generals), HALF);
         let orders = count_orders(&scene, "ATTACK") + count_orders(&scene, "RETREAT");
         assert!(orders >= least, "{generals}");
         for bounds in scene.marks.iter().filter_map(Mark::text_bounds) {
@@ -126,7 +126,7 @@ fn the_labels_of_a_twin_on_a_phone_stay_above_its_verdict() {
 
 #[test]
 fn both_relayed_orders_can_be_read_on_a_phone() {
-    let mut figure = Figure::of("byzantine");
+    let mut figure = RestingFigure::of("byzantine");
     figure.show_step(1);
     let scene = stage(&figure, (356.0, 130.0));
     for order in ["ATTACK", "RETREAT"] {
@@ -136,7 +136,7 @@ fn both_relayed_orders_can_be_read_on_a_phone() {
 
 #[test]
 fn a_phase_has_its_title_at_its_own_step() {
-    let mut figure = Figure::of("pbft-phases");
+    let mut figure = RestingFigure::of("pbft-phases");
     let titles = ["Request", "Pre-prepare", "Prepare", "Commit", "Reply"];
     for (step, title) in titles.into_iter().enumerate() {
         figure.show_step(step);
@@ -149,7 +149,7 @@ fn a_phase_has_its_title_at_its_own_step() {
 
 #[test]
 fn the_blocks_have_their_words_in_the_column_of_a_phone() {
-    let scene = stage(&Figure::of("hadoop"), (356.0, 232.0));
+    let scene = stage(&RestingFigure::of("hadoop"), (356.0, 232.0));
     assert_eq!(count(&scene, "River"), 6);
 }
 
