@@ -2,7 +2,7 @@
 
 use super::{theme, window};
 use quorumscope_model::state::Environment;
-use quorumscope_model::ui::Theme;
+use quorumscope_scene::theme::Theme;
 
 /// The page's window.
 pub(crate) struct Window;

@@ -1,10 +1,8 @@
 //! Inline SVG icons, so that no icon font is needed.
 
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_model::run::marks::TickKind;
-use quorumscope_model::scene::shapes::{
-    colour, letter_offset, letter_size, shape, style, svg_points,
-};
+use quorumscope_scene::shapes::{colour, letter_offset, letter_size, shape, style, svg_points};
+use quorumscope_session::marks::TickKind;
 use yew::prelude::*;
 
 /// A decorative line icon, by name.

@@ -1,8 +1,8 @@
 //! Scenes as SVG images, for thumbnails and print.
 
 use super::theme::Theme;
-use quorumscope_model::scene::Scene;
-use quorumscope_model::scene::svg::{Style, svg};
+use quorumscope_scene::Scene;
+use quorumscope_scene::svg::{Style, svg};
 
 /// A scene as a `data:` URL, in the current theme.
 #[must_use]

@@ -2,11 +2,11 @@
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
-use quorumscope_model::run::present::Present;
-use quorumscope_model::scene::Scene;
-use quorumscope_model::scene::layout::{LayoutCache, zoom};
-use quorumscope_model::scene::stage::draw_stage;
-use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_scene::Scene;
+use quorumscope_scene::layout::{LayoutCache, zoom};
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_session::present::Present;
 use std::rc::Rc;
 
 /// The stage's canvas and the cached node layout.

@@ -1,7 +1,7 @@
 //! Colours by name, read from the page's own style sheet.
 
-use quorumscope_model::scene::Ink;
-use quorumscope_model::scene::shapes::COLOURS;
+use quorumscope_scene::Ink;
+use quorumscope_scene::shapes::COLOURS;
 use wasm_bindgen::JsValue;
 
 /// The current value of each named colour.
@@ -167,10 +167,10 @@ pub fn matches_media(query: &str) -> bool {
 }
 
 /// Switches to light or dark, and stores the choice if possible.
-pub fn apply(theme: quorumscope_model::ui::Theme) {
+pub fn apply(theme: quorumscope_scene::theme::Theme) {
     let name = match theme {
-        quorumscope_model::ui::Theme::Light => "light",
-        quorumscope_model::ui::Theme::Dark => "dark",
+        quorumscope_scene::theme::Theme::Light => "light",
+        quorumscope_scene::theme::Theme::Dark => "dark",
     };
     let Some(window) = web_sys::window() else {
         return;
@@ -214,21 +214,21 @@ pub fn set_projector_mode(on: bool) {
 
 /// The active theme.
 #[must_use]
-pub fn current() -> quorumscope_model::ui::Theme {
+pub fn current() -> quorumscope_scene::theme::Theme {
     let name = web_sys::window()
         .and_then(|window| window.document())
         .and_then(|document| document.document_element())
         .and_then(|root| root.get_attribute("data-theme"));
     match name.as_deref() {
-        Some("dark") => quorumscope_model::ui::Theme::Dark,
-        _ => quorumscope_model::ui::Theme::Light,
+        Some("dark") => quorumscope_scene::theme::Theme::Dark,
+        _ => quorumscope_scene::theme::Theme::Light,
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_model::scene::figure::colour;
+    use quorumscope_scene::figure::colour;
 
     #[test]
     fn figures_have_the_colours_of_the_light_theme() {

@@ -2,7 +2,7 @@
 
 use super::theme::Theme;
 use super::{canvas, loader, picture};
-use quorumscope_model::scene::measure;
+use quorumscope_scene::measure;
 use wasm_bindgen_futures::JsFuture;
 
 /// The font size at which letters are measured. It is large, since browsers may round a width.

@@ -8,11 +8,11 @@ use quorumscope_course::lesson::{Evaluation, Figures, Outcome, Ruling, Step, Tas
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::source::SourceError;
-use quorumscope_model::run::session::Session;
-use quorumscope_model::scene::layout::Layout;
-use quorumscope_model::scene::stage::draw_stage;
-use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::study::Shared;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_session::session::Session;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;

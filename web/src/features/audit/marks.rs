@@ -5,8 +5,8 @@ use crate::widgets::audit::mark;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_model::evidence::Standing;
-use quorumscope_model::text::hundredths;
 use quorumscope_model::view::View;
+use quorumscope_scene::text::hundredths;
 use yew::prelude::*;
 
 /// The marks at the present instant.

@@ -19,20 +19,22 @@ use crate::browser::tasks;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::show;
-use checking::{Check, Job, StepResult};
+use checking::{Check, CheckJob, StepResult};
 use files::Intent;
 use gloo_timers::callback::Timeout;
 use parsed::{Finding, Parsed};
 use quorumscope_course::curriculum::Bundle;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Change, Navigation, UiAction};
-use quorumscope_model::edit::lesson_draft::{Added, LessonDraft, Terms, is_image};
-use quorumscope_model::edit::lesson_text::{self, Capture, Outline, Section, StepKind, TextEdit};
+use quorumscope_model::edit::lesson_draft::{Added, HandoutOptions, LessonDraft, is_image};
+use quorumscope_model::edit::lesson_text::{
+    self, Capture, LessonSection, Outline, StepKind, TextEdit,
+};
 use quorumscope_model::state::Controller;
 use quorumscope_model::study::{CourseAction, ParsedLessons, Shared};
 use quorumscope_model::ui::{BottomPanel, Dialog};
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use std::cell::Cell;
 use store::{Record, Snapshot, Store};
 use yew::html::Scope;
@@ -55,7 +57,7 @@ const PARSE_AFTER: u32 = 250;
 
 /// The editor's tabs. A wide window always shows the source, and so has no `Source` tab.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Tab {
+enum LessonEditorTab {
     Source,
     Preview,
     Check,
@@ -67,7 +69,7 @@ enum Tab {
 /// The editor component's messages.
 #[derive(Clone)]
 enum Message {
-    Show(Tab),
+    Show(LessonEditorTab),
     Typed(String),
     /// A command has changed the text.
     Edited(String),
@@ -105,14 +107,14 @@ enum Message {
     ShowError(String),
     /// An error, with the choice of an encoding if that may cure it.
     Refuse(String, Option<Html>),
-    SetTerms(Terms),
+    SetTerms(HandoutOptions),
     Try,
     Dismiss,
 }
 
 /// The result of the last command.
 #[derive(Default)]
-struct Report {
+struct CommandResult {
     text: String,
     is_error: bool,
     undo: Option<Message>,
@@ -120,7 +122,7 @@ struct Report {
 }
 
 /// A text area operation deferred until after the next render, when it is visible and up to date.
-enum Pending {
+enum PendingTextEdit {
     Edit(TextEdit),
     /// Moves the caret to this offset; the flag also focuses the text area.
     Caret(usize, bool),
@@ -137,17 +139,17 @@ struct LessonEditor {
     parsed: Parsed,
     /// The caret's byte offset, and its section.
     caret: usize,
-    section: Section,
+    section: LessonSection,
     /// The result of that section's runs, and the job that computes it.
     result: Option<StepResult>,
-    job: Option<Job>,
+    job: Option<CheckJob>,
     check: Check,
-    tab: Tab,
+    tab: LessonEditorTab,
     shows_steps: bool,
     /// Set while the text is newer than `parsed`.
     timer: Option<Timeout>,
-    pending: Option<Pending>,
-    report: Report,
+    pending: Option<PendingTextEdit>,
+    report: CommandResult,
     /// The files last opened with "Try it as a student"; editing those reopens the draft.
     tried: Option<Bundle>,
     /// Whether the page shows a button to reopen the editor while it is closed.
@@ -197,15 +199,15 @@ impl Component for LessonEditor {
             parsed: Parsed::of(&store.draft, None),
             store,
             caret: 0,
-            section: Section::Introduction,
+            section: LessonSection::Introduction,
             result: None,
             job: None,
             check: Check::default(),
-            tab: Tab::Source,
+            tab: LessonEditorTab::Source,
             shows_steps: false,
             timer: None,
             pending: None,
-            report: Report::default(),
+            report: CommandResult::default(),
             tried: None,
             offers_return: true,
         };
@@ -239,7 +241,7 @@ impl Component for LessonEditor {
             Message::Edited(text) => {
                 self.typed(text, link);
                 self.parse_if_pending(link);
-                self.pending = Some(Pending::Reveal);
+                self.pending = Some(PendingTextEdit::Reveal);
             }
             Message::CaretMoved => return self.follow_caret(link),
             Message::Idle => self.parse(link),
@@ -274,7 +276,7 @@ impl Component for LessonEditor {
             }
             Message::Undelete(record) => {
                 self.store.undelete(record);
-                self.report = Report::default();
+                self.report = CommandResult::default();
             }
             Message::Read(intent, files) => self.receive(intent, files, link),
             Message::Remove(name) => {
@@ -307,14 +309,14 @@ impl Component for LessonEditor {
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         show(&self.dialog, is_open(ctx.props()));
         match (self.pending.take(), self.area.cast()) {
-            (Some(Pending::Edit(edit)), Some(area)) => {
+            (Some(PendingTextEdit::Edit(edit)), Some(area)) => {
                 source::apply(&area, self.text(), &edit);
                 ctx.link().send_message(Message::Edited(area.value()));
             }
-            (Some(Pending::Caret(at, focus)), Some(area)) => {
+            (Some(PendingTextEdit::Caret(at, focus)), Some(area)) => {
                 source::place_caret(&area, self.text(), at, focus);
             }
-            (Some(Pending::Reveal), Some(area)) => {
+            (Some(PendingTextEdit::Reveal), Some(area)) => {
                 source::reveal(&area, self.text(), self.caret);
             }
             _ => {}
@@ -325,15 +327,16 @@ impl Component for LessonEditor {
 
 /// Captures the current scenario, playback time and open view, for use in a lesson step.
 fn capture(view: &View) -> Capture {
+    // A lesson can name only these views, the stage and the system's charts.
     let name = match view.ui.bottom.panel {
-        BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
-        BottomPanel::Table => "table",
-        BottomPanel::Path => "path",
-        BottomPanel::Failures => "failures",
-        BottomPanel::Chart(_) | BottomPanel::Hidden | BottomPanel::Bound | BottomPanel::Audit => {
-            view.chart().map_or("stage", |chart| chart.name)
-        }
+        BottomPanel::Both => BottomPanel::SpaceTime.name(),
+        panel @ (BottomPanel::SpaceTime
+        | BottomPanel::Table
+        | BottomPanel::Path
+        | BottomPanel::Failures) => panel.name(),
+        _ => view.chart().map(|chart| chart.name),
     };
+    let name = name.unwrap_or("stage");
     let event = view.selection().event;
     Capture::new(&view.scenario, view.preset, view.present.now, event, name)
 }
@@ -350,7 +353,7 @@ impl LessonEditor {
         if context.view.clock.playing {
             context.act.emit(Navigation::Toggle.into());
         }
-        (self.report, self.offers_return) = (Report::default(), true);
+        (self.report, self.offers_return) = (CommandResult::default(), true);
         self.look_at_other_tabs(link);
         let files = context.view.ui.dialogs.lesson_to_edit.as_deref();
         let files = files.filter(|files| self.tried.as_ref() != Some(files));
@@ -359,25 +362,29 @@ impl LessonEditor {
             Some(draft) => self.start(draft, link),
             None => self.parse(link),
         }
-        self.pending = Some(Pending::Caret(self.caret, false));
+        self.pending = Some(PendingTextEdit::Caret(self.caret, false));
     }
 
-    fn show(&mut self, tab: Tab, link: &Scope<Self>) {
+    fn show(&mut self, tab: LessonEditorTab, link: &Scope<Self>) {
         self.tab = tab;
         self.parse_if_pending(link);
         match tab {
-            Tab::Source => self.pending = Some(Pending::Caret(self.caret, false)),
-            Tab::Files => self.look_at_other_tabs(link),
-            Tab::Check if !self.check.is_current => self.check = Check::start(&self.parsed, link),
+            LessonEditorTab::Source => {
+                self.pending = Some(PendingTextEdit::Caret(self.caret, false))
+            }
+            LessonEditorTab::Files => self.look_at_other_tabs(link),
+            LessonEditorTab::Check if !self.check.is_current => {
+                self.check = Check::start(&self.parsed, link)
+            }
             _ => {}
         }
     }
 
     fn show_status(&mut self, text: &str, undo: Option<Message>) {
-        self.report = Report {
+        self.report = CommandResult {
             text: text.into(),
             undo,
-            ..Report::default()
+            ..CommandResult::default()
         };
     }
 
@@ -391,7 +398,7 @@ impl LessonEditor {
             let file = self.store.draft.file.clone();
             self.store.draft.set(&file, text);
             self.store.save_texts();
-            self.report = Report::default();
+            self.report = CommandResult::default();
             self.check.outdate();
             let link = link.clone();
             let idle = move || link.send_message(Message::Idle);
@@ -436,9 +443,9 @@ impl LessonEditor {
 
     /// Resets the caret and the parse results after another text was opened.
     fn reset(&mut self, link: &Scope<Self>) {
-        (self.caret, self.section) = (0, Section::Introduction);
+        (self.caret, self.section) = (0, LessonSection::Introduction);
         (self.parsed.document, self.result) = (None, None);
-        self.pending = Some(Pending::Caret(0, false));
+        self.pending = Some(PendingTextEdit::Caret(0, false));
         self.parse(link);
     }
 
@@ -450,9 +457,9 @@ impl LessonEditor {
         }
         let units = quorumscope_model::edit::draft::caret(self.text(), position.unwrap_or((1, 1)));
         self.move_caret(lesson_text::byte_offset(self.text(), units as u32), link);
-        self.pending = Some(Pending::Caret(self.caret, true));
-        if self.tab != Tab::Check || frame::is_narrow() {
-            self.tab = Tab::Source;
+        self.pending = Some(PendingTextEdit::Caret(self.caret, true));
+        if self.tab != LessonEditorTab::Check || frame::is_narrow() {
+            self.tab = LessonEditorTab::Source;
         }
     }
 
@@ -466,12 +473,12 @@ impl LessonEditor {
         };
         if let Some(start) = starts.get(index) {
             self.move_caret(*start, link);
-            self.pending = Some(Pending::Caret(*start, false));
+            self.pending = Some(PendingTextEdit::Caret(*start, false));
         }
     }
 
     fn edit(&mut self, edit: TextEdit) {
-        (self.pending, self.tab) = (Some(Pending::Edit(edit)), Tab::Source);
+        (self.pending, self.tab) = (Some(PendingTextEdit::Edit(edit)), LessonEditorTab::Source);
     }
 
     fn change_files<R>(
@@ -482,7 +489,7 @@ impl LessonEditor {
         let file = self.store.draft.file.clone();
         let result = change(&mut self.store.draft);
         self.store.save();
-        self.report = Report::default();
+        self.report = CommandResult::default();
         self.check.outdate();
         if file == self.store.draft.file {
             self.parse(link)
@@ -549,7 +556,7 @@ impl LessonEditor {
         };
         let lesson = self.parsed.lesson().map_or("", |lesson| &lesson.id);
         let step = match self.section {
-            Section::Step(index) if !lesson.is_empty() => index + 1,
+            LessonSection::Step(index) if !lesson.is_empty() => index + 1,
             _ => 0,
         };
         self.tried = Some(self.parsed.own.bundle.clone());

@@ -6,7 +6,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// How many events are scanned backwards for a narrated line or a message.

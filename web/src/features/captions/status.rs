@@ -3,12 +3,13 @@
 use crate::widgets::{PageContext, icon_button, inspect};
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
-use quorumscope_model::geometry::Stroke;
-use quorumscope_model::scene::cut;
-use quorumscope_model::scene::node_button::free_place;
-use quorumscope_model::text::hundredths;
-use quorumscope_model::ui::{Panel, Part, Target};
+use quorumscope_model::ui::{Panel, Part};
 use quorumscope_model::view::View;
+use quorumscope_scene::cut;
+use quorumscope_scene::geometry::Stroke;
+use quorumscope_scene::node_button::free_place;
+use quorumscope_scene::text::hundredths;
+use quorumscope_session::target::Target;
 use yew::prelude::*;
 
 /// The hint for the partition tool, or for a drag from a node.
@@ -108,7 +109,7 @@ pub(crate) fn chip(context: &PageContext) -> Html {
     let can_inspect = selected
         && !is_visible
         && view.ui.mode.abilities().fills_window
-        && !view.ui.mode.hidden.contains(&Part::Inspect);
+        && !view.ui.mode.hidden.contains(&Part::SideTab(Panel::Inspect));
     let label = match shown {
         Some(Target::Event(_)) => t!("Why?"),
         _ => t!("Inspect"),

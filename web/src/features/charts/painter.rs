@@ -3,9 +3,9 @@
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
 use quorumscope_engine::declarations::chart::Plot;
-use quorumscope_model::scene::{Scene, atlas, chart};
 use quorumscope_model::state::State;
 use quorumscope_model::state::features::charts::axes_partner;
+use quorumscope_scene::{Scene, atlas, chart};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::NodeRef;

@@ -4,8 +4,9 @@ use crate::browser::download::BYTE_ORDER_MARK;
 use crate::browser::window;
 use crate::features::{Id, Inset, loader};
 use crate::widgets::{Choice, PageContext};
-use quorumscope_engine::declarations::comparable::{Comparable, family};
+use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::fault::{FaultInjection, sentence};
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
@@ -14,9 +15,9 @@ use quorumscope_export::inert;
 use quorumscope_model::action::{Action, Change, Navigation, UiAction};
 use quorumscope_model::edit::variation::{Variation, available_variations, title};
 use quorumscope_model::narration::comparison::Difference;
-use quorumscope_model::run::present::Present;
 use quorumscope_model::view::totals::without_effect;
 use quorumscope_model::view::{ComparisonRun, View};
+use quorumscope_session::present::Present;
 use quorumscope_systems::attack::occasion;
 use quorumscope_systems::comparison::short_title;
 use std::iter::once;
@@ -24,7 +25,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// A metric, with its value in each run.
-type Row = (String, Vec<String>);
+type MetricRow = (String, Vec<String>);
 
 fn violated_titles(present: &Present) -> Vec<String> {
     let broken = present
@@ -130,13 +131,18 @@ fn results(context: &PageContext, second: &ComparisonRun) -> Html {
     let others = view.compared_runs().map(|run| (&*run.title, &*run.present));
     let runs: Vec<(&str, &Present)> = once((here, &*view.present)).chain(others).collect();
     let titles: Vec<&str> = runs.iter().map(|(title, _)| *title).collect();
-    let status = match runs.iter().any(|(_, it)| !violated_titles(it).is_empty()) {
-        true => Vec::from_iter(runs.iter().copied().map(violations)).join(" "),
-        false if has_three => t!("No run violates a property.").into(),
-        false => result,
+    let status = if runs
+        .iter()
+        .any(|(_, present)| !violated_titles(present).is_empty())
+    {
+        Vec::from_iter(runs.iter().map(|(run, present)| violations(run, present))).join(" ")
+    } else if has_three {
+        t!("No run violates a property.").into()
+    } else {
+        result
     };
     let rows = rows(view, &difference, &runs);
-    let row = |(name, values): &Row| {
+    let row = |(name, values): &MetricRow| {
         html! { <tr key={name.clone()}><th scope="row">{ name }</th>{ for values.iter().map(|value| html! { <td>{ value }</td> }) }</tr> }
     };
     let label = if has_three {
@@ -213,7 +219,7 @@ fn remark(view: &View, other: &ComparisonRun, index: usize) -> Option<String> {
 }
 
 /// Lists a run's violated properties in a sentence.
-fn violations((run, present): (&str, &Present)) -> String {
+fn violations(run: &str, present: &Present) -> String {
     match violated_titles(present).as_slice() {
         [] => t!("{run} violates no property.", run),
         some => t!("{run} violates {properties}.", run, properties = list(some)),
@@ -230,7 +236,7 @@ fn message_breakdown(runs: &[(&str, &Present)]) -> Html {
             .collect();
         let messages = list(&kinds);
         let sent = (!kinds.is_empty()).then(|| t!("{run} has sent {messages}.", run, messages));
-        let overhead = Comparable::of(present.spec).overhead;
+        let overhead = registry::system(present.spec.name).comparable().overhead;
         let overhead = (!overhead.is_empty()).then(|| t(overhead));
         html! { <p>{ sent }{ " " }{ overhead }</p> }
     };
@@ -239,7 +245,7 @@ fn message_breakdown(runs: &[(&str, &Present)]) -> Html {
 }
 
 /// The metrics that all runs have. `difference` compares the first two.
-fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<Row> {
+fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<MetricRow> {
     let third = view.third_run.as_ref().map(|it| view.compare_with(it).1);
     let extended = |(name, values): &(String, [String; 2])| {
         let mut values = values.to_vec();
@@ -266,7 +272,7 @@ fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<
 }
 
 /// The row of message delays, if each run has such a number.
-fn message_delays(view: &View) -> Option<Row> {
+fn message_delays(view: &View) -> Option<MetricRow> {
     let others = view.compared_runs().map(|run| run.message_delays[1]);
     let all = once(view.comparison.as_ref()?.message_delays[0]).chain(others);
     let values = all.map(|it| Some(it?.to_string())).collect::<Option<_>>()?;
@@ -284,7 +290,7 @@ fn divergence_button(context: &PageContext, difference: &Difference) -> Html {
 }
 
 /// The table as a CSV data URL.
-fn csv_url(titles: &[&str], rows: &[Row]) -> String {
+fn csv_url(titles: &[&str], rows: &[MetricRow]) -> String {
     let cell = |text: &str| format!("\"{}\"", inert(text).replace('"', "\"\""));
     let head = titles.iter().map(|title| cell(title));
     let mut lines = vec![Vec::from_iter(once(String::new()).chain(head)).join(",")];

@@ -5,7 +5,7 @@ use crate::widgets::PageContext;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Pointer};
-use quorumscope_model::scene::spacetime::{FOOTER, HEADER};
+use quorumscope_scene::spacetime::{FOOTER, HEADER};
 use yew::prelude::*;
 
 /// More lanes would be too narrow to show which one has the focus.

@@ -7,7 +7,7 @@ use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Edit, Navigation, Pointer, UiAction};
 use quorumscope_model::edit::setup::with_action_at;
 use quorumscope_model::ui::Panel;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -18,12 +18,12 @@ const STEP: Span = Span::from_ms(10);
 const PAGE_STEP: Span = Span::from_ms(100);
 
 /// The index and current time of the action being dragged.
-type Dragged = (usize, Time);
+type DraggedAction = (usize, Time);
 
 /// A drag handle for each script action.
 #[component]
 pub(crate) fn ScriptActions(context: &PageContext) -> Html {
-    let dragged = use_state(|| None::<Dragged>);
+    let dragged = use_state(|| None::<DraggedAction>);
     let view = &context.view;
     let read_only = !view.ui.mode.offers_editors() || !view.ui.allows(Fact::GlobalState);
     let script = &view.scenario.script;
@@ -66,7 +66,7 @@ fn capture_pointer() -> Callback<PointerEvent> {
 fn on_drag(
     context: &PageContext,
     index: usize,
-    dragged: &UseStateHandle<Option<Dragged>>,
+    dragged: &UseStateHandle<Option<DraggedAction>>,
 ) -> Callback<PointerEvent> {
     let act = context.act.clone();
     let dragged = dragged.clone();
@@ -93,7 +93,7 @@ fn on_drag(
 fn on_release(
     context: &PageContext,
     at: Time,
-    dragged: &UseStateHandle<Option<Dragged>>,
+    dragged: &UseStateHandle<Option<DraggedAction>>,
 ) -> Callback<PointerEvent> {
     let act = context.act.clone();
     let dragged = dragged.clone();

@@ -5,15 +5,15 @@ use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::t;
 use quorumscope_model::action::Change;
 use quorumscope_model::edit::by_hand::{Intervention, in_effect};
-use quorumscope_model::geometry::{Point, Rect, rect};
-use quorumscope_model::scene::layout::Layout;
-use quorumscope_model::scene::node_button;
-use quorumscope_model::scene::partition::Border;
-use quorumscope_model::text::hundredths;
-use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
 use quorumscope_model::view::mode::Appearance;
-use quorumscope_model::visibility::Fact;
+use quorumscope_scene::geometry::{Point, Rect, rect};
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::node_button;
+use quorumscope_scene::partition::Border;
+use quorumscope_scene::text::hundredths;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// Half the width of the band along the line that takes clicks, in scene units.

@@ -6,8 +6,8 @@ use crate::widgets::{Choice, icon_button};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Commentary;
 use quorumscope_engine::t;
-use quorumscope_model::edit::annotations::{Field, NoteRow};
-use quorumscope_model::text::capital;
+use quorumscope_model::edit::annotations::{AnnotationField, NoteRow};
+use quorumscope_scene::text::capital;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
@@ -17,13 +17,13 @@ use yew::prelude::*;
 pub(super) const NAMES_PER_PAGE: usize = 12;
 
 /// The id of a field's element.
-pub(super) fn id(field: Field) -> String {
+pub(super) fn id(field: AnnotationField) -> String {
     match field {
-        Field::Title => "editor-title".into(),
-        Field::Description => "editor-description".into(),
-        Field::Time(row) => format!("editor-time-{row}"),
-        Field::Text(row) => format!("editor-text-{row}"),
-        Field::Name(node) => format!("editor-name-{node}"),
+        AnnotationField::Title => "editor-title".into(),
+        AnnotationField::Description => "editor-description".into(),
+        AnnotationField::Time(row) => format!("editor-time-{row}"),
+        AnnotationField::Text(row) => format!("editor-text-{row}"),
+        AnnotationField::Name(node) => format!("editor-name-{node}"),
     }
 }
 
@@ -43,14 +43,14 @@ pub(super) fn form(editor: &EditorDialog, now: u64, link: &Scope<EditorDialog>) 
             <p class="hint">{ t!("These texts are part of the link and of exports. They do not affect the run.") }</p>
             { fields.error(None) }
             <div>
-                <label for={id(Field::Title)}>{ t!("Title") }</label>
-                { fields.line(Field::Title, &form.title, None, None) }
-                { fields.error(Some(Field::Title)) }
+                <label for={id(AnnotationField::Title)}>{ t!("Title") }</label>
+                { fields.line(AnnotationField::Title, &form.title, None, None) }
+                { fields.error(Some(AnnotationField::Title)) }
             </div>
             <div>
-                <label for={id(Field::Description)}>{ t!("Description") }</label>
-                { fields.area(Field::Description, &form.description, None) }
-                { fields.error(Some(Field::Description)) }
+                <label for={id(AnnotationField::Description)}>{ t!("Description") }</label>
+                { fields.area(AnnotationField::Description, &form.description, None) }
+                { fields.error(Some(AnnotationField::Description)) }
             </div>
             <section aria-labelledby="editor-notes">
                 <h3 id="editor-notes">{ t!("Notes") }</h3>
@@ -67,14 +67,14 @@ pub(super) fn form(editor: &EditorDialog, now: u64, link: &Scope<EditorDialog>) 
 }
 
 impl Fields<'_> {
-    fn message(&self, field: Option<Field>) -> Option<&str> {
+    fn message(&self, field: Option<AnnotationField>) -> Option<&str> {
         let mut errors = self.editor.draft.errors().iter();
         let found = errors.find(|error| error.field == field);
         found.map(|error| error.message.as_str())
     }
 
     /// The error of a field, or of the whole form.
-    fn error(&self, field: Option<Field>) -> Html {
+    fn error(&self, field: Option<AnnotationField>) -> Html {
         let id = field.map(|field| id(field) + "-error");
         let message = self.message(field).map(capital);
         html! { <p class="error" {id} aria-live="polite">{ message.unwrap_or_default() }</p> }
@@ -82,7 +82,7 @@ impl Fields<'_> {
 
     fn line(
         &self,
-        field: Field,
+        field: AnnotationField,
         value: &str,
         label: Option<String>,
         empty: Option<String>,
@@ -91,14 +91,14 @@ impl Fields<'_> {
             let input: HtmlInputElement = event.target_unchecked_into();
             Message::Set(field, input.value())
         });
-        let inputmode = matches!(field, Field::Time(_)).then_some("decimal");
+        let inputmode = matches!(field, AnnotationField::Time(_)).then_some("decimal");
         html! {
             <input type="text" id={id(field)} value={value.to_owned()} aria-label={label} placeholder={empty} {inputmode} autocomplete="off" dir="auto"
                 aria-invalid={self.message(Some(field)).is_some().to_string()} aria-describedby={id(field) + "-error"} {oninput} />
         }
     }
 
-    fn area(&self, field: Field, value: &str, label: Option<String>) -> Html {
+    fn area(&self, field: AnnotationField, value: &str, label: Option<String>) -> Html {
         let oninput = self.link.callback(move |event: InputEvent| {
             let area: HtmlTextAreaElement = event.target_unchecked_into();
             Message::Set(field, area.value())
@@ -116,14 +116,14 @@ impl Fields<'_> {
         let onchange = self.link.callback(move |_| Message::TogglePause(row));
         html! {
             <li>
-                <span class="number">{ self.line(Field::Time(row), &note.time, Some(time), None) }{ "ms" }</span>
-                { self.area(Field::Text(row), &note.text, Some(t!("Text of note {number}", number))) }
+                <span class="number">{ self.line(AnnotationField::Time(row), &note.time, Some(time), None) }{ "ms" }</span>
+                { self.area(AnnotationField::Text(row), &note.text, Some(t!("Text of note {number}", number))) }
                 <label class="box">
                     <input type="checkbox" checked={note.pause} aria-label={t!("Pause at note {number}", number)} {onchange} />{ t!("Pause") }
                 </label>
                 { icon_button("cross", &t!("Remove note {number}", number), false, remove) }
-                { self.error(Some(Field::Time(row))) }
-                { self.error(Some(Field::Text(row))) }
+                { self.error(Some(AnnotationField::Time(row))) }
+                { self.error(Some(AnnotationField::Text(row))) }
             </li>
         }
     }
@@ -146,7 +146,7 @@ impl Fields<'_> {
         let options: Rc<[_]> = (0..pages).map(option).collect();
         let change = |page: String| Message::NamesPage(page.parse().unwrap_or(0));
         let name = |node: usize| {
-            let field = Field::Name(node);
+            let field = AnnotationField::Name(node);
             html! {
                 <div>
                     <label for={id(field)}>{ capital(&membership.name(NodeId(node as u16))) }</label>

@@ -4,9 +4,9 @@ use crate::browser::icons::{icon, message_icon};
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::EventId;
 use quorumscope_explain::narrator::{Line, Tone};
-use quorumscope_model::run::present::Present;
-use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
+use quorumscope_session::present::Present;
+use quorumscope_session::target::Target;
 use yew::prelude::*;
 
 /// One line. Clicks are delegated to the list, so that an unchanged line is cheap to diff.

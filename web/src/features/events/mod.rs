@@ -14,9 +14,10 @@ use quorumscope_explain::narrator::Level;
 use quorumscope_explain::narrator::Line;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::narrator::filter::{Category, Search, involves};
-use quorumscope_model::ui::{Panel, Target};
+use quorumscope_model::ui::Panel;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -157,7 +158,7 @@ fn filters(view: &View, filter: &UseStateHandle<LogFilter>) -> Html {
         html! { <option key={*name} selected={filter.category == Some(*category)}>{ t(name) }</option> }
     };
     let listed = view.present.actors.len() <= MAX_LISTED;
-    let node = |actor: &quorumscope_model::run::present::Actor| {
+    let node = |actor: &quorumscope_session::present::Actor| {
         html! { <option key={actor.id.0.to_string()} selected={filter.node == Some(actor.id)}>{ view.name(actor.id) }</option> }
     };
     let all = if listed {

@@ -1,6 +1,6 @@
 //! The run over time: as an animation, or as a strip of stills.
 
-use super::save::{Options, ProgressFn, main_title};
+use super::save::{ExportOptions, ProgressFn, main_title};
 use crate::browser::film::{self, Clip, Frame};
 use crate::browser::{js, tasks, window};
 use crate::widgets::PageContext;
@@ -12,7 +12,7 @@ use quorumscope_model::address::link_view::LinkView;
 use quorumscope_model::state::animation;
 use quorumscope_model::state::strip::Strip;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, HtmlCanvasElement};
 
@@ -30,7 +30,7 @@ async fn compute<T>(work: impl Future<Output = T>, progress: &ProgressFn) -> Res
 }
 
 /// The speed and the viewpoint of the page, and whether it hides the faults.
-fn manner(view: &View) -> (LinkView, bool) {
+fn view_settings(view: &View) -> (LinkView, bool) {
     let shown = LinkView::of(&view.ui, &view.scenario, &view.clock, Time::ZERO);
     (shown, !view.ui.allows(Fact::Script))
 }
@@ -45,7 +45,7 @@ pub(super) async fn strip(
         return Err(t!("answer the question first").into());
     }
     let scenario = view.whole_scenario();
-    let (shown, hides_faults) = manner(view);
+    let (shown, hides_faults) = view_settings(view);
     let draw = async {
         let strip = Strip::of(&scenario, &shown, hides_faults).await;
         strip.svg(&main_title(view), size).await
@@ -76,7 +76,7 @@ fn even(Stretch { from, to }: Stretch, speed: f64, rate: f64) -> Result<Vec<Fram
 pub(super) async fn record(
     context: &PageContext,
     is_gif: bool,
-    options: Options,
+    options: ExportOptions,
     progress: &ProgressFn,
 ) -> Result<(Blob, &'static str), String> {
     let view = &context.view;
@@ -86,7 +86,7 @@ pub(super) async fn record(
     }
     let frames = if options.is_paced {
         let scenario = view.whole_scenario();
-        let (shown, hides_faults) = manner(view);
+        let (shown, hides_faults) = view_settings(view);
         let speed = Some(view.clock.normal_speed);
         let played = animation::frames(&scenario, &shown, speed, hides_faults);
         Vec::from_iter(

@@ -15,7 +15,8 @@ use quorumscope_export::link::{self, LinkExtras};
 use quorumscope_export::source::decode;
 use quorumscope_model::action::{Action, Change, External, Navigation, UiAction};
 use quorumscope_model::state::{Controller, State};
-use quorumscope_model::ui::{Dialog, Notice, Panel, Target};
+use quorumscope_model::ui::{Dialog, Notice, Panel};
+use quorumscope_session::target::Target;
 use web_sys::File;
 
 /// A file with more bytes than this is not offered for correction in the editor.
@@ -168,11 +169,13 @@ fn follow(context: &PageContext, name: &str, text: &str, opened: Result<Opened, 
             let hash = format!("#s={code}");
             // The address is written with a delay, so it may still name an earlier run. Setting an
             // equal fragment fires no event.
-            match location.hash().is_ok_and(|current| current == hash) {
-                true => context.act.emit(External::Address.into()),
+            if location.hash().is_ok_and(|current| current == hash) {
+                context.act.emit(External::Address.into());
+            } else if window::parent().is_some() {
                 // A frame shares the history of its host page.
-                false if window::parent().is_some() => _ = location.replace(&hash),
-                false => _ = location.set_hash(&hash),
+                _ = location.replace(&hash);
+            } else {
+                _ = location.set_hash(&hash);
             }
         }
         (Ok((scenario, _)), ..) => {

@@ -26,7 +26,7 @@ use quorumscope_model::action::commands::MORE_FORMATS;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::Dialog;
 use quorumscope_session::visibility::Fact;
-use save::{ExportedFile, Options};
+use save::{ExportOptions, ExportedFile};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -78,7 +78,7 @@ type CancelToken = Rc<RefCell<Rc<Cell<bool>>>>;
 
 /// The state of the export.
 #[derive(Clone, PartialEq)]
-enum Job {
+enum ExportJob {
     Idle,
     Running(&'static str, f64),
     Done(Rc<ExportedFile>),
@@ -88,7 +88,7 @@ enum Job {
 /// The files dialog.
 #[component]
 fn Files(context: &PageContext) -> Html {
-    let job = use_state_eq(|| Job::Idle);
+    let job = use_state_eq(|| ExportJob::Idle);
     let stop: CancelToken = use_mut_ref(Rc::default);
     let chosen = use_state(|| None::<(f64, f64)>);
     let open = context.view.ui.place.dialog == Some(Dialog::Files);
@@ -100,7 +100,7 @@ fn Files(context: &PageContext) -> Html {
             if !open {
                 stop.borrow().set(true);
                 print::remove_figure();
-                job.set(Job::Idle);
+                job.set(ExportJob::Idle);
             }
         });
     }
@@ -118,10 +118,10 @@ fn Files(context: &PageContext) -> Html {
     let repeats = saved.view.clock.repeats_from.filter(|_| other.is_none());
     let (from, to) = chosen.unwrap_or((0.0, repeats.map_or(whole.1, Time::ms)));
     let options = options(from, to, *size, *compress);
-    let busy = matches!(*job, Job::Running(..));
+    let busy = matches!(*job, ExportJob::Running(..));
     let card = |format: &'static ExportFormat| {
         let refused = job.clone();
-        let refuse = Callback::from(move |why| refused.set(Job::Failed(why)));
+        let refuse = Callback::from(move |why| refused.set(ExportJob::Failed(why)));
         let on_screen = format.is_on_screen();
         let of = if on_screen { context } else { saved };
         let make = start_export(of, format, options, &job, &stop);
@@ -182,10 +182,10 @@ fn offers(
     }
 }
 
-fn options(from: f64, to: f64, size: Option<Size>, compress: bool) -> Options {
+fn options(from: f64, to: f64, size: Option<Size>, compress: bool) -> ExportOptions {
     let from = instant(from);
     let to = instant(to);
-    Options {
+    ExportOptions {
         range: Stretch { from, to },
         size,
         compress,
@@ -316,8 +316,8 @@ fn range_fields(
 fn start_export(
     context: &PageContext,
     format: &'static ExportFormat,
-    options: Options,
-    job: &UseStateHandle<Job>,
+    options: ExportOptions,
+    job: &UseStateHandle<ExportJob>,
     stop: &CancelToken,
 ) -> Callback<MouseEvent> {
     let context = context.clone();
@@ -326,7 +326,7 @@ fn start_export(
     Callback::from(move |_| {
         let own = Rc::new(Cell::new(false));
         stop.replace(Rc::clone(&own));
-        job.set(Job::Running(format.title, 0.0));
+        job.set(ExportJob::Running(format.title, 0.0));
         let context = context.clone();
         let job = job.clone();
         spawn_local(async move {
@@ -334,7 +334,7 @@ fn start_export(
             let stopped = Rc::clone(&own);
             let progress = Rc::new(move |part: f64| {
                 if !stopped.get() {
-                    status.set(Job::Running(format.title, part));
+                    status.set(ExportJob::Running(format.title, part));
                 }
                 !stopped.get()
             });
@@ -344,38 +344,40 @@ fn start_export(
                 return;
             }
             job.set(match made {
-                Ok(made) => Job::Done(Rc::new(made)),
-                Err(why) => Job::Failed(format!("{}: {why}", t(format.title))),
+                Ok(made) => ExportJob::Done(Rc::new(made)),
+                Err(why) => ExportJob::Failed(format!("{}: {why}", t(format.title))),
             });
         });
     })
 }
 
 /// The export's status, and the file inline if the download may have been blocked.
-fn outcome(job: &UseStateHandle<Job>, stop: &CancelToken) -> Html {
+fn outcome(job: &UseStateHandle<ExportJob>, stop: &CancelToken) -> Html {
     let message = match &**job {
-        Job::Idle => String::new(),
-        Job::Running(title, part) if *part > 0.0 => format!("{}: {:.0} %", t(title), part * 100.0),
-        Job::Running(title, _) => t!("{title}: working…", title),
-        Job::Done(made) => made.description(),
-        Job::Failed(why) => why.clone(),
+        ExportJob::Idle => String::new(),
+        ExportJob::Running(title, part) if *part > 0.0 => {
+            format!("{}: {:.0} %", t(title), part * 100.0)
+        }
+        ExportJob::Running(title, _) => t!("{title}: working…", title),
+        ExportJob::Done(made) => made.description(),
+        ExportJob::Failed(why) => why.clone(),
     };
-    let making = matches!(**job, Job::Running(..));
-    let refused = matches!(**job, Job::Failed(_));
+    let making = matches!(**job, ExportJob::Running(..));
+    let refused = matches!(**job, ExportJob::Failed(_));
     let cancel = {
         let job = job.clone();
         let stop = Rc::clone(stop);
         Callback::from(move |_: MouseEvent| {
             stop.borrow().set(true);
-            job.set(Job::Idle);
+            job.set(ExportJob::Idle);
         })
     };
     let here = match &**job {
-        Job::Done(made) if !made.downloaded => html! { <Inline {made} /> },
+        ExportJob::Done(made) if !made.downloaded => html! { <Inline {made} /> },
         _ => html! { <div hidden=true></div> },
     };
     html! {
-        <div class={classes!("outcome", refused.then_some("bad"))} hidden={**job == Job::Idle}>
+        <div class={classes!("outcome", refused.then_some("bad"))} hidden={**job == ExportJob::Idle}>
             <p role="status">{ message }</p>
             <button type="button" class="button" hidden={!making} onclick={cancel}>{ t!("Cancel") }</button>
             { here }

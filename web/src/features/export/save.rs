@@ -8,16 +8,16 @@ use crate::widgets::PageContext;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_export::{Size, Stretch};
-use quorumscope_model::geometry::at;
 use quorumscope_model::narration::reason_figure;
-use quorumscope_model::run::focus::Focus;
-use quorumscope_model::scene::chart;
-use quorumscope_model::scene::figure::{self, Stage};
-use quorumscope_model::scene::phase_bar::PhaseBar;
-use quorumscope_model::scene::stage::draw_stage;
-use quorumscope_model::scene::stage_view::StageView;
-use quorumscope_model::scene::svg::{self, svg};
 use quorumscope_model::view::View;
+use quorumscope_scene::chart;
+use quorumscope_scene::figure::{self, Stage};
+use quorumscope_scene::geometry::at;
+use quorumscope_scene::phase_bar::PhaseBar;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::svg::{self, svg};
+use quorumscope_session::focus::Focus;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
@@ -129,7 +129,7 @@ pub(super) type Progress = Rc<ProgressFn>;
 
 /// What the user has chosen for all files.
 #[derive(Clone, Copy)]
-pub(super) struct Options {
+pub(super) struct ExportOptions {
     pub(super) range: Stretch,
     /// The target size of figures, if any.
     pub(super) size: Option<Size>,
@@ -143,20 +143,21 @@ pub(super) struct Options {
 async fn export_run(
     view: &View,
     format: &'static str,
-    part: (Stretch, Option<Size>),
+    range: Stretch,
+    size: Option<Size>,
     progress: &ProgressFn,
 ) -> Result<worker::File, String> {
     let (scenario, format) = view
         .export(format)
         .ok_or(t!("it would reveal the hidden faults"))?;
-    worker::export(&scenario, format, part, progress).await
+    worker::export(&scenario, format, range, size, progress).await
 }
 
 /// Generates and downloads a file.
 pub(super) async fn export_file(
     context: &PageContext,
     export_format: &ExportFormat,
-    options: Options,
+    options: ExportOptions,
     progress: Progress,
 ) -> Result<ExportedFile, String> {
     let view = &context.view;
@@ -172,7 +173,7 @@ pub(super) async fn export_file(
         }
         "reason-svg" => ExportBlob::svg(&reason(view, size)?)?,
         "diagram-png" => {
-            let text = diagram(view, (range, size), &*progress).await?;
+            let text = diagram(view, range, size, &*progress).await?;
             ExportBlob::png(&text, size.map_or(1.0, png_zoom)).await?
         }
         "chart-svg" => ExportBlob::svg(&open_chart(view)?)?,
@@ -188,7 +189,7 @@ pub(super) async fn export_file(
             ExportBlob(blob, extension.into(), true)
         }
         format => {
-            let file = export_run(view, format, (range, size), &*progress).await?;
+            let file = export_run(view, format, range, size, &*progress).await?;
             warnings = file.warnings;
             let extension = file.extension;
             let blob = match &*extension {
@@ -203,7 +204,10 @@ pub(super) async fn export_file(
             }
         }
     };
-    let name = format!("{}.{extension}", names::of(view, export_format.name, range));
+    let name = format!(
+        "{}.{extension}",
+        names::file_name(view, export_format.name, range)
+    );
     let downloaded = download::save(&name, &blob).map_err(js::message)?;
     let shown = !downloaded && blob.size() < MAX_SHOWN && !extension.ends_with("gz");
     let text = if shown && !["png", "gif", "webm", "mp4"].contains(&&*extension) {
@@ -390,16 +394,17 @@ async fn print(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Exp
 /// The space-time diagram as SVG.
 async fn diagram(
     view: &View,
-    part: (Stretch, Option<Size>),
+    range: Stretch,
+    size: Option<Size>,
     progress: &ProgressFn,
 ) -> Result<String, String> {
-    let file = export_run(view, "svg", part, progress).await?;
+    let file = export_run(view, "svg", range, size, progress).await?;
     Ok(file.text().await?.as_string().unwrap_or_default())
 }
 
 /// The space-time diagram as SVG, split into rows that are narrow enough to print legibly.
 async fn rows(view: &View, range: Stretch, progress: &ProgressFn) -> Result<String, String> {
-    let full = diagram(view, (range, None), progress).await?;
+    let full = diagram(view, range, None, progress).await?;
     let (width, _) = size_of(&full);
     let count = (width / MAX_ROW_WIDTH).ceil().clamp(1.0, MAX_ROWS) as u64;
     if count == 1 {
@@ -413,7 +418,7 @@ async fn rows(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Stri
             from: Time(first + span / count * row),
             to: Time(first + span / count * (row + 1)),
         };
-        all.push_str(&diagram(view, (part, None), progress).await?);
+        all.push_str(&diagram(view, part, None, progress).await?);
     }
     Ok(all)
 }

@@ -8,7 +8,7 @@ use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::Transit;
-use quorumscope_model::edit::forms::{Draft, labels};
+use quorumscope_model::edit::forms::{FormDraft, labels};
 use quorumscope_model::view::View;
 use quorumscope_session::intercepted::Awaited;
 
@@ -24,7 +24,7 @@ pub(super) struct SelectOption {
 }
 
 /// A dropdown's options and the selected index.
-pub(super) struct Options {
+pub(super) struct DropdownOptions {
     pub(super) all: Vec<SelectOption>,
     pub(super) selected: usize,
 }
@@ -34,8 +34,8 @@ pub(super) fn options_for(
     view: &View,
     fault: &'static Fault,
     parameter: &'static Parameter,
-    draft: &Draft,
-) -> Option<Options> {
+    draft: &FormDraft,
+) -> Option<DropdownOptions> {
     let spec = view.scenario.spec;
     let nothing = SelectOption {
         key: String::new(),
@@ -47,7 +47,7 @@ pub(super) fn options_for(
         all.extend(messages(view, fault));
         let wanted = message_key(draft);
         let selected = all.iter().position(|one| one.key == wanted).unwrap_or(0);
-        return Some(Options { all, selected });
+        return Some(DropdownOptions { all, selected });
     }
     let mut all: Vec<(String, String)> = Vec::new();
     if parameter.value_type != ParameterType::Flag {
@@ -62,7 +62,7 @@ pub(super) fn options_for(
         title,
     };
     let all = all.into_iter().map(one).collect();
-    Some(Options { all, selected })
+    Some(DropdownOptions { all, selected })
 }
 
 /// Values and titles, without the default option.
@@ -70,7 +70,7 @@ fn names(
     view: &View,
     fault: &'static Fault,
     parameter: &'static Parameter,
-    draft: &Draft,
+    draft: &FormDraft,
 ) -> Option<Vec<(String, String)>> {
     let spec = view.scenario.spec;
     let some = |among: NodeFilter| {
@@ -118,7 +118,7 @@ fn names(
 }
 
 /// Whether a fault sets the contents of a message that a Byzantine node holds back.
-pub(super) fn dictates(fault: &Fault) -> bool {
+pub(super) fn sets_held_message(fault: &Fault) -> bool {
     fault.targets_message() && fault.family == Family::Byzantine
 }
 
@@ -133,7 +133,7 @@ fn messages(view: &View, fault: &Fault) -> Vec<SelectOption> {
             ("to", transit.to.to_string()),
         ],
     };
-    if dictates(fault) {
+    if sets_held_message(fault) {
         let held = view.present.awaited.iter().take(MAX_OPTIONS);
         return held
             .map(|held| {
@@ -162,16 +162,16 @@ fn key(message: u64, to: u16) -> String {
 }
 
 /// The key of the message selected in the form.
-fn message_key(draft: &Draft) -> String {
+fn message_key(draft: &FormDraft) -> String {
     format!("{} to {}", draft.get("message"), draft.get("to"))
 }
 
 /// The selected message, if it is still in flight or held back.
-pub(super) fn selected_message(view: &View, fault: &Fault, draft: &Draft) -> Option<Transit> {
+pub(super) fn selected_message(view: &View, fault: &Fault, draft: &FormDraft) -> Option<Transit> {
     let wanted = message_key(draft);
     let flights = view.present.flights.iter().map(|flight| flight.transit);
     let held = view.present.awaited.iter().map(|held| held.transit);
-    let mut all: Box<dyn Iterator<Item = Transit>> = if dictates(fault) {
+    let mut all: Box<dyn Iterator<Item = Transit>> = if sets_held_message(fault) {
         Box::new(held)
     } else {
         Box::new(flights)
@@ -180,8 +180,8 @@ pub(super) fn selected_message(view: &View, fault: &Fault, draft: &Draft) -> Opt
 }
 
 /// The held message that the form targets, if any.
-fn held<'a>(view: &'a View, fault: &Fault, draft: &Draft) -> Option<&'a Awaited> {
-    let transit = selected_message(view, fault, draft).filter(|_| dictates(fault))?;
+fn held<'a>(view: &'a View, fault: &Fault, draft: &FormDraft) -> Option<&'a Awaited> {
+    let transit = selected_message(view, fault, draft).filter(|_| sets_held_message(fault))?;
     let mut held = view.present.awaited.iter();
     held.find(|held| held.transit == transit)
 }

@@ -1,6 +1,6 @@
 //! The form of one fault, made from the fault's own description.
 
-use super::choices::{Options, options_for, selected_message};
+use super::choices::{DropdownOptions, options_for, selected_message};
 use crate::widgets::wrapping;
 use quorumscope_engine::fault::{Fault, actions};
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
@@ -11,10 +11,10 @@ use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::edit::by_hand::Intervention;
 use quorumscope_model::edit::forms::{
-    DURATION_FIELD, Draft, entry, initial_draft, labels, node_lists, parameters,
+    DURATION_FIELD, FormDraft, entry, initial_draft, labels, node_lists, parameters,
 };
-use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
+use quorumscope_session::target::Target;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
@@ -34,7 +34,7 @@ type FieldError = (&'static str, String);
 /// The form of one fault. Its values live in the page state, so they survive switching panels.
 #[component]
 pub(super) fn FaultForm(props: &FormProps) -> Html {
-    let parse_error = use_state(|| None::<(Draft, FieldError)>);
+    let parse_error = use_state(|| None::<(FormDraft, FieldError)>);
     let form = use_node_ref();
     use_effect_with(props.fault, {
         let form = form.clone();
@@ -136,7 +136,7 @@ fn instruction(is_picking: bool, is_drawing: bool) -> &'static str {
 }
 
 /// Replaces values of the form.
-fn setter(act: &Callback<Action>, draft: Draft) -> Callback<Vec<(&'static str, String)>> {
+fn setter(act: &Callback<Action>, draft: FormDraft) -> Callback<Vec<(&'static str, String)>> {
     act.reform(move |typed: Vec<(&'static str, String)>| {
         let mut changed = draft.clone();
         for (name, text) in typed {
@@ -150,7 +150,7 @@ fn setter(act: &Callback<Action>, draft: Draft) -> Callback<Vec<(&'static str, S
 fn node_list(
     props: &FormProps,
     parameter: &'static Parameter,
-    draft: &Draft,
+    draft: &FormDraft,
     error: &str,
     is_active: bool,
 ) -> Option<Html> {
@@ -199,7 +199,7 @@ fn restore_focus(fault: &str) {
 fn read(
     view: &View,
     fault: &'static Fault,
-    draft: &Draft,
+    draft: &FormDraft,
 ) -> Result<serde_json::Value, FieldError> {
     let entry = entry(fault, draft, view.scenario.spec, view.present.now)?;
     if fault.targets_message() && selected_message(view, fault, draft).is_none() {
@@ -217,7 +217,12 @@ static DURATION: [Parameter; 1] = [Parameter::optional(
 )];
 
 /// The field that an error path refers to; empty for the whole form.
-fn field_of_path(fault: &'static Fault, draft: &Draft, spec: &Spec, path: &str) -> &'static str {
+fn field_of_path(
+    fault: &'static Fault,
+    draft: &FormDraft,
+    spec: &Spec,
+    path: &str,
+) -> &'static str {
     let names = parameters(fault, draft, spec)
         .into_iter()
         .map(|parameter| parameter.name);
@@ -229,7 +234,7 @@ fn field(
     view: &View,
     fault: &'static Fault,
     parameter: &'static Parameter,
-    draft: &Draft,
+    draft: &FormDraft,
     error: &str,
     set: &Callback<Vec<(&'static str, String)>>,
 ) -> Html {
@@ -267,7 +272,7 @@ fn field(
 /// A dropdown.
 fn list(
     id: &str,
-    options: &Options,
+    options: &DropdownOptions,
     describes: String,
     invalid: String,
     set: &Callback<Vec<(&'static str, String)>>,

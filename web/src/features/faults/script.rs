@@ -9,7 +9,7 @@ use quorumscope_engine::t;
 use quorumscope_explain::narrator::ms;
 use quorumscope_model::action::{Action, Edit, Navigation};
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

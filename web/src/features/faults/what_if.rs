@@ -5,7 +5,7 @@ use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::comparison::Difference;
-use quorumscope_model::ui::Target;
+use quorumscope_session::target::Target;
 use yew::prelude::*;
 
 /// The effect of the last change, as a sentence and a table; hidden if there is no previous run.

@@ -3,8 +3,8 @@
 use crate::widgets::PageContext;
 use quorumscope_engine::t;
 use quorumscope_model::action::{StepChoice, UiAction};
-use quorumscope_model::ui::StepDirection;
 use quorumscope_model::view::figure::FigureView;
+use quorumscope_session::step::StepDirection;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

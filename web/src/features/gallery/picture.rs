@@ -3,11 +3,11 @@
 use crate::browser::image;
 use gloo_timers::callback::Timeout;
 use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_model::run::key_moment;
-use quorumscope_model::scene::layout::Layout;
-use quorumscope_model::scene::stage::draw_stage;
-use quorumscope_model::scene::stage_view::StageView;
-use quorumscope_model::ui;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::theme::Theme;
+use quorumscope_session::key_moment;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -28,7 +28,7 @@ thread_local! {
 #[derive(Clone, Copy, Properties)]
 pub(super) struct PictureProps {
     pub(super) preset: &'static Preset,
-    pub(super) theme: ui::Theme,
+    pub(super) theme: Theme,
     /// Its position in the rendering queue.
     pub(super) position: usize,
 }
@@ -45,7 +45,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
     let PictureProps {
         preset, position, ..
     } = *props;
-    let key = (preset.name, props.theme == ui::Theme::Dark);
+    let key = (preset.name, props.theme == Theme::Dark);
     let drawn = use_state(|| cached(key));
     {
         let drawn = drawn.clone();

@@ -4,11 +4,11 @@ use crate::widgets::glossed::terms_in;
 use quorumscope_course::glossary::{self, Term};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::t;
-use quorumscope_model::scene::signs::Sign;
-use quorumscope_model::scene::stage::draw_stage;
-use quorumscope_model::scene::stage_view::StageView;
-use quorumscope_model::text::hundredths;
 use quorumscope_model::view::View;
+use quorumscope_scene::signs::Sign;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::text::hundredths;
 use yew::prelude::*;
 
 /// The terms that a text on the stage names, also by a word that is too common to be linked in prose.

@@ -1,7 +1,7 @@
 //! The context menu's keyboard navigation and positioning.
 
 use crate::browser::window::document;
-use quorumscope_model::geometry::{Point, rect};
+use quorumscope_scene::geometry::{Point, rect};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
 use yew::NodeRef;

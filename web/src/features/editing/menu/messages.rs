@@ -8,10 +8,10 @@ use quorumscope_engine::trace::Transit;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::by_hand::Offer;
 use quorumscope_model::edit::message_faults::{lies, of_network, sent_by};
-use quorumscope_model::text::capital;
-use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_scene::text::capital;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// The page with the messages that a node has sent.

@@ -13,13 +13,14 @@ use quorumscope_model::action::{Action, Change, Edit, UiAction};
 use quorumscope_model::edit::applicable::{ApplicableFault, applicable, common};
 use quorumscope_model::edit::by_hand::{Intervention, Offer, in_lesson, offers};
 use quorumscope_model::edit::faults::grouped;
-use quorumscope_model::edit::forms::{Draft, entry, labels};
+use quorumscope_model::edit::forms::{FormDraft, entry, labels};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::edit::setup::regions::{moved, neighbours, to_each};
-use quorumscope_model::run::regions::title;
-use quorumscope_model::text::capital;
-use quorumscope_model::ui::{PageRegion, Panel, Target};
-use quorumscope_model::visibility::Fact;
+use quorumscope_model::ui::{PageRegion, Panel};
+use quorumscope_scene::text::capital;
+use quorumscope_session::regions::title;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// The page that the menu opens with.
@@ -300,7 +301,7 @@ impl Pages<'_> {
     }
 
     /// Applies a fault now.
-    fn apply(&self, fault: &'static Fault, draft: &Draft) -> Callback<MouseEvent> {
+    fn apply(&self, fault: &'static Fault, draft: &FormDraft) -> Callback<MouseEvent> {
         let view = &self.context.view;
         match entry(fault, draft, view.scenario.spec, view.present.now) {
             Ok(entry) => self
