@@ -20,10 +20,10 @@ use input::window::Browser;
 use loading::Loading;
 use quorumscope_course::library::TOUR;
 use quorumscope_model::action::{Action, External};
-use quorumscope_model::playback::Command;
 use quorumscope_model::state::startup::Startup;
 use quorumscope_model::state::{State, update};
 use quorumscope_model::ui::PageRegion;
+use quorumscope_session::playback::PlaybackCommand;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -166,7 +166,9 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         let shown = self.state.view.version;
-        self.state.playback.apply(Command::Suspend(is_suspended()));
+        self.state
+            .playback
+            .apply(PlaybackCommand::Suspend(is_suspended()));
         match message {
             Message::CanvasChanged if !self.is_rendering => self.browser.request_frame(),
             Message::SightChanged | Message::CanvasChanged => {}

@@ -11,12 +11,13 @@ use crate::player::{self, Layout};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::t;
-use quorumscope_model::playback::Command;
-use quorumscope_model::run::board::ActiveNodes;
-use quorumscope_model::run::present::Present;
-use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_model::state::SLICE_MS;
 use quorumscope_model::state::startup::Startup;
-use quorumscope_model::state::{FLASH_MS, SLICE_MS};
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_session::board::ActiveNodes;
+use quorumscope_session::playback::FLASH_MS;
+use quorumscope_session::playback::PlaybackCommand;
+use quorumscope_session::present::Present;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -172,12 +173,12 @@ impl EarlyRun {
             limits,
             ..
         } = &mut self.startup;
-        playback.apply(Command::Suspend(is_suspended()));
+        playback.apply(PlaybackCommand::Suspend(is_suspended()));
         let elapsed = playback.begin_frame(wall);
         let stop = deadline(SLICE_MS);
         if let Some(reason) = playback.play_frame(session, limits, elapsed, &mut || !stop.passed())
         {
-            playback.apply(Command::Pause(reason));
+            playback.apply(PlaybackCommand::Pause(reason));
         }
         let flash = FLASH_MS * playback.micros_per_ms();
         if self.present.0 != session.version() || self.present.1.is_outdated(session.now()) {

@@ -8,15 +8,16 @@ mod covers;
 
 use crate::browser::theme;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_model::edit::setup::{first_run, opening_run};
-use quorumscope_model::run::present::Present;
-use quorumscope_model::run::session::Session;
-use quorumscope_model::scene::layout::Layout;
-use quorumscope_model::scene::stage::draw_stage;
-use quorumscope_model::scene::stage_view::StageView;
-use quorumscope_model::scene::{Ink, Scene, svg};
+use quorumscope_model::ui::{BottomPanel, Panel};
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_scene::{Ink, Scene, svg};
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
 use quorumscope_systems::{LISTED, presets};
 use serde_json::{Value, json};
 use std::fs;
@@ -47,12 +48,13 @@ fn file(path: &str) -> PathBuf {
 }
 
 /// A scene as an element of the page, in the colours of the page's theme.
-fn element(scene: &Scene, class: &str, (w, h): (f32, f32)) -> String {
+fn element(scene: &Scene, class: &str, (width, height): (f32, f32)) -> String {
     let colour = |ink| match ink {
         Ink::OnKind(_) => "#10161d".into(),
         ink => format!("var({})", theme::name(ink)),
     };
-    let mut out = format!("<svg class=\"{class}\" viewBox=\"0 0 {w} {h}\" aria-hidden=\"true\">\n");
+    let mut out =
+        format!("<svg class=\"{class}\" viewBox=\"0 0 {width} {height}\" aria-hidden=\"true\">\n");
     for mark in &scene.marks {
         svg::draw(&mut out, mark, &colour);
     }
@@ -110,9 +112,21 @@ fn the_loader_has_the_title_of_every_system_and_preset() {
     check_generated("titles.json", &format!("{:#}", systems.collect::<Value>()));
 }
 
+#[test]
+fn the_loader_has_the_feature_of_every_view() {
+    let bottom = BottomPanel::ALL.iter();
+    let bottom: Vec<_> = bottom
+        .filter_map(|panel| panel.name().zip(panel.feature()))
+        .collect();
+    let side: Vec<_> = Panel::tabs()
+        .filter_map(|tab| tab.name().zip(tab.feature()))
+        .collect();
+    check_generated("views.json", &json!([bottom, side]).to_string());
+}
+
 /// A system's opening run, at the instant chosen for its thumbnail.
 fn opening(system: &str) -> Present {
-    let opening = Opening::of(system);
+    let opening = registry::system(system).opening();
     let scenario = opening_run(quorumscope_systems::find(system).expect(system));
     let mut session = Session::open(&scenario);
     session.seek(Time(opening.thumbnail_ms * 1_000));

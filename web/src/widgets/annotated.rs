@@ -1,10 +1,10 @@
 //! A sentence about the run, in which requests have their colours and terms explain themselves.
 
 use crate::features::{Inset, loader};
-use quorumscope_model::run::colours::requests_in;
-use quorumscope_model::text::times_in;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_scene::text::times_in;
+use quorumscope_session::colours::requests_in;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// The sentence. Its terms are linked only while the run is paused, since it changes otherwise,

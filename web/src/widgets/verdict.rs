@@ -5,9 +5,10 @@ use crate::widgets::PageContext;
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::Grade;
 use quorumscope_model::action::{Action, Navigation, UiAction};
-use quorumscope_model::narration::verdict::Verdict;
-use quorumscope_model::scene::look::Look;
-use quorumscope_model::ui::{PageRegion, Target};
+use quorumscope_model::ui::PageRegion;
+use quorumscope_scene::look::Look;
+use quorumscope_session::target::Target;
+use quorumscope_session::verdict::Verdict;
 use yew::prelude::*;
 
 /// The verdict. A click on a violation goes to its instant, and on another verdict to the end; then

@@ -7,8 +7,8 @@ use crate::widgets::audit::mark;
 use quorumscope_engine::audit::is_offered;
 use quorumscope_engine::{t, text};
 use quorumscope_model::evidence::Standing;
-use quorumscope_model::run::marks::{TICKS, TickKind};
-use quorumscope_model::scene::legend::{self, Entry, SIZE};
+use quorumscope_scene::legend::{self, Entry, SIZE};
+use quorumscope_session::marks::{TICKS, TickKind};
 use yew::prelude::*;
 
 /// The legend of the vote marks in the replica logs, by CSS class.

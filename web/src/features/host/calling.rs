@@ -13,10 +13,10 @@ use quorumscope_export::Stretch;
 use quorumscope_model::action::{Action, Change, Navigation, StepChoice, UiAction};
 use quorumscope_model::embed::calls::{self, Call, CallError};
 use quorumscope_model::embed::{HostMessage, player, status};
-use quorumscope_model::playback::{Command, Pause};
 use quorumscope_model::state::State;
 use quorumscope_model::state::host;
 use quorumscope_model::ui::Picture;
+use quorumscope_session::playback::{Pause, PlaybackCommand};
 use serde_json::{Value, json};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -31,13 +31,13 @@ impl Calling<'_> {
     /// Executes a call from the host page, and replies.
     pub(crate) fn handle_host_message(&mut self, host_message: &HostMessage, origin: &str) {
         match host_message {
-            HostMessage::Native(calls::HostMessage {
+            HostMessage::Native(calls::NativeMessage {
                 id,
                 call: Ok(Call::GetMetrics(range)),
             }) => {
                 self.export(id, origin, "metrics-json", *range);
             }
-            HostMessage::Native(calls::HostMessage {
+            HostMessage::Native(calls::NativeMessage {
                 id,
                 call: Ok(Call::Export(format, range)),
             }) => {
@@ -110,7 +110,9 @@ impl Calling<'_> {
         self.page.dispatch(action);
         // The page plays a preset as soon as it is opened, but a host page has `play` for that.
         if stays_paused {
-            self.page.playback.apply(Command::Pause(Pause::Automatic));
+            self.page
+                .playback
+                .apply(PlaybackCommand::Pause(Pause::Automatic));
         }
         match self.page.edits.action_error.take() {
             Some(problem) => Err(refused(problem)),
@@ -157,20 +159,22 @@ impl Calling<'_> {
     /// Executes a player.js call, and returns its reply, if any.
     fn handle_player_call(
         &mut self,
-        host_message: &player::HostMessage,
+        host_message: &player::PlayerJsMessage,
     ) -> Option<(&'static str, Value)> {
         let seconds = |at: Time| Value::from(status::seconds(at));
         match host_message.call {
-            player::Call::Play(on) => {
+            player::PlayerJsCall::Play(on) => {
                 if on != self.page.playback.is_playing() {
                     self.page.dispatch(Action::Navigation(Navigation::Toggle));
                 }
             }
-            player::Call::SetCurrentTime(at) => {
+            player::PlayerJsCall::SetCurrentTime(at) => {
                 self.page.dispatch(Action::Navigation(Navigation::Seek(at)));
             }
-            player::Call::SetLoop(on) => self.page.playback.apply(Command::Loop(on)),
-            player::Call::Listen(event) => {
+            player::PlayerJsCall::SetLoop(on) => {
+                self.page.playback.apply(PlaybackCommand::Loop(on))
+            }
+            player::PlayerJsCall::Listen(event) => {
                 self.host
                     .notifier
                     .listen(event, host_message.listener.clone());
@@ -178,24 +182,26 @@ impl Calling<'_> {
                 let ready = || player::ready(&loader::initial_address());
                 return (event == "ready").then(|| ("ready", ready()));
             }
-            player::Call::Unlisten(event) => {
+            player::PlayerJsCall::Unlisten(event) => {
                 self.host
                     .notifier
                     .unlisten(event, host_message.listener.as_deref());
             }
-            player::Call::GetPaused => {
+            player::PlayerJsCall::GetPaused => {
                 return Some(("getPaused", (!self.page.playback.is_playing()).into()));
             }
-            player::Call::GetLoop => {
+            player::PlayerJsCall::GetLoop => {
                 return Some(("getLoop", self.page.playback.is_looping().into()));
             }
-            player::Call::GetDuration => {
+            player::PlayerJsCall::GetDuration => {
                 return Some(("getDuration", seconds(status::duration(&self.page.view))));
             }
-            player::Call::GetCurrentTime => {
+            player::PlayerJsCall::GetCurrentTime => {
                 return Some(("getCurrentTime", seconds(self.page.track.session.now())));
             }
-            player::Call::Unknown => return Some(("error", player::unsupported_method_error())),
+            player::PlayerJsCall::Unknown => {
+                return Some(("error", player::unsupported_method_error()));
+            }
         }
         None
     }
@@ -216,7 +222,7 @@ async fn export_reply(
     range: Stretch,
 ) -> Result<(Value, Option<JsValue>), Problem> {
     let to_problem = |message| Problem::new("", message);
-    let file = worker::export(scenario, format, (range, None), &|_| true).await;
+    let file = worker::export(scenario, format, range, None, &|_| true).await;
     let file = file.map_err(to_problem)?;
     let text = file.text().await.map_err(to_problem)?;
     if format == "metrics-json" {

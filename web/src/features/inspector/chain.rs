@@ -7,7 +7,7 @@ use quorumscope_engine::trace::EventId;
 use quorumscope_explain::narrator::Level;
 use quorumscope_explain::narrator::Line;
 use quorumscope_model::action::{Action, Navigation, UiAction};
-use quorumscope_model::ui::Target;
+use quorumscope_session::target::Target;
 use yew::prelude::*;
 
 /// The maximum length of a displayed causal chain.

@@ -7,9 +7,9 @@ use quorumscope_engine::network::LinkFaultKind;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventKind, Transit};
 use quorumscope_model::action::UiAction;
-use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// The maximum number of recent messages listed.

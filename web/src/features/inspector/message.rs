@@ -5,6 +5,7 @@ use crate::browser::image::data_url;
 use crate::widgets::{PageContext, glossed};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{About, Label, NodeId};
+use quorumscope_engine::registry;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{DropReason, EventId};
@@ -12,12 +13,11 @@ use quorumscope_engine::{t, text};
 use quorumscope_explain::narrator::drop_reason;
 use quorumscope_explain::narrator::ms;
 use quorumscope_model::action::{Action, Navigation, UiAction};
-use quorumscope_model::narration::narrator::cells::Terms;
-use quorumscope_model::run::message_details::MessageDetails;
-use quorumscope_model::scene::node_panel::view_change_picture;
-use quorumscope_model::ui::Target;
-use quorumscope_model::visibility::Fact;
-use quorumscope_systems as systems;
+use quorumscope_model::narration::narrator::cells::CellTerms;
+use quorumscope_scene::node_panel::view_change_picture;
+use quorumscope_session::message_details::MessageDetails;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// The selected message, unless the viewpoint node has not seen it.
@@ -51,7 +51,7 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     };
     let raw = contents.and_then(|contents| serde_json::to_string_pretty(contents).ok());
     let kind = view.present.kinds.get(usize::from(transit.kind));
-    let mut reasons = systems::reasons_of(view.scenario.spec.name).iter();
+    let mut reasons = registry::system(view.scenario.spec.name).reasons().iter();
     let purpose = reasons.find(|reason| kind.is_some_and(|kind| kind.name == reason.kind));
     let purpose = purpose.map(|it| (it.explanation)(&view.scenario));
     let read_only = !view.ui.mode.offers_editors();
@@ -96,7 +96,7 @@ fn view_change(context: &PageContext, kind: u8) -> Option<Html> {
 /// The header of a message that never left its sender.
 fn unsent(context: &PageContext, label: Label) -> Html {
     let words = context.view.present.spec.words;
-    let log = Terms::of(context.view.present.spec).has_log();
+    let log = CellTerms::of(context.view.present.spec).has_log();
     let about = [
         (
             words.slot.filter(|_| label.sequence > 0),

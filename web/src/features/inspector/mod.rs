@@ -17,7 +17,8 @@ use quorumscope_model::action::UiAction;
 use quorumscope_model::action::commands::Command;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::features::inspector::Inspector;
-use quorumscope_model::ui::{Panel, Target};
+use quorumscope_model::ui::Panel;
+use quorumscope_session::target::Target;
 use yew::prelude::*;
 
 pub(super) struct Entry;

@@ -7,8 +7,8 @@ use quorumscope_engine::trace::EventId;
 use quorumscope_explain::narrator::Level;
 use quorumscope_export::trace_json;
 use quorumscope_model::action::Navigation;
-use quorumscope_model::ui::Target;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) fn moment(context: &PageContext, event: EventId) -> Html {

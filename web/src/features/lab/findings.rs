@@ -9,7 +9,7 @@ use quorumscope_engine::fault::names;
 use quorumscope_engine::model::programmable::{Diagnosis, diagnose};
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::ms;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::own::ProgramError;
 use yew::prelude::*;
 

@@ -24,10 +24,10 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Change, Navigation};
-use quorumscope_model::edit::program_drafts::{Draft, Drafts, Files, KEY, fingerprint};
+use quorumscope_model::edit::program_drafts::{Drafts, Files, KEY, ProgramDraft, fingerprint};
 use quorumscope_model::state::Controller;
 use quorumscope_model::study::CourseAction;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use quorumscope_systems::own::{self, ProgramError};
 use quorumscope_systems::polyfills;
 use std::rc::Rc;
@@ -97,8 +97,8 @@ enum Message {
     MakeMain(usize),
     /// Returns to the program on stage; the draft stays in the list.
     Revert,
-    Resume(Draft),
-    Delete(Draft),
+    Resume(ProgramDraft),
+    Delete(ProgramDraft),
 }
 
 struct Lab {
@@ -108,7 +108,7 @@ struct Lab {
     /// The program on stage.
     running: Files,
     /// The program in the editor.
-    draft: Draft,
+    draft: ProgramDraft,
     /// The open lesson's lab, if it has given files.
     given: Option<Given>,
     /// The index of the open file.
@@ -142,7 +142,7 @@ impl Component for Lab {
             _other_tabs: saving::watch(&[KEY], move || follow.emit(())).filter(|_| is_editable),
             context: ctx.props().clone(),
             running: Files::new(),
-            draft: Draft::default(),
+            draft: ProgramDraft::default(),
             given: Given::of(&ctx.props().view),
             open: 0,
             revision: 0,
@@ -317,14 +317,14 @@ impl Lab {
     }
 
     /// Stores the draft. The version before it stays too, unless this one `continues` it.
-    fn save(&mut self, continues: Option<&Draft>) {
+    fn save(&mut self, continues: Option<&ProgramDraft>) {
         let study = self.context.view.ui.place.study.as_ref();
         self.draft.lesson = study.map(|study| study.title.to_string());
         self.draft.running = fingerprint(&self.running);
         self.draft.owner = Some(self.owner.clone());
         self.draft.edited_ms = js_sys::Date::now() as u64;
         self.revision += 1;
-        let continues = continues.map(|before| Draft {
+        let continues = continues.map(|before| ProgramDraft {
             owner: self.draft.owner.clone(),
             ..before.clone()
         });
@@ -439,8 +439,10 @@ impl Lab {
     }
 
     fn show_file(&self) {
-        if let (Some(Ok(editor)), Some(file)) = (&self.editor, self.draft.files.get(self.open)) {
-            editor.show(file, self.is_read_only());
+        if let (Some(Ok(editor)), Some((name, text))) =
+            (&self.editor, self.draft.files.get(self.open))
+        {
+            editor.show(name, text, self.is_read_only());
             self.mark_error();
         }
     }

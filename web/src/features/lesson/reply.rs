@@ -4,7 +4,7 @@ use super::accusation::judgement;
 use super::exhibits::exhibits;
 use super::heading::focus;
 use super::plot::{self, Place};
-use super::{Page, learn};
+use super::{LessonPage, learn};
 use crate::browser::icons::icon;
 use crate::browser::window;
 use crate::widgets::PageContext;
@@ -15,7 +15,7 @@ use quorumscope_course::lesson::{Figures, Number, Step, Task};
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_model::study::{Answer, CourseAction, Phase};
-use quorumscope_model::ui::Target;
+use quorumscope_session::target::Target;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -83,7 +83,7 @@ pub(super) fn Reply(context: &PageContext) -> Html {
             .map(|study| study.phase),
         step.is_some_and(|step| step.is_lab()),
     );
-    let (Some(page), Some(step)) = (Page::of(context), step) else {
+    let (Some(page), Some(step)) = (LessonPage::of(context), step) else {
         return Html::default();
     };
     let study = page.study;
@@ -128,7 +128,7 @@ pub(super) fn Reply(context: &PageContext) -> Html {
     }
 }
 
-fn verdict(page: &Page<'_>, step: &Step) -> Feedback {
+fn verdict(page: &LessonPage<'_>, step: &Step) -> Feedback {
     let phase = page.study.phase;
     let runs = &page.study.runs;
     // While a failing run is shrunk, its first description stays.
@@ -208,7 +208,7 @@ fn unanswerable() -> Feedback {
     )
 }
 
-fn number_verdict(page: &Page<'_>, number: &Number, answer: Answer) -> Feedback {
+fn number_verdict(page: &LessonPage<'_>, number: &Number, answer: Answer) -> Feedback {
     let runs = &page.study.runs;
     let Some(value) = runs.outcome.as_ref().and_then(|outcome| outcome.number) else {
         return unanswerable();
@@ -229,7 +229,7 @@ fn reached(stars: Option<u8>) -> &'static str {
 }
 
 /// The link to the event that proves the answer, if the run on stage is the one that has it.
-fn evidence(page: &Page<'_>, step: &Step) -> Option<Html> {
+fn evidence(page: &LessonPage<'_>, step: &Step) -> Option<Html> {
     let view = &page.context.view;
     let runs = &page.study.runs;
     let is_same = !runs.changed || runs.attempt.is_some() && !step.is_lab();
@@ -258,7 +258,7 @@ fn evidence(page: &Page<'_>, step: &Step) -> Option<Html> {
 
 /// Authoring errors in the step. The author's failed assertions about the run could reveal the
 /// answer, so they appear only once `is_revealed`.
-fn errors(page: &Page<'_>, step: &Step, is_revealed: bool) -> Option<Html> {
+fn errors(page: &LessonPage<'_>, step: &Step, is_revealed: bool) -> Option<Html> {
     let runs = &page.study.runs;
     let mut all: Vec<String> = runs.problem.iter().map(ToString::to_string).collect();
     if let Some(outcome) = runs.outcome.as_ref().filter(|_| is_revealed) {

@@ -5,16 +5,17 @@ mod votes;
 
 use crate::features::{Feature, Slot};
 use crate::widgets::{PageContext, ROW_REM, icon_button};
-use page::{COLUMNS, Column, Disagreement, Page, TableCell, last_column, newest};
+use page::{COLUMNS, Disagreement, SlotColumn, TableCell, TablePage, last_column, newest};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Action, UiAction};
-use quorumscope_model::narration::narrator::cells::Terms;
-use quorumscope_model::run::present::Actor;
-use quorumscope_model::text::capital;
-use quorumscope_model::ui::{BottomPanel, Panel, Target};
-use quorumscope_model::visibility::Fact;
+use quorumscope_model::narration::narrator::cells::CellTerms;
+use quorumscope_model::ui::{BottomPanel, Panel};
+use quorumscope_scene::text::capital;
+use quorumscope_session::present::Actor;
+use quorumscope_session::target::Target;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 pub(super) struct Entry;
@@ -33,7 +34,7 @@ impl Feature for Entry {
 
 /// The table of replica logs.
 fn replica_logs(context: &PageContext) -> Html {
-    let page = Page::of(&context.view);
+    let page = TablePage::of(&context.view);
     let space = |rows: usize| format!("height:{}rem", rows as f32 * ROW_REM);
     let (before, after) = page.omitted_rows;
     let many = before + after > 0;
@@ -56,7 +57,7 @@ fn replica_logs(context: &PageContext) -> Html {
 }
 
 /// The first violation in the visible slots, above the table.
-fn violation_banner(page: &Page<'_>) -> Html {
+fn violation_banner(page: &TablePage<'_>) -> Html {
     let text = match page.violations.as_slice() {
         [] => String::new(),
         [first] => t!("{First}.", first),
@@ -93,11 +94,14 @@ fn pager(context: &PageContext) -> Html {
     }
 }
 
-fn column_header(context: &PageContext, column: &Column) -> Html {
+fn column_header(context: &PageContext, column: &SlotColumn) -> Html {
     let highlighted = context.view.focus.sequence == Some(column.slot);
     let (class, text) = match column.disagreement {
         Disagreement::None => ("", ""),
-        Disagreement::Proposals => ("differs", Terms::of(context.view.present.spec).difference()),
+        Disagreement::Proposals => (
+            "differs",
+            CellTerms::of(context.view.present.spec).difference(),
+        ),
         Disagreement::Conflict => ("clash", t!("CONFLICT")),
     };
     let name = column.name.as_deref();
@@ -109,7 +113,7 @@ fn column_header(context: &PageContext, column: &Column) -> Html {
     }
 }
 
-fn table_row(context: &PageContext, page: &Page, row: &page::Row<'_>) -> Html {
+fn table_row(context: &PageContext, page: &TablePage, row: &page::NodeRow<'_>) -> Html {
     let focus = context.view.focus;
     let id = row.actor.id;
     let highlighted = focus.node == Some(id);
@@ -133,7 +137,12 @@ fn empty_cell() -> Html {
 }
 
 /// The cell of one node and slot.
-fn cell_button(context: &PageContext, actor: &Actor, column: &Column, cell: &TableCell) -> Html {
+fn cell_button(
+    context: &PageContext,
+    actor: &Actor,
+    column: &SlotColumn,
+    cell: &TableCell,
+) -> Html {
     let view = &context.view;
     let target = Target::Cell(actor.id, column.slot);
     let act = context.act.clone();
@@ -148,7 +157,7 @@ fn cell_button(context: &PageContext, actor: &Actor, column: &Column, cell: &Tab
         Disagreement::Proposals if honest => Some("differs"),
         _ => None,
     };
-    let terms = Terms::of(view.present.spec);
+    let terms = CellTerms::of(view.present.spec);
     let stage = terms.stage(cell.stage, &cell.value).unwrap_or_default();
     let kind = stage_class(cell, view.present.spec.stages);
     let chosen = view.ui.selection.current == Some(target);
@@ -183,7 +192,7 @@ fn is_focused(context: &PageContext, node: NodeId, slot: u64) -> bool {
 }
 
 /// Describes a cell's votes: the count of each kind, and how many are for another value.
-fn describe_votes(cell: &TableCell, terms: Terms) -> String {
+fn describe_votes(cell: &TableCell, terms: CellTerms) -> String {
     let row = |(name, votes): &(&'static str, page::Votes)| {
         let against = votes
             .iter()

@@ -15,11 +15,11 @@ use quorumscope_explain::outcome::{Outcome, OutcomeKind};
 use quorumscope_model::action::{Action, Change, Edit, Navigation, UiAction, commands};
 use quorumscope_model::edit::next_step::{NextStep, Promise};
 use quorumscope_model::edit::variation::Variation;
-use quorumscope_model::scene::look::Look;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::features::outcome::Explaining;
-use quorumscope_model::ui::{PageRegion, Part};
+use quorumscope_model::ui::{PageRegion, Panel, Part};
 use quorumscope_model::view::Explanation;
+use quorumscope_scene::look::Look;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -54,7 +54,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     let can_change = !mode.locked
         && !mode.has_sliders
         && view.ui.place.study.is_none()
-        && !mode.hidden.contains(&Part::Settings);
+        && !mode.hidden.contains(&Part::SideTab(Panel::Settings));
     let next = next.as_ref().filter(|_| can_change);
     let is_violated = outcome.kind() == OutcomeKind::Violated;
     let offers_audit = is_violated && can_change && commands::audit(view).enabled;

@@ -1,28 +1,28 @@
 //! The plain stage: the cards, and the messages that the learner chooses for a traitor.
 
-use super::{Page, painter};
+use super::{ScreenPage, painter};
 use crate::browser::icons::icon;
 use crate::widgets::lesson::translatable::translatable;
 use crate::widgets::node_label::node_label;
-use crate::widgets::tell::tell;
+use crate::widgets::tell::content_button;
 use quorumscope_engine::t;
-use quorumscope_model::narration::stage::describe;
-use quorumscope_model::run::plain::{Card, PlainRun, Request, Votes};
-use quorumscope_model::run::present::Present;
+use quorumscope_model::plain::{Card, PlainRequest, PlainRun, Votes};
 use quorumscope_model::study::{CourseAction, Phase};
+use quorumscope_scene::description::describe;
+use quorumscope_session::present::Present;
 use yew::prelude::*;
 
 /// In a longer row, the count of votes has fewer words.
 const MAX_WIDE_CARDS: usize = 4;
 
 /// The classes that give an element the colour and the shape of a request.
-fn look(request: &Request) -> Classes {
+fn look(request: &PlainRequest) -> Classes {
     let shape = request.is_round().then_some("round");
     classes!(format!("hue-{}", request.hue.0), shape)
 }
 
 /// The cards of each shown run, in front of the canvas with their links.
-pub(super) fn stage(page: &Page<'_>, is_busy: bool) -> Html {
+pub(super) fn stage(page: &ScreenPage<'_>, is_busy: bool) -> Html {
     let view = &page.context.view;
     let runs = &page.study.runs;
     if !runs.screen.has_cards {
@@ -43,7 +43,7 @@ pub(super) fn stage(page: &Page<'_>, is_busy: bool) -> Html {
         let request = view.plain_run().request(client, &view.present);
         let class = classes!(look(&request), is_busy.then_some("sent"));
         let onclick = page.act(CourseAction::Prepare(runs.choice ^ 1 << bit));
-        Some(tell(&card.name, &request.name, class, onclick))
+        Some(content_button(&card.name, &request.name, class, onclick))
     };
     let mut shown = rows(&first, &view.present, &message);
     if let Some((run, present)) = painter::second_run(runs, view.present.now) {
@@ -72,7 +72,7 @@ pub(super) fn stage(page: &Page<'_>, is_busy: bool) -> Html {
 }
 
 /// The room for the page's own stage. That is inert here, so this speaks for it.
-fn ordinary(page: &Page<'_>) -> Html {
+fn ordinary(page: &ScreenPage<'_>) -> Html {
     let view = &page.context.view;
     let labels = view
         .present
@@ -90,7 +90,7 @@ fn ordinary(page: &Page<'_>) -> Html {
 }
 
 /// One of two runs, under its label and its verdict.
-fn labelled(page: &Page<'_>, index: usize, rows: Html) -> Html {
+fn labelled(page: &ScreenPage<'_>, index: usize, rows: Html) -> Html {
     let result = page.result().and_then(|result| result.result);
     let verdict = result.and_then(|result| page.screen.verdicts(result).get(index));
     let verdict = verdict.map(|(words, has_failed)| {

@@ -2,15 +2,15 @@
 
 use crate::widgets::PageContext;
 use quorumscope_engine::declarations::metric::{Metric, THROUGHPUT, throughput_caveat};
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
-use quorumscope_model::visibility::Fact;
-use quorumscope_systems as systems;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// A row for each metric: its name, what it means, its value at this instant.
 pub(super) fn metrics(context: &PageContext) -> Html {
-    let metrics = systems::metrics_of(context.view.scenario.spec.name);
+    let metrics = registry::system(context.view.scenario.spec.name).metrics();
     html! {
         <section class="theory" aria-label={t!("Metrics of this run")} hidden={metrics.is_empty()}>
             <table class="verdicts measures">

@@ -3,13 +3,13 @@
 use crate::widgets::{PageContext, collapsible};
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::narration::tolerance::is_byzantine_tolerant;
-use quorumscope_model::scene::shapes::{star, svg_points};
 use quorumscope_model::ui::PageRegion;
-use quorumscope_systems as systems;
+use quorumscope_scene::shapes::{star, svg_points};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -65,7 +65,7 @@ impl QuorumPair {
     }
 
     /// What the picture shows, in words.
-    fn description(self, (one, many): (&str, &str)) -> String {
+    fn description(self, one: &str, many: &str) -> String {
         let Quorums { n, quorum, .. } = self.votes;
         let byzantine = self.byzantine;
         let shared = self.shared();
@@ -143,7 +143,7 @@ fn Overlap(props: &OverlapProps) -> Html {
             <div class="menu" role="group" aria-label={t!("Quorum size")} hidden={run.byzantine == 0}>{ option(run, false) }{ option(another, true) }</div>
             <figure>
                 { picture(shown) }
-                <figcaption role="status">{ shown.description(names) }</figcaption>
+                <figcaption role="status">{ shown.description(names.0, names.1) }</figcaption>
             </figure>
             { failing_run_button(&props.context, shown) }
         </>
@@ -184,7 +184,7 @@ fn failing_run_button(context: &PageContext, shown: QuorumPair) -> Html {
     let all = if shown.holds() {
         &[]
     } else {
-        systems::presets_of(spec.name)
+        registry::system(spec.name).presets()
     };
     let Some(preset) = all
         .iter()
@@ -246,7 +246,7 @@ mod tests {
 
     #[test]
     fn no_system_calls_its_own_default_quorum_too_small() {
-        let scenarios = systems::known().into_iter().map(Scenario::of);
+        let scenarios = registry::known().into_iter().map(Scenario::of);
         let pairs = scenarios.filter_map(|one| Some(QuorumPair::of(one.quorums()?, &one)));
         let pairs: Vec<QuorumPair> = pairs.collect();
         assert!(
@@ -277,13 +277,13 @@ mod tests {
             assert!(!plain.holds());
             assert_eq!(question(plain), "Why is a quorum of 3 too small?");
             assert_eq!(plain.other(), five, "what would hold");
-            let description = plain.description(("replica", "replicas"));
+            let description = plain.description("replica", "replicas");
             assert!(
                 description.contains("intersect in only 1 replica"),
                 "{description}"
             );
         }
-        let description = five.description(("replica", "replicas"));
+        let description = five.description("replica", "replicas");
         assert!(
             description
                 .starts_with("Any two quorums of 4 out of 5 intersect in at least 3 replicas."),
@@ -299,7 +299,7 @@ mod tests {
             byzantine: 0,
         };
         assert!(
-            pair.description(("server", "servers"))
+            pair.description("server", "servers")
                 .contains("intersect in at least 1 server")
         );
         let two = QuorumPair {
@@ -307,7 +307,7 @@ mod tests {
             byzantine: 0,
         };
         assert!(
-            two.description(("server", "servers"))
+            two.description("server", "servers")
                 .contains("need not intersect")
         );
     }

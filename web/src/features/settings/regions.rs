@@ -8,7 +8,7 @@ use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::regions::moved;
-use quorumscope_model::run::regions::title;
+use quorumscope_session::regions::title;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,11 +5,11 @@ use crate::widgets::rules::{challenge, description, offers_challenges};
 use crate::widgets::{PageContext, wrapping};
 use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, NONE, SETTING};
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::rules;
-use quorumscope_model::visibility::Fact;
-use quorumscope_systems::removable_rules;
+use quorumscope_session::visibility::Fact;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub(super) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
     let scenario = &context.view.scenario;
     let spec = scenario.spec;
-    let all = removable_rules(scenario.spec.name);
+    let all = registry::system(scenario.spec.name).removable();
     if all.is_empty() || !context.view.ui.allows(Fact::Faults) {
         return Html::default();
     }

@@ -11,7 +11,7 @@ use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::ui::Dialog;
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
 /// A table of each property's theoretical guarantee and its status in this run.

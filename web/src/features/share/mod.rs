@@ -26,7 +26,7 @@ use quorumscope_model::address::share::{self, FigureOptions, Format};
 use quorumscope_model::study::{Phase, Study};
 use quorumscope_model::ui::{Dialog, EditorStart};
 use quorumscope_model::view::View;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

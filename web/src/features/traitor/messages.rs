@@ -1,15 +1,15 @@
 //! The copies of a Byzantine node's held message, as buttons on their links.
 
 use crate::widgets::PageContext;
-use crate::widgets::tell::tell;
+use crate::widgets::tell::content_button;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
-use quorumscope_model::geometry::Rect;
-use quorumscope_model::run::intercepted::first;
-use quorumscope_model::scene::node_button::on_links;
-use quorumscope_model::text::hundredths;
 use quorumscope_model::ui::Part;
 use quorumscope_model::view::View;
+use quorumscope_scene::geometry::Rect;
+use quorumscope_scene::node_button::on_links;
+use quorumscope_scene::text::hundredths;
+use quorumscope_session::intercepted::first;
 use yew::prelude::*;
 
 /// The room for a button, in CSS pixels at the default text size.
@@ -24,7 +24,7 @@ pub(super) fn chosen(view: &View) -> Vec<&'static str> {
         let mut pairs = pending.iter().zip(choices);
         choices.len() == pending.len() && pairs.all(|(held, it)| held.choices.contains(it))
     };
-    match &view.ui.tools.told {
+    match &view.ui.tools.chosen_contents {
         Some((about, choices)) if Some(*about) == id && fits(choices) => choices.clone(),
         _ => vec!["genuine"; pending.len()],
     }
@@ -54,10 +54,10 @@ fn buttons(context: &PageContext) -> Vec<(String, Html)> {
             "withhold" => "withheld",
             _ => "forged",
         };
-        let onclick = context.on(UiAction::Tell((pending[0].transit.message, next)));
+        let onclick = context.on(UiAction::ChooseContents((pending[0].transit.message, next)));
         let to = held.transit.to;
         let content = view.scenario.spec.title_of(now).unwrap_or(now);
-        let button = tell(&view.name(to), t(content), class.into(), onclick);
+        let button = content_button(&view.name(to), t(content), class.into(), onclick);
         (view.present.membership.short(to), button)
     };
     (0..pending.len()).map(button).collect()

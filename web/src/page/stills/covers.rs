@@ -7,11 +7,11 @@ use quorumscope_course::{labs, library};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_model::run::present::Present;
-use quorumscope_model::run::session::Session;
-use quorumscope_model::scene::layout::Layout;
-use quorumscope_model::scene::stage::draw_stage;
-use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::stage::draw_stage;
+use quorumscope_scene::stage_view::StageView;
+use quorumscope_session::present::Present;
+use quorumscope_session::session::Session;
 use std::cmp::Reverse;
 use std::fs;
 use std::ops::Range;
@@ -23,20 +23,20 @@ const SAMPLES: u64 = 120;
 const DELAYS: u64 = 60;
 
 /// The steps of a lesson, each with its runs.
-type Steps = Vec<(Rc<Step>, Vec<Scenario>)>;
+type StepRuns = Vec<(Rc<Step>, Vec<Scenario>)>;
 
-fn steps_of(lesson: &Lesson) -> Steps {
+fn steps_of(lesson: &Lesson) -> StepRuns {
     let with_runs = |step: &Rc<Step>| (Rc::clone(step), step.scenarios().expect(&step.name));
     lesson.steps.iter().map(with_runs).collect()
 }
 
 /// Whether a step has an answer that a picture could give away.
-fn asks(step: &Step) -> bool {
+fn has_secret_answer(step: &Step) -> bool {
     !matches!(step.task, Task::Read | Task::Goal(_))
 }
 
 /// The runs on a lesson's stage, those of its main system first.
-fn candidates(steps: &Steps) -> Vec<&Scenario> {
+fn candidates(steps: &StepRuns) -> Vec<&Scenario> {
     let mut runs = Vec::from_iter(steps.iter().filter_map(|(_, runs)| runs.first()));
     let systems = Vec::from_iter(runs.iter().map(|run| run.spec.name));
     let uses = |run: &Scenario| {
@@ -50,10 +50,10 @@ fn candidates(steps: &Steps) -> Vec<&Scenario> {
 }
 
 /// The time of a run that answers nothing: half of the way to the earliest answer about it.
-fn before_answers(steps: &Steps, run: &Scenario) -> Range<u64> {
+fn before_answers(steps: &StepRuns, run: &Scenario) -> Range<u64> {
     let questions = steps
         .iter()
-        .filter(|(step, runs)| asks(step) && runs.contains(run));
+        .filter(|(step, runs)| has_secret_answer(step) && runs.contains(run));
     let waits = questions.map(|(step, runs)| {
         let outcome = Evaluation::new(step, runs).finish().expect(&step.name);
         let evidence = outcome.evidence.map_or(outcome.stop, |moment| moment.at);
@@ -129,7 +129,7 @@ fn the_front_page_has_a_picture_of_a_run_of_each_lesson() {
             let run = *fresh.or(runs.first()).expect(&lesson.id);
             shown.push(look(run));
             // A fault may be a step's secret, and its first effects may answer a question.
-            let pictured = if lesson.steps.iter().any(|step| asks(step)) {
+            let pictured = if lesson.steps.iter().any(|step| has_secret_answer(step)) {
                 run.baseline()
             } else {
                 run.clone()

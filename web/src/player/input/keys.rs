@@ -7,7 +7,8 @@ use quorumscope_model::action::{
     Action, Change, History, Navigation, Pacing, Pointer, StepChoice, UiAction,
 };
 use quorumscope_model::edit::by_hand::Intervention;
-use quorumscope_model::ui::{Dialog, LoopMark, StepDirection, StepUnit};
+use quorumscope_model::ui::{Dialog, LoopMark};
+use quorumscope_session::step::{StepDirection, StepUnit};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

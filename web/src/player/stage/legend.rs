@@ -6,13 +6,13 @@ use crate::browser::theme;
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
 use quorumscope_engine::model::protocol::Kind;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
-use quorumscope_model::run::present::Present;
-use quorumscope_model::scene::layout::Layout;
-use quorumscope_model::scene::legend::{Key, Kinds, Strip};
 use quorumscope_model::ui::{BottomPanel, Part};
 use quorumscope_model::view::View;
-use quorumscope_systems as systems;
+use quorumscope_scene::layout::Layout;
+use quorumscope_scene::legend::{Key, Kinds, LegendStrip};
+use quorumscope_session::present::Present;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -75,19 +75,19 @@ impl Entry {
 }
 
 /// What the stage of a run draws; the run is the `second` one unless it is the main run.
-fn strip(view: &View, present: &Present, second: bool) -> Strip {
+fn strip(view: &View, present: &Present, second: bool) -> LegendStrip {
     if view.ui.mode.hidden.contains(&Part::Stage) {
-        Strip::PLAIN
+        LegendStrip::PLAIN
     } else if second && present.board.schematic.is_some() {
-        Strip::of(present, &Layout::of(view.ui.viewport.stage, present))
+        LegendStrip::of(present, &Layout::of(view.ui.viewport.stage, present))
     } else {
-        Strip::of(present, &view.layout())
+        LegendStrip::of(present, &view.layout())
     }
 }
 
 /// Whether the phase bar has the sign of a message type.
 fn has_phase(present: &Present, kind: &Kind) -> bool {
-    let phases = systems::phases(present.spec.name);
+    let phases = registry::system(present.spec.name).phases();
     phases.iter().any(|phase| phase.kinds.contains(&kind.name))
 }
 

@@ -10,8 +10,8 @@ use crate::widgets::{PageContext, home_link, icon_button};
 use quorumscope_engine::t;
 use quorumscope_model::action::Navigation;
 use quorumscope_model::action::commands::STEP_UNITS;
-use quorumscope_model::ui::StepDirection;
 use quorumscope_model::view::View;
+use quorumscope_session::step::StepDirection;
 use scrubber::scrubber;
 use yew::prelude::*;
 

@@ -14,7 +14,8 @@ use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::address::link_view::LinkView;
 use quorumscope_model::address::{self, share};
 use quorumscope_model::edit::rules;
-use quorumscope_model::ui::{PageRegion, Target};
+use quorumscope_model::ui::PageRegion;
+use quorumscope_session::target::Target;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -101,7 +102,7 @@ pub(crate) fn steps(
                     <p>{ example.reason.as_deref().unwrap_or(bug) }</p>
                 </div>
             }
-            <Link example={Shown(Rc::clone(example))} />
+            <Link example={ShownCounterexample(Rc::clone(example))} />
         </>
     }
 }
@@ -162,9 +163,9 @@ pub(crate) fn open(
 }
 
 /// A counterexample that is compared by pointer identity.
-struct Shown(Rc<Counterexample>);
+struct ShownCounterexample(Rc<Counterexample>);
 
-impl PartialEq for Shown {
+impl PartialEq for ShownCounterexample {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
@@ -172,7 +173,7 @@ impl PartialEq for Shown {
 
 #[derive(PartialEq, Properties)]
 struct LinkProps {
-    example: Shown,
+    example: ShownCounterexample,
 }
 
 /// The link that opens at the violation; there is none if the page is a local file.

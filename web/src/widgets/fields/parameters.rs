@@ -5,12 +5,11 @@ use super::{edit, lists, ms, plot};
 use crate::widgets::typed_text::TypedText;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::parameter::{
-    self, Args, NodeFilter, Parameter, ParameterType, Value,
-};
+use quorumscope_engine::model::parameter::{self, Args, Parameter, ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::workload::{self, ARRIVALS, RATE};
+use quorumscope_engine::primitives::membership::NodeFilter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
@@ -429,7 +428,7 @@ pub(crate) fn free_text(
     of: ParameterGroup,
     parameter: &'static Parameter,
     id: &'static str,
-    says: &str,
+    hint: &str,
 ) -> Html {
     let name = parameter.name;
     let value = of
@@ -444,7 +443,7 @@ pub(crate) fn free_text(
         <div key={name} class="field stack">
             <label for={id}>{ t(parameter.title) }</label>
             <TypedText {id} {value} {change} {leave} />
-            <span class="hint" id={format!("{id}-hint")}>{ says }</span>
+            <span class="hint" id={format!("{id}-hint")}>{ hint }</span>
         </div>
     }
 }

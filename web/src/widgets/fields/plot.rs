@@ -4,7 +4,7 @@ use crate::widgets::PageContext;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::{Dialog, SweepRequest};
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::visibility::Fact;
 use serde_json::json;
 use std::rc::Rc;
 use yew::prelude::*;

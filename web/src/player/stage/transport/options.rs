@@ -6,8 +6,9 @@ use crate::widgets::dropdown::{self, Dropdown};
 use quorumscope_engine::t;
 use quorumscope_model::action::commands::{self, STEP_UNITS};
 use quorumscope_model::action::{Action, Pacing, UiAction};
-use quorumscope_model::playback::{Pace, RATES, SPEEDS, format_speed, from_slider, to_slider};
-use quorumscope_model::ui::{Part, StepUnit};
+use quorumscope_model::ui::Part;
+use quorumscope_session::playback::{Pace, RATES, SPEEDS, format_speed, from_slider, to_slider};
+use quorumscope_session::step::StepUnit;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -6,9 +6,9 @@ use crate::widgets::timeline::{THUMB, x};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Navigation, Pointer};
-use quorumscope_model::run::marks::{Tick, TickKind, spaced};
-use quorumscope_model::run::timeline::Timeline;
-use quorumscope_model::visibility::Fact;
+use quorumscope_session::marks::{Tick, TickKind, spaced};
+use quorumscope_session::timeline::Timeline;
+use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, PointerEvent};
 use yew::prelude::*;
@@ -57,11 +57,9 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
         html! { <rect {class} {style} y="16" height="4" rx="2" /> }
     };
     let (from, to) = view.ui.timeline.loop_range;
-    let (from, to, off) = (
-        from.map_or(0.0, part),
-        to.map_or(1.0, part),
-        (from, to) == (None, None),
-    );
+    let off = from.is_none() && to.is_none();
+    let from = from.map_or(0.0, part);
+    let to = to.map_or(1.0, part);
     html! {
         <div class="scrub">
             <svg aria-hidden="true">
