@@ -9,10 +9,11 @@ use super::stage_view::StageView;
 use super::svg::{FONT, FONT_FIT};
 use super::{Align, Ink, Scene, svg};
 use crate::geometry::at;
-use crate::run::present::Present;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_export::{Size, escape};
+use quorumscope_session::instant::Instant;
+use quorumscope_session::present::Present;
 use std::fmt::Write;
 
 /// The height of the caption of a stage.
@@ -59,7 +60,7 @@ pub const fn colour(ink: Ink) -> &'static str {
 /// The width and the greatest height of a figure in the units of a scene, whose smallest type then
 /// has the least size of the target.
 #[must_use]
-pub(crate) fn room(size: Size) -> (f32, f32) {
+pub fn room(size: Size) -> (f32, f32) {
     let (width, height) = size.pixels();
     let unit = size.least_type() as f32 / SMALL;
     (
@@ -80,12 +81,13 @@ pub fn image(
 }
 
 /// The same, for a width in pixels.
-pub(crate) fn image_of_width(
+pub fn image_of_width(
     scenes: &[(Scene, (f32, f32))],
-    (w, h): (f32, f32),
+    extent: (f32, f32),
     width: f32,
     title: &str,
 ) -> String {
+    let (w, h) = extent;
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{}\" viewBox=\"0 0 {w} {h}\" role=\"img\" \
          font-family=\"{FONT}\" style=\"{FONT_FIT}\" stroke-linecap=\"round\" stroke-linejoin=\"round\">\n<title>{}</title>\n\
@@ -111,6 +113,22 @@ pub struct Stage<'a> {
     pub view: StageView<'a>,
     /// The title of the run.
     pub title: String,
+}
+
+/// The stage of one instant as an SVG image, with its phases and its verdict if they may be shown.
+#[must_use]
+pub fn stage_of_instant(instant: &Instant, title: String, size: Size) -> String {
+    let viewpoint = instant.visibility.viewpoint();
+    let stage = Stage {
+        present: &instant.present,
+        view: StageView {
+            focus: instant.focus,
+            viewpoint: viewpoint.zip(instant.last_received.as_deref()),
+            ..StageView::still(instant.present.now)
+        },
+        title,
+    };
+    stages_with_bars(&[stage], PhaseBar::of_instant(instant).as_slice(), size)
 }
 
 /// Stages as one SVG image: side by side on a slide, and below each other in a column.
@@ -140,7 +158,7 @@ pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> Str
             bar.draw(&mut scene, at(0.0, height), each.0);
         }
         // A long title gives way to the time.
-        let run = abridged(&stage.title, (12.0, false), each.0 - 150.0).unwrap_or_default();
+        let run = abridged(&stage.title, 12.0, false, each.0 - 150.0).unwrap_or_default();
         let caption = caption(&run, stage.present.now);
         let middle = at(each.0 / 2.0, each.1 - CAPTION / 2.0);
         scene.text(middle, caption, 12.0, Ink::Ink, Align::Middle);

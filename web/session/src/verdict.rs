@@ -1,18 +1,28 @@
 //! The verdict on a run so far: its gravest violation, its outcome, a stall, or that its properties
 //! hold.
+//!
+//! The page and exported pictures both judge a run here, so that they agree.
 
-use crate::run::present::Present;
-use quorumscope_engine::analysis::situation::Violation;
+use crate::present::{Present, RunReader};
+use crate::visibility::{Fact, Visibility};
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::fault::names;
 use quorumscope_engine::model::spec::Focus;
+use quorumscope_engine::registry;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::times::rounded;
 use quorumscope_engine::{t, text};
-use quorumscope_explain::outcome::{Grade, Outcome, OutcomeKind, Progress, Standing};
-use quorumscope_systems::declared::explains_outcomes;
+use quorumscope_explain::outcome::{self, Grade, Outcome, OutcomeKind, Progress, Standing};
+use quorumscope_systems::Presentation;
 
 /// The verdict while no node has decided. A system can give it another name among its labels.
 const NO_DECISION: &str = text!("No decision");
+
+/// An outcome replays the run, so a longer run gets one only on request.
+const MAX_UNASKED_EVENTS: u64 = 1_000_000;
 
 /// What is known of a run besides its present state, and may be shown.
 #[derive(Clone, Copy, Debug, Default)]
@@ -33,6 +43,94 @@ pub struct Known<'a> {
     pub focus: Focus,
 }
 
+/// A run as its viewer sees it at the present instant.
+#[derive(Clone, Copy)]
+pub struct SeenRun<'a> {
+    /// The run.
+    pub reader: &'a RunReader,
+    /// The run's state at the instant.
+    pub present: &'a Present,
+    /// The scenario on the stage, which tells whether the run is a demo.
+    pub scenario: &'a Scenario,
+    /// What the viewer may see.
+    pub visibility: Visibility,
+    /// Whether the run belongs to a lesson, where a program is expected to answer its requests.
+    pub is_in_lesson: bool,
+}
+
+impl SeenRun<'_> {
+    /// Gathers what may be shown of the run. `is_unattacked` is left to the caller, since it depends
+    /// on the runs beside this one.
+    #[must_use]
+    pub fn known<'a>(&self, outcome: Option<&'a Outcome>) -> Known<'a> {
+        let Self {
+            reader, present, ..
+        } = *self;
+        let is_wanted = |fact| outcome.is_none() && self.visibility.allows(fact);
+        let has_traitor = present.actors.iter().any(|actor| !actor.status.honest);
+        // The requests of a program may fail by design.
+        let counts =
+            is_wanted(Fact::OtherNodes) && (!present.spec.is_programmable() || self.is_in_lesson);
+        let requests = counts.then(|| reader.with_world(Requests::of));
+        let is_stalled = present.board.headline.alert.is_some();
+        let bound_holds = || Some(reader.with_world(outcome::bound)?.holds);
+        Known {
+            outcome,
+            is_beyond_bound: has_traitor
+                && is_wanted(Fact::Outcome)
+                && bound_holds() == Some(false),
+            is_stalled_with_quorum: is_stalled && bound_holds() == Some(true),
+            is_unattacked: false,
+            is_demo: Presentation::of(self.scenario).preset.is_some(),
+            focus: reader.with_world(present.spec.focus),
+            has_failed_request: requests.is_some_and(|all| all.failed > all.degraded),
+        }
+    }
+
+    /// The verdict on the run, if it is shown alone. A run `is_over` once it has ended, or only
+    /// repeats itself.
+    #[must_use]
+    pub fn verdict(&self, outcome: Option<&Outcome>, is_over: bool) -> Verdict {
+        let known = Known {
+            is_unattacked: outcome.is_none()
+                && self.visibility.allows(Fact::GlobalState)
+                && is_over
+                && self.has_only_idle_traitors(),
+            ..self.known(outcome)
+        };
+        Verdict::of(self.present, known)
+    }
+
+    /// Whether the run has Byzantine nodes, and none of them has deviated.
+    fn has_only_idle_traitors(&self) -> bool {
+        let script = (0..).zip(&self.scenario.script);
+        let mut attacks = script
+            .filter(|(_, action)| action.fault.name == names::CORRUPT)
+            .peekable();
+        self.reader.event_log(|log| {
+            attacks.peek().is_some() && attacks.all(|(index, _)| log.warnings.contains_key(&index))
+        })
+    }
+}
+
+/// The instant whose outcome judges the run, if it has one yet: a run has an outcome once it violates
+/// a property, or once it is over and no traitor awaits the user's choice.
+#[must_use]
+pub fn outcome_instant(present: &Present, has_violation: bool, is_over: bool) -> Option<Time> {
+    let mut awaited = present.awaited.iter();
+    let is_asking = awaited.any(|held| held.transit.sent == present.now);
+    // Playback ends where only repeats are left, but the outcome is that at the time limit.
+    let at = if is_over { Time::NEVER } else { present.now };
+    (has_violation || is_over && !is_asking).then_some(at)
+}
+
+/// Whether the replays for an outcome take so long that they are made only on request. One step of a
+/// user's program can take longer than a frame, so programs count unless `replays_programs` is set.
+#[must_use]
+pub fn is_outcome_costly(present: &Present, replays_programs: bool) -> bool {
+    present.events > MAX_UNASKED_EVENTS || present.spec.is_programmable() && !replays_programs
+}
+
 /// The verdict on a run up to an instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
@@ -51,12 +149,12 @@ impl Verdict {
         // A demo's conclusion tells a violation even if the faults have not caused it.
         let decisive =
             (known.outcome).filter(|outcome| !known.is_demo || outcome.grade() != Grade::Good);
-        let leads = |violation: &Violation<'_>| match decisive {
+        let leads = |violation: &FirstViolation<'_>| match decisive {
             Some(outcome) => outcome.property() == Some(violation.index),
             None => present.trade_off != Some(violation.property.name),
         };
-        let name = |violation: Violation<'_>| present.spec.violation(violation.property.name);
-        if let Some(violation) = Violation::gravest(&present.properties, &leads) {
+        let name = |violation: FirstViolation<'_>| present.spec.violation(violation.property.name);
+        if let Some(violation) = FirstViolation::gravest(&present.properties, &leads) {
             let at = violation.witness.at;
             let when = t!("at {time}", time = rounded(at.since(Time::ZERO).rounded()));
             return Self {
@@ -67,7 +165,7 @@ impl Verdict {
         }
         let (grade, text) = without_violation(present, known);
         // What a run gives up matters more than what it keeps.
-        let text = match Violation::gravest(&present.properties, &|_| {
+        let text = match FirstViolation::gravest(&present.properties, &|_| {
             grade == Grade::Good && !known.is_demo
         }) {
             None => text,
@@ -88,7 +186,7 @@ impl Verdict {
 }
 
 fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
-    let is_consensus = Topic::of(present.spec.name) == Topic::Consensus;
+    let is_consensus = registry::system(present.spec.name).topic() == Topic::Consensus;
     let is_checked = present.properties.iter().any(|property| property.checked);
     // Where agreement is checked only at the end, nodes may disagree until then.
     let tells_agreement = is_consensus
@@ -122,7 +220,7 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         is_beyond_bound: known.is_beyond_bound
             && present.actors.iter().any(|actor| !actor.status.honest)
             && (present.spec.is_programmable()
-                || tells_agreement && explains_outcomes(present.spec.name)),
+                || tells_agreement && registry::system(present.spec.name).explains_outcomes()),
     });
     let text = match standing {
         Standing::Unattacked => t(OutcomeKind::NotAttacked.title()),

@@ -3,15 +3,13 @@
 use super::Environment;
 use crate::address::RequestedRun;
 use crate::address::options::{Options, from_seconds};
-use crate::playback::{Command, Limits, Pause, Playback};
-use crate::run::exercise::Concealment;
-use crate::run::memory;
-use crate::run::session::Session;
 use crate::ui::Notice;
 use quorumscope_engine::base::problem::Problem;
-use quorumscope_engine::model::workload::REQUESTS;
-use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_session::exercise::Concealment;
+use quorumscope_session::memory;
+use quorumscope_session::playback::{Limits, Pause, Playback, PlaybackCommand, default_speed};
+use quorumscope_session::session::Session;
 
 /// The run and options that the page starts with.
 pub struct Startup {
@@ -67,17 +65,19 @@ impl Startup {
         let paused = options.embed || reduced_motion || waits;
         let mut playback = Playback::default();
         let usual = || default_speed(&requested.scenario);
-        playback.apply(Command::FitSpeed(requested.speed.unwrap_or_else(usual)));
-        playback.apply(Command::Loop(options.looping));
+        playback.apply(PlaybackCommand::FitSpeed(
+            requested.speed.unwrap_or_else(usual),
+        ));
+        playback.apply(PlaybackCommand::Loop(options.looping));
         requested.view.set_pacing(&mut playback);
         let asks_for_pause = options.autoplay == Some(false) || is_still;
         playback.apply(if options.autoplay.unwrap_or(!paused) {
-            Command::Play
+            PlaybackCommand::Play
         } else if asks_for_pause && !options.shows_sliders() {
-            Command::Pause(Pause::User)
+            PlaybackCommand::Pause(Pause::User)
         } else {
             // A frame's sliders replay even after such a pause: one that shows no effect seems broken.
-            Command::Pause(Pause::Moment)
+            PlaybackCommand::Pause(Pause::Moment)
         });
         // Only the player can show the author's notes, so playback waits at the first note until
         // that has loaded.
@@ -138,32 +138,4 @@ fn ignored_notice(errors: &[String], requested: &RequestedRun) -> Option<Notice>
             problems = all.join(" ")
         ))
     })
-}
-
-/// The [`exact_speed`], rounded to one digit.
-pub(crate) fn default_speed(scenario: &Scenario) -> f64 {
-    let ms = exact_speed(scenario);
-    let mut unit = 1e-3;
-    while unit * 10.0 <= ms {
-        unit *= 10.0;
-    }
-    (ms / unit).round() * unit
-}
-
-/// A playback speed at which a message takes just over a second. A run with too many operations to
-/// follow takes about 90 seconds at most.
-pub(crate) fn exact_speed(scenario: &Scenario) -> f64 {
-    /// The wall time of a long run.
-    const TARGET_SECONDS: f64 = 90.0;
-    /// The most operations that a viewer can follow one by one.
-    const MAX_FOLLOWED: i64 = 250;
-    let mut ms = scenario.latency.sampled_mean().ms() * 0.9;
-    let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0);
-    let many = requests.saturating_mul(scenario.clients().into()) > MAX_FOLLOWED;
-    // A system without clients runs until its explicit end.
-    let endless = scenario.spec.workload.is_empty() && scenario.until != Scenario::default().until;
-    if scenario.spec.uses.work || many || endless {
-        ms = ms.max(scenario.until.ms() / TARGET_SECONDS);
-    }
-    ms
 }

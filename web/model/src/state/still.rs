@@ -1,23 +1,21 @@
-//! The view of one instant, for a picture or a frame of a film.
+//! A page without a browser, for pictures with captions and for the frames of a film.
+//!
+//! Captions depend on the page's features and on its pace, so these pictures use a whole `State` in
+//! order to match the page. A stage without a caption needs only the session's `Instant`.
 
 use super::features::comparison;
-use super::features::outcome::Explaining;
 use super::startup::Startup;
 use super::{Environment, State};
 use crate::action::Navigation;
 use crate::address::RequestedRun;
 use crate::address::link_view::LinkView;
 use crate::address::options::Options;
-use crate::view::View;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_scene::theme::Theme;
 use std::cell::Cell;
 use std::rc::Rc;
-
-/// How many batches of steps a session makes in one slice.
-const ROUNDS_PER_SLICE: u32 = 8;
 
 /// How much of a frame's time each look at the clock uses up, in milliseconds.
 pub(super) const TICK_MS: f64 = 0.1;
@@ -104,43 +102,6 @@ pub(super) async fn finish_seek(state: &mut State) {
         pause().await;
         state.continue_seek();
     }
-}
-
-/// What the page shows of a run alone, with the moment, the selection and the viewpoint of `shown`.
-/// It works in [slices](quorumscope_engine::replay::slices).
-pub async fn view_in_slices(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<View> {
-    let options = Options {
-        hides_faults,
-        ..Options::default()
-    };
-    let run = RequestedRun {
-        scenario: scenario.clone(),
-        view: shown.clone(),
-        ..RequestedRun::default()
-    };
-    let mut startup = Startup::of(options, Ok(run), &Headless::default());
-    let session = &mut startup.session;
-    let slice = || {
-        let mut rounds = 0..ROUNDS_PER_SLICE;
-        move || rounds.next().is_some()
-    };
-    while session.busy() {
-        session.continue_move(&mut slice());
-        pause().await;
-    }
-    session.precompute(&mut slice());
-    while session.is_precomputing() {
-        pause().await;
-        session.precompute(&mut slice());
-    }
-    let mut state = State::new(startup, Rc::new(Headless::default()));
-    let nodes = state.track.scenario.membership.services().end;
-    let (target, viewpoint) = shown.focus(nodes);
-    state.ui.selection.focus_on(target, viewpoint);
-    state.install(0, &Explaining);
-    state.track.update_if_changed(Span::ZERO);
-    state.refresh();
-    state.view
 }
 
 /// Whether the view has reached the present instant, with the verdict of each run.

@@ -4,13 +4,13 @@
 
 use super::{ComparisonRun, View};
 use crate::narration::comparison::mean_latency;
-use crate::narration::verdict::{Known, Verdict};
 use quorumscope_engine::analysis::no_effect::warning;
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 use quorumscope_explain::narrator::ms;
+use quorumscope_session::verdict::{Known, Verdict};
 
 /// A run's verdict.
 #[must_use]
@@ -24,7 +24,7 @@ pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
     let outcome = explanation.as_ref().map(|explanation| &explanation.outcome);
     let known = Known {
         is_unattacked: is_unattacked(view, other),
-        ..view.known(other, outcome)
+        ..view.seen_run(other).known(outcome)
     };
     Verdict::of(present, known)
 }

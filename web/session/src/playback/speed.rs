@@ -1,0 +1,35 @@
+//! The speed at which a run plays until the visitor chooses one. It follows from the run's latency,
+//! so that a message can be followed with the eye whatever the time scale of the system.
+
+use quorumscope_engine::model::workload::REQUESTS;
+use quorumscope_engine::scenario::Scenario;
+
+/// The [`exact_speed`], rounded to one digit.
+#[must_use]
+pub fn default_speed(scenario: &Scenario) -> f64 {
+    let ms = exact_speed(scenario);
+    let mut unit = 1e-3;
+    while unit * 10.0 <= ms {
+        unit *= 10.0;
+    }
+    (ms / unit).round() * unit
+}
+
+/// A playback speed at which a message takes just over a second. A run with too many operations to
+/// follow takes about 90 seconds at most.
+#[must_use]
+pub fn exact_speed(scenario: &Scenario) -> f64 {
+    /// The wall time of a long run.
+    const TARGET_SECONDS: f64 = 90.0;
+    /// The most operations that a viewer can follow one by one.
+    const MAX_FOLLOWED: i64 = 250;
+    let mut ms = scenario.latency.sampled_mean().ms() * 0.9;
+    let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0);
+    let many = requests.saturating_mul(scenario.clients().into()) > MAX_FOLLOWED;
+    // A system without clients runs until its explicit end.
+    let endless = scenario.spec.workload.is_empty() && scenario.until != Scenario::default().until;
+    if scenario.spec.uses.work || many || endless {
+        ms = ms.max(scenario.until.ms() / TARGET_SECONDS);
+    }
+    ms
+}
