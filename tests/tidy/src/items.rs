@@ -68,7 +68,13 @@ pub fn items(text: &str) -> Vec<Item<'_>> {
     for (number, whole) in (1..).zip(text.lines()) {
         module = module.filter(|_| whole != "}");
         let line = module.and(whole.strip_prefix("    ")).unwrap_or(whole);
-        next_is_test |= line.starts_with("#[cfg(test)]") || line.starts_with("#[cfg(all(test,");
+        next_is_test |= [
+            "#[cfg(test)]",
+            "#[cfg(all(test,",
+            "#[cfg(any(test, feature = \"testing\"))]",
+        ]
+        .iter()
+        .any(|attribute| line.starts_with(attribute));
         if words(line)
             .next()
             .is_some_and(|word| KEYWORDS.contains(&word))

@@ -64,10 +64,12 @@ impl Source {
         file.trim_end_matches(".rs")
     }
 
-    /// Whether the file contains only tests.
+    /// Whether the file contains only tests, or their helpers.
     #[must_use]
     pub fn is_test(&self) -> bool {
-        self.path.ends_with("/tests.rs") || self.path.contains("/tests/")
+        self.path.ends_with("/tests.rs")
+            || self.path.ends_with("/src/testing.rs")
+            || self.path.contains("/tests/")
     }
 }
 

@@ -11,8 +11,8 @@ use quorumscope_course::lesson::{Evaluation, Lesson, Screen, Step};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
-use quorumscope_model::run::plain::{self, Card, Request, Votes};
-use quorumscope_model::run::session::Session;
+use quorumscope_model::plain::{self, Card, PlainRequest, Votes};
+use quorumscope_session::session::Session;
 use std::cmp::Ordering;
 
 /// In a longer row, the count of votes has fewer words.
@@ -109,7 +109,7 @@ fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], S
     let present = session.present(Span::ZERO);
     let cards = reader.with_world(|it| plain::cards(it, &present, &screen.details, false));
     let message = |recipient: &str, bit: usize, client: usize| {
-        let request = reader.with_world(|it| Request::of_client(client, it, &present));
+        let request = reader.with_world(|it| PlainRequest::of_client(client, it, &present));
         let label = t!(
             "{recipient} gets: {content}",
             recipient,
@@ -142,7 +142,7 @@ fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], S
     (cards, html)
 }
 
-fn look(request: &Request) -> String {
+fn look(request: &PlainRequest) -> String {
     format!(
         "hue-{} {}",
         request.hue.0,

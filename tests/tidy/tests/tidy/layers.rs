@@ -87,7 +87,7 @@ const SESSION: &[&[&str]] = &[
 /// layout measures each thing on the stage, and each thing is drawn where the layout puts it.
 const SCENE: &[&[&str]] = &[
     &["geometry", "look", "recent", "text", "theme"],
-    &["measure", "queue", "shapes", "signs"],
+    &["damage", "measure", "queue", "shapes", "signs"],
     &[
         "lettering",
         "pen",

@@ -24,10 +24,12 @@ fn an_unknown_path_selects_the_quick_tier() {
 }
 
 #[test]
-fn a_scene_selects_the_model_its_lints_and_the_stage() {
-    let plan = plan("web/model/src/scene/stage.rs");
+fn a_scene_selects_its_crate_the_model_its_lints_and_the_stage() {
+    let plan = plan("web/scene/src/stage.rs");
     assert_eq!(Vec::from_iter(&plan.steps), ["clippy", "fmt", "tidy"]);
-    assert!(plan.libraries.contains("quorumscope-model") && plan.browser.contains("stage"));
+    let libraries = Vec::from_iter(&plan.libraries);
+    assert_eq!(libraries, ["quorumscope-model", "quorumscope-scene"]);
+    assert!(plan.browser.contains("stage"));
     assert!(plan.systems.is_empty() && !plan.programs.contains("it"));
 }
 
