@@ -5,6 +5,7 @@
  * @property {string} version the engine's version
  * @property {string} defaultSystem the system of a scenario that names none
  * @property {string[]} stillPresets the presets whose first frame is the still picture
+ * @property {[string, string][][]} views the name and the feature of each view, for the bottom panel and for the side panel
  * @property {string[]} styles the files with the features' style sheets
  * @property {Record<string, string[] | undefined>} needs the files of each split point
  * @property {Record<'course' | 'labs', string[]> | null} [lessons] their identifiers by number, if the build has chapter files

@@ -9,10 +9,7 @@ import { preloadFiles } from './downloads.js';
 export const PROGRAM = { script: 'quorumscope-web.js', wasm: 'quorumscope-web_bg.wasm' };
 
 /** The split point of each value of `view`, for the bottom panel and for the side panel. */
-const PANELS = [
-  new Map([['spacetime', 'diagram'], ['table', 'logs'], ['charts', 'charts'], ['path', 'critical_path'], ['failures', 'failure_table'], ['bound', 'bound_map'], ['audit', 'audit']]),
-  new Map([['settings', 'settings'], ['faults', 'faults'], ['log', 'events'], ['inspect', 'inspector'], ['scenarios', 'gallery']]),
-];
+const PANELS = build.views.map((pairs) => new Map(pairs));
 
 /** The present name of each panel that had another. */
 const RENAMED = new Map([['ledger', 'table'], ['setup', 'settings'], ['break', 'faults'], ['story', 'log'], ['gallery', 'scenarios']]);

@@ -69,7 +69,7 @@ use quorumscope_model::state::features::outcome::needs_outcome;
 use quorumscope_model::state::features::stories::needs_stories;
 use quorumscope_model::state::features::tally::has_votes;
 use quorumscope_model::state::features::twin::is_requested as is_twin_requested;
-use quorumscope_model::ui::{BottomPanel, Dialog, EditorStart, Panel};
+use quorumscope_model::ui::{Dialog, EditorStart};
 use quorumscope_model::view::View;
 use quorumscope_model::view::mode::Appearance;
 use quorumscope_systems::LISTED;
@@ -91,24 +91,25 @@ const TOUR: &[&str] = if cfg!(feature = "split") {
     CHAPTERS
 };
 
-// A row gives the catalogues of a feature, and says when the page needs it. Controllers,
-// style sheets and the contents of a slot follow the order of the rows.
+// A row gives the catalogues of a feature, and says when the page needs it. The page also needs a
+// feature while one of its views is open; the table in `web/model/src/ui/views.rs` says which those
+// are. Controllers, style sheets and the contents of a slot follow the order of the rows.
 loader::table! {
     links:          MAIN,     [Always, Action(Action::edits_run)];
-    audit:          MAIN,     [Panel(Panel::Audit), Action(Action::opens_audit), Dialog(Dialog::Game), If(|state| state.ui.bottom.panel == BottomPanel::Audit)];
+    audit:          MAIN,     [Action(Action::opens_audit), Dialog(Dialog::Game)];
     lesson:         COURSE,   [Action(|it| it.is_for_course() && !it.opens_tour())];
     screen:         TOUR,     [Screen, Action(Action::opens_tour)];
-    diagram:        MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::SpaceTime))];
-    charts:         GLOSSARY, [If(|it| matches!(it.ui.bottom.panel, BottomPanel::Chart(_)))];
-    logs:           MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::Table))];
-    critical_path:  MAIN,     [If(|it| it.ui.bottom.panel == BottomPanel::Path)];
-    failure_table:  MAIN,     [If(|it| it.ui.bottom.panel == BottomPanel::Failures)];
+    diagram:        MAIN,     [];
+    charts:         GLOSSARY, [];
+    logs:           MAIN,     [];
+    critical_path:  MAIN,     [];
+    failure_table:  MAIN,     [];
     stories:        MAIN,     [If(needs_stories)];
     outcome:        MAIN,     [If(needs_outcome), If(draws_other_instants)];
     conflicts:      MAIN,     [If(may_show_conflict), If(draws_other_instants)];
     tally:          MAIN,     [If(has_votes)];
     atlas:          MAIN,     [If(State::has_regions)];
-    compare:        GLOSSARY, [Panel(Panel::Comparison), If(State::has_comparison)];
+    compare:        GLOSSARY, [If(State::has_comparison)];
     editing:        MAIN,     [Action(Action::edits_run), If(State::shows_editing_tools), If(needs_editing)];
     captions:       MAIN,     [If(|state| !state.ui.shows_cards() && state.ui.mode.appearance != Appearance::Figure)];
     host:           MAIN,     [Framed];
@@ -117,16 +118,16 @@ loader::table! {
     twin:           MAIN,     [If(is_twin_requested)];
     figure:         MAIN,     [If(|state| state.ui.mode.appearance == Appearance::Figure)];
     replays:        MAIN,     [If(needs_replays), If(follows_account), Action(Action::is_of_clicker)];
-    experiments:    MAIN,     [Panel(Panel::Overview)];
+    experiments:    MAIN,     [];
     guide:          GLOSSARY, [If(State::shows_terms), If(State::shows_suggestion), If(|it| it.view.ui.selection.sign.is_some())];
     traitor:        MAIN,     [If(|it| !it.view.pending_choices().is_empty())];
     broken_rule:    MAIN,     [If(|it| removed(&it.view.scenario.settings).is_some())];
     warnings:       MAIN,     [If(|it| it.view.may_warn_of_inputs())];
-    settings:       GLOSSARY, [Panel(Panel::Settings)];
-    faults:         GLOSSARY, [Panel(Panel::Faults)];
-    events:         GLOSSARY, [Panel(Panel::Log)];
-    inspector:      GLOSSARY, [Panel(Panel::Inspect)];
-    gallery:        GLOSSARY, [Panel(Panel::Presets)];
+    settings:       GLOSSARY, [];
+    faults:         GLOSSARY, [];
+    events:         GLOSSARY, [];
+    inspector:      GLOSSARY, [];
+    gallery:        GLOSSARY, [];
     help:           GLOSSARY, [Dialog(Dialog::Help)];
     search:         GLOSSARY, [Dialog(Dialog::Search)];
     share:          GLOSSARY, [Dialog(Dialog::Share)];
@@ -135,7 +136,7 @@ loader::table! {
     editor:         GLOSSARY, [Dialog(Dialog::Editor(EditorStart::Resume))];
     counterexample: GLOSSARY, [Dialog(Dialog::Counterexample { searches: false })];
     presenting:     MAIN,     [Dialog(Dialog::Presentation)];
-    bound_map:      MAIN,     [If(|state| state.ui.bottom.panel == BottomPanel::Bound)];
+    bound_map:      MAIN,     [];
     game:           MAIN,     [Dialog(Dialog::Game)];
     importing:      COURSE,   [Action(Action::imports_lessons)];
     handouts:       COURSE,   [];

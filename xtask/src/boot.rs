@@ -55,6 +55,7 @@ pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
     build["styles"] = site::feature_styles()?.into_iter().map(|it| it.0).collect();
     build["defaultSystem"] = default_system()?.into();
     build["stillPresets"] = serde_json::from_str(&read("generated/still-presets.json")?)?;
+    build["views"] = serde_json::from_str(&read("generated/views.json")?)?;
     let build = build.to_string().replace('<', "\\u003c");
     let loader = join(entry, &read)?;
     ensure!(!loader.contains("</script"), "the loader ends its element");

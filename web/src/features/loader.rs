@@ -4,7 +4,7 @@ use super::{Feature, Id, Inset, Slot, TABLE};
 use crate::browser::{app, language, loader, parts, tasks, window};
 use crate::widgets::PageContext;
 use quorumscope_model::action::External;
-use quorumscope_model::state::Need;
+use quorumscope_model::state::{Need, State};
 use quorumscope_systems::Absent;
 use std::cell::Cell;
 use std::pin::Pin;
@@ -20,7 +20,7 @@ macro_rules! table {
             pub(crate) enum Id { $([<$name:camel>],)* }
 
             /// The features, in the order of [`Id`].
-            pub(crate) static TABLE: &[loader::Row] = &[$(loader::Row {
+            pub(crate) static TABLE: &[loader::FeatureRow] = &[$(loader::FeatureRow {
                 id: Id::[<$name:camel>],
                 name: stringify!($name),
                 needs: &[$(quorumscope_model::state::Need::$need $(($argument))?),*],
@@ -45,17 +45,25 @@ macro_rules! table {
 pub(super) use table;
 
 /// A row of the table.
-pub(crate) struct Row {
+pub(crate) struct FeatureRow {
     pub(crate) id: Id,
     /// The name of its folder.
     pub(super) name: &'static str,
-    /// The page needs the feature while one of these holds.
+    /// The conditions, other than an open view, under which the page needs the feature.
     pub(crate) needs: &'static [Need],
     pub(super) catalogues: &'static [&'static str],
-    pub(super) download: fn() -> Download,
+    pub(super) download: fn() -> FeatureDownload,
 }
 
-type Download = Pin<Box<dyn Future<Output = Option<&'static dyn Feature>>>>;
+impl FeatureRow {
+    /// Returns whether the page needs the feature now. `view_features` is the result of
+    /// [`State::features_of_open_views`], which the caller computes once for all rows.
+    pub(crate) fn is_needed(&self, state: &State, view_features: &[&str]) -> bool {
+        view_features.contains(&self.name) || self.needs.iter().any(|need| state.has_need(*need))
+    }
+}
+
+type FeatureDownload = Pin<Box<dyn Future<Output = Option<&'static dyn Feature>>>>;
 
 thread_local! {
     static LOADED: Vec<Cell<Option<&'static dyn Feature>>> = vec![Cell::new(None); TABLE.len()];
@@ -157,4 +165,19 @@ pub(crate) fn use_system(absent: Option<Absent>) -> bool {
         }
     });
     is_loading
+}
+
+#[cfg(test)]
+mod tests {
+    use super::TABLE;
+    use quorumscope_model::ui::{BottomPanel, Panel};
+
+    #[test]
+    fn every_feature_that_a_view_names_exists() {
+        let side = Panel::ALL.iter().filter_map(|panel| panel.feature());
+        let bottom = BottomPanel::ALL.iter().filter_map(|panel| panel.feature());
+        for feature in side.chain(bottom) {
+            assert!(TABLE.iter().any(|row| row.name == feature), "{feature}");
+        }
+    }
 }

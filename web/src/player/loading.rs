@@ -36,7 +36,8 @@ impl Loading {
     /// Requests the features that the state needs.
     pub(super) fn request_needed(&mut self, state: &State, link: &Scope<App>) {
         let absent = TABLE.iter().filter(|row| loader::get(row.id).is_none());
-        let needed = absent.filter(|row| row.needs.iter().any(|it| state.has_need(*it)));
+        let view_features = state.features_of_open_views();
+        let needed = absent.filter(|row| row.is_needed(state, &view_features));
         self.missing = needed.map(|row| row.id).collect();
         // Showing a feature anew tries its download again, and so does an action that waits for it.
         let is_asked_for = |need: &Need| {
@@ -101,11 +102,11 @@ impl Loading {
     /// nothing waits for are rendered together, after the last.
     pub(super) fn settle(&mut self, id: Id, state: &mut State) -> bool {
         self.requested.retain(|it| *it != id);
-        let needs = TABLE[id as usize].needs;
-        let is_needed = needs.iter().any(|it| state.has_need(*it));
+        let row = &TABLE[id as usize];
+        let is_needed = row.is_needed(state, &state.features_of_open_views());
         if is_needed && loader::get(id).is_none() {
             self.failed.push(id);
-            if state.withdraw(needs) {
+            if state.withdraw(row.needs) {
                 state.notice = Some(match id {
                     Id::Lesson | Id::Importing => load_error(t!(
                         "The course could not be loaded. The run below is unchanged."

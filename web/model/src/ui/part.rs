@@ -1,5 +1,7 @@
 //! The parts of the page that an address can hide.
 
+use super::{BottomPanel, Panel};
+
 /// A value of the parameter `hide`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
@@ -19,60 +21,49 @@ pub enum Part {
     Home,
     /// The side panel, with all its tabs.
     Side,
-    /// The settings and the overview.
-    Settings,
-    /// The panel of faults.
-    Faults,
-    /// The event log.
-    Log,
-    /// The inspector.
-    Inspect,
-    /// The presets.
-    Scenarios,
+    /// One tab of the side panel. Hiding the settings also hides the overview.
+    SideTab(Panel),
     /// The panel below the stage, with all its tabs.
     Bottom,
-    /// The space-time diagram.
-    SpaceTime,
-    /// The table of node state.
-    Table,
-    /// The charts.
-    Charts,
-    /// The critical path.
-    Path,
-    /// The table of failure models.
-    Failures,
-    /// The map "Which n and f work?".
-    Bound,
+    /// One tab of the panel below the stage. [`Part::CHARTS`] stands for all charts.
+    BottomTab(BottomPanel),
 }
 
 impl Part {
-    /// Every part.
-    pub const ALL: [Self; 20] = [
-        Self::Header,
-        Self::Phases,
-        Self::Stage,
-        Self::Caption,
-        Self::Controls,
-        Self::Speed,
-        Self::Home,
-        Self::Side,
-        Self::Settings,
-        Self::Faults,
-        Self::Log,
-        Self::Inspect,
-        Self::Scenarios,
-        Self::Bottom,
-        Self::SpaceTime,
-        Self::Table,
-        Self::Charts,
-        Self::Path,
-        Self::Failures,
-        Self::Bound,
-    ];
+    /// The tab with the system's charts.
+    pub const CHARTS: Self = Self::BottomTab(BottomPanel::Chart(0));
 
-    /// Its name in addresses and in the style sheet.
+    /// Returns every part.
     #[must_use]
-    pub const fn name(self) -> &'static str {
+    pub fn all() -> Vec<Self> {
+        let mut all = vec![
+            Self::Header,
+            Self::Phases,
+            Self::Stage,
+            Self::Caption,
+            Self::Controls,
+            Self::Speed,
+            Self::Home,
+        ];
+        for region in [Self::Side, Self::Bottom] {
+            all.push(region);
+            all.append(&mut region.tabs());
+        }
+        all
+    }
+
+    /// Returns the tabs of this part. Only the side panel and the panel below the stage have any.
+    pub(crate) fn tabs(self) -> Vec<Self> {
+        match self {
+            Self::Side => Panel::tabs().map(Self::SideTab).collect(),
+            Self::Bottom => BottomPanel::tabs().map(Self::BottomTab).collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the part's name in addresses and in the style sheet.
+    #[must_use]
+    pub fn name(self) -> &'static str {
         match self {
             Self::Header => "header",
             Self::Phases => "phases",
@@ -82,18 +73,9 @@ impl Part {
             Self::Speed => "speed",
             Self::Home => "home",
             Self::Side => "side",
-            Self::Settings => "settings",
-            Self::Faults => "faults",
-            Self::Log => "log",
-            Self::Inspect => "inspect",
-            Self::Scenarios => "scenarios",
+            Self::SideTab(tab) => tab.name().unwrap_or_default(),
             Self::Bottom => "bottom",
-            Self::SpaceTime => "spacetime",
-            Self::Table => "table",
-            Self::Charts => "charts",
-            Self::Path => "path",
-            Self::Failures => "failures",
-            Self::Bound => "bound",
+            Self::BottomTab(tab) => tab.name().unwrap_or_default(),
         }
     }
 }

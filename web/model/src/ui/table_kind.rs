@@ -22,12 +22,8 @@ impl TableKind {
 
     /// Returns the table's name in the parameter `view`.
     #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Failures => "failures",
-            Self::Bound => "bound",
-            Self::Audit => "audit",
-        }
+    pub fn name(self) -> &'static str {
+        self.panel().name().unwrap_or_default()
     }
 
     /// The kind with this name.
@@ -39,11 +35,12 @@ impl TableKind {
     /// Returns the table's title.
     #[must_use]
     pub fn title(self) -> &'static str {
-        match self {
-            Self::Failures => t!("Failure models"),
-            Self::Bound => t!("Which n and f work?"),
-            Self::Audit => t!("Audit: who lied?"),
-        }
+        // The titles are picked at compile time, so that a figure does not download those of all views.
+        t(match self {
+            Self::Failures => const { BottomPanel::Failures.title() },
+            Self::Bound => const { BottomPanel::Bound.title() },
+            Self::Audit => const { BottomPanel::Audit.title() },
+        })
     }
 
     /// The panel that shows it.

@@ -1,13 +1,13 @@
 //! The suggested next step: what to watch for in this run, and what to try after it.
 
 use crate::widgets::{PageContext, collapsible, glossed};
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::fault::behaviours::PUPPET;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::edit::experiments::offered;
 use quorumscope_model::edit::setup::with_traitors;
-use quorumscope_model::ui::{PageRegion, Part};
+use quorumscope_model::ui::{PageRegion, Panel, Part};
 use quorumscope_systems::presets;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// Whether the run cannot be changed, so that no next run is suggested.
 fn is_read_only(context: &PageContext) -> bool {
     let ui = &context.view.ui;
-    ui.mode.locked || ui.mode.hidden.contains(&Part::Settings)
+    ui.mode.locked || ui.mode.hidden.contains(&Part::SideTab(Panel::Settings))
 }
 
 /// Whether there is a suggestion to show; a read-only page has one only for a preset.
@@ -56,7 +56,7 @@ pub(crate) fn next(context: &PageContext) -> Html {
         .preset
         .map(|preset| html! { <span class="story">{ glossed(t(preset.story)) }</span> });
     // Collapse the opening preset's description, so that the settings come first.
-    let opening = Opening::of(view.scenario.spec.name).preset;
+    let opening = registry::system(view.scenario.spec.name).opening().preset;
     let (story, about) = if view.preset.map(|preset| preset.name) == opening {
         (None, story)
     } else {

@@ -25,7 +25,7 @@ fn has_side(view: &View) -> bool {
     ui.mode.abilities().fills_window
         && !ui.viewport.narrow
         && shown(Part::Side)
-        && Panel::ALL.iter().any(|(part, _)| shown(*part))
+        && Panel::tabs().any(|tab| shown(Part::SideTab(tab)))
 }
 
 /// The card at the top of the side panel; it folds to its title, to make room for the panel.

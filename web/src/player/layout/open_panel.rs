@@ -26,7 +26,7 @@ pub(crate) fn open_panel(context: &PageContext, is_loading: bool) -> Html {
     let compares = view.comparison.is_some() || panel == Panel::Comparison;
     let all = [Panel::Lesson]
         .into_iter()
-        .chain(Panel::ALL.map(|(_, it)| it))
+        .chain(Panel::tabs())
         .chain(compares.then_some(Panel::Comparison))
         .chain((panel == Panel::Audit).then_some(panel));
     let close = Command::panel(view, Panel::Overview);

@@ -37,17 +37,17 @@ fn invalid_value_is_reported_and_ignored() {
 fn parts_are_hidden_and_a_run_is_locked() {
     let options = parse("?hide=Log, phases&controls=0&editable=0&view=table,stage");
     let hidden = [
-        Part::Log,
+        Part::SideTab(Panel::Log),
         Part::Phases,
         Part::Controls,
-        Part::Settings,
-        Part::Faults,
-        Part::Scenarios,
-        Part::SpaceTime,
-        Part::Charts,
-        Part::Path,
-        Part::Failures,
-        Part::Bound,
+        Part::SideTab(Panel::Settings),
+        Part::SideTab(Panel::Faults),
+        Part::SideTab(Panel::Presets),
+        Part::BottomTab(BottomPanel::SpaceTime),
+        Part::CHARTS,
+        Part::BottomTab(BottomPanel::Path),
+        Part::BottomTab(BottomPanel::Failures),
+        Part::BottomTab(BottomPanel::Bound),
     ];
     assert_eq!(options.hidden, hidden);
     assert!(options.locked);
@@ -57,8 +57,9 @@ fn parts_are_hidden_and_a_run_is_locked() {
 
 #[test]
 fn former_names_mean_the_same_as_present_ones() {
+    let parts = Vec::from_iter(Part::all().into_iter().map(Part::name));
     for (former, present) in FORMER_NAMES {
-        for (parameter, known) in [("hide", &Part::ALL.map(Part::name)[..]), ("view", &VIEWS)] {
+        for (parameter, known) in [("hide", &parts), ("view", &view_names())] {
             if parameter == "view" && !known.contains(&present) {
                 continue;
             }
@@ -73,12 +74,12 @@ fn former_names_mean_the_same_as_present_ones() {
 }
 
 #[test]
-fn loader_knows_every_panel_by_both_names() {
+fn loader_knows_the_former_name_of_every_tab() {
     let loader = include_str!("../../../../boot/preload.js");
-    for name in TAB_GROUPS.concat().into_iter().map(Part::name) {
-        assert!(loader.contains(&format!("['{name}', '")), "{name}");
-        for (former, _) in FORMER_NAMES.iter().filter(|it| it.1 == name) {
-            assert!(loader.contains(&format!("['{former}', '{name}']")));
+    let tabs = [Part::Bottom.tabs(), Part::Side.tabs()].concat();
+    for (former, present) in FORMER_NAMES {
+        if tabs.iter().any(|tab| tab.name() == present) {
+            assert!(loader.contains(&format!("['{former}', '{present}']")));
         }
     }
 }
@@ -89,11 +90,21 @@ fn view_hides_other_tabs_of_its_group() {
     assert_eq!(hidden("?view=stage"), []);
     assert_eq!(
         hidden("?view=stage,log"),
-        [Part::Settings, Part::Faults, Part::Inspect, Part::Scenarios]
+        [
+            Part::SideTab(Panel::Settings),
+            Part::SideTab(Panel::Faults),
+            Part::SideTab(Panel::Inspect),
+            Part::SideTab(Panel::Presets)
+        ]
     );
     assert_eq!(
         hidden("?view=spacetime,table"),
-        [Part::Charts, Part::Path, Part::Failures, Part::Bound]
+        [
+            Part::CHARTS,
+            Part::BottomTab(BottomPanel::Path),
+            Part::BottomTab(BottomPanel::Failures),
+            Part::BottomTab(BottomPanel::Bound)
+        ]
     );
 }
 
@@ -119,7 +130,12 @@ fn exercise_is_read_only_without_home_link() {
     assert!(options.hides_faults && options.locked);
     assert_eq!(
         options.hidden,
-        [Part::Home, Part::Settings, Part::Faults, Part::Scenarios]
+        [
+            Part::Home,
+            Part::SideTab(Panel::Settings),
+            Part::SideTab(Panel::Faults),
+            Part::SideTab(Panel::Presets)
+        ]
     );
     assert!(!parse("?reveal").hides_faults);
 }

@@ -4,7 +4,7 @@ use super::Page;
 use crate::action::{Change, UiAction, commands};
 use crate::edit::setup::opening_run;
 use crate::edit::variation::Variation;
-use crate::failure_table::{Class, Question, Table};
+use crate::failure_table::{Class, FailureTable, Question};
 use crate::ui::BottomPanel;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
@@ -15,7 +15,7 @@ use quorumscope_explain::outcome::Grade;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 
-fn table(scenario: &Scenario) -> Table {
+fn table(scenario: &Scenario) -> FailureTable {
     finish(Question::new(scenario, None, None).answer()).unwrap()
 }
 

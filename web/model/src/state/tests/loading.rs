@@ -79,7 +79,7 @@ fn neither_a_frame_nor_a_chapter_needs_the_overview() {
     ] {
         let state = Page::open(path).state;
         assert_eq!(
-            state.has_need(Need::Panel(Panel::Overview)),
+            state.visible_panel() == Some(Panel::Overview),
             is_needed,
             "{path}"
         );
