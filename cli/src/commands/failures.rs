@@ -11,7 +11,7 @@ use quorumscope_explain::outcome::OutcomeKind;
 use quorumscope_export::Size;
 use quorumscope_export::link::{ENGINE, LinkExtras, fragment};
 use quorumscope_model::edit::variation::{Variation, apply_variation};
-use quorumscope_model::failure_table::{Cell, Line, Question, Row, Table};
+use quorumscope_model::failure_table::{Cell, FailureTable, Question, Row, TableLine};
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
@@ -133,7 +133,7 @@ impl Args {
         Ok(format!("{}{fragment}", self.page.address))
     }
 
-    fn document(&self, table: &Table, left_out: Option<&str>) -> Result<Value, String> {
+    fn document(&self, table: &FailureTable, left_out: Option<&str>) -> Result<Value, String> {
         let result = |cell: &Cell| {
             json!({ "sign": cell.look().icon, "says": cell.words, "story": cell.story,
                 "outcome": cell.kind.map(OutcomeKind::name) })
@@ -162,7 +162,7 @@ impl Args {
 }
 
 /// A row's picture: `|` for messages, `!` for those of a traitor, and `~` where it is like a crash.
-fn strip(table: &Table, row: &Row) -> String {
+fn strip(table: &FailureTable, row: &Row) -> String {
     if row.scenario.is_none() {
         return String::new();
     }
@@ -182,13 +182,13 @@ fn strip(table: &Table, row: &Row) -> String {
     String::from_iter(signs)
 }
 
-fn text(table: &Table) -> String {
+fn text(table: &FailureTable) -> String {
     let head = [table.subject(), String::new(), table.hearing()].into_iter();
     let mut lines = vec![Vec::from_iter(head.chain(table.columns.clone()))];
     for line in table.lines() {
         let row = match line {
-            Line::Row(row) => row,
-            Line::Heading(group) => {
+            TableLine::Row(row) => row,
+            TableLine::Heading(group) => {
                 lines.push(vec![format!("{}:", group.title())]);
                 continue;
             }
@@ -218,8 +218,8 @@ fn text(table: &Table) -> String {
     let [from, to] = table.axis();
     out +=
         &format!("\nThe pictures go from {from} to {to}: | is a message, ! one from a traitor.\n");
-    let sameness = table.sameness().map(|it| format!("~ {it}"));
-    for note in sameness
+    let marked_stretch_note = table.marked_stretch_note().map(|it| format!("~ {it}"));
+    for note in marked_stretch_note
         .into_iter()
         .chain(table.reasons())
         .chain([table.caveat()])

@@ -57,7 +57,7 @@ pub fn for_figure(scenario: &Scenario) -> BoundMap {
 
 /// One run of a map, with its result.
 #[derive(Clone, Copy, Debug)]
-pub struct Run<'a> {
+pub struct MapRun<'a> {
     /// The cell and the attack of the run.
     pub attempt: Attempt,
     /// The outcome of the run.
@@ -65,7 +65,7 @@ pub struct Run<'a> {
     result: &'a Value,
 }
 
-impl Run<'_> {
+impl MapRun<'_> {
     /// The sign of its outcome.
     #[must_use]
     pub const fn mark(&self) -> Mark {
@@ -215,8 +215,8 @@ impl Survey {
 
     /// The run with this number, once it has a result.
     #[must_use]
-    pub fn run(&self, number: usize) -> Option<Run<'_>> {
-        Some(Run {
+    pub fn run(&self, number: usize) -> Option<MapRun<'_>> {
+        Some(MapRun {
             attempt: *self.map.attempts().get(number)?,
             measurement: *self.measurements.get(number)?,
             result: self.results.get(number)?,
@@ -225,13 +225,13 @@ impl Survey {
 
     /// The worst run of a cell, once all of them are done. The cell shows and plays that run.
     #[must_use]
-    pub fn worst(&self, cell: Cell) -> Option<Run<'_>> {
+    pub fn worst(&self, cell: Cell) -> Option<MapRun<'_>> {
         let runs = self.map.runs_of(cell);
         self.run(runs.start + worst(self.measurements.get(runs)?)?)
     }
 
     /// The run of each cell that is done.
-    fn shown_runs(&self) -> impl Iterator<Item = Run<'_>> {
+    fn shown_runs(&self) -> impl Iterator<Item = MapRun<'_>> {
         self.cells().filter_map(|cell| self.worst(cell))
     }
 

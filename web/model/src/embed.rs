@@ -21,9 +21,9 @@ use quorumscope_systems::Absent;
 #[derive(Clone, Debug, PartialEq)]
 pub enum HostMessage {
     /// The native protocol.
-    Native(calls::HostMessage),
+    Native(calls::NativeMessage),
     /// The player.js protocol.
-    Player(player::HostMessage),
+    Player(player::PlayerJsMessage),
 }
 
 impl HostMessage {

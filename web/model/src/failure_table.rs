@@ -3,7 +3,7 @@
 //! Every cell is a real run. `plan` chooses the node, the instant and the length of a long wait from
 //! trial runs, `class` makes each failure model a script action, `verdict` words what became of the
 //! run, and `hearing` compares what one correct node received. The page and the command line show
-//! the same [`Table`].
+//! the same [`FailureTable`].
 
 mod class;
 mod files;
@@ -19,7 +19,7 @@ pub use hearing::Heard;
 pub use verdict::Cell;
 
 use crate::edit::variation::{Variation, apply_variation};
-use hearing::Run;
+use hearing::FinishedRun;
 use plan::Plan;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
@@ -66,7 +66,7 @@ impl Question {
     ///
     /// # Errors
     /// Fails with a sentence if the runs are too long, or a further column cannot be run.
-    pub async fn answer(&self) -> Result<Table, String> {
+    pub async fn answer(&self) -> Result<FailureTable, String> {
         let mut bases = vec![self.base.clone()];
         for variation in &self.beside {
             let varied = apply_variation(&self.base, variation).map_err(|it| it.to_string())?;
@@ -75,14 +75,16 @@ impl Question {
         let plan = Plan::new(self, &bases).await.ok_or_else(words::too_long)?;
         let mut baselines = Vec::new();
         for base in &bases {
-            let run = Run::of(base, None).await.ok_or_else(words::too_long)?;
+            let run = FinishedRun::of(base, None)
+                .await
+                .ok_or_else(words::too_long)?;
             baselines.push(Baseline::new(run.world).await);
         }
         let mut rows = Vec::new();
         for class in Class::ALL {
             rows.push(self.row(class, &plan, &baselines).await);
         }
-        Ok(Table {
+        Ok(FailureTable {
             columns: words::columns(&bases, &self.beside),
             same: hearing::mark_same(&mut rows, &plan),
             base: self.base.clone(),
@@ -115,7 +117,7 @@ impl Question {
         };
         let scenario = Rc::new(run.world.scenario().clone());
         row.cells
-            .push(verdict::of(class, &*run.world, &bases[0]).await);
+            .push(verdict::judge_cell(class, &*run.world, &bases[0]).await);
         for (variation, base) in self.beside.iter().zip(&bases[1..]) {
             let cell = beside(class, &scenario, variation, base).await;
             row.cells.push(cell);
@@ -144,15 +146,15 @@ async fn beside(
     if let Some((_, why)) = varied.omitted.iter().find(is_own) {
         return Cell::impossible(format!("{}.", capital(why)));
     }
-    match Run::of(&varied.scenario, None).await {
-        Some(run) => verdict::of(class, &*run.world, baseline).await,
+    match FinishedRun::of(&varied.scenario, None).await {
+        Some(run) => verdict::judge_cell(class, &*run.world, baseline).await,
         None => Cell::too_long(),
     }
 }
 
 /// The table of one [`Question`].
 #[derive(Clone, Debug, PartialEq)]
-pub struct Table {
+pub struct FailureTable {
     /// The scenario of its first row.
     pub base: Scenario,
     /// The node that fails.
@@ -175,7 +177,7 @@ pub struct Table {
 
 /// A line of the table as it is shown.
 #[derive(Clone, Copy, Debug)]
-pub enum Line<'a> {
+pub enum TableLine<'a> {
     /// The heading of the rows below it.
     Heading(Group),
     /// A row.
@@ -193,24 +195,24 @@ pub struct Row {
     pub scenario: Option<Rc<Scenario>>,
     /// What the witness receives from the failed node within the window.
     pub heard: Vec<Heard>,
-    /// Whether that is the same as after a crash, throughout [`Table::same`].
+    /// Whether that is the same as after a crash, throughout [`FailureTable::same`].
     pub is_like_crash: bool,
     /// Its result in each column.
     pub cells: Vec<Cell>,
 }
 
-impl Table {
+impl FailureTable {
     /// The lines to show: the rows by their groups, each group below its heading.
     #[must_use]
-    pub fn lines(&self) -> Vec<Line<'_>> {
+    pub fn lines(&self) -> Vec<TableLine<'_>> {
         let mut lines = Vec::new();
         for group in [None, Some(Group::Node), Some(Group::Network)] {
-            lines.extend(group.map(Line::Heading));
+            lines.extend(group.map(TableLine::Heading));
             lines.extend(
                 self.rows
                     .iter()
                     .filter(|row| row.class.group() == group)
-                    .map(Line::Row),
+                    .map(TableLine::Row),
             );
         }
         lines

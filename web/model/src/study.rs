@@ -51,7 +51,7 @@ pub struct Study {
     /// The assignment and other metadata of the progress.
     pub ownership: Shared<Ownership>,
     /// Whether the form for the learner's name is shown instead of the page.
-    pub asks_name: bool,
+    pub shows_name_form: bool,
     /// Whether the learner follows the curriculum's short route.
     pub is_on_route: bool,
     /// The runs of the open step and their outcomes.
@@ -375,7 +375,7 @@ impl Study {
             predicts: false,
             curriculum,
             own: None,
-            asks_name: false,
+            shows_name_form: false,
             is_on_route: false,
             progress: Rc::default(),
             ownership: Shared::new(Ownership::default()),
@@ -412,7 +412,7 @@ impl Study {
     /// The open step.
     #[must_use]
     pub fn step(&self) -> Option<&Rc<Step>> {
-        let (CoursePage::Step(lesson, step), false) = (self.page, self.asks_name) else {
+        let (CoursePage::Step(lesson, step), false) = (self.page, self.shows_name_form) else {
             return None;
         };
         self.curriculum.lessons.get(lesson)?.lesson.steps.get(step)
@@ -448,7 +448,7 @@ impl Study {
 
     /// Whether a step has been edited since it was answered, and is therefore asked again.
     #[must_use]
-    pub fn asks_again(&self, step: &Step) -> bool {
+    pub fn is_asked_again(&self, step: &Step) -> bool {
         !matches!(step.task, Task::Read)
             && !self.progress.is_done(&step.name)
             && !fingerprint::kept_apart(&self.progress, &step.name).is_empty()

@@ -219,7 +219,7 @@ fn within_limits(settings: &[Offered], scenario: &Scenario) -> Vec<Offered> {
     }
     let cut = |setting: &Offered| {
         let [from, to] = setting.range?;
-        let [min, max] = limits::of(setting.field, scenario, servers)?;
+        let [min, max] = limits::field_limits(setting.field, scenario, servers)?;
         let ends = [from.max(min.ceil() as u32), to.min(max as u32)];
         (ends[0] < ends[1]).then_some(ends)
     };

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 /// A text field of the form, ordered as its sections are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Field {
+pub enum AnnotationField {
     /// The title.
     Title,
     /// The description.
@@ -24,7 +24,7 @@ pub enum Field {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldError {
     /// The field; `None` if no single field is the cause.
-    pub field: Option<Field>,
+    pub field: Option<AnnotationField>,
     /// What is wrong.
     pub message: String,
 }
@@ -76,13 +76,13 @@ impl Form {
     }
 
     /// Replaces the text of a field.
-    pub fn set(&mut self, field: Field, text: String) {
+    pub fn set(&mut self, field: AnnotationField, text: String) {
         let slot = match field {
-            Field::Title => Some(&mut self.title),
-            Field::Description => Some(&mut self.description),
-            Field::Time(row) => self.notes.get_mut(row).map(|note| &mut note.time),
-            Field::Text(row) => self.notes.get_mut(row).map(|note| &mut note.text),
-            Field::Name(node) => self.names.get_mut(node),
+            AnnotationField::Title => Some(&mut self.title),
+            AnnotationField::Description => Some(&mut self.description),
+            AnnotationField::Time(row) => self.notes.get_mut(row).map(|note| &mut note.time),
+            AnnotationField::Text(row) => self.notes.get_mut(row).map(|note| &mut note.text),
+            AnnotationField::Name(node) => self.names.get_mut(node),
         };
         if let Some(slot) = slot {
             *slot = text;
@@ -103,7 +103,7 @@ impl Form {
                 Ok(_) => return Err(errors),
                 Err(problem) => problem,
             };
-            let field = neutralize(&mut document, &problem.path, &rows);
+            let field = replace_invalid_value(&mut document, &problem.path, &rows);
             if field.is_none() || errors.iter().any(|error| error.field == field) {
                 let field = None;
                 let message = problem.to_string();
@@ -124,7 +124,7 @@ impl Form {
                 continue;
             }
             let at = parse_lenient(&note.time).unwrap_or_else(|message| {
-                let field = Some(Field::Time(row));
+                let field = Some(AnnotationField::Time(row));
                 errors.push(FieldError { field, message });
                 0.0
             });
@@ -141,18 +141,22 @@ impl Form {
 }
 
 /// Puts a valid value at the parser's `path`, and returns the form's field for it.
-fn neutralize(document: &mut Value, path: &str, rows: &[usize]) -> Option<Field> {
+fn replace_invalid_value(
+    document: &mut Value,
+    path: &str,
+    rows: &[usize],
+) -> Option<AnnotationField> {
     let parts: Vec<&str> = path
         .split(['[', ']', '.'])
         .filter(|part| !part.is_empty())
         .collect();
     let row = |index: &str| rows.get(index.parse::<usize>().ok()?).copied();
     let (field, valid) = match parts[..] {
-        ["title"] => (Field::Title, json!("")),
-        ["description"] => (Field::Description, json!("")),
-        ["notes", index, "at_ms"] => (Field::Time(row(index)?), json!(0)),
-        ["notes", index, "text"] => (Field::Text(row(index)?), json!("-")),
-        ["names", node] => (Field::Name(node.parse().ok()?), Value::Null),
+        ["title"] => (AnnotationField::Title, json!("")),
+        ["description"] => (AnnotationField::Description, json!("")),
+        ["notes", index, "at_ms"] => (AnnotationField::Time(row(index)?), json!(0)),
+        ["notes", index, "text"] => (AnnotationField::Text(row(index)?), json!("-")),
+        ["names", node] => (AnnotationField::Name(node.parse().ok()?), Value::Null),
         _ => return None,
     };
     *document.pointer_mut(&format!("/{}", parts.join("/")))? = valid;

@@ -168,7 +168,7 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
     for (repair, fault) in others {
         all.extend(repair.or(fault.filter(|_| is_up)));
     }
-    all.extend(treason(node, scenario).filter(|_| is_up && world.is_some()));
+    all.extend(byzantine_offer(node, scenario).filter(|_| is_up && world.is_some()));
     all
 }
 
@@ -190,7 +190,7 @@ pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
     offers
 }
 
-fn treason(node: NodeId, scenario: &Scenario) -> Option<Offer> {
+fn byzantine_offer(node: NodeId, scenario: &Scenario) -> Option<Offer> {
     let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
     let allows = |filter| scenario.membership.allows(node, filter);
     let fits = Field::first(scenario.spec).contains(&Field::Byzantine)

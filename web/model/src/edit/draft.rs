@@ -110,7 +110,8 @@ impl EditorDraft {
 
 /// The offset of a line and column in a text, in the UTF-16 units that a text area counts.
 #[must_use]
-pub fn caret(text: &str, (line, column): (usize, usize)) -> usize {
+pub fn caret(text: &str, position: (usize, usize)) -> usize {
+    let (line, column) = position;
     let mut lines = text.split_inclusive('\n');
     let above = lines.by_ref().take(line.saturating_sub(1));
     let above: usize = above.flat_map(str::chars).map(char::len_utf16).sum();

@@ -6,7 +6,7 @@ use quorumscope_engine::scenario::Scenario;
 
 /// The ignored inputs, except the settings of the system's opening run, which the user never chose.
 #[must_use]
-pub fn of(scenario: &Scenario) -> Vec<Ignored> {
+pub fn ignored_inputs(scenario: &Scenario) -> Vec<Ignored> {
     let opening = opening_run(scenario.spec).canonical();
     let stated = scenario.canonical();
     let mut all = inputs(scenario);

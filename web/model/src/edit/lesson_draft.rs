@@ -20,23 +20,23 @@ pub struct LessonDraft {
     /// The Markdown file that is open.
     pub file: String,
     /// How it is handed out.
-    pub terms: Terms,
+    pub terms: HandoutOptions,
     /// Whether it was changed since it was opened, so that it may exist nowhere else.
     pub modified: bool,
 }
 
 /// How a lesson is handed out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Terms {
+pub struct HandoutOptions {
     /// The keyword that makes it an assignment; may be empty.
     pub keyword: String,
     /// Whether the key stays in despite a keyword.
     pub is_practice: bool,
     /// Whether the key is left out without a keyword.
-    pub withholds: bool,
+    pub omits_key: bool,
 }
 
-impl Terms {
+impl HandoutOptions {
     /// Whether it is an assignment.
     #[must_use]
     pub fn has_keyword(&self) -> bool {
@@ -49,7 +49,7 @@ impl Terms {
         if self.has_keyword() {
             !self.is_practice
         } else {
-            self.withholds
+            self.omits_key
         }
     }
 }
@@ -85,7 +85,7 @@ impl LessonDraft {
         Self {
             file: bundle.main.clone(),
             bundle,
-            terms: Terms::default(),
+            terms: HandoutOptions::default(),
             modified: false,
         }
     }
@@ -242,7 +242,7 @@ impl LessonDraft {
             draft.file = open.into();
         }
         draft.modified = texts["modified"] != false;
-        draft.terms = Terms::deserialize(&texts["terms"]).unwrap_or_default();
+        draft.terms = HandoutOptions::deserialize(&texts["terms"]).unwrap_or_default();
         let images = images.as_object().into_iter().flatten();
         let images = images.filter_map(|(path, url)| Some((path.clone(), url.as_str()?.into())));
         draft.bundle.files.extend(images);

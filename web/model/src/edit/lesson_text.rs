@@ -7,7 +7,7 @@ mod skeleton;
 #[cfg(test)]
 mod tests;
 
-pub use outline::{LineKind, Outline, Section};
+pub use outline::{LessonSection, LineKind, Outline};
 pub use skeleton::StepKind;
 
 use outline::Block;
@@ -105,7 +105,7 @@ impl TextEdit {
 pub fn use_capture(text: &str, caret: usize, capture: &Capture) -> TextEdit {
     let outline = Outline::of(text);
     let part = outline.part_at(caret);
-    if !matches!(part.section, Section::Step(_)) {
+    if !matches!(part.section, LessonSection::Step(_)) {
         let title = t!("New step");
         let step = format!("## {title} {{#{}}}\n", unused_id(text));
         let step = with_task(&with_run(&step, capture), capture);

@@ -24,12 +24,12 @@ pub(crate) fn get<'a>(words: &'a Words, name: &str) -> Option<&'a str> {
 
 /// The run to which a link applies its parameters.
 #[derive(Clone, Copy)]
-pub(super) enum Origin {
+pub(super) enum BaseRun {
     Defaults,
     Preset(&'static str),
 }
 
-impl Origin {
+impl BaseRun {
     pub(super) fn preset(name: &str) -> Option<Self> {
         presets::find(name).map(|it| Self::Preset(it.name))
     }
@@ -45,7 +45,7 @@ impl Origin {
 
 /// Which nodes become traitors.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Placement {
+pub(super) enum TraitorPlacement {
     /// `attack=`: those that the behaviour needs, together with its occasion.
     Attack,
     /// `behaviour=`: the first ones, and nothing else changes.
@@ -57,7 +57,7 @@ pub(super) enum Placement {
 pub(crate) struct Traitors {
     pub(crate) count: usize,
     pub(super) behaviour: String,
-    pub(super) placement: Placement,
+    pub(super) placement: TraitorPlacement,
 }
 
 impl Traitors {
@@ -66,7 +66,7 @@ impl Traitors {
         Self {
             count: byzantine_nodes(run).len(),
             behaviour: current_behaviour(run).into(),
-            placement: Placement::Attack,
+            placement: TraitorPlacement::Attack,
         }
     }
 
@@ -88,7 +88,7 @@ impl Traitors {
         let is_kept = named.is_none()
             && preset.is_some_and(|preset| !byzantine_nodes(&preset.scenario()).is_empty());
         if attack.is_none() && !is_kept {
-            traitors.placement = Placement::FirstNodes;
+            traitors.placement = TraitorPlacement::FirstNodes;
         }
         (named.is_some() || get(query, "f").is_some()).then_some(traitors)
     }
@@ -96,8 +96,8 @@ impl Traitors {
     /// The parameters for `count` traitors of this kind.
     pub(crate) fn words(&self, count: usize) -> Words {
         let name = match self.placement {
-            Placement::Attack => "attack",
-            Placement::FirstNodes => "behaviour",
+            TraitorPlacement::Attack => "attack",
+            TraitorPlacement::FirstNodes => "behaviour",
         };
         vec![word("f", &count), word(name, &self.behaviour)]
     }
@@ -105,7 +105,7 @@ impl Traitors {
 
 /// A link that is known to open its run.
 pub(crate) struct TypedLink {
-    pub(super) origin: Origin,
+    pub(super) origin: BaseRun,
     /// The origin's run.
     pub(super) base: Scenario,
     pub(super) traitors: Option<Traitors>,
@@ -117,7 +117,7 @@ pub(crate) struct TypedLink {
 impl TypedLink {
     /// The link to a run with this origin and these traitors. `None` if parameters cannot express the
     /// rest, such as a script or a text.
-    pub(super) fn new(run: &Scenario, origin: Origin, traitors: Option<Traitors>) -> Option<Self> {
+    pub(super) fn new(run: &Scenario, origin: BaseRun, traitors: Option<Traitors>) -> Option<Self> {
         let mut words = origin.words(run.spec);
         let (base, _) = read_query(&words);
         let peaceful = with_traitors(run, 0, "");
@@ -126,8 +126,8 @@ impl TypedLink {
         }
         // What an attack sets up needs no parameter.
         let target = &match traitors.as_ref().map(|traitor| traitor.placement) {
-            Some(Placement::Attack) => peaceful,
-            Some(Placement::FirstNodes) => tolerance::lowered(run),
+            Some(TraitorPlacement::Attack) => peaceful,
+            Some(TraitorPlacement::FirstNodes) => tolerance::lowered(run),
             None => run.clone(),
         };
         // The size comes first, because other settings follow it.
@@ -138,7 +138,7 @@ impl TypedLink {
         );
         let (mut sized, _) = read_query(&words);
         // Nor does what the attack takes away from the base, such as the clients of its occasion.
-        if traitors.as_ref().map(|own| own.placement) == Some(Placement::Attack) {
+        if traitors.as_ref().map(|own| own.placement) == Some(TraitorPlacement::Attack) {
             sized = with_traitors(&sized, 0, "");
         }
         let settings = differences(&sized, target);
@@ -165,17 +165,17 @@ impl TypedLink {
     /// whichever needs fewer parameters.
     pub(crate) fn guess(run: &Scenario, preset: Option<&str>) -> Option<Self> {
         let over = |origin| Self::guess_traitors(run, origin);
-        preset.and_then(Origin::preset).and_then(over).or_else(|| {
+        preset.and_then(BaseRun::preset).and_then(over).or_else(|| {
             let opening = registry::system(run.spec.name)
                 .opening()
                 .preset
-                .and_then(Origin::preset);
-            let origins = [Origin::Defaults].into_iter().chain(opening);
+                .and_then(BaseRun::preset);
+            let origins = [BaseRun::Defaults].into_iter().chain(opening);
             origins.filter_map(over).min_by_key(|it| it.words.len())
         })
     }
 
-    fn guess_traitors(run: &Scenario, origin: Origin) -> Option<Self> {
+    fn guess_traitors(run: &Scenario, origin: BaseRun) -> Option<Self> {
         if let Some(link) = Self::new(run, origin, None) {
             return Some(link);
         }
@@ -186,7 +186,7 @@ impl TypedLink {
             traitors.behaviour = byzantine_nodes(&base).pop()?.1.into();
         }
         Self::new(run, origin, Some(traitors.clone())).or_else(|| {
-            traitors.placement = Placement::FirstNodes;
+            traitors.placement = TraitorPlacement::FirstNodes;
             Self::new(run, origin, Some(traitors))
         })
     }

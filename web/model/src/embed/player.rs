@@ -38,16 +38,16 @@ pub(crate) const EVENTS: [&str; 7] = [
 
 /// A call and its listener id.
 #[derive(Clone, Debug, PartialEq)]
-pub struct HostMessage {
+pub struct PlayerJsMessage {
     /// The parsed call.
-    pub call: Call,
+    pub call: PlayerJsCall,
     /// The caller's listener identifier, which replies echo.
     pub listener: Option<String>,
 }
 
 /// A player.js method call.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Call {
+pub enum PlayerJsCall {
     /// Plays or pauses.
     Play(bool),
     /// Whether playback is paused.
@@ -72,36 +72,36 @@ pub enum Call {
 
 /// Parses a player.js message; `None` if it has no method.
 #[must_use]
-pub fn read(message: &Value) -> Option<HostMessage> {
+pub fn read(message: &Value) -> Option<PlayerJsMessage> {
     let method = message["method"].as_str()?;
     let listener = message["listener"]
         .as_str()
         .filter(|name| name.len() <= 100);
-    Some(HostMessage {
-        call: parse_call(method, &message["value"]).unwrap_or(Call::Unknown),
+    Some(PlayerJsMessage {
+        call: parse_call(method, &message["value"]).unwrap_or(PlayerJsCall::Unknown),
         listener: listener.map(String::from),
     })
 }
 
-fn parse_call(method: &str, value: &Value) -> Option<Call> {
+fn parse_call(method: &str, value: &Value) -> Option<PlayerJsCall> {
     let event = || {
         let named = value.as_str()?;
         EVENTS.into_iter().find(|event| *event == named)
     };
     Some(match method {
-        "play" => Call::Play(true),
-        "pause" => Call::Play(false),
-        "getPaused" => Call::GetPaused,
-        "getDuration" => Call::GetDuration,
-        "getCurrentTime" => Call::GetCurrentTime,
+        "play" => PlayerJsCall::Play(true),
+        "pause" => PlayerJsCall::Play(false),
+        "getPaused" => PlayerJsCall::GetPaused,
+        "getDuration" => PlayerJsCall::GetDuration,
+        "getCurrentTime" => PlayerJsCall::GetCurrentTime,
         "setCurrentTime" => {
             let seconds = value.as_f64().filter(|s| (0.0..=MAX_SECONDS).contains(s))?;
-            Call::SetCurrentTime(Time((seconds * 1e6) as u64))
+            PlayerJsCall::SetCurrentTime(Time((seconds * 1e6) as u64))
         }
-        "getLoop" => Call::GetLoop,
-        "setLoop" => Call::SetLoop(value.as_bool()?),
-        "addEventListener" => Call::Listen(event()?),
-        "removeEventListener" => Call::Unlisten(event()?),
+        "getLoop" => PlayerJsCall::GetLoop,
+        "setLoop" => PlayerJsCall::SetLoop(value.as_bool()?),
+        "addEventListener" => PlayerJsCall::Listen(event()?),
+        "removeEventListener" => PlayerJsCall::Unlisten(event()?),
         _ => return None,
     })
 }

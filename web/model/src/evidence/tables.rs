@@ -3,8 +3,9 @@
 use quorumscope_engine::audit::{Audit, Receipt, Servers, Statement};
 use quorumscope_engine::declarations::log_format::LogFormat;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::world::World;
-use quorumscope_systems::declared::log_format;
+use quorumscope_systems::FrontEndFields;
 use std::collections::BTreeMap;
 
 /// The most logs that get a row.
@@ -29,7 +30,7 @@ pub struct Chip {
 
 /// The statements on one topic.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Table {
+pub struct TopicTable {
     /// The topic.
     pub heading: String,
     /// For each log, the values that it holds from each server.
@@ -40,7 +41,7 @@ pub struct Table {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tables {
     /// Those that a proof cites, and then the earliest others, in the order of the run.
-    pub shown: Vec<Table>,
+    pub shown: Vec<TopicTable>,
     /// Whether some tables or rows are left out.
     pub is_excerpt: bool,
 }
@@ -55,7 +56,7 @@ pub(super) struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     pub(super) fn new(world: &'a dyn World, audit: Audit<'a>, receipts: &'a [Receipt]) -> Self {
-        let format = log_format(world.scenario().spec.name);
+        let format = registry::system(world.scenario().spec.name).log_format();
         let mut topics = BTreeMap::<_, Vec<_>>::new();
         for receipt in receipts {
             let topic = (format.topic)(&receipt.statement);
@@ -155,7 +156,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn table(&self, receipts: &[&Receipt], witnesses: Servers, cited: &[&Statement]) -> Table {
+    fn table(&self, receipts: &[&Receipt], witnesses: Servers, cited: &[&Statement]) -> TopicTable {
         let first = &receipts[0].statement;
         let ranks = self.ranks(first);
         let servers = self.world.scenario().servers();
@@ -172,7 +173,7 @@ impl<'a> Reader<'a> {
             }
             (holder, cells)
         };
-        Table {
+        TopicTable {
             heading: self.heading(first),
             rows: witnesses.iter().take(MAX_ROWS).map(row).collect(),
         }

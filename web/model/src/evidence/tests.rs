@@ -23,9 +23,9 @@ fn a_proof_cites_its_cells_and_names_values_as_the_tables_do() {
     );
     for message in &finding.messages {
         assert!(
-            finding.says.contains(&message.value.name),
+            finding.explanation.contains(&message.value.name),
             "{}",
-            finding.says
+            finding.explanation
         );
         let table = pooled
             .tables
@@ -65,8 +65,11 @@ fn amnesia_needs_the_logs_of_all_correct_validators() {
     assert_eq!(culprits("tendermint-amnesia", &[0, 1]), [2, 3]);
     assert_eq!(culprits("tendermint-amnesia", &[1, 2, 3]), [0; 0]);
     assert_eq!(culprits("tendermint-unlock", &[0, 1, 2, 3]), [0; 0]);
-    let says = &evidence("tendermint-amnesia", &[0, 1]).findings[0].says;
-    assert!(says.contains("could not show a polka for m2"), "{says}");
+    let explanation = &evidence("tendermint-amnesia", &[0, 1]).findings[0].explanation;
+    assert!(
+        explanation.contains("could not show a polka for m2"),
+        "{explanation}"
+    );
 }
 
 #[test]

@@ -103,10 +103,10 @@ impl Evidence {
         } else {
             t!("Without signatures, that convinces only the recipient.")
         };
-        let both = format!("{} {upshot}", finding.says);
+        let both = format!("{} {upshot}", finding.explanation);
         // The picture has the verdict too, so a long sentence can do without it.
         if both.chars().count() > MAX_SENTENCE {
-            return finding.says.clone();
+            return finding.explanation.clone();
         }
         both
     }

@@ -1,6 +1,6 @@
 //! The rows: each failure model as script actions that fit the run.
 
-use super::hearing::Run;
+use super::hearing::FinishedRun;
 use super::plan::{Plan, delay, round_up};
 use super::verdict::Cell;
 use crate::edit::faults::NodeFault;
@@ -200,10 +200,14 @@ impl Class {
 
     /// The first of its runs in which the fault acts, or else the last. The error is the cell that
     /// says why there is none.
-    pub(super) async fn run(self, base: &Scenario, plan: &Plan) -> Result<(String, Run), Cell> {
+    pub(super) async fn run(
+        self,
+        base: &Scenario,
+        plan: &Plan,
+    ) -> Result<(String, FinishedRun), Cell> {
         let mut last = None;
         for (fault, scenario) in self.scenarios(base, plan) {
-            let run = Run::of(&scenario, Some(plan)).await;
+            let run = FinishedRun::of(&scenario, Some(plan)).await;
             let run = run.ok_or_else(Cell::too_long)?;
             if self.acts(&*run.world) {
                 return Ok((fault, run));

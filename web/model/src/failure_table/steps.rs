@@ -1,20 +1,20 @@
 //! The table as a figure tells it: a step for each row, and then its point.
 
-use super::hearing::parting;
+use super::hearing::first_difference;
 use super::words::time;
-use super::{Class, Line, Row, Table};
+use super::{Class, FailureTable, Row, TableLine};
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::Grade;
 
 /// A step with more characters leaves out what the witness hears, which its picture shows too.
 const MAX_LENGTH: usize = 190;
 
-impl Table {
+impl FailureTable {
     /// The rows, in the order in which they are shown.
     pub(crate) fn shown_rows(&self) -> impl Iterator<Item = &Row> {
         self.lines().into_iter().filter_map(|line| match line {
-            Line::Row(row) => Some(row),
-            Line::Heading(_) => None,
+            TableLine::Row(row) => Some(row),
+            TableLine::Heading(_) => None,
         })
     }
 
@@ -64,7 +64,7 @@ impl Table {
     fn look(&self, row: &Row) -> Option<String> {
         let node = self.base.membership.name(self.witness?);
         let crash = self.rows.iter().find(|own| own.class == Class::FailStop)?;
-        let parts = parting(&row.heard, &crash.heard);
+        let parts = first_difference(&row.heard, &crash.heard);
         Some(match row.class {
             Class::None => t!("Each mark is a message from it to {node}.", node),
             Class::FailStop => t!("To {node}, its messages just stop.", node),
@@ -92,10 +92,10 @@ impl Table {
                 node = self.base.membership.name(witness)
             )
         });
-        Vec::from_iter(alike.into_iter().chain([self.survival()])).join(" ")
+        Vec::from_iter(alike.into_iter().chain([self.tolerance_summary()])).join(" ")
     }
 
-    fn survival(&self) -> String {
+    fn tolerance_summary(&self) -> String {
         if let Some(warning) = self.fails_anyway() {
             return warning.into();
         }

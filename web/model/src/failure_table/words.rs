@@ -1,7 +1,7 @@
 //! The headings and notes of the table.
 
 use super::hearing::MAX_EVENTS;
-use super::{Row, Table};
+use super::{FailureTable, Row};
 use crate::edit::variation::{self, Variation};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::drawing::stage::duration;
@@ -46,7 +46,7 @@ pub(super) fn time(at: Time) -> String {
     duration(Span(at.0))
 }
 
-impl Table {
+impl FailureTable {
     /// A server's name, with its office if it leads.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
@@ -109,7 +109,7 @@ impl Table {
 
     /// What the marked stretch means, if there is one.
     #[must_use]
-    pub fn sameness(&self) -> Option<String> {
+    pub fn marked_stretch_note(&self) -> Option<String> {
         let same = self.same.as_ref()?;
         let witness = self.witness?;
         Some(t!(
@@ -122,7 +122,7 @@ impl Table {
 
     /// What the tall marks mean, if there are any.
     #[must_use]
-    pub fn treason(&self) -> Option<&'static str> {
+    pub fn traitor_note(&self) -> Option<&'static str> {
         let mut heard = self.rows.iter().flat_map(|row| &row.heard);
         (heard.any(|it| it.is_from_traitor))
             .then(|| t!("Tall marks come from the traitor. No timeout detects a lie."))

@@ -173,7 +173,7 @@ impl Course<'_> {
         self.find(lesson, step);
         let has_arrived = self.state.workspaces.wanted.is_none();
         let study = self.state.ui.place.study.as_ref();
-        if has_arrived && study.is_some_and(|study| !study.asks_name) {
+        if has_arrived && study.is_some_and(|study| !study.shows_name_form) {
             grading::answer(self.state, Answer::Ungraded);
         }
     }
@@ -297,7 +297,7 @@ impl Course<'_> {
         }
         (study.own, study.progress) = (own, Rc::new(progress));
         study.ownership = Shared::new(ownership);
-        study.asks_name = self.library.admit(&mut study);
+        study.shows_name_form = self.library.admit(&mut study);
         study
     }
 

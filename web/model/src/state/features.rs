@@ -40,7 +40,7 @@ pub(crate) struct Features {
     pub(super) captions: captions::Captioner,
     pub(super) chart: charts::OpenChart,
     pub(super) clicker: clicker::Clicker,
-    pub(super) figure: figure::Figure,
+    pub(super) figure: figure::FigureState,
     pub(super) inspector: inspector::SelectedMessage,
     pub(super) link: links::RunLink,
     pub(super) outcomes: outcome::Outcomes,

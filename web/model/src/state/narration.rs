@@ -14,5 +14,5 @@ pub(crate) struct NarrationState {
     /// The author's notes.
     pub(crate) notes: Notes,
     /// The captions that playback has waited for, by their topics.
-    pub(crate) said: Vec<quorumscope_explain::narrator::Topic>,
+    pub(crate) awaited_topics: Vec<quorumscope_explain::narrator::Topic>,
 }

@@ -52,7 +52,8 @@ impl Study {
         })
     }
 
-    fn name_of(&self, (lesson, step): (usize, usize)) -> &str {
+    fn name_of(&self, position: (usize, usize)) -> &str {
+        let (lesson, step) = position;
         &self.curriculum.lessons[lesson].lesson.steps[step].name
     }
 

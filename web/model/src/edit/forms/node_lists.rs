@@ -1,6 +1,6 @@
 //! The lists of nodes in a fault's form, which are filled by clicking nodes.
 
-use super::Draft;
+use super::FormDraft;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::parameter::{Args, Parameter, ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
@@ -46,7 +46,7 @@ pub fn active(
 }
 
 /// The nodes in a list.
-pub fn listed(draft: &Draft, list: &str) -> Vec<NodeId> {
+pub fn listed(draft: &FormDraft, list: &str) -> Vec<NodeId> {
     let numbers = draft.get(list).split(',');
     numbers
         .filter_map(|number| number.trim().parse().ok().map(NodeId))
@@ -54,7 +54,7 @@ pub fn listed(draft: &Draft, list: &str) -> Vec<NodeId> {
 }
 
 /// The text of a list with a node added or removed.
-pub fn toggled(draft: &Draft, list: &str, node: NodeId) -> String {
+pub fn toggled(draft: &FormDraft, list: &str, node: NodeId) -> String {
     let mut nodes = listed(draft, list);
     match nodes.binary_search(&node) {
         Ok(index) => drop(nodes.remove(index)),

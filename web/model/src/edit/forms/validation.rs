@@ -1,7 +1,7 @@
 //! Form validation. Stricter than the scenario parser: it rejects faults that affect nothing or
 //! everything.
 
-use super::{Draft, parameters};
+use super::{FormDraft, parameters};
 use quorumscope_engine::fault::{Fault, names};
 use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::spec::Spec;
@@ -9,7 +9,12 @@ use quorumscope_engine::t;
 use serde_json::{Map, Value};
 
 /// Whether a parameter applies, given the other fields.
-pub(super) fn applies(fault: &Fault, parameter: &Parameter, draft: &Draft, spec: &Spec) -> bool {
+pub(super) fn applies(
+    fault: &Fault,
+    parameter: &Parameter,
+    draft: &FormDraft,
+    spec: &Spec,
+) -> bool {
     match parameter.name {
         // These are derived from the selected message.
         "to" | "from" | "kinds" | "view" | "sequence" if fault.targets_message() => false,
@@ -35,7 +40,7 @@ pub(super) fn applies(fault: &Fault, parameter: &Parameter, draft: &Draft, spec:
 /// The form's parameters, plus the recipient if the fault targets a message.
 pub(super) fn entry_parameters(
     fault: &'static Fault,
-    draft: &Draft,
+    draft: &FormDraft,
     spec: &Spec,
 ) -> Vec<&'static Parameter> {
     let mut all = parameters(fault, draft, spec);
@@ -136,7 +141,7 @@ fn check_queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)>
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Draft, entry, initial_draft, parameters};
+    use super::super::{FormDraft, entry, initial_draft, parameters};
     use quorumscope_engine::base::time::Time;
     use quorumscope_engine::fault::actions;
     use quorumscope_engine::scenario::{Scenario, action_from_value};
@@ -195,7 +200,7 @@ mod tests {
     fn form_omits_inapplicable_fields() {
         let fault = actions::find("restart").unwrap();
         let mut draft = initial_draft(fault, None, &Scenario::default());
-        let shown = |draft: &Draft| {
+        let shown = |draft: &FormDraft| {
             parameters(fault, draft, quorumscope_systems::first())
                 .iter()
                 .any(|parameter| parameter.name == "lost_writes")

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 /// A section of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Section {
+pub enum LessonSection {
     /// The front matter and the text before the first step.
     Introduction,
     /// A step, counted from 0.
@@ -28,8 +28,8 @@ pub enum LineKind {
 
 /// A section and its byte range.
 #[derive(Clone, Debug)]
-pub(super) struct Part {
-    pub(super) section: Section,
+pub(super) struct SectionRange {
+    pub(super) section: LessonSection,
     pub(super) range: Range<usize>,
 }
 
@@ -42,7 +42,7 @@ pub(super) struct Block<'a> {
 }
 
 #[derive(Clone, Debug)]
-struct Line<'a> {
+struct SourceLine<'a> {
     start: usize,
     text: &'a str,
     kind: LineKind,
@@ -54,9 +54,9 @@ struct Line<'a> {
 #[derive(Clone, Debug)]
 pub struct Outline<'a> {
     length: usize,
-    lines: Vec<Line<'a>>,
+    lines: Vec<SourceLine<'a>>,
     /// Never empty: the introduction comes first.
-    parts: Vec<Part>,
+    parts: Vec<SectionRange>,
     blocks: Vec<Block<'a>>,
 }
 
@@ -81,7 +81,7 @@ impl<'a> Outline<'a> {
     #[must_use]
     pub fn of(text: &'a str) -> Self {
         let mut next = 0;
-        let lines = text.split('\n').map(|text| Line {
+        let lines = text.split('\n').map(|text| SourceLine {
             start: {
                 next += text.len() + 1;
                 next - text.len() - 1
@@ -93,8 +93,8 @@ impl<'a> Outline<'a> {
         let mut outline = Self {
             length: text.len(),
             lines: lines.collect(),
-            parts: vec![Part {
-                section: Section::Introduction,
+            parts: vec![SectionRange {
+                section: LessonSection::Introduction,
                 range: 0..text.len(),
             }],
             blocks: Vec::new(),
@@ -113,7 +113,7 @@ impl<'a> Outline<'a> {
 
     /// The section at a byte offset.
     #[must_use]
-    pub fn section_at(&self, offset: usize) -> Section {
+    pub fn section_at(&self, offset: usize) -> LessonSection {
         self.part_at(offset).section
     }
 
@@ -122,7 +122,7 @@ impl<'a> Outline<'a> {
         self.parts.iter().map(|part| part.range.start)
     }
 
-    pub(super) fn part_at(&self, offset: usize) -> &Part {
+    pub(super) fn part_at(&self, offset: usize) -> &SectionRange {
         let after = self
             .parts
             .partition_point(|part| part.range.start <= offset);
@@ -137,12 +137,12 @@ impl<'a> Outline<'a> {
     ///
     /// A step with its own run is inserted after the steps that would otherwise inherit that run.
     pub(super) fn next_step_at(&self, caret: usize, has_run: bool) -> usize {
-        let inherits = |part: &Part| {
+        let inherits = |part: &SectionRange| {
             let mut runs = self.blocks().filter_map(Block::as_run);
             has_run && !runs.any(|run| part.range.contains(&run.range.start))
         };
         let steps = self.parts.iter();
-        let steps = steps.filter(|part| matches!(part.section, Section::Step(_)));
+        let steps = steps.filter(|part| matches!(part.section, LessonSection::Step(_)));
         let passed = steps.take_while(|part| part.range.start <= caret || inherits(part));
         passed.last().unwrap_or(&self.parts[0]).range.end
     }
@@ -173,7 +173,7 @@ impl<'a> Outline<'a> {
         if text.len() - unindented.len() > 3 {
             return first;
         }
-        let underlined = |line: &Line<'_>| {
+        let underlined = |line: &SourceLine<'_>| {
             let rule = line.text.trim_end();
             rule.len() > 1 && rule.bytes().all(|character| character == b'-')
         };
@@ -235,12 +235,12 @@ impl<'a> Outline<'a> {
         let section = if attributes.contains(".instructor")
             || ["for instructors", "for teachers"].contains(&title)
         {
-            Section::InstructorNotes
+            LessonSection::InstructorNotes
         } else if attributes.contains(".key-points") || title == "key points" {
-            Section::KeyPoints
+            LessonSection::KeyPoints
         } else {
-            let is_step = |part: &&Part| matches!(part.section, Section::Step(_));
-            Section::Step(self.parts.iter().filter(is_step).count())
+            let is_step = |part: &&SectionRange| matches!(part.section, LessonSection::Step(_));
+            LessonSection::Step(self.parts.iter().filter(is_step).count())
         };
         let start = self.lines[line].start;
         self.lines[line].kind = LineKind::Heading;
@@ -248,6 +248,6 @@ impl<'a> Outline<'a> {
             previous.range.end = start;
         }
         let range = start..self.length;
-        self.parts.push(Part { section, range });
+        self.parts.push(SectionRange { section, range });
     }
 }

@@ -26,15 +26,23 @@ fn the_outline_finds_the_steps_that_the_parser_finds() {
         let steps = outline
             .starts()
             .filter_map(|start| match outline.section_at(start) {
-                Section::Step(index) => Some((index, text[..start].matches('\n').count() + 1)),
+                LessonSection::Step(index) => {
+                    Some((index, text[..start].matches('\n').count() + 1))
+                }
                 _ => None,
             });
         let parsed = lesson.steps.iter().map(|step| step.at.line).enumerate();
         assert!(steps.eq(parsed), "{text}");
     }
     let outline = Outline::of(TRICKY);
-    assert_eq!(outline.section_at(at(TRICKY, "Merke")), Section::KeyPoints);
-    assert_eq!(outline.section_at(TRICKY.len()), Section::InstructorNotes);
+    assert_eq!(
+        outline.section_at(at(TRICKY, "Merke")),
+        LessonSection::KeyPoints
+    );
+    assert_eq!(
+        outline.section_at(TRICKY.len()),
+        LessonSection::InstructorNotes
+    );
 }
 
 #[test]

@@ -21,7 +21,7 @@ pub fn scale(name: &str) -> (f64, &'static str) {
 }
 
 /// The least and the greatest value of a field among so many servers; `None` if it is a choice.
-pub(crate) fn of(field: Field, scenario: &Scenario, servers: u32) -> Option<[f64; 2]> {
+pub(crate) fn field_limits(field: Field, scenario: &Scenario, servers: u32) -> Option<[f64; 2]> {
     let spec = scenario.spec;
     let parameter = match field {
         Field::Count(index) => {

@@ -41,7 +41,8 @@ pub fn spread_of(scenario: &Scenario) -> Option<usize> {
 
 /// The scenario with the regions of a choice, or with its system's own latency for the first.
 #[must_use]
-pub fn with_spread(scenario: &Scenario, (_, places): Spread) -> Scenario {
+pub fn with_spread(scenario: &Scenario, spread: Spread) -> Scenario {
+    let (_, places) = spread;
     let jitter = if places.len() > 2 { 2.0 } else { 0.2 };
     let latency = json!({ "model": "regions", "places": places, "jitter_ms": jitter });
     let document = json!({ "protocol": scenario.spec.name, "latency": latency });

@@ -10,7 +10,7 @@ use crate::edit::setup::latency::{mean, with_mean};
 use crate::edit::setup::{
     byzantine_nodes, current_behaviour, loss, opening_run, traitors, with_loss,
 };
-use crate::edit::typed_link::{Origin, Placement, Traitors, TypedLink, Words, get, word};
+use crate::edit::typed_link::{BaseRun, TraitorPlacement, Traitors, TypedLink, Words, get, word};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::scenario::Scenario;
@@ -22,7 +22,7 @@ pub(crate) struct Setup {
     /// The run beneath the values. Its latency model is the one that is scaled.
     base: Scenario,
     /// What a link calls the base; `None` for a whole scenario, such as a file's.
-    origin: Option<Origin>,
+    origin: Option<BaseRun>,
     /// The size of the main role, n.
     pub(super) size: u16,
     /// The traitors, unless they are those of the base.
@@ -43,7 +43,7 @@ pub(crate) struct Setup {
 impl Setup {
     /// The setup of the query that has opened `run`, if it describes all of it.
     pub(crate) fn from_query(query: &Words, run: &Scenario) -> Option<Self> {
-        let origin = get(query, "preset").map_or(Some(Origin::Defaults), Origin::preset)?;
+        let origin = get(query, "preset").map_or(Some(BaseRun::Defaults), BaseRun::preset)?;
         let link = TypedLink::new(run, origin, Traitors::from_query(query, run))?;
         Self::from_link(link, run)
     }
@@ -80,7 +80,7 @@ impl Setup {
         let first_nodes = link
             .traitors
             .as_ref()
-            .filter(|traitor| traitor.placement == Placement::FirstNodes);
+            .filter(|traitor| traitor.placement == TraitorPlacement::FirstNodes);
         let setup = Self {
             base: base.with_timeouts_following(&link.base),
             origin: Some(link.origin),
@@ -119,7 +119,7 @@ impl Setup {
             // With an origin, the run is what its link says.
             let may_stay = self.origin.is_none() && traitors.behaviour == current_behaviour(&run);
             // Alone, `f` adds to the traitors that a preset has placed by hand.
-            let is_increase = traitors.placement == Placement::Attack
+            let is_increase = traitors.placement == TraitorPlacement::Attack
                 && traitors.behaviour == current_behaviour(&run)
                 && (1..count).contains(&byzantine_nodes(&run).len());
             run = match may_stay
@@ -168,9 +168,9 @@ impl Setup {
         traitors.count = traitors.count.max(1);
         traitors.behaviour = name.into();
         traitors.placement = if self.of_first_nodes.as_deref() == Some(name) {
-            Placement::FirstNodes
+            TraitorPlacement::FirstNodes
         } else {
-            Placement::Attack
+            TraitorPlacement::Attack
         };
     }
 

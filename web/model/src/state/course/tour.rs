@@ -16,7 +16,7 @@ use quorumscope_export::source::SourceError;
 use std::rc::Rc;
 
 /// Gives the prebuilt tour. If that must be downloaded first, [`CourseAction::Retry`] follows.
-type Source = fn() -> Option<Curriculum>;
+type TourSource = fn() -> Option<Curriculum>;
 
 struct Precomputed;
 
@@ -63,7 +63,7 @@ pub(super) fn is_for_tour(state: &State, action: &CourseAction) -> bool {
 }
 
 /// Applies an action; false if it is not the tour's.
-pub fn apply_in_tour(state: &mut State, action: &CourseAction, source: Source) -> bool {
+pub fn apply_in_tour(state: &mut State, action: &CourseAction, source: TourSource) -> bool {
     if !is_for_tour(state, action) {
         return false;
     }
@@ -90,7 +90,7 @@ pub fn advance_tour(state: &mut State) {
 }
 
 /// Opens the nearest step that exists; `None` if that waits for a download.
-fn open_tour(state: &mut State, wanted: CourseAction, source: Source) -> Option<()> {
+fn open_tour(state: &mut State, wanted: CourseAction, source: TourSource) -> Option<()> {
     let number = tour_step(&wanted)?;
     let is_return = matches!(wanted, CourseAction::Follow(_));
     state.workspaces.wanted = Some(wanted);

@@ -98,7 +98,7 @@ fn end_of_awaited_fault(state: &State, experiment: &Experiment) -> Option<Time> 
     let mut recoveries = Presentation::of(scenario).recoveries().iter();
     let is_recovery = recoveries.any(|recovery| recovery.title == experiment.title);
     let is_awaited = scenario.script.last()?.at > state.track.session.destination();
-    let story = stories::told(state).last()?;
+    let story = stories::shown_stories(state).last()?;
     (is_recovery && is_awaited).then(|| story.end())
 }
 

@@ -184,7 +184,7 @@ fn the_file_of_every_system_holds_its_whole_sentence_and_its_link_draws_it_again
     for spec in systems::known() {
         let own = drawn(&format!("?protocol={}&seed=7&view=spacetime", spec.name));
         let stored = StoredPicture::of(own.svg.as_bytes()).unwrap();
-        assert!(stored.says(&own.sentence) && stored.is_english());
+        assert!(stored.has_sentence(&own.sentence) && stored.is_english());
         let (_, band) = own.svg.rsplit_once("<g ").unwrap();
         let texts = band
             .split("</text>")

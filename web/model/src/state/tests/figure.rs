@@ -8,7 +8,7 @@ use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
 use crate::state::features::figure::Illustrating;
 use crate::ui::{BottomPanel, Part};
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use crate::view::mode::Appearance;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
@@ -25,7 +25,7 @@ pub(super) fn open(address: &str) -> Page {
     page
 }
 
-pub(super) fn instant(page: &Page) -> TellingInstant {
+pub(super) fn instant(page: &Page) -> KeyInstant {
     let figure = page.state.view.figure.as_ref().unwrap();
     figure.current().unwrap().clone()
 }
@@ -54,7 +54,7 @@ fn every_preset_rests_where_its_still_does() {
         let found = instant(&page);
         assert_eq!(
             found,
-            finish(TellingInstant::of(&preset.scenario(), None, None)),
+            finish(KeyInstant::of(&preset.scenario(), None, None)),
             "{name}"
         );
         assert_eq!((page.now(), page.notice()), (found.at, ""), "{name}");

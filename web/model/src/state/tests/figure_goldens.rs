@@ -5,14 +5,14 @@ use super::demos::demos;
 use super::experiments::{opening, paused, selected_systems};
 use crate::action::Change;
 use crate::edit::experiments::fitting;
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use quorumscope_engine::declarations::demo::Demo;
 use quorumscope_engine::registry;
 use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::{Presentation, presets};
 
-fn line(name: &str, instant: &TellingInstant) -> String {
+fn line(name: &str, instant: &KeyInstant) -> String {
     let mut text = format!("{name} at {}: {}\n", instant.at, instant.sentence);
     for step in &instant.lead {
         text += &format!("    {}: {}\n", step.from, step.sentence);
@@ -21,7 +21,7 @@ fn line(name: &str, instant: &TellingInstant) -> String {
 }
 
 fn of_changed(name: &str, run: &Scenario) -> String {
-    line(name, &finish(TellingInstant::of_changed(run)))
+    line(name, &finish(KeyInstant::of_changed(run)))
 }
 
 /// The figure after each experiment of a run.
@@ -48,7 +48,7 @@ fn the_figures_of_presets_and_experiments_are_unchanged() {
     assert_unchanged(selected_systems().map(|system| {
         let mut text = String::from("# Presets\n");
         for preset in registry::system(system.name).presets() {
-            let instant = finish(TellingInstant::of(&preset.scenario(), None, None));
+            let instant = finish(KeyInstant::of(&preset.scenario(), None, None));
             text += &line(preset.name, &instant);
         }
         text += "\n# Experiments\n";

@@ -8,7 +8,7 @@ use super::*;
 use crate::action::{History, UiAction};
 use crate::edit::variation::Variation;
 use crate::study::{CourseAction, Phase, Section, Study};
-use moves::{Dice, Move};
+use moves::{Dice, VisitorMove};
 use quorumscope_testkit::sample;
 
 /// What the visitor sees of a place.
@@ -75,7 +75,7 @@ impl Drop for Journey {
 }
 
 impl Journey {
-    fn make(&mut self, next: &Move) {
+    fn make(&mut self, next: &VisitorMove) {
         let page = &mut self.page;
         let before = page.sight();
         let run = page.run();
@@ -83,14 +83,14 @@ impl Journey {
         let section = page.state.ui.place.section();
         let depth = page.state.track.session.last_change().depth;
         let draft = match next {
-            Move::Stay(Action::Ui(UiAction::SaveDraft(text))) => Rc::clone(text),
+            VisitorMove::Stay(Action::Ui(UiAction::SaveDraft(text))) => Rc::clone(text),
             _ => Rc::clone(&page.state.ui.dialogs.draft),
         };
         match next {
-            Move::Reload => *page = page.reload(),
-            Move::Traverse(entries) => _ = page.go(*entries),
-            Move::Go(action) => _ = page.act(Change::Study(action.clone())),
-            Move::Open(action) | Move::Stay(action) => _ = page.act(action.clone()),
+            VisitorMove::Reload => *page = page.reload(),
+            VisitorMove::Traverse(entries) => _ = page.go(*entries),
+            VisitorMove::Go(action) => _ = page.act(Change::Study(action.clone())),
+            VisitorMove::Open(action) | VisitorMove::Stay(action) => _ = page.act(action.clone()),
         }
         secrets::check(page);
         page.frame();
@@ -98,17 +98,17 @@ impl Journey {
         let after = page.sight();
         let current = page.browser.current.get();
         match next {
-            Move::Reload | Move::Traverse(_) => {
+            VisitorMove::Reload | VisitorMove::Traverse(_) => {
                 assert_eq!(after, self.entries[&current], "an entry is restored");
             }
             _ if page.browser.is_framed => assert_eq!(current, 0, "a frame adds no entry"),
-            Move::Stay(_) => assert_eq!(current, entry, "an edit adds no entry"),
+            VisitorMove::Stay(_) => assert_eq!(current, entry, "an edit adds no entry"),
             _ if (&after.page, &after.tool) != (&before.page, &before.tool) => {
                 assert_eq!(current, entry + 1, "a place has its entry");
             }
             _ => {}
         }
-        if let Move::Go(CourseAction::GoTo(to)) = next
+        if let VisitorMove::Go(CourseAction::GoTo(to)) = next
             && *to != section
             && self.sections[*to as usize].is_some()
         {
@@ -117,8 +117,8 @@ impl Journey {
                 "a tab returns to its page"
             );
         }
-        let is_pure_move = matches!(next, Move::Go(_) | Move::Reload)
-            || after.page.is_some() && matches!(next, Move::Traverse(_));
+        let is_pure_move = matches!(next, VisitorMove::Go(_) | VisitorMove::Reload)
+            || after.page.is_some() && matches!(next, VisitorMove::Traverse(_));
         if let Some(own) = self
             .own_run
             .as_ref()
@@ -126,13 +126,12 @@ impl Journey {
         {
             assert_eq!(&page.run(), own, "the visitor's run is kept");
         }
-        if (after.page != before.page || matches!(next, Move::Reload))
+        if (after.page != before.page || matches!(next, VisitorMove::Reload))
             && let Some(attempt) = after.page.as_ref().and_then(|it| self.attempts.get(it))
         {
             assert_eq!(&page.run().0, attempt, "an attempt is kept");
         }
-        let is_edit =
-            matches!(next, Move::Open(it) | Move::Stay(it) if !matches!(it, Action::History(_)));
+        let is_edit = matches!(next, VisitorMove::Open(it) | VisitorMove::Stay(it) if !matches!(it, Action::History(_)));
         if is_edit
             && after.page == before.page
             && page.state.track.session.last_change().depth == depth + 1

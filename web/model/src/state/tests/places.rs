@@ -130,7 +130,7 @@ fn an_edit_of_a_question_a_run_or_the_options_is_flagged_and_asked_again() {
         assert!(
             names.iter().all(|it| page
                 .study()
-                .asks_again(page.study().curriculum.step(it).unwrap())),
+                .is_asked_again(page.study().curriculum.step(it).unwrap())),
             "{after}"
         );
         let lesson = &page.study().curriculum.lessons[0].lesson;

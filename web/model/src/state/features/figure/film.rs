@@ -1,6 +1,6 @@
 //! The pace of a figure: which stretch of the run each step gets, and how much wall time.
 
-use crate::view::figure::TellingInstant;
+use crate::view::figure::KeyInstant;
 use quorumscope_engine::base::time::{Span, Time};
 use std::collections::VecDeque;
 
@@ -44,12 +44,7 @@ pub(super) struct Film {
 
 impl Film {
     /// The steps from the `first` on, which has come as far as `now`.
-    pub(super) fn of_steps(
-        instant: &TellingInstant,
-        first: usize,
-        now: Time,
-        manner: Manner,
-    ) -> Self {
+    pub(super) fn of_steps(instant: &KeyInstant, first: usize, now: Time, manner: Manner) -> Self {
         let mut legs = VecDeque::new();
         let mut add = |step, (from, to): (Time, Time), ms: f64, is_gap| {
             legs.push_back(Leg {

@@ -4,7 +4,7 @@
 
 use super::super::Page;
 use super::super::captions::file;
-use super::{Figure, opening, sections};
+use super::{RestingFigure, opening, sections};
 use crate::edit::setup::byzantine_nodes;
 use crate::view::table_figure::TableData;
 use quorumscope_engine::analysis::requests::Requests;
@@ -17,7 +17,7 @@ const STEPS: u32 = 7;
 /// The name and the value of each control.
 type Positions = Vec<(String, String)>;
 
-fn values(figure: &Figure, control: &str) -> Vec<String> {
+fn values(figure: &RestingFigure, control: &str) -> Vec<String> {
     let ends = figure.ends(control);
     let [Ok(low), Ok(high)] = ends.each_ref().map(|end| end.parse::<u32>()) else {
         return ends.into();
@@ -27,7 +27,7 @@ fn values(figure: &Figure, control: &str) -> Vec<String> {
     all.iter().map(u32::to_string).collect()
 }
 
-fn combinations(figure: &Figure) -> Vec<Positions> {
+fn combinations(figure: &RestingFigure) -> Vec<Positions> {
     let mut all = vec![Positions::new()];
     for control in figure.controls() {
         let mut longer = Vec::new();
@@ -41,7 +41,7 @@ fn combinations(figure: &Figure) -> Vec<Positions> {
 }
 
 /// The phrases that a sentence may have, and whether each is true of the run.
-fn laws(figure: &Figure) -> Vec<(&'static str, bool)> {
+fn laws(figure: &RestingFigure) -> Vec<(&'static str, bool)> {
     let world = figure.finished();
     let scenario = figure.scenario();
     let requests = Requests::of(&*world);
@@ -78,14 +78,14 @@ fn laws(figure: &Figure) -> Vec<(&'static str, bool)> {
 }
 
 /// Whether each phrase that the sentence has is true of the run.
-fn is_true(figure: &Figure) -> bool {
+fn is_true(figure: &RestingFigure) -> bool {
     let sentence = figure.sentence();
     let mut all = laws(figure).into_iter();
     all.all(|(words, holds)| holds || !sentence.contains(words))
 }
 
 /// Whether an author has written its ending, and steps lead there.
-fn is_written(figure: &Figure) -> bool {
+fn is_written(figure: &RestingFigure) -> bool {
     // The steps of an audit are the messages of its proof.
     let has_no_proof =
         matches!(figure.table_data(), Some(TableData::Audit(evidence)) if !evidence.is_signed);
@@ -94,7 +94,7 @@ fn is_written(figure: &Figure) -> bool {
         && (!figure.lead().is_empty() || has_no_proof)
 }
 
-fn steps(figure: &Figure) -> String {
+fn steps(figure: &RestingFigure) -> String {
     String::from_iter(figure.lead().iter().map(|step| format!("  {step}\n")))
 }
 
@@ -103,18 +103,18 @@ fn steps(figure: &Figure) -> String {
 fn each_sentence_is_true_and_each_link_opens_its_run_in_every_combination() {
     let mut faults = Vec::new();
     let mut golden = String::new();
-    let mut unsaid = laws(&Figure::of("pbft-sandbox"));
+    let mut unsaid = laws(&RestingFigure::of("pbft-sandbox"));
     for section in [opening()].into_iter().chain(sections()) {
         golden += &format!("# {}\n", section.anchor);
-        golden += &steps(&Figure::of(section.anchor));
-        if let Some(pressed) = Figure::of(section.anchor).pressed() {
+        golden += &steps(&RestingFigure::of(section.anchor));
+        if let Some(pressed) = RestingFigure::of(section.anchor).pressed() {
             golden += &format!("{}pressed: {}\n", steps(&pressed), pressed.sentence());
             if !is_written(&pressed) || !is_true(&pressed) {
                 faults.push(format!("pressed: {}", pressed.sentence()));
             }
         }
-        for positions in combinations(&Figure::of(section.anchor)) {
-            let mut figure = Figure::of(section.anchor);
+        for positions in combinations(&RestingFigure::of(section.anchor)) {
+            let mut figure = RestingFigure::of(section.anchor);
             for (control, value) in &positions {
                 figure = figure.with(control, value);
             }
@@ -148,7 +148,7 @@ fn each_sentence_is_true_and_each_link_opens_its_run_in_every_combination() {
 
 #[test]
 fn what_a_timeout_sends_is_not_the_price_of_agreement() {
-    let honest = || Figure::of("pbft-sandbox").with("f", 0).with("n", 7);
+    let honest = || RestingFigure::of("pbft-sandbox").with("f", 0).with("n", 7);
     assert!(honest().sentence().contains("need 92 messages"));
     // First the client asks again, and then the backups replace the primary.
     for (latency, words) in [(200, "asks again"), (400, "is voted out")] {
@@ -161,6 +161,6 @@ fn what_a_timeout_sends_is_not_the_price_of_agreement() {
 
 #[test]
 fn a_node_is_called_alive_only_before_its_crash() {
-    let hasty = Figure::at("fail-stop", 90);
+    let hasty = RestingFigure::at("fail-stop", 90);
     assert!(hasty.sentence().contains("alive") && is_true(&hasty));
 }

@@ -2,7 +2,7 @@
 
 use super::super::experiments::{finished, opening};
 use super::super::link_to;
-use super::figure::Figure;
+use super::figure::RestingFigure;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
@@ -95,7 +95,7 @@ fn check_delay(world: &dyn World, says: &str) {
     }
 }
 
-fn check(figure: &Figure, n: u32, f: u32) {
+fn check(figure: &RestingFigure, n: u32, f: u32) {
     let world = &*figure.finished();
     let says = figure.sentence();
     let written = super::super::experiments::written(world.scenario()).expect("a written account");
@@ -132,7 +132,9 @@ fn check_all(link: &str) {
     let mut faults = Vec::new();
     for latency in [40, 200, 400] {
         for (n, f) in (4..=10).flat_map(|n| (0..=3).map(move |f| (n, f))) {
-            let figure = Figure::at_link("pbft", link).with("n", n).with("f", f);
+            let figure = RestingFigure::at_link("pbft", link)
+                .with("n", n)
+                .with("f", f);
             let figure = figure.with("latency", latency);
             let case = format!("n = {n}, f = {f}, {latency} ms: {}", figure.sentence());
             println!("{case}");

@@ -1,21 +1,21 @@
 //! The claims of the sections on what a distributed system is, and on why one is built.
 
-use super::Figure;
+use super::RestingFigure;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{self, World, issued_requests};
 use quorumscope_export::link::read_over;
-use quorumscope_systems::metrics_of;
 
-pub(super) fn failed(figure: &Figure) -> usize {
+pub(super) fn failed(figure: &RestingFigure) -> usize {
     Requests::of(&*figure.finished()).failed
 }
 
 /// The nodes of the role with this plural.
-pub(super) fn nodes(figure: &Figure, plural: &str) -> Vec<NodeId> {
+pub(super) fn nodes(figure: &RestingFigure, plural: &str) -> Vec<NodeId> {
     let scenario = figure.scenario();
     let mut roles = scenario.spec.roles.iter();
     let role = roles.position(|role| role.plural == plural).unwrap();
@@ -23,7 +23,7 @@ pub(super) fn nodes(figure: &Figure, plural: &str) -> Vec<NodeId> {
 }
 
 /// How often the nodes of a role crash in the whole run.
-pub(super) fn crashes(figure: &Figure, plural: &str) -> u32 {
+pub(super) fn crashes(figure: &RestingFigure, plural: &str) -> u32 {
     let world = figure.finished();
     let each = nodes(figure, plural).into_iter();
     each.map(|node| world.node_status(node).crashes).sum()
@@ -36,13 +36,15 @@ fn run_until(scenario: &Scenario, end: Time) -> Box<dyn World> {
 }
 
 fn measure(world: &dyn World, name: &str) -> f64 {
-    let mut all = metrics_of(world.scenario().spec.name).iter();
+    let mut all = registry::system(world.scenario().spec.name)
+        .metrics()
+        .iter();
     let metric = all.find(|metric| metric.name == name).unwrap();
     (metric.measure)(world).unwrap()
 }
 
 /// The figure's run with a setting that it does not offer.
-fn variant(figure: &Figure, name: &str, value: &str) -> Box<dyn World> {
+fn variant(figure: &RestingFigure, name: &str, value: &str) -> Box<dyn World> {
     let (changed, problems) = read_over(figure.scenario(), &[(name.into(), value.into())]);
     assert!(problems.is_empty(), "{problems:?}");
     run_until(&changed, Time::NEVER)
@@ -50,7 +52,7 @@ fn variant(figure: &Figure, name: &str, value: &str) -> Box<dyn World> {
 
 #[test]
 fn the_client_pays_for_the_trip_twice() {
-    let rests = Figure::at_ends("network").map(|figure| {
+    let rests = RestingFigure::at_ends("network").map(|figure| {
         let latency = figure.scenario().latency.sampled_mean();
         let wait = figure.world(|world| {
             assert_eq!(world.stats().total_sent(), 2);
@@ -64,7 +66,7 @@ fn the_client_pays_for_the_trip_twice() {
 
 #[test]
 fn the_gap_between_two_clocks_only_grows_and_faster_with_more_drift() {
-    let gaps = Figure::at_ends("clocks").map(|figure| {
+    let gaps = RestingFigure::at_ends("clocks").map(|figure| {
         let gap = |tenths: u64| {
             let world = run_until(figure.scenario(), Time(figure.now().0 * tenths / 10));
             measure(&*world, "apart_ms")
@@ -82,8 +84,8 @@ fn the_gap_between_two_clocks_only_grows_and_faster_with_more_drift() {
 
 #[test]
 fn full_queues_turn_requests_away_until_there_are_enough_servers() {
-    let [few, many] = Figure::at_ends("scale-out");
-    let untouched = Figure::of("scale-out");
+    let [few, many] = RestingFigure::at_ends("scale-out");
+    let untouched = RestingFigure::of("scale-out");
     assert!(failed(&few) > failed(&untouched) && failed(&untouched) > 0);
     assert!(few.metric("refused") > 0.0 && untouched.metric("refused") > 0.0);
     assert_eq!(failed(&many), 0);
@@ -97,27 +99,27 @@ fn full_queues_turn_requests_away_until_there_are_enough_servers() {
 
 #[test]
 fn the_rates_in_the_text_give_the_number_of_servers() {
-    let scenario = Figure::of("scale-out").scenario().clone();
+    let scenario = RestingFigure::of("scale-out").scenario().clone();
     assert_eq!(scenario.workload.number("rate_per_s"), Some(14));
     assert_eq!(scenario.workload.span("work_ms"), Some(Span::from_ms(200)));
-    let fails = [2, 3].map(|n| failed(&Figure::at("scale-out", n)) > 0);
+    let fails = [2, 3].map(|n| failed(&RestingFigure::at("scale-out", n)) > 0);
     assert_eq!(fails, [true, false]);
 }
 
 #[test]
 fn cores_let_a_single_server_carry_more_up_to_a_limit() {
     let fails = |cores: u16, rate: u16| {
-        let figure = Figure::at("scale-up", cores).with("rate_per_s", rate);
+        let figure = RestingFigure::at("scale-up", cores).with("rate_per_s", rate);
         assert_eq!(nodes(&figure, "servers").len(), 1);
         failed(&figure) > 0
     };
     assert!(fails(1, 10) && !fails(2, 10) && !fails(4, 20) && fails(4, 30));
-    assert!(failed(&Figure::of("scale-up")) > 0);
+    assert!(failed(&RestingFigure::of("scale-up")) > 0);
 }
 
 #[test]
 fn the_crash_of_a_single_server_stops_everything_whatever_its_cores() {
-    for figure in Figure::at_ends("scale-up") {
+    for figure in RestingFigure::at_ends("scale-up") {
         let server = nodes(&figure, "servers")[0];
         let crash = serde_json::json!({ "at_ms": 0, "do": "crash", "node": server.0 });
         let mut crashed = figure.scenario().clone();
@@ -130,27 +132,33 @@ fn the_crash_of_a_single_server_stops_everything_whatever_its_cores() {
 
 #[test]
 fn the_first_figure_goes_on_without_a_server() {
-    let figure = Figure::of("").pressed().unwrap();
+    let figure = RestingFigure::of("").pressed().unwrap();
     assert_eq!((crashes(&figure, "servers"), failed(&figure)), (1, 0));
 }
 
 #[test]
 fn a_write_at_the_origin_makes_the_answers_of_caches_stale() {
-    assert_eq!(Figure::of("stale").metric("stale"), 0.0);
-    assert!(Figure::of("stale").pressed().unwrap().metric("stale") > 0.0);
+    assert_eq!(RestingFigure::of("stale").metric("stale"), 0.0);
+    assert!(
+        RestingFigure::of("stale")
+            .pressed()
+            .unwrap()
+            .metric("stale")
+            > 0.0
+    );
 }
 
 #[test]
 fn the_user_sees_one_image_only_if_the_system_chooses() {
-    let [named, chosen] = Figure::at_ends("one-image");
+    let [named, chosen] = RestingFigure::at_ends("one-image");
     assert!(named.sentence().contains("each runs its own system"));
     assert!(chosen.sentence().contains("single system image"));
 }
 
 #[test]
 fn spare_servers_close_the_gaps_although_none_is_better() {
-    let [one, many] = Figure::at_ends("availability");
-    let untouched = Figure::of("availability");
+    let [one, many] = RestingFigure::at_ends("availability");
+    let untouched = RestingFigure::of("availability");
     let answered = [&one, &untouched, &many].map(|own| own.metric("service_availability"));
     assert!(answered[0] < 0.8 && answered[2] > 0.97, "{answered:?}");
     assert!(answered.is_sorted_by(|less, more| less < more));
@@ -162,8 +170,8 @@ fn spare_servers_close_the_gaps_although_none_is_better() {
 
 #[test]
 fn a_nearby_cache_answers_sooner_and_can_be_stale() {
-    let [none, all] = Figure::at_ends("caching");
-    let last_waits = |figure: &Figure| {
+    let [none, all] = RestingFigure::at_ends("caching");
+    let last_waits = |figure: &RestingFigure| {
         let world = figure.finished();
         let last = |client: NodeId| {
             let request = world.event_log().requests[client.index()].last().unwrap();
@@ -180,7 +188,7 @@ fn a_nearby_cache_answers_sooner_and_can_be_stale() {
 
 #[test]
 fn a_request_pays_for_the_distance_only_before_the_first_copy_and_after_its_expiry() {
-    let [_, all] = Figure::at_ends("caching");
+    let [_, all] = RestingFigure::at_ends("caching");
     let world = all.finished();
     let lifetime = all.scenario().settings.span("ttl_ms").unwrap();
     let wait = |request: &RequestRecord| request.end().unwrap().since(request.at);
@@ -198,14 +206,14 @@ fn a_request_pays_for_the_distance_only_before_the_first_copy_and_after_its_expi
 
 #[test]
 fn a_comparison_does_not_repeat_the_sentence() {
-    let [none, _] = Figure::at_ends("caching");
+    let [none, _] = RestingFigure::at_ends("caching");
     assert!(none.sentence().ends_with("178 ms on average."));
     assert_eq!(none.change(), "Before: 72 ms.");
 }
 
 #[test]
 fn the_outage_of_the_only_provider_is_yours() {
-    let [one, two] = Figure::at_ends("delegation");
+    let [one, two] = RestingFigure::at_ends("delegation");
     for figure in [&one, &two] {
         let crashed = [crashes(figure, "servers"), crashes(figure, "providers")];
         assert_eq!(crashed, [0, 1]);
@@ -219,10 +227,10 @@ fn the_outage_of_the_only_provider_is_yours() {
 
 #[test]
 fn more_datanodes_finish_sooner_until_each_block_has_its_own() {
-    let untouched = Figure::of("hadoop");
+    let untouched = RestingFigure::of("hadoop");
     let [first, last] = untouched.ends("n").map(|end| end.parse::<u16>().unwrap());
     let time = |count| {
-        let world = Figure::at("hadoop", count).finished();
+        let world = RestingFigure::at("hadoop", count).finished();
         Requests::of(&*world).slowest.unwrap().0.ms()
     };
     let times = Vec::from_iter((first..=last).map(time));
@@ -237,8 +245,8 @@ fn more_datanodes_finish_sooner_until_each_block_has_its_own() {
 
 #[test]
 fn idle_machines_take_on_work_once_the_system_chooses() {
-    let [named, chosen] = Figure::at_ends("operating-systems");
-    let busy = |figure: &Figure| {
+    let [named, chosen] = RestingFigure::at_ends("operating-systems");
+    let busy = |figure: &RestingFigure| {
         let is_busy = |server: &NodeId| figure.world(|world| world.node_status(*server).load.0 > 0);
         nodes(figure, "servers").into_iter().filter(is_busy).count()
     };
@@ -250,7 +258,7 @@ fn idle_machines_take_on_work_once_the_system_chooses() {
 
 #[test]
 fn no_request_gets_through_a_failed_network_however_many_servers_run() {
-    let failures = Figure::at_ends("network-failure").map(|figure| {
+    let failures = RestingFigure::at_ends("network-failure").map(|figure| {
         let outage = &figure.scenario().script[0];
         let during = outage.at..outage.until.unwrap();
         let world = figure.finished();
@@ -273,15 +281,15 @@ fn no_request_gets_through_a_failed_network_however_many_servers_run() {
 #[test]
 fn a_quicker_repair_raises_the_availability_and_not_the_reliability() {
     // A server's share of the time up, and its mean time between failures.
-    let measures = |figure: &Figure, server: u16| {
+    let measures = |figure: &RestingFigure, server: u16| {
         let status = figure.world(|world| world.node_status(NodeId(server)));
         let up = Span(figure.now().0 - status.down.0).ms();
         (up / figure.now().ms(), up / f64::from(status.crashes))
     };
-    let untouched = Figure::of("reliability");
+    let untouched = RestingFigure::of("reliability");
     let [often, seldom] = [0, 1].map(|server| measures(&untouched, server));
     assert!((often.0 - seldom.0).abs() < 0.01 && 5.0 * often.1 < seldom.1);
-    let [quick, slow] = Figure::at_ends("reliability").map(|figure| {
+    let [quick, slow] = RestingFigure::at_ends("reliability").map(|figure| {
         assert_eq!(measures(&figure, 1), seldom);
         measures(&figure, 0)
     });

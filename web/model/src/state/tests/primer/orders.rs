@@ -1,6 +1,6 @@
 //! A figure depends on the values of its controls, and not on the order in which they were set.
 
-use super::{Figure, opening, section, sections};
+use super::{RestingFigure, opening, section, sections};
 use crate::address;
 use crate::edit::sliders::with_limit;
 use crate::edit::twin::Twin;
@@ -12,24 +12,24 @@ use serde_json::Value;
 
 /// A control's name, the value at which it ends, and the other end of its range.
 #[derive(Clone, Debug)]
-struct Position {
+struct ControlEnd {
     name: String,
     value: String,
     other: String,
 }
 
 /// Every way to put each control at one of its ends.
-fn corners(figure: &Figure) -> Vec<Vec<Position>> {
+fn corners(figure: &RestingFigure) -> Vec<Vec<ControlEnd>> {
     let mut all = vec![Vec::new()];
     for name in figure.controls() {
         let [low, high] = figure.ends(&name);
         let mut longer = Vec::new();
         for [value, other] in [[low.clone(), high.clone()], [high, low]] {
             let name = name.clone();
-            let position = [Position { name, value, other }];
+            let position = [ControlEnd { name, value, other }];
             longer.extend(
                 all.iter()
-                    .map(|rest: &Vec<Position>| [&rest[..], &position].concat()),
+                    .map(|rest: &Vec<ControlEnd>| [&rest[..], &position].concat()),
             );
         }
         all = longer;
@@ -37,7 +37,7 @@ fn corners(figure: &Figure) -> Vec<Vec<Position>> {
     all
 }
 
-fn permutations(positions: &[Position]) -> Vec<Vec<Position>> {
+fn permutations(positions: &[ControlEnd]) -> Vec<Vec<ControlEnd>> {
     if positions.is_empty() {
         return vec![Vec::new()];
     }
@@ -59,7 +59,7 @@ fn document(run: &Scenario) -> Value {
 }
 
 /// The runs that a figure shows.
-fn shown(figure: &Figure) -> Vec<Value> {
+fn shown(figure: &RestingFigure) -> Vec<Value> {
     let twins = figure
         .view()
         .compared_runs()
@@ -71,14 +71,14 @@ fn shown(figure: &Figure) -> Vec<Value> {
 }
 
 /// The runs of a figure's link with these values.
-fn linked(anchor: &str, positions: &[Position]) -> Vec<Value> {
+fn linked(anchor: &str, positions: &[ControlEnd]) -> Vec<Value> {
     let mut link = section(anchor)
         .figures()
         .next()
         .unwrap()
         .trim_start_matches("../")
         .to_owned();
-    for Position { name, value, .. } in positions {
+    for ControlEnd { name, value, .. } in positions {
         link = format!("{link}&{name}={value}");
     }
     let run = address::read(&link).unwrap().scenario;
@@ -91,11 +91,11 @@ fn linked(anchor: &str, positions: &[Position]) -> Vec<Value> {
 /// The ways through a figure's controls that end on other runs than the link with their values.
 fn deviations(anchor: &'static str) -> Vec<String> {
     let mut wrong = Vec::new();
-    for positions in corners(&Figure::of(anchor)) {
+    for positions in corners(&RestingFigure::of(anchor)) {
         let expected = linked(anchor, &positions);
         for order in permutations(&positions) {
             for has_detour in [false, true] {
-                let mut figure = Figure::of(anchor);
+                let mut figure = RestingFigure::of(anchor);
                 for position in order.iter().filter(|_| has_detour) {
                     figure = figure.with(&position.name, &position.other);
                 }
@@ -121,7 +121,7 @@ fn each_order_of_changes_gives_the_runs_of_the_link() {
     let mut tried = 0;
     let mut wrong = Vec::new();
     for section in [opening()].into_iter().chain(sections()) {
-        let figure = Figure::of(section.anchor);
+        let figure = RestingFigure::of(section.anchor);
         if figure.controls().len() > 1 || shown(&figure).len() > 1 {
             wrong.extend(deviations(section.anchor));
             tried += 1;
@@ -134,7 +134,7 @@ fn each_order_of_changes_gives_the_runs_of_the_link() {
 #[test]
 fn four_replicas_with_a_quorum_of_three_pass_both_tests_in_either_order() {
     for order in [[("n", 4), ("quorum", 3)], [("quorum", 3), ("n", 4)]] {
-        let mut figure = Figure::of("pbft-bound");
+        let mut figure = RestingFigure::of("pbft-bound");
         for (name, value) in order {
             figure = figure.with(name, value);
         }

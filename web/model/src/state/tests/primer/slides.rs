@@ -4,7 +4,7 @@
 
 use super::failures::{arrows, is_everyone_up, passes, suspicions, uses, violates};
 use super::ideas::{crashes, failed, nodes};
-use super::{Figure, opening, section, sections};
+use super::{RestingFigure, opening, section, sections};
 use crate::address;
 use crate::bound_map::Mark;
 use crate::edit::setup::byzantine_nodes;
@@ -20,7 +20,7 @@ use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::broken;
 
 /// Whether a figure shows what the heading of a section says.
-type Claim = fn(&Figure) -> bool;
+type Claim = fn(&RestingFigure) -> bool;
 
 /// The claim of each heading, by the anchor of its section.
 const CLAIMS: [(&str, Claim); 37] = [
@@ -40,7 +40,7 @@ const CLAIMS: [(&str, Claim); 37] = [
         crashes(end, "servers") > 20 && failed(end) == 0
     }),
     ("caching", |end| {
-        let without = Figure::at("caching", 0).metric("latency_mean_ms");
+        let without = RestingFigure::at("caching", 0).metric("latency_mean_ms");
         3.0 * end.metric("latency_mean_ms") < without
     }),
     ("stale", |end| shows_violation(end, "fresh")),
@@ -112,32 +112,32 @@ const CLAIMS: [(&str, Claim); 37] = [
 ];
 
 /// How many requests have their response by the instant of the picture.
-fn answered(figure: &Figure) -> usize {
+fn answered(figure: &RestingFigure) -> usize {
     figure.world(|world| Requests::of(world).answered)
 }
 
-fn traitors(figure: &Figure) -> usize {
+fn traitors(figure: &RestingFigure) -> usize {
     byzantine_nodes(figure.scenario()).len()
 }
 
-fn shows_violation(figure: &Figure, property: &str) -> bool {
+fn shows_violation(figure: &RestingFigure, property: &str) -> bool {
     figure.world(|world| broken(world).contains(&property))
 }
 
 /// Whether the whole run answers every request, and violates nothing.
-fn is_correct(figure: &Figure) -> bool {
+fn is_correct(figure: &RestingFigure) -> bool {
     let world = figure.finished();
     broken(&*world).is_empty() && issued_requests(&*world).all(|own| own.response.is_some())
 }
 
-fn has_equal_uptime_and_unequal_crashes(figure: &Figure) -> bool {
+fn has_equal_uptime_and_unequal_crashes(figure: &RestingFigure) -> bool {
     let [often, seldom] = [0, 1].map(|node| figure.world(|world| world.node_status(NodeId(node))));
     let difference = (often.down.ms() - seldom.down.ms()).abs();
     difference < 0.01 * figure.now().ms() && often.crashes > 5 * seldom.crashes
 }
 
 /// Whether the picture gives the restarted replica the value that the others store.
-fn has_caught_up(figure: &Figure) -> bool {
+fn has_caught_up(figure: &RestingFigure) -> bool {
     let has_restarted = figure.world(|world| {
         let status = world.node_status(NodeId(0));
         status.up && status.crashes == 1
@@ -147,7 +147,7 @@ fn has_caught_up(figure: &Figure) -> bool {
 }
 
 /// Whether the two sides have suspected each other, and every suspicion is withdrawn in the picture.
-fn has_healed(figure: &Figure) -> bool {
+fn has_healed(figure: &RestingFigure) -> bool {
     let withdrawals = figure.world(|world| {
         // A node also notes its trust when it first hears from another.
         let cut_at = world.scenario().script[0].at;
@@ -160,7 +160,7 @@ fn has_healed(figure: &Figure) -> bool {
     !is_cut && suspicions(figure).len() == 8 && withdrawals == 8
 }
 
-fn works_exactly_from_3f_plus_1(figure: &Figure) -> bool {
+fn works_exactly_from_3f_plus_1(figure: &RestingFigure) -> bool {
     let Some(TableData::Bound { survey, .. }) = figure.table_data() else {
         return false;
     };
@@ -172,7 +172,7 @@ fn works_exactly_from_3f_plus_1(figure: &Figure) -> bool {
 }
 
 /// The nodes against which a figure's audit has a proof.
-fn proved_liars(figure: &Figure) -> Vec<NodeId> {
+fn proved_liars(figure: &RestingFigure) -> Vec<NodeId> {
     let Some(TableData::Audit(evidence)) = figure.table_data() else {
         panic!("the figure shows no audit");
     };
@@ -198,7 +198,7 @@ fn every_heading_has_a_claim() {
 fn page_down_alone_ends_every_slide_on_its_claim() {
     let mut unsupported = Vec::new();
     for (anchor, claim) in CLAIMS {
-        let end = Figure::presented_to_its_end(anchor);
+        let end = RestingFigure::presented_to_its_end(anchor);
         let heading = section(anchor).heading;
         let slide = format!("{heading}: {} {}", end.sentence(), end.change());
         println!("{slide}");
@@ -217,7 +217,7 @@ fn a_reader_who_scrolls_finds_each_figure_at_its_first_position() {
         .filter(|(anchor, _)| link(anchor).contains("&then="));
     let mut unsolved = Vec::new();
     for (anchor, claim) in with_positions {
-        let figure = Figure::of(anchor);
+        let figure = RestingFigure::of(anchor);
         let authors = address::read(link(anchor)).unwrap().scenario;
         assert_eq!(figure.scenario().canonical(), authors.canonical());
         unsolved.push((anchor, !claim(&figure)));
@@ -229,13 +229,13 @@ fn a_reader_who_scrolls_finds_each_figure_at_its_first_position() {
 
 #[test]
 fn more_cores_help_before_the_load_exceeds_them() {
-    let largest = Figure::before_moving("scale-up", "rate_per_s");
-    assert!(failed(&Figure::of("scale-up")) > 0 && failed(&largest) == 0);
+    let largest = RestingFigure::before_moving("scale-up", "rate_per_s");
+    assert!(failed(&RestingFigure::of("scale-up")) > 0 && failed(&largest) == 0);
 }
 
 #[test]
 fn the_chance_that_all_servers_are_down_follows_from_the_run() {
-    let figure = Figure::of("availability");
+    let figure = RestingFigure::of("availability");
     let wear = &figure.scenario().script[0].args;
     let [up, down] = ["mttf_ms", "mttr_ms"].map(|name| wear.span(name).unwrap());
     // The text says "a third of the time", and "all three".
@@ -247,9 +247,9 @@ fn the_chance_that_all_servers_are_down_follows_from_the_run() {
 
 #[test]
 fn only_without_commit_does_a_replica_execute_what_the_view_change_drops() {
-    let [with, without] = Figure::at_ends("pbft-commit");
+    let [with, without] = RestingFigure::at_ends("pbft-commit");
     assert!(violates(&without, "agreement") && is_correct(&with));
-    let executes_in_first_view = |figure: &Figure| {
+    let executes_in_first_view = |figure: &RestingFigure| {
         let world = figure.finished();
         let first = world.executed(NodeId(3)).first().map(|entry| entry.at);
         first.is_some_and(|at| at < Time(500_000))
@@ -259,12 +259,12 @@ fn only_without_commit_does_a_replica_execute_what_the_view_change_drops() {
 
 #[test]
 fn signatures_prove_the_lie_and_macs_do_not() {
-    let [signed, with_macs] = Figure::at_ends("pbft-audit");
+    let [signed, with_macs] = RestingFigure::at_ends("pbft-audit");
     assert_eq!(proved_liars(&signed), [NodeId(0)]);
     assert_eq!(proved_liars(&with_macs), []);
 }
 
 #[test]
 fn the_map_ends_on_its_claim_for_a_reader_who_scrolls() {
-    assert!(works_exactly_from_3f_plus_1(&Figure::of("pbft-map")));
+    assert!(works_exactly_from_3f_plus_1(&RestingFigure::of("pbft-map")));
 }

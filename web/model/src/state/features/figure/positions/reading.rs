@@ -94,7 +94,7 @@ pub(crate) fn edit(
     if value.is_empty() {
         return Err(t!("a setting needs a value after a colon, as in n:3.").into());
     }
-    let Some(limits) = limits::of(field, run, run.servers().into()) else {
+    let Some(limits) = limits::field_limits(field, run, run.servers().into()) else {
         return Ok(replacing(name, with_parameter(run, name, value)?));
     };
     let number = whole_number(value, limits)?;
