@@ -5,8 +5,8 @@ mod detour;
 use super::Seg;
 use super::layout::{CardPlace, Layout};
 use crate::geometry::{Point, Rect, at};
+use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::Flow;
 
 /// How far a link curves to the right, which separates its two directions.
 const BEND: f32 = 0.10;
@@ -52,7 +52,7 @@ impl Lane {
         let here = a.rect.center();
         let there = b.rect.center();
         if layout.flow == Flow::Ring {
-            return Self::across_ring((layout, &layout.cards), a.rect, b.rect, bend);
+            return Self::across_ring(layout, &layout.cards, a.rect, b.rect, bend);
         }
         let vertical = layout.flow == Flow::Down;
         let is_stacked = (a.rect.x - b.rect.x).abs() + (a.rect.w - b.rect.w).abs() < 0.5;
@@ -74,13 +74,13 @@ impl Lane {
             let from = port(a.rect, there, vertical, direction);
             let to = port(b.rect, here, vertical, -direction);
             let straight = Self::passing(from, to, bend);
-            let stage = (layout, &layout.cards[..]);
+            let cards = &layout.cards;
             // A schematic that fills the room between its nodes draws its own paths there.
             let may_cross = layout.schematic.is_none_or(|filled| filled.w > 0.0);
-            return if may_cross || straight.is_clear(stage, [a.rect, b.rect]) {
+            return if may_cross || straight.is_clear(layout, cards, [a.rect, b.rect]) {
                 straight
             } else {
-                Self::across_ring(stage, a.rect, b.rect, bend)
+                Self::across_ring(layout, cards, a.rect, b.rect, bend)
             };
         }
         let direction = if a.tier == 0 && !a.single_tier {
@@ -92,17 +92,19 @@ impl Lane {
     }
 
     /// Whether every two cards of `ring` have a path that crosses none of the stage's cards.
-    pub(super) fn all_clear(stage: (&Layout, &[Rect]), ring: &[Rect]) -> bool {
-        let is_clear =
-            |a, b| a == b || Self::across_ring(stage, a, b, CARD_BEND).is_clear(stage, [a, b]);
+    pub(super) fn all_clear(layout: &Layout, cards: &[Rect], ring: &[Rect]) -> bool {
+        let is_clear = |a, b| {
+            a == b
+                || Self::across_ring(layout, cards, a, b, CARD_BEND).is_clear(layout, cards, [a, b])
+        };
         ring.iter().all(|a| ring.iter().all(|b| is_clear(*a, *b)))
     }
 
     /// The straightest path between two cards that crosses no other card, if there is one.
-    fn across_ring(stage: (&Layout, &[Rect]), a: Rect, b: Rect, bend: f32) -> Self {
+    fn across_ring(layout: &Layout, cards: &[Rect], a: Rect, b: Rect, bend: f32) -> Self {
         const DETOURS: [f32; 7] = [0.06, 0.12, 0.2, 0.3, 0.42, 0.56, 0.75];
         let direct = Self::passing(a.edge_towards(b.center()), b.edge_towards(a.center()), bend);
-        if direct.is_clear(stage, [a, b]) {
+        if direct.is_clear(layout, cards, [a, b]) {
             return direct;
         }
         for detour in DETOURS {
@@ -115,7 +117,7 @@ impl Lane {
                     control: bend,
                     to,
                 };
-                if lane.is_clear(stage, [a, b]) {
+                if lane.is_clear(layout, cards, [a, b]) {
                     return lane;
                 }
             }
@@ -124,7 +126,7 @@ impl Lane {
     }
 
     /// Whether the path stays on the stage and avoids all cards but its endpoints.
-    fn is_clear(&self, (layout, cards): (&Layout, &[Rect]), ends: [Rect; 2]) -> bool {
+    fn is_clear(&self, layout: &Layout, cards: &[Rect], ends: [Rect; 2]) -> bool {
         const STEPS: u8 = 24;
         (1..STEPS).all(|step| {
             let point = self.at(f32::from(step) / f32::from(STEPS));

@@ -59,7 +59,8 @@ impl Queue {
 }
 
 /// Draws a receive buffer or a router's queue. If not all places fit, each stands for several.
-pub(super) fn buffer(scene: &mut Scene, room: Rect, (length, capacity): (u64, u64)) {
+pub(super) fn buffer(scene: &mut Scene, room: Rect, occupancy: (u64, u64)) {
+    let (length, capacity) = occupancy;
     const MIN_PITCH: f32 = 6.0;
     let places = capacity.min((room.w / MIN_PITCH) as u64).max(1);
     let w = room.w.min(places as f32 * room.h);

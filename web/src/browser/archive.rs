@@ -6,10 +6,10 @@ use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
 /// A file's path and contents.
-pub(crate) type File = (String, Vec<u8>);
+pub(crate) type ArchiveEntry = (String, Vec<u8>);
 
 /// A zip archive of these files; an error if a path occurs twice.
-pub(crate) fn zip(all: &[File]) -> Result<Vec<u8>, String> {
+pub(crate) fn zip(all: &[ArchiveEntry]) -> Result<Vec<u8>, String> {
     let options = SimpleFileOptions::default()
         .compression_method(CompressionMethod::Deflated)
         .unix_permissions(0o644);

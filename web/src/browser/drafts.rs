@@ -4,12 +4,12 @@ use super::lms::Package;
 use super::{saving, window};
 use gloo_events::EventListener;
 use quorumscope_course::progress::Progress;
-use quorumscope_model::edit::program_drafts::{Draft, Drafts, KEY};
+use quorumscope_model::edit::program_drafts::{Drafts, KEY, ProgramDraft};
 use quorumscope_model::study::work;
 use std::cell::{OnceCell, RefCell};
 
 thread_local! {
-    static UNSAVED: RefCell<Vec<Draft>> = const { RefCell::new(Vec::new()) };
+    static UNSAVED: RefCell<Vec<ProgramDraft>> = const { RefCell::new(Vec::new()) };
     /// An unsaved draft outlasts its lab, so the question before closing must do so too.
     static UNLOAD_GUARD: OnceCell<Option<EventListener>> = const { OnceCell::new() };
 }
@@ -66,7 +66,7 @@ pub(crate) fn update(change: impl FnOnce(&mut Drafts)) {
     let before = stored();
     let mut drafts = with_unsaved(before.clone().unwrap_or_default());
     change(&mut drafts);
-    let write = |drafts: &[Draft]| {
+    let write = |drafts: &[ProgramDraft]| {
         before.is_some() && serde_json::to_string(drafts).is_ok_and(|it| saving::write(KEY, &it))
     };
     let is_saved = write(&drafts.0);

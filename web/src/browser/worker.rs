@@ -44,7 +44,8 @@ pub struct File {
 pub async fn export(
     scenario: &Scenario,
     format: &str,
-    (range, size): (Stretch, Option<Size>),
+    range: Stretch,
+    size: Option<Size>,
     on_progress: &dyn Fn(f64) -> bool,
 ) -> Result<File, String> {
     let args = [

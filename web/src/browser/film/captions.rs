@@ -14,7 +14,8 @@ pub(super) struct Captions(Vec<(f64, Vec<String>)>);
 
 impl Captions {
     /// The captions that appear in a time range; `fits` says whether a line is short enough.
-    pub(super) fn new(notes: &[Note], (from, to): (f64, f64), fits: &dyn Fn(&str) -> bool) -> Self {
+    pub(super) fn new(notes: &[Note], range: (f64, f64), fits: &dyn Fn(&str) -> bool) -> Self {
+        let (from, to) = range;
         let caption = |notes: &[Note]| {
             let texts = Vec::from_iter(notes.iter().map(|note| note.text.as_str()));
             let text = format!("{}: {}", notes[0].at, texts.join("\n"));

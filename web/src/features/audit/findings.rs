@@ -59,7 +59,7 @@ fn finding(evidence: &Evidence, finding: &Finding, stage: Option<&PageContext>) 
         <section class={if evidence.is_signed { "proof" } else { "knowledge" }} data-culprit={finding.culprit.to_string()}>
             <p class="charge">{ mark(standing) }<strong>{ evidence.charge(finding) }</strong></p>
             <div class="messages">{ for finding.messages.iter().map(|it| message(evidence, finding.culprit, it, stage)) }</div>
-            <p>{ &finding.says }{ " " }{ reach }</p>
+            <p>{ &finding.explanation }{ " " }{ reach }</p>
         </section>
     }
 }

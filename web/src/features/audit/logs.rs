@@ -5,7 +5,7 @@ use crate::widgets::audit::mark;
 use quorumscope_engine::audit::{Servers, Statement};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
-use quorumscope_model::evidence::{Chip, Evidence, Standing, Table, names};
+use quorumscope_model::evidence::{Chip, Evidence, Standing, TopicTable, names};
 use yew::prelude::*;
 
 /// With more columns, values have their short names.
@@ -48,7 +48,7 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_
     let row = |(holder, cells): &(NodeId, Vec<Vec<Chip>>)| {
         html! { <tr><th scope="row">{ t!("at {node}", node = membership.short(*holder)) }</th>{ for cells.iter().map(cell) }</tr> }
     };
-    let topic = |table: &Table| {
+    let topic = |table: &TopicTable| {
         html! { <tbody><tr class="topic"><th scope="rowgroup" colspan={(columns + 1).to_string()}><span>{ &table.heading }</span></th></tr>{ for table.rows.iter().map(row) }</tbody> }
     };
     let suspicion = |(node, by): &(NodeId, Servers)| {
@@ -95,7 +95,7 @@ pub(super) fn chip(chip: &Chip, is_narrow: bool) -> Html {
 }
 
 /// What the short names stand for.
-fn key(tables: &[Table]) -> Html {
+fn key(tables: &[TopicTable]) -> Html {
     let rows = tables.iter().flat_map(|table| &table.rows);
     let mut shortened: Vec<&Chip> = Vec::new();
     for chip in rows.flat_map(|(_, cells)| cells).flatten() {

@@ -24,7 +24,7 @@ use yew::prelude::*;
 const SLICE_MS: f64 = 12.0;
 
 /// Background work, which is cancelled when this is dropped.
-pub(super) struct Job {
+pub(super) struct CheckJob {
     _alive: Rc<()>,
 }
 
@@ -42,7 +42,7 @@ pub(super) struct StepResult {
 /// A check of all steps.
 #[derive(Default)]
 pub(super) struct Check {
-    job: Option<Job>,
+    job: Option<CheckJob>,
     done: usize,
     total: usize,
     findings: Vec<Finding>,
@@ -50,7 +50,7 @@ pub(super) struct Check {
     pub(super) is_current: bool,
 }
 
-impl Job {
+impl CheckJob {
     fn spawn(work: impl Future<Output = ()> + 'static) -> Self {
         let alive = Rc::new(());
         let owner = Rc::downgrade(&alive);
@@ -96,11 +96,11 @@ async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
 }
 
 /// Evaluates a step with its own seeds.
-pub(super) fn evaluate(step: &Rc<Step>, file: &str, link: &Scope<LessonEditor>) -> Job {
+pub(super) fn evaluate(step: &Rc<Step>, file: &str, link: &Scope<LessonEditor>) -> CheckJob {
     let step = Rc::clone(step);
     let file = file.to_owned();
     let link = link.clone();
-    Job::spawn(async move {
+    CheckJob::spawn(async move {
         let result = run(&step, &file, None).await;
         link.send_message(Message::Evaluated(Box::new(result)));
     })
@@ -128,7 +128,7 @@ impl Check {
         }
         let total = steps.iter().map(|(_, step)| seeds(step).len()).sum();
         let link = link.clone();
-        let job = Job::spawn(async move {
+        let job = CheckJob::spawn(async move {
             for (file, lesson) in lessons {
                 if lesson.has_formulas() {
                     let finding = |it| Finding::of(&file, &check::Diagnostic::warning(it));

@@ -2,7 +2,7 @@
 
 use super::checking::Check;
 use super::store::{Record, Snapshot};
-use super::{LessonEditor, Message, Tab, package};
+use super::{LessonEditor, LessonEditorTab, Message, package};
 use crate::browser::{download, tasks};
 use quorumscope_engine::t;
 use quorumscope_model::edit::lesson_draft::LessonDraft;
@@ -38,7 +38,7 @@ impl LessonEditor {
         };
         self.show_status(&text, previous.map(Message::Restore));
         self.check = Check::default();
-        self.tab = Tab::Source;
+        self.tab = LessonEditorTab::Source;
         self.tried = None;
         self.reset(link);
     }

@@ -1,7 +1,9 @@
 //! The lesson editor's dialog with its tabs and buttons, and the button that reopens the dialog.
 
 use super::files::{self, Intent};
-use super::{LessonEditor, Message, Tab, checking, is_open, preview, reference, source};
+use super::{
+    LessonEditor, LessonEditorTab, Message, checking, is_open, preview, reference, source,
+};
 use crate::browser::theme;
 use crate::browser::window::document;
 use crate::features::authoring::handout::HandOut;
@@ -17,13 +19,13 @@ use web_sys::{ClipboardEvent, DataTransfer, HtmlDialogElement, HtmlElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-const TABS: [(Tab, &str); 6] = [
-    (Tab::Source, text!("Source")),
-    (Tab::Preview, text!("Preview")),
-    (Tab::Check, text!("lesson editor" | "Check")),
-    (Tab::Files, text!("Files")),
-    (Tab::Format, text!("Format")),
-    (Tab::HandOut, text!("Hand out")),
+const TABS: [(LessonEditorTab, &str); 6] = [
+    (LessonEditorTab::Source, text!("Source")),
+    (LessonEditorTab::Preview, text!("Preview")),
+    (LessonEditorTab::Check, text!("lesson editor" | "Check")),
+    (LessonEditorTab::Files, text!("Files")),
+    (LessonEditorTab::Format, text!("Format")),
+    (LessonEditorTab::HandOut, text!("Hand out")),
 ];
 
 /// Whether the source and the preview have no room side by side.
@@ -107,16 +109,16 @@ fn contents(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEdi
     let tab = offered[selected].0;
     let panel = match tab {
         _ if !is_open(context) => Html::default(),
-        Tab::Source => Html::default(),
-        Tab::Preview => preview::panel(editor, link),
-        Tab::Check => checking::panel(editor, link),
-        Tab::Files => files::panel(editor, link),
-        Tab::Format => reference::panel(),
-        Tab::HandOut => hand_out(editor, context, link),
+        LessonEditorTab::Source => Html::default(),
+        LessonEditorTab::Preview => preview::panel(editor, link),
+        LessonEditorTab::Check => checking::panel(editor, link),
+        LessonEditorTab::Files => files::panel(editor, link),
+        LessonEditorTab::Format => reference::panel(),
+        LessonEditorTab::HandOut => hand_out(editor, context, link),
     };
     let label = format!("draft-panel-tab-{selected}");
     // In a narrow window, the source is the first tab's panel.
-    let as_panel = |value: &str| (tab == Tab::Source).then(|| value.to_owned());
+    let as_panel = |value: &str| (tab == LessonEditorTab::Source).then(|| value.to_owned());
     html! {
         <>
             <div class="editor-top">
@@ -127,10 +129,10 @@ fn contents(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEdi
                 <Tabs label={t!("Lesson editor")} controls="draft-panel" {tabs} {choose} />
             </div>
             <div class="draft-panes">
-                <div class="draft-source" hidden={is_narrow() && tab != Tab::Source} id={as_panel("draft-panel")} role={as_panel("tabpanel")} aria-labelledby={as_panel(&label)}>
+                <div class="draft-source" hidden={is_narrow() && tab != LessonEditorTab::Source} id={as_panel("draft-panel")} role={as_panel("tabpanel")} aria-labelledby={as_panel(&label)}>
                     { source::source(editor, link) }
                 </div>
-                if tab != Tab::Source {
+                if tab != LessonEditorTab::Source {
                     <div id="draft-panel" class="draft-side" role="tabpanel" tabindex="0" aria-labelledby={label}>{ panel }</div>
                 }
             </div>

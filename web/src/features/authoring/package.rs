@@ -1,6 +1,6 @@
 //! A lesson's bundle as ordinary files.
 
-use crate::browser::archive::File;
+use crate::browser::archive::ArchiveEntry;
 use crate::browser::site;
 use quorumscope_course::curriculum::{Bundle, Curriculum, MAX_BUNDLE};
 use quorumscope_model::study::OwnLessons;
@@ -81,7 +81,7 @@ pub(super) fn download_name(bundle: &Bundle, is_copy: bool) -> String {
 
 /// The files of a bundle, with the main one under the name `main`. The bundle may come from
 /// anybody's link, so only lessons and images below its folder are included.
-pub(crate) fn lesson_files(bundle: &Bundle, main: &str) -> Vec<File> {
+pub(crate) fn lesson_files(bundle: &Bundle, main: &str) -> Vec<ArchiveEntry> {
     let others = bundle.files.iter().filter_map(|(path, text)| {
         if *path == bundle.main || path == main || !site::is_inside(path) {
             return None;

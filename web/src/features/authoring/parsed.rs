@@ -5,7 +5,7 @@ use quorumscope_course::lesson::check::Diagnostic;
 use quorumscope_course::lesson::{Lesson, Step};
 use quorumscope_engine::t;
 use quorumscope_model::edit::lesson_draft::LessonDraft;
-use quorumscope_model::edit::lesson_text::Section;
+use quorumscope_model::edit::lesson_text::LessonSection;
 use quorumscope_model::study::OwnLessons;
 use std::rc::Rc;
 
@@ -98,8 +98,8 @@ impl Parsed {
         }
     }
 
-    pub(super) fn step(&self, section: Section) -> Option<&Rc<Step>> {
-        let (Section::Step(index), steps) = (section, &self.lesson()?.steps) else {
+    pub(super) fn step(&self, section: LessonSection) -> Option<&Rc<Step>> {
+        let (LessonSection::Step(index), steps) = (section, &self.lesson()?.steps) else {
             return None;
         };
         steps.get(index).or(steps.last())

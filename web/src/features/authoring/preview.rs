@@ -11,7 +11,7 @@ use quorumscope_course::lesson::{
     Choice, Exhibit, Figures, Lesson, Outcome, Prose, Run, Step, Task, Tolerance, Verdict,
 };
 use quorumscope_engine::t;
-use quorumscope_model::edit::lesson_text::{Outline, Section};
+use quorumscope_model::edit::lesson_text::{LessonSection, Outline};
 use quorumscope_model::narration::answer::accused_text;
 use web_sys::Element;
 use yew::html::Scope;
@@ -51,19 +51,19 @@ fn section(
 ) -> Html {
     let plain = |text: &Prose| prose(text, &Figures::default(), images);
     let (place, title, body) = match (editor.section, editor.parsed.step(editor.section)) {
-        (Section::Step(index), Some(step)) => {
+        (LessonSection::Step(index), Some(step)) => {
             let number = (index + 1).min(lesson.steps.len());
             let all = lesson.steps.len();
             let result = editor.result.clone().unwrap_or_default();
             let place = t!("Step {number} of {all}", number, all);
             (place, step_title(step), self::step(step, &result, images))
         }
-        (Section::KeyPoints, _) => (
+        (LessonSection::KeyPoints, _) => (
             t!("Key points").into(),
             lesson.title.clone().into(),
             plain(&lesson.key_points),
         ),
-        (Section::InstructorNotes, _) => (
+        (LessonSection::InstructorNotes, _) => (
             t!("For instructors").into(),
             lesson.title.clone().into(),
             plain(&lesson.instructor_notes),
@@ -90,7 +90,7 @@ fn section(
         <>
             <div class="draft-row">
                 <p class="hint">{ place }</p>
-                { icon_button("left", t!("Previous section"), editor.section == Section::Introduction, link.callback(|_| Message::MoveSection(false))) }
+                { icon_button("left", t!("Previous section"), editor.section == LessonSection::Introduction, link.callback(|_| Message::MoveSection(false))) }
                 { icon_button("right", t!("Next section"), is_last, link.callback(|_| Message::MoveSection(true))) }
             </div>
             <h3>{ title }</h3>

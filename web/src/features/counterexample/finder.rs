@@ -3,7 +3,7 @@
 use super::report;
 use crate::widgets::PageContext;
 use crate::widgets::counterexample::form::{self, SearchForm};
-use crate::widgets::counterexample::searching::{Report, Searcher, Stage};
+use crate::widgets::counterexample::searching::{SearchPhase, SearchReport, Searcher};
 use crate::widgets::counterexample::story::{self, Opening};
 use quorumscope_engine::model::removable::RemovableRule;
 use quorumscope_engine::scenario::Scenario;
@@ -29,14 +29,14 @@ pub(super) fn Finder(
 ) -> Html {
     let scenario = &context.view.scenario;
     let inputs = use_state(|| SearchForm::new(scenario));
-    let report = use_state(|| None::<Report>);
+    let report = use_state(|| None::<SearchReport>);
     let pane = use_node_ref();
     let searcher = use_memo((), |()| Searcher::new(report.setter()));
     use_effect_with(is_shown.then_some(*rule), {
         let inputs = inputs.clone();
         let searcher = searcher.clone();
         let scenario = scenario.clone();
-        let example = report.as_ref().and_then(Report::example).cloned();
+        let example = report.as_ref().and_then(SearchReport::example).cloned();
         move |shown| {
             let Some(rule) = *shown else {
                 return searcher.stop();
@@ -74,7 +74,7 @@ pub(super) fn Finder(
             inputs.set(changed);
         })
     };
-    let is_busy = report.as_ref().is_some_and(Report::is_busy);
+    let is_busy = report.as_ref().is_some_and(SearchReport::is_busy);
     html! {
         <>
             <div class="finder-body">
@@ -107,24 +107,24 @@ fn search_scenario(scenario: &Scenario, rule: Option<&RemovableRule>) -> Scenari
 fn actions(
     context: &PageContext,
     inputs: &SearchForm,
-    report: Option<&Report>,
+    report: Option<&SearchReport>,
     searcher: &Searcher,
 ) -> Html {
     let searcher = searcher.clone();
     let inputs = inputs.clone();
     let (label, onclick) = match report.map(|report| &report.stage) {
-        Some(Stage::Searching(_)) => (t!("Cancel"), Callback::from(move |_| searcher.stop())),
-        Some(Stage::Shrinking(_)) => (
+        Some(SearchPhase::Searching(_)) => (t!("Cancel"), Callback::from(move |_| searcher.stop())),
+        Some(SearchPhase::Shrinking(_)) => (
             t!("Stop shrinking"),
             Callback::from(move |_| searcher.stop()),
         ),
-        Some(Stage::Found(example)) => (
+        Some(SearchPhase::Found(example)) => (
             t!("Open this run"),
             story::open(context, example, Opening::At(example.at)),
         ),
         stage => {
             let label = match stage {
-                Some(Stage::NotFound { .. }) => t!("Keep searching"),
+                Some(SearchPhase::NotFound { .. }) => t!("Keep searching"),
                 _ => t!("Start the search"),
             };
             let earlier = report.cloned();
@@ -134,10 +134,10 @@ fn actions(
             )
         }
     };
-    let strong = (!report.is_some_and(Report::is_busy)).then_some("strong");
+    let strong = (!report.is_some_and(SearchReport::is_busy)).then_some("strong");
     html! {
         <div class="finder-actions">
-            { report.and_then(Report::example).map(|it| story::compare_button(context, it)) }
+            { report.and_then(SearchReport::example).map(|it| story::compare_button(context, it)) }
             <button type="button" class={classes!("button", strong)} {onclick}>{ label }</button>
         </div>
     }

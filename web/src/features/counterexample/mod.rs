@@ -13,11 +13,11 @@ use crate::widgets::{Choice, PageContext};
 use finder::Finder;
 use quorumscope_engine::model::removable::{NONE, RemovableRule};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use quorumscope_model::edit::rules;
 use quorumscope_model::ui::Dialog;
-use quorumscope_systems::removable_rules;
 use std::rc::Rc;
 use story::Stored;
 use yew::prelude::*;
@@ -35,13 +35,13 @@ impl Feature for Entry {
 const PANEL: &str = "finder-panel";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Tab {
+enum RuleTab {
     Watch,
     Search,
     Try,
 }
 
-impl Tab {
+impl RuleTab {
     const fn title(self) -> &'static str {
         match self {
             Self::Watch => text!("Watch it fail"),
@@ -53,18 +53,22 @@ impl Tab {
 
 /// The selected rule and tab.
 #[derive(Clone, Copy, PartialEq)]
-struct Chosen {
+struct ChosenRule {
     rule: Option<&'static RemovableRule>,
-    tab: Tab,
+    tab: RuleTab,
 }
 
-impl Chosen {
+impl ChosenRule {
     /// Selects the scenario's removed rule; otherwise the first rule, or none for a search.
     fn initial(scenario: &Scenario, searches: bool) -> Self {
-        let first = removable_rules(scenario.spec.name).first();
+        let first = registry::system(scenario.spec.name).removable().first();
         Self {
             rule: rules::removed(scenario).or(first.filter(|_| !searches)),
-            tab: if searches { Tab::Search } else { Tab::Watch },
+            tab: if searches {
+                RuleTab::Search
+            } else {
+                RuleTab::Watch
+            },
         }
     }
 }
@@ -77,7 +81,7 @@ fn counterexample(context: &PageContext) -> Html {
 #[component]
 fn Contents(context: &PageContext) -> Html {
     let scenario = &context.view.scenario;
-    let choice = use_state_eq(|| None::<Chosen>);
+    let choice = use_state_eq(|| None::<ChosenRule>);
     let opened = match context.view.ui.place.dialog {
         Some(Dialog::Counterexample { searches }) => Some(searches),
         _ => None,
@@ -87,10 +91,10 @@ fn Contents(context: &PageContext) -> Html {
         let choose = choose.clone();
         move |_| choose.set(None)
     });
-    let first = |searches| Chosen::initial(scenario, searches || story::is_found(scenario));
+    let first = |searches| ChosenRule::initial(scenario, searches || story::is_found(scenario));
     let chosen = opened.map(|searches| choice.unwrap_or_else(|| first(searches)));
     let rule = chosen.and_then(|it| it.rule);
-    let tab = chosen.map(|it| rule.map_or(Tab::Search, |_| it.tab));
+    let tab = chosen.map(|it| rule.map_or(RuleTab::Search, |_| it.tab));
     // The search stays mounted while it is not shown, to keep its result.
     html! {
         <div class="finder-contents">
@@ -99,10 +103,10 @@ fn Contents(context: &PageContext) -> Html {
                 if rule.is_some() { { tabs(context, chosen, choose) } }
             }
             <div id={PANEL} class="finder-panel" role={rule.map(|_| "tabpanel")} aria-label={rule.and(tab).map(|it| t(it.title()))}>
-                <Finder context={context.clone()} {rule} is_shown={tab == Some(Tab::Search)} />
+                <Finder context={context.clone()} {rule} is_shown={tab == Some(RuleTab::Search)} />
                 { match rule.zip(tab) {
-                    Some((rule, Tab::Watch)) => html! { <Stored context={context.clone()} {rule} /> },
-                    Some((rule, Tab::Try)) => challenge_intro(context, rule),
+                    Some((rule, RuleTab::Watch)) => html! { <Stored context={context.clone()} {rule} /> },
+                    Some((rule, RuleTab::Try)) => challenge_intro(context, rule),
                     _ => Html::default(),
                 } }
             </div>
@@ -110,8 +114,12 @@ fn Contents(context: &PageContext) -> Html {
     }
 }
 
-fn rule_field(spec: &'static Spec, chosen: Chosen, choose: UseStateSetter<Option<Chosen>>) -> Html {
-    let each = removable_rules(spec.name).iter();
+fn rule_field(
+    spec: &'static Spec,
+    chosen: ChosenRule,
+    choose: UseStateSetter<Option<ChosenRule>>,
+) -> Html {
+    let each = registry::system(spec.name).removable().iter();
     let each = each.map(|rule| (rule.name, rules::title(spec, rule.name)));
     let all = each.chain([(NONE, t!("None: search with all rules in place").into())]);
     let options: Rc<[(AttrValue, AttrValue)]> = all
@@ -119,7 +127,7 @@ fn rule_field(spec: &'static Spec, chosen: Chosen, choose: UseStateSetter<Option
         .collect();
     let change = Callback::from(move |name: String| {
         let rule = rules::find(spec, &name);
-        choose.set(Some(Chosen { rule, ..chosen }));
+        choose.set(Some(ChosenRule { rule, ..chosen }));
     });
     html! {
         <div class="finder-rule">
@@ -131,15 +139,19 @@ fn rule_field(spec: &'static Spec, chosen: Chosen, choose: UseStateSetter<Option
     }
 }
 
-fn tabs(context: &PageContext, chosen: Chosen, choose: UseStateSetter<Option<Chosen>>) -> Html {
-    let mut all = vec![Tab::Watch, Tab::Search];
-    all.extend(offers_challenges(context).then_some(Tab::Try));
+fn tabs(
+    context: &PageContext,
+    chosen: ChosenRule,
+    choose: UseStateSetter<Option<ChosenRule>>,
+) -> Html {
+    let mut all = vec![RuleTab::Watch, RuleTab::Search];
+    all.extend(offers_challenges(context).then_some(RuleTab::Try));
     let tabs: Vec<_> = all
         .iter()
         .map(|it| (it.title(), *it == chosen.tab))
         .collect();
     let choose = Callback::from(move |index: usize| {
-        choose.set(all.get(index).map(|&tab| Chosen { tab, ..chosen }));
+        choose.set(all.get(index).map(|&tab| ChosenRule { tab, ..chosen }));
     });
     html! { <Tabs label={t!("Without this rule")} controls={PANEL} {tabs} {choose} /> }
 }

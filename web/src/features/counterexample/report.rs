@@ -1,7 +1,7 @@
 //! Shows a search's progress, its counterexample, or what its runs covered.
 
 use crate::widgets::PageContext;
-use crate::widgets::counterexample::searching::{Report, Stage};
+use crate::widgets::counterexample::searching::{SearchPhase, SearchReport};
 use crate::widgets::counterexample::story;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
@@ -9,12 +9,12 @@ use quorumscope_model::edit::rules;
 use yew::prelude::*;
 
 /// The search's status line. It has no live counter, because screen readers announce each change.
-pub(super) fn status(report: &Report) -> String {
+pub(super) fn status(report: &SearchReport) -> String {
     let runs = report.coverage.runs;
     match &report.stage {
-        Stage::Searching(_) => t!("Searching…").into(),
-        Stage::Shrinking(_) => t!("Found a violation. Shrinking it…").into(),
-        Stage::Found(example) => {
+        SearchPhase::Searching(_) => t!("Searching…").into(),
+        SearchPhase::Shrinking(_) => t!("Found a violation. Shrinking it…").into(),
+        SearchPhase::Found(example) => {
             let some = example.scenario.spec.property_title(example.property.name);
             t!(
                 "Found a counterexample to {some} just now, in run {runs}.",
@@ -22,36 +22,36 @@ pub(super) fn status(report: &Report) -> String {
                 runs
             )
         }
-        Stage::NotFound { is_cancelled: true } => {
+        SearchPhase::NotFound { is_cancelled: true } => {
             t!(
                 "Cancelled. Counterexamples: none in {runs:# run|# runs}.",
                 runs
             )
         }
-        Stage::NotFound { .. } => t!("Counterexamples: none in {runs:# run|# runs}.", runs),
-        Stage::Failed(problem) => t!("The search failed: {problem}.", problem),
+        SearchPhase::NotFound { .. } => t!("Counterexamples: none in {runs:# run|# runs}.", runs),
+        SearchPhase::Failed(problem) => t!("The search failed: {problem}.", problem),
     }
 }
 
 /// The details below the status line.
-pub(super) fn details(context: &PageContext, report: &Report) -> Html {
+pub(super) fn details(context: &PageContext, report: &SearchReport) -> Html {
     match &report.stage {
-        Stage::Searching(part) => html! {
+        SearchPhase::Searching(part) => html! {
             <><progress value={part.to_string()} aria-label={t!("Time spent")} />{ rate(report) }</>
         },
-        Stage::Shrinking(tries) => html! {
+        SearchPhase::Shrinking(tries) => html! {
             <div>
                 <progress aria-label={t!("Shrinking")} />
                 <p class="hint">{ t!("{tries:# simplification|# simplifications} tried", tries = *tries) }</p>
             </div>
         },
-        Stage::Found(example) => story::steps(context, example, report.allowance.as_deref()),
-        Stage::NotFound { .. } => not_found(report),
-        Stage::Failed(_) => Html::default(),
+        SearchPhase::Found(example) => story::steps(context, example, report.allowance.as_deref()),
+        SearchPhase::NotFound { .. } => not_found(report),
+        SearchPhase::Failed(_) => Html::default(),
     }
 }
 
-fn rate(report: &Report) -> Html {
+fn rate(report: &SearchReport) -> Html {
     let runs = report.coverage.runs;
     let workers = report.workers as u64;
     let rate = runs as f64 / report.seconds.max(0.001);
@@ -76,7 +76,7 @@ fn rate(report: &Report) -> Html {
     html! { <p class="hint rate">{ text }</p> }
 }
 
-fn not_found(report: &Report) -> Html {
+fn not_found(report: &SearchReport) -> Html {
     let lines = report.coverage.describe(&report.search);
     html! {
         <>

@@ -1,6 +1,6 @@
 //! The editor's dialog element: its heading, tabs and buttons, and where the focus goes.
 
-use super::{EditorDialog, Focus, Message, Tab, form, source_text, start};
+use super::{EditorDialog, EditorTab, Focus, Message, form, source_text, start};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::dismissed;
 use crate::widgets::tabs::{Tabs, titles};
@@ -38,9 +38,10 @@ pub(super) fn frame(editor: &EditorDialog, ctx: &Context<EditorDialog>) -> Html 
 }
 
 fn contents(editor: &EditorDialog, context: &PageContext, link: &Scope<EditorDialog>) -> Html {
-    let index = usize::from(editor.tab == Tab::Source);
-    let choose = link.callback(|index: usize| Message::Show([Tab::Form, Tab::Source][index]));
-    let has_source = editor.tab == Tab::Source && editor.draft.state != SourceState::Outdated;
+    let index = usize::from(editor.tab == EditorTab::Source);
+    let choose =
+        link.callback(|index: usize| Message::Show([EditorTab::Form, EditorTab::Source][index]));
+    let has_source = editor.tab == EditorTab::Source && editor.draft.state != SourceState::Outdated;
     html! {
         <>
             <div class="editor-top">
@@ -78,19 +79,19 @@ fn panel(editor: &EditorDialog, context: &PageContext, link: &Scope<EditorDialog
         }
     };
     match (editor.tab, editor.draft.state) {
-        (Tab::Form, SourceState::Outdated | SourceState::Current) => {
+        (EditorTab::Form, SourceState::Outdated | SourceState::Current) => {
             form::form(editor, now(context), link)
         }
-        (Tab::Form, SourceState::Invalid) => {
+        (EditorTab::Form, SourceState::Invalid) => {
             blocked(t!("The source has an error. Correct it to use this form."))
         }
-        (Tab::Source, SourceState::Outdated) if !editor.draft.errors().is_empty() => {
+        (EditorTab::Source, SourceState::Outdated) if !editor.draft.errors().is_empty() => {
             blocked(t!("The form has an error. Correct it to see the source."))
         }
-        (Tab::Form, SourceState::Unchecked) | (Tab::Source, SourceState::Outdated) => {
+        (EditorTab::Form, SourceState::Unchecked) | (EditorTab::Source, SourceState::Outdated) => {
             html! { <p class="editor-blocked" hidden={!editor.report.is_empty()}>{ t!("Loading…") }</p> }
         }
-        (Tab::Source, _) => source_text::source_text(&editor.draft, link),
+        (EditorTab::Source, _) => source_text::source_text(&editor.draft, link),
     }
 }
 

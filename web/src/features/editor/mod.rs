@@ -18,7 +18,7 @@ use quorumscope_engine::t;
 use quorumscope_export::source::warnings;
 use quorumscope_export::yaml;
 use quorumscope_model::action::{Change, Navigation, UiAction};
-use quorumscope_model::edit::annotations::{Field, NoteRow};
+use quorumscope_model::edit::annotations::{AnnotationField, NoteRow};
 use quorumscope_model::edit::draft::{EditorDraft, SourceProblem, SourceState};
 use quorumscope_model::ui::{Dialog, EditorStart};
 use std::rc::Rc;
@@ -41,7 +41,7 @@ const MAX_SAVED: usize = 100_000;
 
 /// The editor's tabs.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Tab {
+enum EditorTab {
     Form,
     Source,
 }
@@ -49,7 +49,7 @@ enum Tab {
 /// What gets the focus after the next render.
 #[derive(Clone, Copy)]
 enum Focus {
-    Field(Field),
+    Field(AnnotationField),
     AddNote,
     /// The source text, with the caret at its error if it has one.
     Source,
@@ -58,15 +58,15 @@ enum Focus {
 
 /// An action deferred until the source is checked.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Pending {
+enum PendingAction {
     Apply,
     ShowError,
 }
 
 /// The editor component's messages.
 enum Message {
-    Show(Tab),
-    Set(Field, String),
+    Show(EditorTab),
+    Set(AnnotationField, String),
     AddNote,
     RemoveNote(usize),
     TogglePause(usize),
@@ -94,10 +94,10 @@ struct EditorDialog {
     previous: Option<EditorDraft>,
     /// Counts changes of the draft, so that results for an earlier one are ignored.
     revision: u32,
-    tab: Tab,
+    tab: EditorTab,
     names_page: usize,
     timer: Option<Timeout>,
-    pending: Option<Pending>,
+    pending: Option<PendingAction>,
     focus: Option<Focus>,
     /// The result of a download, a warning about the source, or why the source is not available.
     report: String,
@@ -129,7 +129,7 @@ impl Component for EditorDialog {
             run,
             previous,
             revision: 0,
-            tab: Tab::Form,
+            tab: EditorTab::Form,
             names_page: 0,
             timer: None,
             pending: None,
@@ -177,7 +177,7 @@ impl Component for EditorDialog {
             Message::Checked(_, result) => {
                 self.draft.checked(*result);
                 match self.pending.take() {
-                    Some(Pending::Apply) if self.draft.problem.is_none() => self.apply(ctx),
+                    Some(PendingAction::Apply) if self.draft.problem.is_none() => self.apply(ctx),
                     Some(_) => self.show_error(),
                     None => {}
                 }
@@ -233,14 +233,14 @@ impl EditorDialog {
                 .and_then(|notice| notice.rejected.as_ref()),
         ) {
             (EditorStart::Resume, _) => {}
-            (EditorStart::Form, _) => self.tab = Tab::Form,
+            (EditorStart::Form, _) => self.tab = EditorTab::Form,
             (EditorStart::Rejected, Some(rejected)) => {
                 self.replace(EditorDraft::of(&self.run));
                 self.draft.edit_source(rejected);
-                (self.tab, self.pending) = (Tab::Source, Some(Pending::ShowError));
+                (self.tab, self.pending) = (EditorTab::Source, Some(PendingAction::ShowError));
                 context.act.emit(UiAction::Notify(None).into());
             }
-            (EditorStart::Source | EditorStart::Rejected, _) => self.tab = Tab::Source,
+            (EditorStart::Source | EditorStart::Rejected, _) => self.tab = EditorTab::Source,
         }
         self.synchronize(ctx.link());
     }
@@ -300,7 +300,7 @@ impl EditorDialog {
                 }
                 link.send_message(Message::Checked(revision, Box::new(result)));
             }),
-            (SourceState::Outdated, Ok(scenario)) if self.tab == Tab::Source => {
+            (SourceState::Outdated, Ok(scenario)) if self.tab == EditorTab::Source => {
                 self.draft.written(yaml::update(&text, scenario));
             }
             _ => {}
@@ -313,7 +313,9 @@ impl EditorDialog {
             text: String::new(),
             pause: false,
         };
-        self.focus = Some(Focus::Field(Field::Text(self.draft.form.notes.len())));
+        self.focus = Some(Focus::Field(AnnotationField::Text(
+            self.draft.form.notes.len(),
+        )));
         self.edit().edit_form(|form| form.notes.push(note));
     }
 
@@ -322,7 +324,8 @@ impl EditorDialog {
         match (self.draft.state, &self.draft.scenario) {
             // Check an invalid source again, because the error may have been a failed download.
             (SourceState::Unchecked | SourceState::Invalid, _) => {
-                (self.draft.state, self.pending) = (SourceState::Unchecked, Some(Pending::Apply));
+                (self.draft.state, self.pending) =
+                    (SourceState::Unchecked, Some(PendingAction::Apply));
                 self.synchronize(ctx.link());
             }
             (_, Err(_)) => self.show_error(),
@@ -339,15 +342,18 @@ impl EditorDialog {
     /// Moves the focus to the first error, in whichever tab it is.
     fn show_error(&mut self) {
         if self.draft.errors().is_empty() {
-            (self.tab, self.focus) = (Tab::Source, Some(Focus::Source));
+            (self.tab, self.focus) = (EditorTab::Source, Some(Focus::Source));
             return;
         }
         let errors = self.draft.errors().iter();
         let field = errors.filter_map(|error| error.field).min();
-        if let Some(Field::Name(node)) = field {
+        if let Some(AnnotationField::Name(node)) = field {
             self.names_page = node / form::NAMES_PER_PAGE;
         }
-        (self.tab, self.focus) = (Tab::Form, Some(field.map_or(Focus::Heading, Focus::Field)));
+        (self.tab, self.focus) = (
+            EditorTab::Form,
+            Some(field.map_or(Focus::Heading, Focus::Field)),
+        );
     }
 
     fn download(&self, link: &Scope<Self>) {

@@ -7,7 +7,7 @@ use quorumscope_model::edit::setup::byzantine_nodes;
 use quorumscope_model::view::View;
 
 /// The file name for this format and time range, without extension.
-pub(super) fn of(view: &View, kind: &str, range: Stretch) -> String {
+pub(super) fn file_name(view: &View, kind: &str, range: Stretch) -> String {
     let title = view
         .given_title()
         .map(|title| slug(&title))

@@ -1,8 +1,8 @@
 //! The picture and the animations that the share dialog offers.
 
 use super::formats::{EXPORT_FORMATS, ExportFormat};
-use super::save::Options;
-use super::{CancelToken, Job, full_range, options, outcome, start_export};
+use super::save::ExportOptions;
+use super::{CancelToken, ExportJob, full_range, options, outcome, start_export};
 use crate::widgets::PageContext;
 use quorumscope_engine::t;
 use std::rc::Rc;
@@ -19,22 +19,23 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Pictures(Props { context, on_image }: &Props) -> Html {
-    let job = use_state_eq(|| Job::Idle);
+    let job = use_state_eq(|| ExportJob::Idle);
     let stop: CancelToken = use_mut_ref(Rc::default);
     let on_removal = Rc::clone(&stop);
     use_effect_with((), move |()| move || on_removal.borrow().set(true));
     let image = match &*job {
-        Job::Done(made) if made.mime.starts_with("image/") => Some(made.name.clone()),
+        ExportJob::Done(made) if made.mime.starts_with("image/") => Some(made.name.clone()),
         _ => None,
     };
     let on_image = on_image.clone();
     use_effect_with(image, move |image| on_image.emit(image.clone()));
-    let options = Options {
+    let (from, to) = full_range(context);
+    let options = ExportOptions {
         // Runs side by side have no one deciding event.
         is_paced: context.view.comparison.is_none(),
-        ..options(full_range(context), None, false)
+        ..options(from, to, None, false)
     };
-    let busy = matches!(*job, Job::Running(..));
+    let busy = matches!(*job, ExportJob::Running(..));
     let button = |format: &'static ExportFormat| {
         let onclick = (!busy).then(|| start_export(context, format, options, &job, &stop));
         html! { <button key={format.name} type="button" class="button strong" aria-disabled={busy.to_string()} {onclick}>{ t(format.title) }</button> }

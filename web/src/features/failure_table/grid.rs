@@ -2,7 +2,7 @@
 
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, Navigation, UiAction};
-use quorumscope_model::failure_table::{Cell, Line, Row, Table};
+use quorumscope_model::failure_table::{Cell, FailureTable, Row, TableLine};
 use quorumscope_model::ui::PageRegion;
 use std::fmt::Write;
 use std::rc::Rc;
@@ -13,7 +13,7 @@ const WIDTH: f32 = 1000.0;
 
 #[derive(Properties)]
 pub(super) struct GridProps {
-    pub(super) table: Rc<Table>,
+    pub(super) table: Rc<FailureTable>,
     /// The row whose run is on the stage.
     pub(super) playing: Option<usize>,
     pub(super) can_play: bool,
@@ -34,10 +34,10 @@ pub(super) fn Grid(props: &GridProps) -> Html {
     let table = &props.table;
     let [from, to] = table.axis();
     let lines = table.lines();
-    let groups = lines.chunk_by(|_, next| matches!(next, Line::Row(_)));
-    let line = |line: &Line<'_>| match line {
-        Line::Row(shown) => row(props, shown),
-        Line::Heading(group) => html! {
+    let groups = lines.chunk_by(|_, next| matches!(next, TableLine::Row(_)));
+    let line = |line: &TableLine<'_>| match line {
+        TableLine::Row(shown) => row(props, shown),
+        TableLine::Heading(group) => html! {
             <tr role="row" class="failure-group"><th role="rowheader" scope="rowgroup" colspan={(table.columns.len() + 2).to_string()}>{ group.title() }</th></tr>
         },
     };
@@ -97,7 +97,7 @@ fn result(cell: &Cell) -> Html {
     }
 }
 
-fn picture(table: &Table, row: &Row) -> Html {
+fn picture(table: &FailureTable, row: &Row) -> Html {
     let x = |at| (table.place(at) * WIDTH) as u32;
     let ticks = |is_from_traitor: bool, stroke: &str| {
         let mut path = String::new();

@@ -13,7 +13,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_model::action::UiAction;
-use quorumscope_model::failure_table::{Class, Table};
+use quorumscope_model::failure_table::{Class, FailureTable};
 use quorumscope_model::state::features::Tabulating;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::{BottomPanel, PageRegion};
@@ -76,7 +76,7 @@ fn Panel(context: &PageContext) -> Html {
 }
 
 /// The choice of the node, and the exports.
-fn tools(context: &PageContext, table: &Rc<Table>) -> Html {
+fn tools(context: &PageContext, table: &Rc<FailureTable>) -> Html {
     let chosen = context
         .view
         .ui
@@ -93,7 +93,7 @@ fn tools(context: &PageContext, table: &Rc<Table>) -> Html {
             .selected_index();
         UiAction::FailNode(NodeId(index as u16)).into()
     });
-    let export = |format: &'static str, write: fn(&Table) -> String| {
+    let export = |format: &'static str, write: fn(&FailureTable) -> String| {
         let table = Rc::clone(table);
         let onclick = move |_| {
             let name = format!(
@@ -109,21 +109,21 @@ fn tools(context: &PageContext, table: &Rc<Table>) -> Html {
         <div class="failure-tools">
             <label for="failing-node">{ t!("Who fails") }</label>
             <select id="failing-node" {onchange}>{ for (0..table.base.servers()).map(NodeId).map(option) }</select>
-            { export("SVG", Table::svg) }{ export("CSV", Table::csv) }
+            { export("SVG", FailureTable::svg) }{ export("CSV", FailureTable::csv) }
         </div>
     }
 }
 
-fn notes(context: &PageContext, table: &Table) -> Html {
+fn notes(context: &PageContext, table: &FailureTable) -> Html {
     let scenario = &context.view.scenario;
     let playing = table.row_of(scenario).map(|it| table.rows[it].class);
     let definition = playing.map(Class::definition).filter(|it| !it.is_empty());
     html! {
         <div class="failure-notes">
-            <p class="same">{ table.sameness() }</p>
+            <p class="same">{ table.marked_stretch_note() }</p>
             <p class="definition">{ playing.zip(definition).map(|(class, it)| format!("{}: {it}", class.title())) }</p>
             <p>{ table.reasons().join(" ") }</p>
-            <p>{ table.caveat() }{ " " }{ table.treason() }</p>
+            <p>{ table.caveat() }{ " " }{ table.traitor_note() }</p>
         </div>
     }
 }

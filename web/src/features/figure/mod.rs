@@ -88,7 +88,7 @@ fn setting(context: &PageContext, figure: &FigureView, field: Field) -> Option<H
     // The limits of a number may follow another control, and it must not change its kind then.
     let is_fixed = figure.fields.len() == 1 || figure.range(field).is_some();
     let is_number = matches!(control, Control::Number(_));
-    let switch = switch::of(&control).filter(|_| is_fixed || !is_number);
+    let switch = switch::two_way_switch(&control).filter(|_| is_fixed || !is_number);
     let input = switch.unwrap_or_else(|| main_setting::widget(control));
     let is_moved =
         matches!(figure.further.shown(), Some(Position::Setting(own, _)) if *own == field);

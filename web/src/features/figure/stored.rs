@@ -9,16 +9,16 @@ use std::rc::Rc;
 use std::task::Poll;
 use wasm_bindgen_futures::JsFuture;
 
-type File = Poll<Option<Rc<Value>>>;
+type StepsFile = Poll<Option<Rc<Value>>>;
 
 thread_local! {
     /// The file, once it has been asked for. An entry's name holds its system, so a host page that
     /// loads another system finds no entry here, and no wrong one.
-    static FILE: RefCell<Option<File>> = const { RefCell::new(None) };
+    static FILE: RefCell<Option<StepsFile>> = const { RefCell::new(None) };
 }
 
 /// The file of a system. Only the shipped page has them.
-pub(super) fn file(system: &'static str) -> File {
+pub(super) fn file(system: &'static str) -> StepsFile {
     if !cfg!(feature = "split") {
         return Poll::Ready(None);
     }

@@ -13,7 +13,7 @@ struct Switch {
 }
 
 /// The switch for a control, if that has two values.
-pub(super) fn of(control: &Control) -> Option<Html> {
+pub(super) fn two_way_switch(control: &Control) -> Option<Html> {
     let Switch {
         id,
         label,

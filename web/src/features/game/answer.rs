@@ -44,11 +44,9 @@ pub(super) fn Controls(
     let membership = &file.run.scenario.membership;
     let accused: Servers = picked.iter().map(|it| it.signer).collect();
     let give = |accused: Servers| {
-        let (file, record, unproved) = (
-            Rc::clone(file),
-            record.clone(),
-            file.unproved(picked) & accused,
-        );
+        let unproved = file.unproved(picked) & accused;
+        let file = Rc::clone(file);
+        let record = record.clone();
         Callback::from(move |_| {
             if let Some(ruling) = file.judge(accused) {
                 record.emit(Answer {

@@ -6,7 +6,7 @@ use crate::widgets::PageContext;
 use quorumscope_engine::audit::Servers;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction};
-use quorumscope_model::evidence::case::{File, Run};
+use quorumscope_model::evidence::case::{CaseRun, File};
 use quorumscope_model::evidence::names;
 use quorumscope_model::ui::PageRegion;
 use quorumscope_systems::cases::Ruling;
@@ -50,7 +50,7 @@ fn ruling(file: &File, answer: Answer) -> Html {
 }
 
 /// Both runs, in an order that does not tell which is real.
-fn two_runs(context: &PageContext, file: &File, other: &Run, differing: Servers) -> Html {
+fn two_runs(context: &PageContext, file: &File, other: &CaseRun, differing: Servers) -> Html {
     let mut runs = [&file.run, other];
     if runs[0].traitors.iter().gt(runs[1].traitors.iter()) {
         runs.reverse();
@@ -64,11 +64,11 @@ fn two_runs(context: &PageContext, file: &File, other: &Run, differing: Servers)
         )
     };
     // A run that differs from the logs is possible only if its witnesses have forged theirs.
-    let forgers = |run: &Run| {
+    let forgers = |run: &CaseRun| {
         (std::ptr::eq(run, other) && !differing.is_empty())
             .then(|| names(&run.scenario.membership, differing))
     };
-    let card = |run: &Run| {
+    let card = |run: &CaseRun| {
         let title =
             forgers(run).map_or_else(|| culprits(run), |nodes| t!("{nodes} is lying.", nodes));
         let story = match forgers(run) {
@@ -96,7 +96,7 @@ fn truth(context: &PageContext, file: &File, answer: Answer) -> Html {
     }
 }
 
-fn culprits(run: &Run) -> String {
+fn culprits(run: &CaseRun) -> String {
     let nodes = names(&run.scenario.membership, run.traitors);
     match run.traitors.len() {
         0 => t!("There is no traitor.").into(),
@@ -106,7 +106,7 @@ fn culprits(run: &Run) -> String {
 }
 
 /// A run's faults, and a button that plays it on the stage.
-fn story(context: &PageContext, run: &Run, without_faults: &str) -> Html {
+fn story(context: &PageContext, run: &CaseRun, without_faults: &str) -> Html {
     let watch = context.on_all(vec![
         UiAction::ShowDialog(None).into(),
         Change::Watch(Rc::clone(&run.scenario)).into(),

@@ -10,13 +10,14 @@ use crate::widgets::dialog::{dismissed, focus_when_ready, use_dialog};
 use crate::widgets::{PageContext, icon_button};
 use quorumscope_engine::audit::Servers;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::{t, text};
 use quorumscope_model::action::UiAction;
-use quorumscope_model::evidence::case::{File, Key};
+use quorumscope_model::evidence::case::{CaseId, File};
 use quorumscope_model::ui::{Dialog, MAX_CASE};
+use quorumscope_systems::FrontEndFields;
 use quorumscope_systems::cases::{self, Ruling};
 use quorumscope_systems::comparison::short_title;
-use quorumscope_systems::declared;
 use yew::prelude::*;
 
 /// The names of the levels.
@@ -37,7 +38,7 @@ impl Feature for Entry {
 /// The player's answer to a case.
 #[derive(Clone, Copy, PartialEq)]
 struct Answer {
-    case: Key,
+    case: CaseId,
     accused: Servers,
     ruling: Ruling,
     /// The accused against whom the picked messages prove nothing.
@@ -57,7 +58,7 @@ fn Game(context: &PageContext) -> Html {
     let view = &context.view;
     let is_open = view.ui.place.dialog == Some(Dialog::Game);
     let dialog = use_dialog(is_open);
-    let key: Key = (cases::host(view.scenario.spec.name), view.ui.place.case);
+    let key: CaseId = (cases::host(view.scenario.spec.name), view.ui.place.case);
     let waiting = use_auditor(key.0, is_open);
     let file = use_memo((is_open && waiting.is_none()).then_some(key), |key| {
         File::open((*key)?)
@@ -103,7 +104,7 @@ fn Game(context: &PageContext) -> Html {
                 <div class="case" key={key.1} data-case={key.1.to_string()} role="group" aria-labelledby="case-title" tabindex="0">
                     <div class="brief">
                         { heading(context, key) }
-                        { borrowed(view.scenario.spec, file) }
+                        { other_system_note(view.scenario.spec, file) }
                         { answer.map_or_else(|| brief(file), |it| debrief::debrief(context, file, it)) }
                     </div>
                     { evidence(file) }
@@ -124,7 +125,8 @@ fn go_to(context: &PageContext, number: u32) -> Callback<MouseEvent> {
 }
 
 /// The case's number, which is also its link, and a button for the next case of each level.
-fn heading(context: &PageContext, (system, number): Key) -> Html {
+fn heading(context: &PageContext, case: CaseId) -> Html {
+    let (system, number) = case;
     let button = |(level, name): (usize, &'static str)| {
         let mut later = (number + 1..=MAX_CASE).chain(1..=number);
         let next = later.find(|it| cases::level(system, *it) == level)?;
@@ -135,7 +137,7 @@ fn heading(context: &PageContext, (system, number): Key) -> Html {
     };
     let levels = LEVELS
         .into_iter()
-        .take(declared::cases(system).levels.len());
+        .take(registry::system(system).cases().levels.len());
     html! {
         <div class="case-top">
             <h3 id="case-title" tabindex="-1"><a href={format!("?protocol={system}&case={number}")} target="_blank">{ t!("Case {number}", number) }</a></h3>
@@ -145,7 +147,7 @@ fn heading(context: &PageContext, (system, number): Key) -> Html {
 }
 
 /// Says whose case it is, if the system on the stage has none.
-fn borrowed(shown: &Spec, file: &File) -> Option<Html> {
+fn other_system_note(shown: &Spec, file: &File) -> Option<Html> {
     let [system, host] = [shown, file.run.scenario.spec].map(short_title);
     (system != host).then(|| {
         html! { <p class="hint">{ t!("{system} has no cases, so this one is from {host}.", system, host) }</p> }
@@ -154,7 +156,10 @@ fn borrowed(shown: &Spec, file: &File) -> Option<Html> {
 
 /// What the player is told beforehand. It depends only on the system.
 fn brief(file: &File) -> Html {
-    let rules = declared::cases(file.run.scenario.spec.name).rules.iter();
+    let rules = registry::system(file.run.scenario.spec.name)
+        .cases()
+        .rules
+        .iter();
     html! {
         <>
             <p><strong>{ t!("Whom can you prove faulty?") }</strong>{ " " }{ t!("There may be no traitor, or several.") }</p>

@@ -25,7 +25,7 @@ pub(crate) struct Channel {
 }
 
 /// A message from the host page.
-pub(crate) enum Posted {
+pub(crate) enum PostedMessage {
     /// Its JSON text, for the bounded parser of `embed::read`.
     Text(String),
     /// The error response to a call that has no JSON form.
@@ -52,7 +52,7 @@ impl Channel {
     }
 
     /// The message of an event and its origin, if the host page sent it to us.
-    pub(crate) fn receive(&self, event: &MessageEvent) -> Option<(Posted, String)> {
+    pub(crate) fn receive(&self, event: &MessageEvent) -> Option<(PostedMessage, String)> {
         let from_parent = JsValue::from(event.source()) == JsValue::from(&self.parent);
         let origin = event.origin();
         if !from_parent || !matches!(&*self.origin, "*") && *self.origin != *origin {
@@ -92,9 +92,9 @@ impl Channel {
 }
 
 /// Reads a posted value; `None` if it is not addressed to us.
-fn from_js(data: &JsValue) -> Option<Posted> {
+fn from_js(data: &JsValue) -> Option<PostedMessage> {
     if let Some(text) = data.as_string() {
-        return Some(Posted::Text(text));
+        return Some(PostedMessage::Text(text));
     }
     let Envelope { context, id } = serde_wasm_bindgen::from_value(data.clone()).ok()?;
     if context != calls::CONTEXT && context != player::CONTEXT {
@@ -102,7 +102,7 @@ fn from_js(data: &JsValue) -> Option<Posted> {
     }
     // Serialize the object, so that it goes through the parser that limits size and depth.
     if let Ok(text) = js_sys::JSON::stringify(data) {
-        return text.as_string().map(Posted::Text);
+        return text.as_string().map(PostedMessage::Text);
     }
     let id = match id.as_f64() {
         Some(number) => Value::from(number),
@@ -113,7 +113,7 @@ fn from_js(data: &JsValue) -> Option<Posted> {
         code: "bad-message",
         problem: Problem::new("", message),
     };
-    (context == calls::CONTEXT).then(|| Posted::Refused(calls::response(&id, Err(error))))
+    (context == calls::CONTEXT).then(|| PostedMessage::Refused(calls::response(&id, Err(error))))
 }
 
 /// The JavaScript value that `JSON.parse` would give for `value`.

@@ -9,7 +9,7 @@ mod keys;
 
 use crate::browser::{app, loader, parts, repair, tasks};
 use crate::features::{Feature, Id};
-use channel::{Channel, Posted};
+use channel::{Channel, PostedMessage};
 use gloo_events::EventListener;
 use quorumscope_model::action::{Action, External};
 use quorumscope_model::address::options::Options;
@@ -143,8 +143,10 @@ impl HostPage {
             EventListener::new(&window, "message", move |event| {
                 let event = event.dyn_ref::<MessageEvent>();
                 match event.and_then(|event| channel.receive(event)) {
-                    Some((Posted::Text(text), origin)) => receive(text, origin),
-                    Some((Posted::Refused(response), origin)) => channel.post(&response, &origin),
+                    Some((PostedMessage::Text(text), origin)) => receive(text, origin),
+                    Some((PostedMessage::Refused(response), origin)) => {
+                        channel.post(&response, &origin)
+                    }
                     None => {}
                 }
             })

@@ -33,7 +33,7 @@ impl Editor {
         })
     }
 
-    pub(super) fn show(&self, (name, text): &(String, String), is_read_only: bool) {
+    pub(super) fn show(&self, name: &str, text: &str, is_read_only: bool) {
         self.call("show", &[name.into(), text.into(), is_read_only.into()]);
     }
 

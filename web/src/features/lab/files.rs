@@ -4,7 +4,7 @@ use super::{Lab, Message, reading};
 use crate::browser::folders::FileSource;
 use crate::browser::{download, language};
 use quorumscope_engine::t;
-use quorumscope_model::edit::program_drafts::{Draft, Drafts};
+use quorumscope_model::edit::program_drafts::{Drafts, ProgramDraft};
 use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;
 use yew::html::Scope;
@@ -74,7 +74,7 @@ fn file(lab: &Lab, index: usize, file: &(String, String), link: &Scope<Lab>) -> 
     }
 }
 
-fn draft(draft: &Draft, link: &Scope<Lab>) -> Html {
+fn draft(draft: &ProgramDraft, link: &Scope<Lab>) -> Html {
     let date = js_sys::Date::new(&(draft.edited_ms as f64).into());
     let date = String::from(date.to_locale_string(&language::current(), &JsValue::UNDEFINED));
     let name = draft

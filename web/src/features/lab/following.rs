@@ -4,7 +4,7 @@ use super::Lab;
 use crate::browser::drafts;
 use quorumscope_course::progress::Progress;
 use quorumscope_export::link;
-use quorumscope_model::edit::program_drafts::{Draft, Drafts};
+use quorumscope_model::edit::program_drafts::{Drafts, ProgramDraft};
 use quorumscope_model::study::Study;
 use quorumscope_model::view::View;
 
@@ -16,7 +16,7 @@ pub(super) fn owner(view: &View) -> String {
         .place
         .study
         .as_ref()
-        .filter(|study| !study.asks_name && !study.is_locked());
+        .filter(|study| !study.shows_name_form && !study.is_locked());
     drafts::owner(study.map_or(&nobody, Study::stored_progress))
 }
 
@@ -30,7 +30,7 @@ impl Lab {
         let owner = owner(&self.context.view);
         let is_other = owner != self.owner;
         if is_other {
-            (self.owner, self.draft, self.running) = (owner, Draft::default(), Vec::new());
+            (self.owner, self.draft, self.running) = (owner, ProgramDraft::default(), Vec::new());
         }
         is_other
     }
@@ -48,7 +48,7 @@ impl Lab {
         self.running = code.files().to_vec();
         if self.is_edited() {
             self.draft = if view.ui.mode.locked {
-                Draft::of(&self.running)
+                ProgramDraft::of(&self.running)
             } else {
                 self.drafts().resume(&self.running)
             };

@@ -2,7 +2,7 @@
 
 use crate::widgets::PageContext;
 use crate::widgets::counterexample::form::SearchForm;
-use crate::widgets::counterexample::searching::{Report, Searcher, Stage};
+use crate::widgets::counterexample::searching::{SearchPhase, SearchReport, Searcher};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::Change;
@@ -23,7 +23,7 @@ type Found = Option<(Scenario, Scenario)>;
 
 /// The scenario to search. Shrinking removes nodes and requests, so a search that starts from a
 /// counterexample returns to the scenario in which that was found.
-fn unshrunk(scenario: &Scenario, found: &Found) -> Option<Scenario> {
+fn original_scenario(scenario: &Scenario, found: &Found) -> Option<Scenario> {
     let (example, original) = found.as_ref()?;
     let code = scenario.code()?;
     let is_example = example.with_code(&code).ok()?.unannotated() == scenario.unannotated();
@@ -32,7 +32,7 @@ fn unshrunk(scenario: &Scenario, found: &Found) -> Option<Scenario> {
 
 #[component]
 pub(super) fn SearchButton(props: &Props) -> Html {
-    let report = use_state(|| None::<Report>);
+    let report = use_state(|| None::<SearchReport>);
     let found = use_mut_ref(|| None);
     let searcher = use_memo((), |()| Searcher::new(report.setter()));
     use_effect_with(props.revision, {
@@ -55,13 +55,13 @@ pub(super) fn SearchButton(props: &Props) -> Html {
             }
         }
     });
-    let is_busy = report.as_ref().is_some_and(Report::is_busy);
+    let is_busy = report.as_ref().is_some_and(SearchReport::is_busy);
     let prepare = props.prepare.clone();
     let onclick = Callback::from(move |_| {
         if is_busy {
             searcher.stop();
         } else if let Some(scenario) = prepare.emit(()) {
-            let scenario = unshrunk(&scenario, &found.borrow()).unwrap_or(scenario);
+            let scenario = original_scenario(&scenario, &found.borrow()).unwrap_or(scenario);
             searcher.start(&SearchForm::new(&scenario), None);
         }
     });
@@ -75,31 +75,31 @@ pub(super) fn SearchButton(props: &Props) -> Html {
 }
 
 /// The part of the time limit that a search has used; shrinking has no known end.
-fn progress(report: &Report) -> Option<Html> {
+fn progress(report: &SearchReport) -> Option<Html> {
     match report.stage {
-        Stage::Searching(part) => {
+        SearchPhase::Searching(part) => {
             Some(html! { <progress value={part.to_string()} aria-label={t!("Time spent")} /> })
         }
-        Stage::Shrinking(_) => Some(
+        SearchPhase::Shrinking(_) => Some(
             html! { <div class="lab-shrinking"><progress aria-label={t!("Shrinking")} /></div> },
         ),
         _ => None,
     }
 }
 
-fn status(report: &Report) -> String {
+fn status(report: &SearchReport) -> String {
     let runs = report.coverage.runs;
     match &report.stage {
-        Stage::Searching(_) => t!("Searching. Runs so far: {runs}.", runs),
-        Stage::Shrinking(_) => t!("Found a violation. Shrinking the run…").into(),
-        Stage::Found(_) => t!(
+        SearchPhase::Searching(_) => t!("Searching. Runs so far: {runs}.", runs),
+        SearchPhase::Shrinking(_) => t!("Found a violation. Shrinking the run…").into(),
+        SearchPhase::Found(_) => t!(
             "Found a counterexample in run {runs}. Run repeats its faults.",
             runs
         ),
-        Stage::NotFound { .. } => t!(
+        SearchPhase::NotFound { .. } => t!(
             "No counterexample was found, which is not a proof. Runs: {runs}.",
             runs
         ),
-        Stage::Failed(problem) => problem.to_string(),
+        SearchPhase::Failed(problem) => problem.to_string(),
     }
 }

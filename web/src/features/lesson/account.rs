@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// The line; `None` in a browser where no student has worked, and while no stored work is open.
 pub(super) fn line(context: &PageContext, study: &Study) -> Option<Html> {
     let ownership = &study.ownership;
-    if study.asks_name || ownership.suspended.is_some() {
+    if study.shows_name_form || ownership.suspended.is_some() {
         return None;
     }
     let (text, button) = if !work::student(&study.progress).is_empty() {

@@ -1,6 +1,6 @@
 //! An accusation: the witnesses' logs, the choice of the accused, and what is wrong with an answer.
 
-use super::Page;
+use super::LessonPage;
 use super::plot::Place;
 use super::question::{first_answer, submit, submit_button};
 use crate::browser::icons::icon;
@@ -72,7 +72,7 @@ pub(super) fn proofs(context: &PageContext, place: Place) -> Option<Html> {
 #[component]
 pub(super) fn AccusationForm(context: &PageContext) -> Html {
     let draft = context.view.ui.selection.accused;
-    let Some(page) = Page::of(context) else {
+    let Some(page) = LessonPage::of(context) else {
         return Html::default();
     };
     let study = page.study;
@@ -132,7 +132,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
 }
 
 /// Whether the answer is right, if one was given, and the sentences that compare it with the logs.
-pub(super) fn judgement(page: &Page<'_>, answer: Answer) -> Option<(Option<bool>, Html)> {
+pub(super) fn judgement(page: &LessonPage<'_>, answer: Answer) -> Option<(Option<bool>, Html)> {
     let runs = &page.study.runs;
     let ruling = runs.outcome.as_ref()?.ruling.as_ref()?;
     let membership = &runs.given.as_ref()?.membership;

@@ -94,7 +94,8 @@ pub(super) fn Code(props: &CodeProps) -> Html {
     let code = (*export).as_ref().map(|it| it.code.clone());
     use_cleared_by(code.unwrap_or_default(), &status);
     // The warnings about storage also stand above the form, where the code may be another student's.
-    let (Some(study), Some(export)) = (study.filter(|study| !study.asks_name), &*export) else {
+    let (Some(study), Some(export)) = (study.filter(|study| !study.shows_name_form), &*export)
+    else {
         return Html::default();
     };
     let nothing = study.progress.steps.is_empty();

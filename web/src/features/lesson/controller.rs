@@ -43,10 +43,8 @@ impl Library for Lessons {
     }
 
     fn complete(&self, curriculum: &Shared<Curriculum>, lesson: usize) -> Option<Curriculum> {
-        let (curriculum, id) = (
-            curriculum.clone(),
-            curriculum.lessons[lesson].lesson.id.clone(),
-        );
+        let id = curriculum.lessons[lesson].lesson.id.clone();
+        let curriculum = curriculum.clone();
         let is_open = move |lesson: &Lesson| lesson.id == id;
         let whole = chapters::complete(&curriculum, &is_open);
         if whole.is_none() {
@@ -102,7 +100,7 @@ impl Course<'_> {
         }
         self.follow_present_student();
         self.reload_locked_work();
-        let is_closed = (self.ui.place.study.as_ref()).is_some_and(|study| study.asks_name);
+        let is_closed = (self.ui.place.study.as_ref()).is_some_and(|study| study.shows_name_form);
         match action {
             // Another tab has signed the student out since these controls were drawn.
             CourseAction::SetName(_)

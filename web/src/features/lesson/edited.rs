@@ -9,19 +9,19 @@ use yew::prelude::*;
 /// In such a step, the reason why it is open again; outside the steps, a link to each.
 pub(super) fn warning(context: &PageContext, study: &Study) -> Option<Html> {
     if let Some(step) = study.step() {
-        return study.asks_again(step).then(|| html! {
+        return study.is_asked_again(step).then(|| html! {
             <p class="warning outdated" role="status">{ t!("This step has changed since you answered it. Answer it again.") }</p>
         });
     }
     let mut items = Vec::new();
     for (lesson, entry) in study.curriculum.lessons.iter().enumerate() {
         let steps = entry.lesson.steps.iter().enumerate();
-        for (index, step) in steps.filter(|(_, step)| study.asks_again(step)) {
+        for (index, step) in steps.filter(|(_, step)| study.is_asked_again(step)) {
             let onclick = open(context, CoursePage::Step(lesson, index));
             items.push(html! { <li><button type="button" class="decided" {onclick}>{ step.title.clone() }</button></li> });
         }
     }
-    (!items.is_empty() && !study.asks_name).then(|| html! {
+    (!items.is_empty() && !study.shows_name_form).then(|| html! {
         <div class="warning outdated">
             <p>{ t!("These steps have changed since you answered them. Answer them again before you hand in:") }</p>
             <ul>{ items }</ul>

@@ -18,13 +18,13 @@ pub(super) enum Cause {
 
 /// A change of the run on the stage.
 #[derive(Clone)]
-pub(super) struct Change {
+pub(super) struct RunChange {
     pub(super) cause: Cause,
     /// The new run with the setting's former value, or without the fault or the traitors.
     pub(super) other: Rc<Scenario>,
 }
 
-impl Change {
+impl RunChange {
     /// The change from `older` to `newer`; `None` if no run differs from `newer` in one thing.
     pub(super) fn between(older: &Scenario, newer: &Scenario) -> Option<Self> {
         let (cause, other) = setting(older, newer, &[])

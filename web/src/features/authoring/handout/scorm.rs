@@ -1,7 +1,7 @@
 //! The files of a SCORM package: a copy of this page, an instructor's lessons, and a manifest.
 
 use super::package;
-use crate::browser::archive::File;
+use crate::browser::archive::ArchiveEntry;
 use crate::browser::lms::manifest::Version;
 use crate::browser::{lms, sandbox, site};
 use quorumscope_course::curriculum::{Bundle, Curriculum};
@@ -31,7 +31,7 @@ pub(super) async fn files(
     bundle: &Bundle,
     course: &Curriculum,
     query: &str,
-) -> Result<Vec<File>, String> {
+) -> Result<Vec<ArchiveEntry>, String> {
     let worker = download("sw.js").await?;
     let names = site_files(&String::from_utf8_lossy(&worker));
     let mut names = names.ok_or(t!("this copy of the page has no list of its files"))?;
@@ -45,7 +45,7 @@ pub(super) async fn files(
         version.name,
         escape(&course.id)
     );
-    let mut all: Vec<File> = vec![
+    let mut all: Vec<ArchiveEntry> = vec![
         (PAGE.into(), page(&names, &element).await?.into()),
         ("lms.js".into(), lms::SCRIPT.into()),
     ];

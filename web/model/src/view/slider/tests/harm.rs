@@ -2,8 +2,9 @@
 
 use super::laws::{press, watching};
 use super::*;
+use quorumscope_engine::registry;
 
-fn opening(system: &str) -> Frame {
+fn opening(system: &str) -> SliderPage {
     let document = format!(r#"{{ "protocol": "{system}" }}"#);
     let spec = Scenario::parse(&document).unwrap().spec;
     watching(&opening_run(spec))
@@ -11,7 +12,7 @@ fn opening(system: &str) -> Frame {
 
 #[test]
 fn a_delay_is_that_of_the_request_in_the_caption() {
-    let mut frame = Frame::open("latency=40");
+    let mut frame = SliderPage::open("latency=40");
     assert_eq!(
         press(&mut frame, "Crash the primary"),
         "Slowest request: 1.7 s instead of 200 ms"
@@ -19,7 +20,7 @@ fn a_delay_is_that_of_the_request_in_the_caption() {
     let caption = &frame.state.view.caption.as_ref().unwrap().text;
     assert!(caption.ends_with("1.7 s instead of 200 ms."), "{caption}");
 
-    let mut frame = Frame::open("latency=40&n=7");
+    let mut frame = SliderPage::open("latency=40&n=7");
     let says = press(&mut frame, "Let the primary lie");
     assert_eq!(says, "Slowest request: 860 ms instead of 200 ms");
     let caption = &frame.state.view.caption.as_ref().unwrap().text;
@@ -28,7 +29,7 @@ fn a_delay_is_that_of_the_request_in_the_caption() {
 
 #[test]
 fn failed_requests_are_all_that_a_fault_is_compared_in() {
-    let mut frame = Frame::open("preset=scaling");
+    let mut frame = SliderPage::open("preset=scaling");
     frame.at_rest();
     let says = press(&mut frame, "Crash the load balancer");
     assert!(says.starts_with("Failed requests: "), "{says}");
@@ -45,7 +46,7 @@ fn a_violation_is_all_that_a_setting_is_compared_in() {
         .slide("mean-latency", slower)
         .at_rest()
         .unwrap();
-    let metrics = systems::metrics_of("detector");
+    let metrics = registry::system("detector").metrics();
     let mistakes = metrics.iter().find(|metric| metric.name == "mistakes");
     assert!(says.starts_with(mistakes.unwrap().title), "{says}");
 }
@@ -59,7 +60,7 @@ fn lost_messages_are_no_saving() {
 #[test]
 fn a_latency_that_prevents_every_response_is_compared_in_responses() {
     // No account fits this variant, so playback rests on the first timeout.
-    let mut frame = Frame::open("latency=40&tentative=true");
+    let mut frame = SliderPage::open("latency=40&tentative=true");
     frame.slide("mean-latency", Move::Latency(Span::from_ms(400)));
     let says = frame.at_rest().unwrap();
     assert!(says.starts_with("Answered requests at "), "{says}");
@@ -76,12 +77,12 @@ fn only_a_demo_reports_both_a_gain_and_a_price() {
 
 #[test]
 fn the_capacity_is_that_of_the_servers_that_are_up() {
-    let bound = |frame: &Frame| {
+    let bound = |frame: &SliderPage| {
         let bound = frame.state.view.bound().unwrap();
         (bound.description, bound.holds, bound.threshold)
     };
     let capacity = |rate: u32| format!("Capacity {rate} /s, load 14 /s.");
-    let mut frame = Frame::open("preset=scaling");
+    let mut frame = SliderPage::open("preset=scaling");
     frame.slide("servers", Move::Size(3)).at_rest();
     assert_eq!(bound(&frame), (capacity(15), true, Some(2)));
     for (node, rate) in [(0, 10), (1, 5), (2, 0)] {
@@ -106,8 +107,8 @@ fn the_capacity_is_that_of_the_servers_that_are_up() {
 
 #[test]
 fn the_stage_shows_failures_in_place_of_the_latency_of_the_survivors() {
-    let mut frame = Frame::open("preset=caching");
-    let labels = |frame: &Frame| {
+    let mut frame = SliderPage::open("preset=caching");
+    let labels = |frame: &SliderPage| {
         let shown = &frame.state.view.present.board.headline.figures;
         Vec::from_iter(shown.iter().map(|reading| reading.label.clone()))
     };

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::edit::experiments::fitting;
+use quorumscope_engine::registry;
 use quorumscope_engine::world::issued_requests;
 use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
@@ -10,14 +11,14 @@ fn opening_runs() -> Vec<Scenario> {
     let mut runs = Vec::new();
     for spec in systems::known() {
         runs.push(opening_run(spec));
-        let others = demo::all(spec.name).iter().skip(1);
+        let others = registry::system(spec.name).demos().iter().skip(1);
         runs.extend(others.map(|demo| presets::find(demo.name).unwrap().scenario()));
     }
     runs
 }
 
-pub(super) fn watching(run: &Scenario) -> Frame {
-    let mut frame = Frame::open("");
+pub(super) fn watching(run: &Scenario) -> SliderPage {
+    let mut frame = SliderPage::open("");
     frame.act(Change::Watch(Rc::new(run.clone())).into());
     frame.baseline = Baseline::new(&frame.state.view);
     frame
@@ -47,7 +48,7 @@ fn given_up(run: &Scenario, point: Point) -> usize {
 }
 
 /// What is wrong with the comparison at the rest that follows a change of the run `before`.
-fn objection(frame: &mut Frame, before: &Scenario, case: &str) -> Option<String> {
+fn objection(frame: &mut SliderPage, before: &Scenario, case: &str) -> Option<String> {
     let says = frame.at_rest().unwrap_or_default();
     let run = Rc::clone(&frame.state.view.scenario);
     let moved = frame.baseline.follow(&frame.state.view);
@@ -98,7 +99,7 @@ fn objection(frame: &mut Frame, before: &Scenario, case: &str) -> Option<String>
 }
 
 /// The caption, if it says that a request is late by another time than the comparison does.
-fn rival(frame: &Frame, says: &str) -> Option<String> {
+fn rival(frame: &SliderPage, says: &str) -> Option<String> {
     let caption = &frame.state.view.caption.as_ref().unwrap().text;
     let (until_late, _) = caption.split_once(" late.")?;
     let (_, time) = until_late.rsplit_once(", ")?;
@@ -133,7 +134,7 @@ fn a_comparison_changes_one_thing_and_no_fault_reads_as_a_gain() {
     assert!(objections.is_empty(), "{}", objections.join("\n"));
 }
 
-pub(super) fn press(frame: &mut Frame, title: &str) -> String {
+pub(super) fn press(frame: &mut SliderPage, title: &str) -> String {
     let all = fitting(&frame.state.view.scenario);
     let experiment = all.iter().find(|experiment| experiment.title == title);
     frame.act(Change::Experiment(experiment.expect(title)).into());
@@ -142,7 +143,7 @@ pub(super) fn press(frame: &mut Frame, title: &str) -> String {
 
 #[test]
 fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
-    let mut frame = Frame::open("preset=caching");
+    let mut frame = SliderPage::open("preset=caching");
     let says = press(&mut frame, "Crash an edge cache");
     assert!(
         says.starts_with("Slowest request: 1.1 s instead of "),
@@ -158,14 +159,14 @@ fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
     assert!(says.starts_with("Failed requests: "), "{says}");
 
     let [_, mut frame] = ["Serve a fallback", "Add a second provider"].map(|remedy| {
-        let mut frame = Frame::open("preset=delegation");
+        let mut frame = SliderPage::open("preset=delegation");
         assert_ne!(press(&mut frame, remedy), "", "{remedy} alone is compared");
         frame
     });
     // One remedy replaces another, so no run that was shown lacks only the second.
     assert_eq!(press(&mut frame, "Serve a fallback"), "");
 
-    let mut frame = Frame::open("preset=availability");
+    let mut frame = SliderPage::open("preset=availability");
     // In the opening seed alone, the second remedy looks like a loss.
     for remedy in ["Use four servers", "Repair ten times as fast"] {
         let says = press(&mut frame, remedy);
@@ -176,7 +177,7 @@ fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
         );
     }
 
-    let mut frame = Frame::open("latency=40&n=7");
+    let mut frame = SliderPage::open("latency=40&n=7");
     let says = press(&mut frame, "Let the primary lie");
     assert_eq!(says, "Slowest request: 860 ms instead of 200 ms");
     // The caption's delay is against a run without either fault, and a second would rival it.
