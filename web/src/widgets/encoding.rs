@@ -23,9 +23,9 @@ thread_local! {
 }
 
 /// Reads files in the encoding that the user has chosen, if any.
-pub(crate) struct Decoder(Rc<Chosen>);
+pub(crate) struct Decoder(Rc<ChosenEncoding>);
 
-struct Chosen {
+struct ChosenEncoding {
     encoding: Option<&'static str>,
     /// The first line that could not be read.
     refused: OnceCell<Vec<u8>>,
@@ -42,7 +42,7 @@ fn decode(encoding: &str, bytes: &[u8], is_strict: bool) -> Option<String> {
         .as_string()
 }
 
-impl NamedEncoding for Chosen {
+impl NamedEncoding for ChosenEncoding {
     fn decode(&self, bytes: &[u8]) -> Option<String> {
         decode(self.encoding?, bytes, true)
     }
@@ -58,7 +58,7 @@ impl NamedEncoding for Chosen {
 
 impl Decoder {
     pub(crate) fn new(encoding: Option<&'static str>) -> Self {
-        Self(Rc::new(Chosen {
+        Self(Rc::new(ChosenEncoding {
             encoding,
             refused: OnceCell::new(),
         }))

@@ -94,10 +94,12 @@ pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
         .filter(|role| role.serves)
         .count()
         == 1;
-    let path = match role.serves {
-        true if alone_serves => "nodes".into(),
-        false if role.plural == "clients" => "clients".into(),
-        _ => format!("cast.{}", role.plural),
+    let path = if role.serves && alone_serves {
+        "nodes".into()
+    } else if !role.serves && role.plural == "clients" {
+        "clients".into()
+    } else {
+        format!("cast.{}", role.plural)
     };
     let plot = plot::against(context, path).filter(|_| min < max);
     yew::props!(NumberProps {

@@ -18,7 +18,7 @@ pub(crate) struct Threshold {
     /// Whether the trouble lies above the mark, and not below it.
     pub(crate) fails_above: bool,
     /// What happens on that side, in a few words.
-    pub(crate) trouble: &'static str,
+    pub(crate) consequence: &'static str,
 }
 
 /// A number field with a slider, or with minus and plus buttons if the layout has no room for a
@@ -61,9 +61,9 @@ pub(crate) fn Stepper(props: &NumberProps) -> Html {
 fn mark(props: &NumberProps, typing: &Typing, threshold: Threshold) -> Option<Html> {
     let at = between(props, typing, f64::from(threshold.value));
     let (side, words) = if threshold.fails_above {
-        ("above", format!("{} →", threshold.trouble))
+        ("above", format!("{} →", threshold.consequence))
     } else {
-        ("below", format!("← {}", threshold.trouble))
+        ("below", format!("← {}", threshold.consequence))
     };
     let style = format!("--at:{at:.3}");
     // Screen readers get the same fact from the field's hint, or from the sentence below the field.

@@ -4,7 +4,7 @@ use quorumscope_engine::t;
 use yew::prelude::*;
 
 /// The button, which shows what the `recipient` is to get.
-pub(crate) fn tell(
+pub(crate) fn content_button(
     recipient: &str,
     content: &str,
     class: Classes,

@@ -34,7 +34,7 @@ fn is_at_risk() -> bool {
 /// The link that opens the lesson as a full page, with the work if that page would not find it.
 pub(super) fn link(place: &str, study: &Study) -> Html {
     let mut address = place.to_owned();
-    if is_at_risk() && !study.progress.steps.is_empty() && !study.asks_name {
+    if is_at_risk() && !study.progress.steps.is_empty() && !study.shows_name_form {
         ENCODED.with_borrow_mut(|cached| {
             cached.take_if(|(known, _)| !Rc::ptr_eq(known, &study.progress));
             let encode = || {

@@ -20,11 +20,11 @@ use yew::prelude::*;
 struct Entry {
     name: String,
     id: String,
-    stage: Stage,
+    stage: IdentityStage,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Stage {
+enum IdentityStage {
     /// The link names the student, who only confirms.
     Addressed,
     Typing,
@@ -40,8 +40,8 @@ impl Entry {
         let assignment = study.ownership.assignment.as_ref();
         let addressed = assignment.and_then(|it| it.student.clone());
         let stage = match addressed {
-            Some(_) => Stage::Addressed,
-            None => Stage::Typing,
+            Some(_) => IdentityStage::Addressed,
+            None => IdentityStage::Typing,
         };
         let hosted = Package::launched().filter(|_| study.progress.who.is_empty());
         let known = hosted.map(|it| it.learner);
@@ -66,7 +66,7 @@ impl Entry {
         self.stored_name(study).map_or_else(typed, str::to_owned)
     }
 
-    fn at(&self, stage: Stage) -> Self {
+    fn at(&self, stage: IdentityStage) -> Self {
         Self {
             stage,
             ..self.clone()
@@ -100,7 +100,7 @@ pub(super) fn Identity(context: &PageContext) -> Html {
         move |next| entry.set(Some(next))
     });
     let body = match now.stage {
-        Stage::Claiming => claim(context, study, now, &set),
+        IdentityStage::Claiming => claim(context, study, now, &set),
         _ => fields(context, study, now, &set),
     };
     html! {
@@ -108,15 +108,15 @@ pub(super) fn Identity(context: &PageContext) -> Html {
             if study.has_keyword() {
                 <p class="story">{ t!("Assignment with the keyword {some}", some = study.assigned_keyword()) }</p>
             }
-            <Heading level="h2" text={study.title.to_string()} takes_focus={now.stage != Stage::Claiming} />
+            <Heading level="h2" text={study.title.to_string()} takes_focus={now.stage != IdentityStage::Claiming} />
             { body }
         </div>
     }
 }
 
 /// Why the form asks.
-fn instruction(study: &Study, stage: Stage) -> &'static str {
-    if stage == Stage::Addressed {
+fn instruction(study: &Study, stage: IdentityStage) -> &'static str {
+    if stage == IdentityStage::Addressed {
         t!("This is a personal link. Confirm that it is yours.")
     } else if study.has_keyword() {
         t!(
@@ -130,13 +130,13 @@ fn instruction(study: &Study, stage: Stage) -> &'static str {
 }
 
 fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entry>) -> Html {
-    let addressed = now.stage == Stage::Addressed;
+    let addressed = now.stage == IdentityStage::Addressed;
     let is_complete = addressed || now.stored_name(study).is_some();
     let missing = [&now.name, &now.id].map(|text| !is_complete && text.trim().is_empty());
     let who = now.who(study);
     let submit = match (missing.contains(&true), needs_claim(study, &who)) {
-        (true, _) => go(set, now.at(Stage::Incomplete)),
-        (false, true) => go(set, now.at(Stage::Claiming)),
+        (true, _) => go(set, now.at(IdentityStage::Incomplete)),
+        (false, true) => go(set, now.at(IdentityStage::Claiming)),
         (false, false) => learn(context, CourseAction::Start(who.into(), false)),
     };
     // A sandboxed frame may not submit forms.
@@ -154,11 +154,11 @@ fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entr
             next
         })
     };
-    let invalid = missing.map(|it| it && now.stage == Stage::Incomplete);
+    let invalid = missing.map(|it| it && now.stage == IdentityStage::Incomplete);
     let blank = Entry {
         name: String::new(),
         id: String::new(),
-        stage: Stage::Typing,
+        stage: IdentityStage::Typing,
     };
     html! {
         <>

@@ -86,8 +86,8 @@ fn lesson(context: &PageContext) -> Html {
     if context.view.ui.shown_panel() != Some(Panel::Lesson) {
         return task(context, study);
     }
-    let page = match (study.page, Page::of(context)) {
-        _ if study.asks_name => html! { <identity::Identity ..context.clone() /> },
+    let page = match (study.page, LessonPage::of(context)) {
+        _ if study.shows_name_form => html! { <identity::Identity ..context.clone() /> },
         (CoursePage::Introduction(_), Some(page)) => pages::introduction(&page),
         (CoursePage::Step(_, step), Some(page)) => step::step(&page, step),
         (CoursePage::Recap(_), Some(page)) => pages::recap(&page),
@@ -97,8 +97,8 @@ fn lesson(context: &PageContext) -> Html {
         },
     };
     // A page without a run also fills the stage's area.
-    let reading = study.asks_name || study.runs.given.is_none();
-    let is_front = study.page == CoursePage::Contents && !study.asks_name;
+    let reading = study.shows_name_form || study.runs.given.is_none();
+    let is_front = study.page == CoursePage::Contents && !study.shows_name_form;
     let label = if study.is_single() {
         t!("Lesson")
     } else {
@@ -120,7 +120,7 @@ fn lesson(context: &PageContext) -> Html {
 
 /// The open step's question, and the way back to it.
 fn task(context: &PageContext, study: &Study) -> Html {
-    let question = Page::of(context)
+    let question = LessonPage::of(context)
         .zip(study.step())
         .map(|(page, step)| page.text(&step.question));
     let rejection = study.runs.rejection.as_deref().map(str::to_owned);
@@ -134,7 +134,7 @@ fn task(context: &PageContext, study: &Study) -> Html {
 }
 
 /// The data needed to render a page of a lesson.
-struct Page<'a> {
+struct LessonPage<'a> {
     context: &'a PageContext,
     study: &'a Study,
     /// The lesson's index in the curriculum.
@@ -143,7 +143,7 @@ struct Page<'a> {
     images: Images,
 }
 
-impl<'a> Page<'a> {
+impl<'a> LessonPage<'a> {
     fn of(context: &'a PageContext) -> Option<Self> {
         let study = context.view.ui.place.study.as_ref()?;
         let index = study.page.lesson()?;

@@ -51,7 +51,7 @@ impl Course<'_> {
                         assignment.student = None;
                     }
                 });
-                study.asks_name = false;
+                study.shows_name_form = false;
             });
             self.reopen_page();
         }
@@ -184,7 +184,7 @@ impl Course<'_> {
                 study.change_ownership(|it| {
                     it.assignment.take_if(|it| !it.is_met_by(&progress));
                 });
-                study.asks_name = false;
+                study.shows_name_form = false;
             });
             self.reopen_page();
         }
@@ -291,7 +291,7 @@ impl Course<'_> {
         self.update_study(|study| {
             let own = study.work();
             study.change_ownership(|it| (it.suspended, it.journal) = (Some(own), journal));
-            (study.progress, study.asks_name) = (Rc::new(imported), false);
+            (study.progress, study.shows_name_form) = (Rc::new(imported), false);
         });
         self.notice = None;
         self.reopen_page();
@@ -335,7 +335,7 @@ impl Course<'_> {
 
     /// Opens the page again, with the form for the name if that is needed.
     pub(super) fn ask_name_if_needed(&mut self) {
-        self.update_study(|study| study.asks_name = study.needs_name());
+        self.update_study(|study| study.shows_name_form = study.needs_name());
         self.reopen_page();
     }
 

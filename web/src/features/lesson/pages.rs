@@ -2,7 +2,7 @@
 
 use super::code::Code;
 use super::handout::handout;
-use super::{Page, buttons, learn, map, open};
+use super::{LessonPage, buttons, learn, map, open};
 use crate::features::Handout;
 use crate::widgets::lesson::prose::step_title;
 use crate::widgets::lesson::translatable::translatable;
@@ -11,7 +11,7 @@ use quorumscope_model::study::{CourseAction, CoursePage};
 use yew::prelude::*;
 
 /// The text before the first step.
-pub(super) fn introduction(page: &Page<'_>) -> Html {
+pub(super) fn introduction(page: &LessonPage<'_>) -> Html {
     let context = page.context;
     let lesson = page.lesson;
     html! {
@@ -28,7 +28,7 @@ pub(super) fn introduction(page: &Page<'_>) -> Html {
 }
 
 /// The questions to review, the key points, and the notes for instructors.
-pub(super) fn recap(page: &Page<'_>) -> Html {
+pub(super) fn recap(page: &LessonPage<'_>) -> Html {
     let context = page.context;
     let study = page.study;
     let lesson = page.lesson;
@@ -79,7 +79,7 @@ pub(super) fn recap(page: &Page<'_>) -> Html {
 }
 
 /// The questions whose first answer was wrong.
-fn review(page: &Page<'_>) -> Option<Html> {
+fn review(page: &LessonPage<'_>) -> Option<Html> {
     let progress = &page.study.progress;
     let wrong = page.lesson.steps.iter().enumerate().filter(|(_, step)| {
         step.task.is_question()

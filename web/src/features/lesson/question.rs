@@ -1,6 +1,6 @@
 //! The forms in which a learner answers: multiple choice, a number, or their own words.
 
-use super::Page;
+use super::LessonPage;
 use super::poll::{counts, winner};
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
@@ -29,7 +29,7 @@ pub(super) fn submit(
 }
 
 /// The submit button. In projector mode, a question may be run without an answer.
-pub(super) fn submit_button(page: &Page<'_>, has_answer: bool) -> Html {
+pub(super) fn submit_button(page: &LessonPage<'_>, has_answer: bool) -> Html {
     let projector = page.context.view.ui.preferences.projector;
     html! {
         <button type="submit" class="button strong" hidden={page.study.phase != Phase::Open} disabled={!has_answer && !projector}>
@@ -40,7 +40,7 @@ pub(super) fn submit_button(page: &Page<'_>, has_answer: bool) -> Html {
 
 /// Reminds a returning learner of the answer that counts, also after one that only replaces it on
 /// the screen.
-pub(super) fn first_answer(page: &Page<'_>, answer: Option<Html>) -> Option<Html> {
+pub(super) fn first_answer(page: &LessonPage<'_>, answer: Option<Html>) -> Option<Html> {
     let step = page.study.step().filter(|step| step.withheld);
     let record = step.and_then(|step| page.study.progress.steps.get(&step.name));
     let is_repeated = record.is_some_and(|record| record.tries > 1);
@@ -55,7 +55,7 @@ pub(super) fn first_answer(page: &Page<'_>, answer: Option<Html>) -> Option<Html
 pub(super) fn Choices(context: &PageContext) -> Html {
     let chosen = use_state(|| None::<usize>);
     let votes = use_state(|| vec![[0; 2]; MAX_OPTIONS]);
-    let Some(page) = Page::of(context) else {
+    let Some(page) = LessonPage::of(context) else {
         return Html::default();
     };
     let study = page.study;
@@ -115,7 +115,7 @@ pub(super) fn Choices(context: &PageContext) -> Html {
 #[component]
 pub(super) fn NumberEntry(context: &PageContext) -> Html {
     let typed = use_state(String::new);
-    let Some(page) = Page::of(context) else {
+    let Some(page) = LessonPage::of(context) else {
         return Html::default();
     };
     let study = page.study;

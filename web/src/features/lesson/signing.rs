@@ -108,7 +108,7 @@ impl Course<'_> {
         self.notice = None;
         self.update_study(|study| {
             study.change_ownership(|ownership| ownership.may_correct_id = may_correct_id);
-            study.asks_name = may_correct_id || study.needs_name();
+            study.shows_name_form = may_correct_id || study.needs_name();
         });
         self.reopen_page();
     }
@@ -120,7 +120,7 @@ impl Course<'_> {
             study.change_ownership(|ownership| ownership.may_correct_id = false);
         });
         let study = self.ui.place.study.as_ref();
-        if study.is_some_and(|study| !study.asks_name && study.needs_name()) {
+        if study.is_some_and(|study| !study.shows_name_form && study.needs_name()) {
             self.ask_name_if_needed();
         }
     }
@@ -152,7 +152,7 @@ impl Course<'_> {
     /// student's work in its place, and signing in must start from that.
     pub(super) fn reload_locked_work(&mut self) {
         self.update_study(|study| {
-            if study.asks_name && !study.ownership.is_from_lms {
+            if study.shows_name_form && !study.ownership.is_from_lms {
                 let (progress, stored) = records::load_saved(&study.curriculum);
                 study.progress = Rc::new(progress);
                 study.change_ownership(|ownership| {

@@ -6,7 +6,7 @@ use super::heading::Heading;
 use super::plot::Place;
 use super::question::{Choices, NumberEntry, OwnWords};
 use super::reply::Reply;
-use super::{Page, learn, open};
+use super::{LessonPage, learn, open};
 use crate::widgets::lesson::prose::step_title;
 use crate::widgets::lesson::translatable::translatable;
 use quorumscope_course::lesson::{Goal, Node, Prose, Tag, Task};
@@ -17,7 +17,7 @@ use quorumscope_model::study::{CourseAction, Phase, StepRuns};
 use yew::prelude::*;
 
 /// The step with this index.
-pub(super) fn step(page: &Page<'_>, index: usize) -> Html {
+pub(super) fn step(page: &LessonPage<'_>, index: usize) -> Html {
     let context = page.context;
     let study = page.study;
     let step = &page.lesson.steps[index];
@@ -74,7 +74,7 @@ fn without_pop_ups(nodes: Vec<Node>, defined: &[&str]) -> Vec<Node> {
 }
 
 /// What is selected, and the button that submits it.
-fn point_task(page: &Page<'_>) -> Html {
+fn point_task(page: &LessonPage<'_>) -> Html {
     let view = &page.context.view;
     let runs = &page.study.runs;
     let is_event = view.selection().event.is_some();
@@ -103,7 +103,7 @@ fn point_task(page: &Page<'_>) -> Html {
 }
 
 /// How a goal is reached, its rules and its hint.
-fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
+fn goal_task(page: &LessonPage<'_>, goal: &Goal, fixed_runs: usize) -> Html {
     let how = match (goal.allows_faults(), goal.allows_settings()) {
         _ if goal.is_lab() => {
             t!("Edit the program, then test it. A run that fails opens on the stage.")
@@ -175,7 +175,7 @@ fn test_progress(runs: &StepRuns, all: usize) -> Html {
 }
 
 /// The button that opens the program in the result code, which may come from another device.
-fn saved_program(page: &Page<'_>) -> Option<Html> {
+fn saved_program(page: &LessonPage<'_>) -> Option<Html> {
     let run = page
         .study
         .progress

@@ -1,16 +1,16 @@
 //! Votes as a row of marks: who voted, and by shape and colour for which digest.
 
-use super::page::{Column, Votes};
+use super::page::{SlotColumn, Votes};
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::digest as name;
-use quorumscope_model::narration::narrator::cells::Terms;
+use quorumscope_model::narration::narrator::cells::CellTerms;
 use yew::prelude::*;
 
 /// With more votes than this, node ranges replace individual marks.
 const MAX_MARKS: usize = 10;
 
 /// The CSS class of a digest, by its position among the slot's digests.
-fn class(column: &Column, digest: u64) -> &'static str {
+fn class(column: &SlotColumn, digest: u64) -> &'static str {
     match column.digests.iter().position(|other| *other == digest) {
         Some(0) => "first",
         Some(1) => "second",
@@ -19,14 +19,19 @@ fn class(column: &Column, digest: u64) -> &'static str {
 }
 
 /// The mark of a cell's accepted digest, if the slot has several.
-pub(super) fn digest_mark(column: &Column, digest: Option<u64>) -> Html {
+pub(super) fn digest_mark(column: &SlotColumn, digest: Option<u64>) -> Html {
     let shown = digest.filter(|_| column.digests.len() > 1);
     let class = shown.map_or("", |digest| class(column, digest));
     html! { <i class={classes!("mark", class)} hidden={shown.is_none()}></i> }
 }
 
 /// One row of votes.
-pub(super) fn row(terms: Terms, kind: &'static str, votes: &Votes, column: &Column) -> Html {
+pub(super) fn row(
+    terms: CellTerms,
+    kind: &'static str,
+    votes: &Votes,
+    column: &SlotColumn,
+) -> Html {
     let each: Html = if votes.len() <= MAX_MARKS {
         let mark = |(voter, digest): &(quorumscope_engine::model::protocol::NodeId, u64)| {
             html! { <i class={classes!("mark", class(column, *digest))}>{ voter.to_string() }</i> }

@@ -1,6 +1,6 @@
 //! Lets the instructor choose the student ID column when an imported table has several candidates.
 
-use super::{Checker, Message, State};
+use super::{Checker, MarkingState, Message};
 use quorumscope_course::intake::{Ambiguity, Column, Submission};
 use quorumscope_engine::t;
 use std::collections::BTreeSet;
@@ -46,7 +46,7 @@ impl Ids {
 pub(super) fn chooser(checker: &Checker, link: &Scope<Checker>) -> Option<Html> {
     checker.id_columns.first()?;
     let unresolved = match &checker.state {
-        State::Done(report) => report.ids.unresolved.as_slice(),
+        MarkingState::Done(report) => report.ids.unresolved.as_slice(),
         _ => &[],
     };
     let onchange = link.callback(|event: Event| {

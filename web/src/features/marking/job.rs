@@ -3,7 +3,7 @@
 use super::ids::Ids;
 use super::lessons;
 use super::programs::Programs;
-use super::report::Report;
+use super::report::MarkingReport;
 use super::sources::{Source, SourceContents};
 use crate::browser::window::{Deadline, deadline, document};
 use crate::browser::{parts, tasks};
@@ -23,7 +23,7 @@ pub(super) const SLICE_MS: f64 = 40.0;
 const HIDDEN_SLICE_MS: f64 = 2000.0;
 
 /// The inputs of a marking job.
-pub(super) struct Job {
+pub(super) struct MarkingJob {
     pub(super) sources: Vec<Rc<Source>>,
     pub(super) pasted: String,
     pub(super) id_column: Option<String>,
@@ -43,7 +43,7 @@ pub(super) enum Refusal {
 
 /// A job's progress, as (done, total).
 #[derive(Clone, Copy)]
-pub(super) enum Stage {
+pub(super) enum MarkingProgress {
     Reading(usize, usize),
     /// Counts distinct programs of labs.
     Testing(usize, usize),
@@ -53,12 +53,12 @@ pub(super) enum Stage {
 /// Divides a job into slices.
 pub(super) struct TimeSlicer<'a> {
     slice: Deadline,
-    on_progress: &'a dyn Fn(Stage) -> bool,
+    on_progress: &'a dyn Fn(MarkingProgress) -> bool,
 }
 
 impl TimeSlicer<'_> {
     /// Reports the stage and pauses if the slice is over; `None` if the job was cancelled.
-    pub(super) async fn maybe_yield(&mut self, stage: Stage) -> Option<()> {
+    pub(super) async fn maybe_yield(&mut self, stage: MarkingProgress) -> Option<()> {
         if self.slice.passed() {
             (self.on_progress)(stage).then_some(())?;
             tasks::pause().await;
@@ -78,13 +78,13 @@ pub(super) fn in_english<T>(work: impl FnOnce() -> T) -> T {
     english.with(work)
 }
 
-impl Job {
+impl MarkingJob {
     /// Grades all submissions. Returns `None` if `on_progress` cancels by returning false, or a
     /// system fails to load.
     pub(super) async fn run(
         self,
-        on_progress: &dyn Fn(Stage) -> bool,
-    ) -> Option<Result<Report, Refusal>> {
+        on_progress: &dyn Fn(MarkingProgress) -> bool,
+    ) -> Option<Result<MarkingReport, Refusal>> {
         let slice = deadline(0.0);
         let mut slicer = TimeSlicer { slice, on_progress };
         let mut all = Vec::new();
@@ -118,7 +118,7 @@ impl Job {
 
         let (courses, mut problems) = lessons::open(&bundles);
         problems.extend(all.iter().flat_map(|it| &it.problems).cloned());
-        Some(Ok(Report::new(book, &courses, problems, ids)))
+        Some(Ok(MarkingReport::new(book, &courses, problems, ids)))
     }
 
     async fn mark(
@@ -138,7 +138,7 @@ impl Job {
         slicer.slice = deadline(0.0);
         let mut programs = Programs::default();
         for submission in &submissions {
-            slicer.maybe_yield(Stage::Marking(0, all)).await?;
+            slicer.maybe_yield(MarkingProgress::Marking(0, all)).await?;
             systems.load(submission).await.then_some(())?;
             programs.collect(&mut marking, submission).await;
         }
@@ -147,12 +147,16 @@ impl Job {
             return Some(Err(Refusal::Memory));
         }
         for (done, submission) in submissions.into_iter().enumerate() {
-            slicer.maybe_yield(Stage::Marking(done, all)).await?;
+            slicer
+                .maybe_yield(MarkingProgress::Marking(done, all))
+                .await?;
             programs.report(&mut marking, &submission).await;
             in_english(|| marking.add(submission));
         }
         slicer.slice = deadline(0.0);
-        slicer.maybe_yield(Stage::Marking(all, all)).await?;
+        slicer
+            .maybe_yield(MarkingProgress::Marking(all, all))
+            .await?;
         Some(Ok(in_english(|| marking.finish())))
     }
 }

@@ -16,13 +16,13 @@ use crate::browser::folders::FileSource;
 use crate::browser::window::document;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
-use job::{Job, Stage};
+use job::{MarkingJob, MarkingProgress};
 use lessons::OnScreen;
 use quorumscope_course::gradebook::Lms;
 use quorumscope_course::intake::Column;
 use quorumscope_model::study::Shared;
 use quorumscope_model::ui::Dialog;
-use report::{Choices, Report};
+use report::{Choices, MarkingReport};
 use sources::Source;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -62,7 +62,7 @@ struct Checker {
     own: OnScreen,
     /// The title of each of those, and where it is.
     listed: Vec<(String, &'static str)>,
-    state: State,
+    state: MarkingState,
     /// The gradebook's export format, if the instructor has chosen one.
     lms: Option<Lms>,
     choices: Choices,
@@ -81,10 +81,10 @@ struct Checker {
 }
 
 #[derive(Default)]
-enum State {
+enum MarkingState {
     #[default]
     Empty,
-    Working(Stage),
+    Working(MarkingProgress),
     Cancelled,
     /// A system that a run needs could not be loaded.
     Failed,
@@ -92,7 +92,7 @@ enum State {
     OutOfMemory,
     /// The lessons to mark are unknown, or cannot be told apart. The text says which.
     Refused(String),
-    Done(Shared<Report>),
+    Done(Shared<MarkingReport>),
 }
 
 enum Message {
@@ -106,7 +106,7 @@ enum Message {
     Check,
     Cancel,
     /// The state that the job with this number has reached.
-    Reached(u32, State),
+    Reached(u32, MarkingState),
     Choose(Lms),
     ToggleOtherVersions,
     ToggleReplaceGrades,
@@ -170,11 +170,11 @@ impl Component for Checker {
             Message::Check => self.start(ctx),
             Message::Cancel => {
                 self.generation.set(self.generation.get() + 1);
-                self.state = State::Cancelled;
+                self.state = MarkingState::Cancelled;
             }
             Message::Reached(generation, _) if generation != self.generation.get() => return false,
             Message::Reached(_, state) => {
-                if let State::Done(report) = &state {
+                if let MarkingState::Done(report) = &state {
                     self.id_columns.clone_from(&report.ids.columns);
                     self.id_column.clone_from(&report.ids.chosen);
                 }
@@ -219,7 +219,9 @@ impl Component for Checker {
         if ctx.props().open {
             keep_focus();
         }
-        if !matches!(self.state, State::Working(_)) && std::mem::take(&mut self.scroll_pending) {
+        if !matches!(self.state, MarkingState::Working(_))
+            && std::mem::take(&mut self.scroll_pending)
+        {
             scroll_to_marks();
         }
     }
@@ -238,14 +240,14 @@ impl Checker {
         let pasted = self.pasted.cast::<HtmlTextAreaElement>();
         let pasted = pasted.map(|area| area.value()).unwrap_or_default();
         if self.sources.is_empty() && pasted.trim().is_empty() {
-            self.state = State::Empty;
+            self.state = MarkingState::Empty;
             (self.id_column, self.id_columns) = (None, Vec::new());
             return;
         }
-        self.state = State::Working(Stage::Reading(0, 1));
+        self.state = MarkingState::Working(MarkingProgress::Reading(0, 1));
         let keyword = self.keyword.cast::<HtmlInputElement>().map(|it| it.value());
         let only = self.only.cast::<HtmlInputElement>().map(|it| it.value());
-        let job = Job {
+        let job = MarkingJob {
             only: only.unwrap_or_default(),
             sources: self.sources.clone(),
             pasted,
@@ -258,14 +260,14 @@ impl Checker {
         let link = ctx.link().clone();
         ctx.link().send_future(async move {
             let on_progress = |stage| {
-                link.send_message(Message::Reached(this, State::Working(stage)));
+                link.send_message(Message::Reached(this, MarkingState::Working(stage)));
                 generation.get() == this
             };
             let state = match job.run(&on_progress).await {
-                Some(Ok(report)) => State::Done(Shared::new(report)),
-                Some(Err(job::Refusal::Lessons(cause))) => State::Refused(cause),
-                Some(Err(job::Refusal::Memory)) => State::OutOfMemory,
-                None => State::Failed,
+                Some(Ok(report)) => MarkingState::Done(Shared::new(report)),
+                Some(Err(job::Refusal::Lessons(cause))) => MarkingState::Refused(cause),
+                Some(Err(job::Refusal::Memory)) => MarkingState::OutOfMemory,
+                None => MarkingState::Failed,
             };
             Message::Reached(this, state)
         });

@@ -1,6 +1,6 @@
 //! Tests the programs of all submissions on the worker pool, before any is marked.
 
-use super::job::{Stage, TimeSlicer};
+use super::job::{MarkingProgress, TimeSlicer};
 use crate::browser::lab_tests::LabTests;
 use quorumscope_course::gradebook::Marking;
 use quorumscope_course::intake::Submission;
@@ -38,7 +38,7 @@ impl Programs {
             self.reports
                 .extend(keys.by_ref().take(reports.len()).zip(reports));
             slicer
-                .maybe_yield(Stage::Testing(self.reports.len(), programs.len()))
+                .maybe_yield(MarkingProgress::Testing(self.reports.len(), programs.len()))
                 .await?;
         }
         Some(())

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use web_sys::Url;
 
 /// The result of a marking job.
-pub(super) struct Report {
+pub(super) struct MarkingReport {
     pub(super) book: Gradebook,
     /// The points of each student: the total, then by chapter.
     pub(super) points: Vec<Vec<Option<usize>>>,
@@ -23,8 +23,8 @@ pub(super) struct Report {
     /// What is imported under each combination of the choices that matter, the default first.
     imports: Vec<(Choices, Import)>,
     /// The students' programs as a zip archive, if there are any.
-    pub(super) programs: Option<Download>,
-    pub(super) steps: Download,
+    pub(super) programs: Option<DownloadUrl>,
+    pub(super) steps: DownloadUrl,
 }
 
 /// Which of the students who are left out by default the instructor wants to import.
@@ -40,15 +40,15 @@ pub(super) struct Choices {
 pub(super) struct Import {
     pub(super) book: Gradebook,
     /// Its file in each format that its sources allow.
-    pub(super) forms: Vec<(Lms, Download)>,
+    pub(super) forms: Vec<(Lms, DownloadUrl)>,
 }
 
 /// The object URL of a downloadable file, valid until this value is dropped.
-pub(super) struct Download {
+pub(super) struct DownloadUrl {
     pub(super) url: String,
 }
 
-impl Report {
+impl MarkingReport {
     pub(super) fn new(
         book: Gradebook,
         own: &[Curriculum],
@@ -81,8 +81,8 @@ impl Report {
                 .collect(),
             ids,
             imports,
-            programs: Download::of_files(book.programs()),
-            steps: Download::of(|| book.steps_csv()),
+            programs: DownloadUrl::of_files(book.programs()),
+            steps: DownloadUrl::of(|| book.steps_csv()),
             book,
         }
     }
@@ -131,7 +131,7 @@ impl Import {
         }
         let forms = Lms::ALL.iter().copied();
         let forms = forms.filter(|form| *form != Lms::MoodleWorksheet || book.has_worksheet());
-        let forms = forms.map(|form| (form, Download::of(|| book.students_csv(form))));
+        let forms = forms.map(|form| (form, DownloadUrl::of(|| book.students_csv(form))));
         Self {
             forms: forms.collect(),
             book,
@@ -149,13 +149,13 @@ impl Import {
         self.book.format_error(lms).is_none() && !self.book.imported(lms).is_empty()
     }
 
-    pub(super) fn gradebook(&self, lms: Lms) -> Option<&Download> {
+    pub(super) fn gradebook(&self, lms: Lms) -> Option<&DownloadUrl> {
         let form = self.forms.iter().find(|(it, _)| *it == lms);
         form.map(|(_, download)| download)
     }
 }
 
-impl Download {
+impl DownloadUrl {
     /// A zip archive of text files; `None` if there are none.
     fn of_files(files: Vec<(String, String)>) -> Option<Self> {
         files.first()?;
@@ -175,7 +175,7 @@ impl Download {
     }
 }
 
-impl Drop for Download {
+impl Drop for DownloadUrl {
     fn drop(&mut self) {
         let _ = Url::revoke_object_url(&self.url);
     }

@@ -1,10 +1,10 @@
 //! The checker's output: its progress, the entries that cannot be read, the downloads and the table.
 
-use super::job::Stage;
-use super::report::{Import, Report};
+use super::job::MarkingProgress;
+use super::report::{Import, MarkingReport};
 use super::sources::Problem;
 use super::table::Table;
-use super::{Checker, Message, State};
+use super::{Checker, MarkingState, Message};
 use crate::browser::window;
 use quorumscope_course::code::Finding;
 use quorumscope_course::gradebook::Lms;
@@ -19,8 +19,8 @@ const MAX_PROBLEMS: usize = 500;
 pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
     let state = &checker.state;
     let beside = match state {
-        State::Working(stage) => progress(*stage, link),
-        State::Done(report) if !report.book.students.is_empty() => {
+        MarkingState::Working(stage) => progress(*stage, link),
+        MarkingState::Done(report) if !report.book.students.is_empty() => {
             downloads(report, report.import(checker.choices), checker.lms, link)
         }
         _ => Html::default(),
@@ -28,11 +28,11 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
     html! {
         <section class="checker-results" aria-label={t!("Marks")}>
             <div class="checker-bar">
-                <p role="status" class={classes!(matches!(state, State::Failed | State::OutOfMemory | State::Refused(_)).then_some("warning bad"))}>{ status(state) }</p>
+                <p role="status" class={classes!(matches!(state, MarkingState::Failed | MarkingState::OutOfMemory | MarkingState::Refused(_)).then_some("warning bad"))}>{ status(state) }</p>
                 { beside }
             </div>
             { super::ids::chooser(checker, link) }
-            if let State::Done(report) = state {
+            if let MarkingState::Done(report) = state {
                 { problems(&report.problems) }
                 { for checker.sources.iter().enumerate().filter_map(|(index, source)| {
                     let choice = source.decoder.choice(link.callback(move |encoding| Message::Decode(index, encoding)))?;
@@ -51,22 +51,22 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
     }
 }
 
-fn status(state: &State) -> String {
+fn status(state: &MarkingState) -> String {
     match state {
-        State::Empty => t!("Add files or paste codes to see the marks.").into(),
-        State::Working(Stage::Reading(..)) => t!("Reading the files…").into(),
-        State::Working(Stage::Testing(..)) => t!("Testing the programs…").into(),
-        State::Working(Stage::Marking(..)) => t!("Checking the codes…").into(),
-        State::Cancelled => t!("The check was cancelled.").into(),
-        State::Failed => window::with_cause(t!(
+        MarkingState::Empty => t!("Add files or paste codes to see the marks.").into(),
+        MarkingState::Working(MarkingProgress::Reading(..)) => t!("Reading the files…").into(),
+        MarkingState::Working(MarkingProgress::Testing(..)) => t!("Testing the programs…").into(),
+        MarkingState::Working(MarkingProgress::Marking(..)) => t!("Checking the codes…").into(),
+        MarkingState::Cancelled => t!("The check was cancelled.").into(),
+        MarkingState::Failed => window::with_cause(t!(
             "Nobody was marked, because a system that the runs need could not be loaded. Check the codes again."
         )),
-        State::OutOfMemory => t!(
+        MarkingState::OutOfMemory => t!(
             "Nobody was marked, because this device ran out of memory. Close other tabs or applications, and check the codes again."
         )
         .into(),
-        State::Refused(cause) => cause.clone(),
-        State::Done(report) => {
+        MarkingState::Refused(cause) => cause.clone(),
+        MarkingState::Done(report) => {
             let students = &report.book.students;
             let count = students.iter().filter(|student| student.progress().is_some()).count();
             let flagged = students.iter().filter(|student| !student.flags.is_empty()).count();
@@ -83,19 +83,21 @@ fn status(state: &State) -> String {
     }
 }
 
-fn progress(stage: Stage, link: &Scope<Checker>) -> Html {
-    let (Stage::Reading(done, all) | Stage::Testing(done, all) | Stage::Marking(done, all)) = stage;
+fn progress(stage: MarkingProgress, link: &Scope<Checker>) -> Html {
+    let (MarkingProgress::Reading(done, all)
+    | MarkingProgress::Testing(done, all)
+    | MarkingProgress::Marking(done, all)) = stage;
     html! {
         <div class="checker-row checker-progress">
             <progress max={all.max(1).to_string()} value={done.to_string()} aria-label={t!("Progress")}></progress>
-            <span hidden={matches!(stage, Stage::Reading(..))}>{ t!("{done} of {all}", done, all) }</span>
+            <span hidden={matches!(stage, MarkingProgress::Reading(..))}>{ t!("{done} of {all}", done, all) }</span>
             <button type="button" class="button" onclick={link.callback(|_| Message::Cancel)}>{ t!("Cancel") }</button>
         </div>
     }
 }
 
 /// What to know before the import, and the choices about the students who are left out.
-fn import_notes(checker: &Checker, report: &Report, link: &Scope<Checker>) -> Html {
+fn import_notes(checker: &Checker, report: &MarkingReport, link: &Scope<Checker>) -> Html {
     let import = report.import(checker.choices);
     let lms = import.form(checker.lms);
     if let Some(error) = import.book.format_error(lms) {
@@ -125,7 +127,12 @@ fn import_notes(checker: &Checker, report: &Report, link: &Scope<Checker>) -> Ht
     }
 }
 
-fn downloads(report: &Report, import: &Import, chosen: Option<Lms>, link: &Scope<Checker>) -> Html {
+fn downloads(
+    report: &MarkingReport,
+    import: &Import,
+    chosen: Option<Lms>,
+    link: &Scope<Checker>,
+) -> Html {
     let lms = import.form(chosen);
     let onchange = link.callback(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
@@ -172,12 +179,12 @@ fn problems(problems: &[Problem]) -> Option<Html> {
     })
 }
 
-fn setup_warnings(report: &Report) -> Html {
+fn setup_warnings(report: &MarkingReport) -> Html {
     let warnings = report.book.setup_warnings().into_iter();
     html! { <>{ for warnings.map(|text| html! { <p class="warning bad">{ text }</p> }) }</> }
 }
 
-fn unknown_steps(report: &Report) -> Option<Html> {
+fn unknown_steps(report: &MarkingReport) -> Option<Html> {
     let mut marks = report
         .book
         .students

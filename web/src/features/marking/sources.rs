@@ -1,6 +1,6 @@
 //! Reads the files, folders and text that the checker is given.
 
-use super::job::{Stage, TimeSlicer, in_english};
+use super::job::{MarkingProgress, TimeSlicer, in_english};
 use crate::browser::folders::FileSource;
 use crate::browser::language;
 use crate::widgets::encoding::Decoder;
@@ -87,7 +87,7 @@ impl Source {
             found.add_problem(&self.name, t!("no result code was found").into());
         }
         for (done, (path, file)) in files.iter().enumerate() {
-            let stage = Stage::Reading(index * files.len() + done, count * files.len());
+            let stage = MarkingProgress::Reading(index * files.len() + done, count * files.len());
             slicer.maybe_yield(stage).await?;
             match bytes(file.as_ref()).await {
                 Ok(bytes) => {

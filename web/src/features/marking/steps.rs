@@ -1,7 +1,7 @@
 //! One student's steps in the checker: each result, what was typed, and a link to each run.
 
 use super::job::SLICE_MS;
-use super::report::Report;
+use super::report::MarkingReport;
 use crate::browser::{parts, tasks, window};
 use quorumscope_course::code::Finding;
 use quorumscope_course::gradebook::{Mark, Student};
@@ -15,7 +15,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-pub(super) fn steps(report: &Report, student: &Student) -> Html {
+pub(super) fn steps(report: &MarkingReport, student: &Student) -> Html {
     let mut marks: Vec<&Mark> = student.marks.iter().collect();
     marks.sort_by_cached_key(|mark| report.step(&mark.step).map_or(usize::MAX, |(at, _)| at));
     let typed_name = Some(student.who().trim()).filter(|who| *who != student.name());
@@ -42,7 +42,7 @@ pub(super) fn steps(report: &Report, student: &Student) -> Html {
     }
 }
 
-fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
+fn row(report: &MarkingReport, student: &Student, mark: &Mark) -> Html {
     let step = report.step(&mark.step).map(|(_, step)| step);
     let title = step.map_or(&mark.step, |step| &step.title);
     let class = mark.right.map(|it| if it { "right" } else { "missed" });

@@ -1,6 +1,6 @@
 //! The checker's table: a row for each student, to search, sort and unfold.
 
-use super::report::Report;
+use super::report::MarkingReport;
 use super::steps::steps;
 use crate::browser::language;
 use js_sys::{Array, Intl, Object, Reflect};
@@ -18,11 +18,11 @@ const PAGE: usize = 100;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) report: Shared<Report>,
+    pub(super) report: Shared<MarkingReport>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Column {
+pub(super) enum GradeColumn {
     Name,
     Id,
     /// A column of points: 0 is the total, and n is the nth chapter.
@@ -31,7 +31,7 @@ pub(super) enum Column {
 }
 
 pub(super) enum Message {
-    Sort(Column),
+    Sort(GradeColumn),
     Find(String),
     SetPage(usize),
     Unfold(usize),
@@ -41,7 +41,7 @@ pub(super) struct Table {
     /// The indices of all students, in the order of the rows.
     order: Vec<usize>,
     /// The sort column, and whether the order is descending.
-    sorted: Option<(Column, bool)>,
+    sorted: Option<(GradeColumn, bool)>,
     /// The lowercase search text for names and identifiers.
     query: String,
     page: usize,
@@ -116,18 +116,18 @@ impl Component for Table {
 
 impl Table {
     /// Sorts by a column, or reverses its order. Points and flags sort descending at first.
-    fn sort(&mut self, report: &Report, column: Column) {
+    fn sort(&mut self, report: &MarkingReport, column: GradeColumn) {
         let descends = match self.sorted {
             Some((sorted, descends)) if sorted == column => !descends,
-            _ => matches!(column, Column::Points(_) | Column::Flags),
+            _ => matches!(column, GradeColumn::Points(_) | GradeColumn::Flags),
         };
         let students = &report.book.students;
         let alphabet = collator();
         let compare = |one: usize, other: usize| match column {
-            Column::Name => alphabet(students[one].name(), students[other].name()),
-            Column::Id => alphabet(students[one].id(), students[other].id()),
-            Column::Points(at) => report.points[one][at].cmp(&report.points[other][at]),
-            Column::Flags => students[one].flags.len().cmp(&students[other].flags.len()),
+            GradeColumn::Name => alphabet(students[one].name(), students[other].name()),
+            GradeColumn::Id => alphabet(students[one].id(), students[other].id()),
+            GradeColumn::Points(at) => report.points[one][at].cmp(&report.points[other][at]),
+            GradeColumn::Flags => students[one].flags.len().cmp(&students[other].flags.len()),
         };
         self.order.sort_by(|one, other| {
             if descends {
@@ -160,8 +160,8 @@ impl Table {
         }
     }
 
-    fn head(&self, report: &Report, link: &Scope<Self>) -> Html {
-        let cell = |column: Column, title: &str, max: Option<usize>| {
+    fn head(&self, report: &MarkingReport, link: &Scope<Self>) -> Html {
+        let cell = |column: GradeColumn, title: &str, max: Option<usize>| {
             let sorted = self.sorted.filter(|(sorted, _)| *sorted == column);
             let order = sorted.map(|(_, down)| if down { "descending" } else { "ascending" });
             html! {
@@ -179,16 +179,16 @@ impl Table {
         let chapters = book.chapters.iter().enumerate();
         html! {
             <tr>
-                { cell(Column::Name, t!("Name"), None) }
-                { cell(Column::Id, t!("ID"), None) }
-                { cell(Column::Points(0), t!("Total"), Some(book.possible())) }
-                { for chapters.map(|(at, it)| cell(Column::Points(at + 1), report.title(&it.id), Some(it.possible))) }
-                { cell(Column::Flags, t!("Flags"), None) }
+                { cell(GradeColumn::Name, t!("Name"), None) }
+                { cell(GradeColumn::Id, t!("ID"), None) }
+                { cell(GradeColumn::Points(0), t!("Total"), Some(book.possible())) }
+                { for chapters.map(|(at, it)| cell(GradeColumn::Points(at + 1), report.title(&it.id), Some(it.possible))) }
+                { cell(GradeColumn::Flags, t!("Flags"), None) }
             </tr>
         }
     }
 
-    fn student(&self, report: &Report, index: usize, link: &Scope<Self>) -> Html {
+    fn student(&self, report: &MarkingReport, index: usize, link: &Scope<Self>) -> Html {
         let student = &report.book.students[index];
         let points = &report.points[index];
         let is_unfolded = self.unfolded.contains(&index);

@@ -24,7 +24,7 @@ pub(super) fn WhatChanged(context: &PageContext) -> Html {
     // After a failure, the point of an account states the cost, and a second number would rival it.
     let explanation = context.view.explanation.as_deref();
     let is_normal = explanation.is_some_and(|found| found.outcome.kind() == OutcomeKind::Normal);
-    let moved = moved.filter(|_| is_normal || !context.view.is_point_told);
+    let moved = moved.filter(|_| is_normal || !context.view.shows_written_point);
     kept.replace(Some(baseline));
     let found = use_state(|| None::<(Moved, String)>);
     let setter = found.setter();

@@ -29,7 +29,7 @@ impl Feature for Entry {
 
 /// An event of the figure.
 #[derive(Deserialize)]
-struct Posted {
+struct FigureEvent {
     event: String,
     data: Details,
 }
@@ -47,11 +47,11 @@ struct StepCall {
     v: u8,
     id: u8,
     method: &'static str,
-    params: Steps,
+    params: StepCount,
 }
 
 #[derive(Serialize)]
-struct Steps {
+struct StepCount {
     unit: &'static str,
     count: i32,
 }
@@ -80,7 +80,7 @@ impl Remote {
             v: 1,
             id: 0,
             method: "step",
-            params: Steps {
+            params: StepCount {
                 unit: "sentence",
                 count,
             },
@@ -184,7 +184,7 @@ fn listen(
     let hear = move |event: &Event| {
         let event = event.dyn_ref::<MessageEvent>()?;
         (JsValue::from(event.source()) == JsValue::from(remote.window()?)).then_some(())?;
-        let Posted { event, data } = serde_wasm_bindgen::from_value(event.data()).ok()?;
+        let FigureEvent { event, data } = serde_wasm_bindgen::from_value(event.data()).ok()?;
         match (&*event, data.key.as_deref()) {
             ("drawn", _) => remote.hand_over()?,
             ("key", Some("Escape")) => close.emit(()),

@@ -1,6 +1,6 @@
 //! The controls of a screen: its choices, and the way on.
 
-use super::Page;
+use super::ScreenPage;
 use crate::browser::window;
 use crate::widgets::lesson::translatable::translatable;
 use quorumscope_engine::t;
@@ -8,7 +8,7 @@ use quorumscope_model::study::{CourseAction, Phase};
 use yew::prelude::*;
 
 /// The rows below the stage. A listed choice is never strong, since that would look chosen.
-pub(super) fn controls(page: &Page<'_>) -> Html {
+pub(super) fn controls(page: &ScreenPage<'_>) -> Html {
     let screen = page.screen;
     let runs = &page.study.runs;
     let mut rows = screen.rows(runs.choice);
@@ -42,11 +42,11 @@ pub(super) fn controls(page: &Page<'_>) -> Html {
             </div>
         }
     });
-    html! { <div class={classes!("screen-controls", has_rows.then_some("rows"))}>{ for rows }{ onward(page) }</div> }
+    html! { <div class={classes!("screen-controls", has_rows.then_some("rows"))}>{ for rows }{ next_button(page) }</div> }
 }
 
 /// The way on. It is strong after the first result, which is the one that the screen is about.
-fn onward(page: &Page<'_>) -> Html {
+fn next_button(page: &ScreenPage<'_>) -> Html {
     let view = &page.context.view;
     let screen = page.screen;
     let runs = &page.study.runs;

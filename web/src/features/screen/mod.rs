@@ -29,7 +29,7 @@ impl Feature for Entry {
     }
 
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
-        let page = Page::of(context).filter(|_| slot == Slot::Screen)?;
+        let page = ScreenPage::of(context).filter(|_| slot == Slot::Screen)?;
         Some(html! { <OneScreen key={Rc::clone(&page.study.link)} ..context.clone() /> })
     }
 
@@ -39,7 +39,7 @@ impl Feature for Entry {
 }
 
 /// The open screen, and its place in its lesson.
-struct Page<'a> {
+struct ScreenPage<'a> {
     context: &'a PageContext,
     study: &'a Study,
     lesson: &'a Lesson,
@@ -49,7 +49,7 @@ struct Page<'a> {
     place: (usize, usize),
 }
 
-impl<'a> Page<'a> {
+impl<'a> ScreenPage<'a> {
     fn of(context: &'a PageContext) -> Option<Self> {
         let screen = context.view.ui.screen()?;
         let study = context.view.ui.place.study.as_ref()?;
@@ -162,7 +162,7 @@ fn OneScreen(context: &PageContext) -> Html {
             move || drop(listener)
         }
     });
-    let Some(page) = Page::of(context) else {
+    let Some(page) = ScreenPage::of(context) else {
         return Html::default();
     };
     let is_busy = matches!(page.study.phase, Phase::Evaluating(_) | Phase::Running(_));

@@ -6,7 +6,7 @@ use crate::widgets::qr::QrState;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::ms;
-use quorumscope_model::address::link_view::LinkView;
+use quorumscope_model::address::link_view::{KeptParts, LinkView};
 use quorumscope_model::address::share::{FigureOptions, Format, Frame, TWIN_HEIGHT};
 use quorumscope_model::ui::BottomPanel;
 use web_sys::HtmlInputElement;
@@ -137,10 +137,11 @@ impl ShareOptions {
     /// What the link restores.
     pub(super) fn view(&self, snapshot: &ViewSnapshot) -> LinkView {
         let kept = |moment| {
-            snapshot
-                .shown
-                .clone()
-                .keeping([moment, self.tabs, self.selection])
+            snapshot.shown.clone().keeping(KeptParts {
+                moment,
+                tabs: self.tabs,
+                selection: self.selection,
+            })
         };
         match self.start(snapshot) {
             Some(start) => kept(true).playing_from(start),
@@ -211,8 +212,10 @@ pub(super) fn change<E: 'static>(
 
 fn checkbox(
     sharing: &ShareState,
-    (id, label): (&'static str, String),
-    (on, disabled): (bool, bool),
+    id: &'static str,
+    label: String,
+    on: bool,
+    disabled: bool,
     set: fn(&mut ShareOptions, bool),
 ) -> Html {
     let onchange = change(sharing, move |chosen, event: Event| {
@@ -237,26 +240,35 @@ pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
     };
     let moment = checkbox(
         sharing,
-        ("share-moment", at),
-        (moment, chosen.has_note()),
+        "share-moment",
+        at,
+        moment,
+        chosen.has_note(),
         |chosen, on| chosen.moment = Some(on),
     );
     if chosen.is_figure() {
         let twin = FigureOptions::possible_twin(&snapshot.shown).map(|_| {
             let label = t!("Both runs, side by side").into();
-            let state = (!chosen.figure.is_alone, false);
-            checkbox(sharing, ("share-twin", label), state, |chosen, on| {
-                chosen.figure.is_alone = !on;
-            })
+            let is_checked = !chosen.figure.is_alone;
+            checkbox(
+                sharing,
+                "share-twin",
+                label,
+                is_checked,
+                false,
+                |chosen, on| {
+                    chosen.figure.is_alone = !on;
+                },
+            )
         });
         return html! { <>{ moment }{ twin }</> };
     }
     html! {
         <>
             { moment }
-            { checkbox(sharing, ("share-view", t!("Open tabs").into()), (chosen.tabs, false), |chosen, on| chosen.tabs = on) }
-            { checkbox(sharing, ("share-selected", t!("Current selection").into()), (chosen.selection && snapshot.shown.selected.is_some(), snapshot.shown.selected.is_none()), |chosen, on| chosen.selection = on) }
-            { checkbox(sharing, ("share-embed", t!("Only the run, as when embedded").into()), (chosen.frame().is_some(), framed || chosen.form == Format::Picture), |chosen, on| chosen.embed = on) }
+            { checkbox(sharing, "share-view", t!("Open tabs").into(), chosen.tabs, false, |chosen, on| chosen.tabs = on) }
+            { checkbox(sharing, "share-selected", t!("Current selection").into(), chosen.selection && snapshot.shown.selected.is_some(), snapshot.shown.selected.is_none(), |chosen, on| chosen.selection = on) }
+            { checkbox(sharing, "share-embed", t!("Only the run, as when embedded").into(), chosen.frame().is_some(), framed || chosen.form == Format::Picture, |chosen, on| chosen.embed = on) }
             <p key="start" class="hint" hidden={chosen.start(snapshot).is_none()}>{ t!("The run begins just before its first fault.") }</p>
         </>
     }
@@ -267,8 +279,10 @@ pub(super) fn run_alone(sharing: &ShareState) -> Html {
     let label = t!("Only this run, without the lesson").into();
     checkbox(
         sharing,
-        ("share-run", label),
-        (sharing.chosen.run_alone, false),
+        "share-run",
+        label,
+        sharing.chosen.run_alone,
+        false,
         |chosen, on| chosen.run_alone = on,
     )
 }
@@ -309,10 +323,10 @@ pub(super) fn frame(sharing: &ShareState, (width, height): (u16, u16), is_page: 
         <fieldset hidden={if is_page { !sized } else { sharing.chosen.frame().is_none() }}>
             <legend>{ t!("Embedded frame") }</legend>
             <div class="boxes" hidden={is_page}>
-                { checkbox(sharing, ("frame-sliders", t!("With the main settings").into()), (sliders && !exercise, exercise), |chosen, on| chosen.frame.sliders = on) }
-                { checkbox(sharing, ("frame-plays", t!("Autoplay").into()), (plays, false), |chosen, on| chosen.frame.autoplay = on) }
-                { checkbox(sharing, ("frame-controls", t!("Without controls").into()), (!controls, false), |chosen, on| chosen.frame.controls = !on) }
-                { checkbox(sharing, ("frame-exercise", t!("As an exercise: hide faults and Byzantine nodes").into()), (exercise, false), |chosen, on| chosen.frame.exercise = on) }
+                { checkbox(sharing, "frame-sliders", t!("With the main settings").into(), sliders && !exercise, exercise, |chosen, on| chosen.frame.sliders = on) }
+                { checkbox(sharing, "frame-plays", t!("Autoplay").into(), plays, false, |chosen, on| chosen.frame.autoplay = on) }
+                { checkbox(sharing, "frame-controls", t!("Without controls").into(), !controls, false, |chosen, on| chosen.frame.controls = !on) }
+                { checkbox(sharing, "frame-exercise", t!("As an exercise: hide faults and Byzantine nodes").into(), exercise, false, |chosen, on| chosen.frame.exercise = on) }
             </div>
             <div class="stretch" hidden={!sized}>
                 <NumberField id="frame-width" label={t!("Width")} value={f64::from(width)} min={200.0} max={4000.0} unit="px" change={wide} />

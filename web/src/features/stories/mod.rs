@@ -2,12 +2,12 @@
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;
-use quorumscope_model::state::features::stories::Telling;
+use quorumscope_model::state::features::stories::StoryController;
 
 pub(super) struct Entry;
 
 impl Feature for Entry {
     fn controller(&self) -> Option<&'static dyn Controller> {
-        Some(&Telling)
+        Some(&StoryController)
     }
 }

@@ -1,7 +1,7 @@
 //! The chart of a sweep. The pointer or arrow keys select a point, to show its value or open its
 //! run.
 
-use super::{Shown, cell_name, table};
+use super::{ShownSweep, cell_name, table};
 use quorumscope_engine::t;
 use quorumscope_export::sweep::{Drawing, Figure, shown as with_unit};
 use std::rc::Rc;
@@ -21,7 +21,7 @@ const AROUND_NUMBER: &str = "m-10-10a10 10 0 0 0 0 20h20a10 10 0 0 0 0-20z";
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) shown: Rc<Shown>,
+    pub(super) shown: Rc<ShownSweep>,
     pub(super) selected: UseStateHandle<Option<usize>>,
     /// Whether results are still arriving. Screen readers then do not announce the selected point's
     /// value.
@@ -132,7 +132,7 @@ fn draw_unmarked(figure: Figure<'_>) -> Drawing {
     unmarked.draw()
 }
 
-fn hint(shown: &Shown) -> &'static str {
+fn hint(shown: &ShownSweep) -> &'static str {
     match shown.open {
         Some(_) => t!(
             "Point at the chart or use the arrow keys to read it. A click or Enter opens the run of a point."
@@ -143,7 +143,7 @@ fn hint(shown: &Shown) -> &'static str {
 
 /// Opens the representative run of a data point or, with `violating`, its first run that violates a
 /// property, if any.
-fn open(shown: &Shown, cell: Option<usize>, violating: bool) {
+fn open(shown: &ShownSweep, cell: Option<usize>, violating: bool) {
     let point = cell.and_then(|cell| shown.points.get(cell));
     let run = point.and_then(|it| it.violating_run.filter(|_| violating).or(it.run));
     if let Some((run, open)) = run.zip(shown.open.as_ref()) {
@@ -183,7 +183,7 @@ fn keys(props: &Props) -> Callback<KeyboardEvent> {
 }
 
 /// Describes a data point.
-fn reading(shown: &Shown, cell: usize) -> String {
+fn reading(shown: &ShownSweep, cell: usize) -> String {
     let point = &shown.points[cell];
     let unit = shown.plan.metric.unit;
     let text = |value| with_unit(unit, value);

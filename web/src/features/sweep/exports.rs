@@ -1,7 +1,7 @@
 //! Exports a sweep as CSV, SVG, a link or an iframe.
 
 use super::table::Props;
-use super::{Job, Shown};
+use super::{ShownSweep, SweepJob};
 use crate::browser::{download, window};
 use crate::widgets::dialog::{copy_callback, use_cleared_by};
 use quorumscope_engine::t;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 const FRAME: (u16, u16) = (800, 560);
 
 /// The download buttons for the results; disabled while the sweep is running.
-pub(super) fn downloads(shown: &Rc<Shown>, job: &Job) -> Html {
+pub(super) fn downloads(shown: &Rc<ShownSweep>, job: &SweepJob) -> Html {
     let is_running = job.is_running();
     let job = job.clone();
     let shown = Rc::clone(shown);

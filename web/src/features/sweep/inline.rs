@@ -1,6 +1,6 @@
 //! A sweep's chart within other content. It runs while it is mounted, and opens no runs.
 
-use super::{Shown, chart, plan, table, use_job};
+use super::{ShownSweep, chart, plan, table, use_job};
 use quorumscope_model::ui::SweepRequest;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ fn InlineSweep(Props { request }: &Props) -> Html {
     let Some(plan) = &*plan else {
         return Html::default();
     };
-    let shown = Rc::new(Shown {
+    let shown = Rc::new(ShownSweep {
         points: job.read(|it| it.points(plan.metric)).unwrap_or_default(),
         open: None,
         plan: Rc::clone(plan),

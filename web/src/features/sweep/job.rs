@@ -14,7 +14,7 @@ use yew::prelude::*;
 const REDRAW: f64 = 150.0;
 
 /// A sweep's results so far.
-struct State {
+struct SweepProgress {
     document: Rc<Value>,
     results: Results,
     /// How long its runs have taken, in milliseconds.
@@ -24,16 +24,16 @@ struct State {
 
 /// The latest valid sweep.
 #[derive(Clone)]
-pub(super) struct Job {
-    state: Rc<RefCell<Option<State>>>,
+pub(super) struct SweepJob {
+    state: Rc<RefCell<Option<SweepProgress>>>,
     redraw: UseForceUpdateHandle,
 }
 
 /// Runs a sweep while the dialog is open. `empty` is its initial result set; existing results are
 /// kept unless the sweep changes.
 #[hook]
-pub(super) fn use_job(empty: Option<&Results>, is_open: bool) -> Job {
-    let job = Job {
+pub(super) fn use_job(empty: Option<&Results>, is_open: bool) -> SweepJob {
+    let job = SweepJob {
         state: use_mut_ref(|| None),
         redraw: use_force_update(),
     };
@@ -41,7 +41,7 @@ pub(super) fn use_job(empty: Option<&Results>, is_open: bool) -> Job {
         let document = Rc::new(empty.sweep().to_value());
         if job.key().as_ref() != Some(&document) {
             let results = empty.clone();
-            job.state.replace(Some(State {
+            job.state.replace(Some(SweepProgress {
                 document,
                 results,
                 elapsed: 0.0,
@@ -63,7 +63,7 @@ pub(super) fn use_job(empty: Option<&Results>, is_open: bool) -> Job {
     job
 }
 
-impl Job {
+impl SweepJob {
     /// The sweep's document, which identifies it.
     pub(super) fn key(&self) -> Option<Rc<Value>> {
         self.state
@@ -79,7 +79,7 @@ impl Job {
             .map(|state| read(&state.results))
     }
 
-    fn update(&self, change: impl FnOnce(&mut State)) {
+    fn update(&self, change: impl FnOnce(&mut SweepProgress)) {
         if let Some(mut state) = self.state.take() {
             change(&mut state);
             self.state.replace(Some(state));
@@ -88,7 +88,7 @@ impl Job {
 
     pub(super) fn is_running(&self) -> bool {
         let state = self.state.borrow();
-        let is_due = |state: &State| state.results.done() < state.results.sweep().runs();
+        let is_due = |state: &SweepProgress| state.results.done() < state.results.sweep().runs();
         state
             .as_ref()
             .is_some_and(|state| !state.is_cancelled && is_due(state))

@@ -11,16 +11,17 @@ mod throughput;
 
 use crate::features::{Feature, Inset, Slot, loader};
 use crate::widgets::PageContext;
-use job::{Job, use_job};
+use job::{SweepJob, use_job};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::metric::Metric;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 use quorumscope_exploration::sweep::{Point, Results, Sweep, written};
 use quorumscope_export::sweep::{Figure, usual_metric};
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::ui::{Dialog, PageRegion, SweepRequest};
-use quorumscope_systems::{closed_forms, known};
+use quorumscope_systems::{FrontEndFields, known};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -69,7 +70,7 @@ fn plan(request: &SweepRequest) -> Result<Plan, Problem> {
     let sweep = Sweep::new(scenario, &document)?;
     Ok(Plan {
         metric: named.and(chosen).unwrap_or_else(|| usual_metric(&sweep)),
-        empty: Results::new(&sweep, closed_forms(scenario.spec.name))?,
+        empty: Results::new(&sweep, registry::system(scenario.spec.name).closed_forms())?,
         heat_map: document["heat_map"] == true,
     })
 }
@@ -83,20 +84,20 @@ fn use_plan(request: Rc<SweepRequest>) -> (Rc<Result<Rc<Plan>, Problem>>, bool) 
 }
 
 /// What the chart, the table and the exports show.
-struct Shown {
+struct ShownSweep {
     plan: Rc<Plan>,
     points: Vec<Point>,
     /// Opens a run on the stage; `None` if the page may not change its run.
     open: Option<Callback<u64>>,
 }
 
-impl PartialEq for Shown {
+impl PartialEq for ShownSweep {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-impl Shown {
+impl ShownSweep {
     fn sweep(&self) -> &Sweep {
         self.plan.empty.sweep()
     }
@@ -180,7 +181,7 @@ fn SweepView(props: &Props) -> Html {
     }
     let is_locked = context.view.ui.mode.locked;
     let shown = valid.map(|plan| {
-        Rc::new(Shown {
+        Rc::new(ShownSweep {
             points: job
                 .read(|results| results.points(plan.metric))
                 .unwrap_or_default(),

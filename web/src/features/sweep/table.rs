@@ -1,6 +1,6 @@
 //! The points of a sweep as a table, with buttons that open their runs.
 
-use super::Shown;
+use super::ShownSweep;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 use quorumscope_exploration::sweep::{Point, VIOLATIONS, written};
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) shown: Rc<Shown>,
+    pub(super) shown: Rc<ShownSweep>,
 }
 
 /// Sentences that explain missing data at a point: an invalid scenario, runs without a value, or
@@ -47,7 +47,7 @@ pub(super) fn Table(props: &Props) -> Html {
     }
 }
 
-fn table(shown: &Shown) -> Html {
+fn table(shown: &ShownSweep) -> Html {
     let sweep = shown.sweep();
     let metric = shown.plan.metric;
     let has_theory = shown.points.iter().any(|point| point.theory.is_some());

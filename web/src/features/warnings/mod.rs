@@ -24,7 +24,9 @@ fn Warnings(context: &PageContext) -> Html {
         .may_warn_of_inputs()
         .then_some(context.view.scenario.clone());
     let all = use_memo(scenario, |it| {
-        it.as_deref().map(ignored::of).unwrap_or_default()
+        it.as_deref()
+            .map(ignored::ignored_inputs)
+            .unwrap_or_default()
     });
     let closed = use_state(Vec::new);
     let open = all.iter().filter(|it| !closed.contains(*it));

@@ -14,7 +14,7 @@ const WRITE_INTERVAL_MS: f64 = 300.0;
 
 /// What the next animation frame writes. Moves within one frame make one entry.
 #[derive(Default)]
-struct Pending {
+struct PendingAddress {
     entry: Option<HistoryEntry>,
     is_new: bool,
     /// The title waits for a new entry, or it would name the one before.
@@ -23,14 +23,14 @@ struct Pending {
 
 /// The page's part of the history.
 pub(crate) struct History {
-    pending: Rc<Cell<Pending>>,
+    pending: Rc<Cell<PendingAddress>>,
     written_at: f64,
     _listeners: Option<[EventListener; 2]>,
 }
 
 impl History {
     pub(super) fn new() -> Self {
-        let pending = Rc::<Cell<Pending>>::default();
+        let pending = Rc::<Cell<PendingAddress>>::default();
         let returned_to = Rc::<Cell<Vec<String>>>::default();
         let listeners = web_sys::window().map(|target| {
             ["popstate", "hashchange"].map(|name| {
@@ -51,7 +51,7 @@ impl History {
         }
     }
 
-    fn with_pending<R>(&self, change: impl FnOnce(&mut Pending) -> R) -> R {
+    fn with_pending<R>(&self, change: impl FnOnce(&mut PendingAddress) -> R) -> R {
         let mut pending = self.pending.take();
         let result = change(&mut pending);
         self.pending.set(pending);

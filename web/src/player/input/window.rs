@@ -108,11 +108,11 @@ fn context_menu_action(event: &Event) -> Option<Action> {
 
 /// A fault being dragged: its name, the start position, and whether it has passed the drag
 /// threshold.
-type Dragged = (&'static str, (i32, i32), bool);
+type DraggedFault = (&'static str, (i32, i32), bool);
 
 /// Handles dragging a fault from its list with a mouse or pen.
 fn drag_fault(
-    dragged: &Cell<Option<Dragged>>,
+    dragged: &Cell<Option<DraggedFault>>,
     event: &Event,
     phase: PointerPhase,
 ) -> Option<Action> {

@@ -1,11 +1,11 @@
 //! The form of a search: the property, the fault model and the time limit.
 
 use crate::widgets::Choice;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::list;
 use quorumscope_exploration::search::{FaultClass, FaultModel, Search};
-use quorumscope_systems::removable_rules;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -26,7 +26,8 @@ impl SearchForm {
     /// The default form: search for a violation of any property, using only faults that the system
     /// tolerates.
     pub(crate) fn new(scenario: &Scenario) -> Self {
-        let search = Search::new(scenario).against(removable_rules(scenario.spec.name));
+        let search =
+            Search::new(scenario).against(registry::system(scenario.spec.name).removable());
         Self {
             tolerated: FaultModel::tolerated(&search.scenario),
             search,
@@ -49,7 +50,7 @@ impl SearchForm {
     }
 }
 
-type Options = Rc<[(AttrValue, AttrValue)]>;
+type SelectOptions = Rc<[(AttrValue, AttrValue)]>;
 
 /// The form; it cannot be changed while a search runs.
 pub(crate) fn form(inputs: &SearchForm, is_busy: bool, change: &Callback<SearchForm>) -> Html {
@@ -80,7 +81,7 @@ fn property(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
     let all = inputs.search.scenario.properties();
     let each = all.clone();
     let each = each.map(|status| (status.name.into(), spec.property_title(status.name).into()));
-    let options: Options = std::iter::once(any).chain(each).collect();
+    let options: SelectOptions = std::iter::once(any).chain(each).collect();
     let change = inputs.on(change, move |inputs, name: String| {
         inputs.search.property = all.clone().find(|status| status.name == name);
     });
@@ -98,7 +99,7 @@ fn time_limit(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
         };
         (seconds.to_string().into(), title.into())
     };
-    let options: Options = SECONDS.into_iter().map(option).collect();
+    let options: SelectOptions = SECONDS.into_iter().map(option).collect();
     let change = inputs.on(change, |inputs, seconds: String| {
         inputs.seconds = seconds.parse().unwrap_or(DEFAULT_SECONDS);
     });
@@ -112,7 +113,7 @@ fn limit(inputs: &SearchForm, class: FaultClass, change: &Callback<SearchForm>) 
     if class.is_counted() {
         let counts = (0..=class.max_limit(&inputs.search.scenario))
             .map(|it| AttrValue::from(it.to_string()));
-        let options: Options = counts.map(|count| (count.clone(), count)).collect();
+        let options: SelectOptions = counts.map(|count| (count.clone(), count)).collect();
         let change = inputs.on(change, move |inputs, count: String| {
             inputs.search.faults.set(class, count.parse().unwrap_or(0));
         });

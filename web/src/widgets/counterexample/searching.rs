@@ -7,11 +7,11 @@ use crate::browser::tasks::pause;
 use crate::browser::window::deadline;
 use js_sys::Date;
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::registry;
 use quorumscope_exploration::search::{
     Counterexample, Coverage, Explaining, Finding, SHRINK_KIND, Search, Shrunk, shrink_document,
     shrink_task,
 };
-use quorumscope_systems::removable_rules;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -25,7 +25,7 @@ const SLICE: f64 = 16.0;
 
 /// The phase of a search.
 #[derive(Clone)]
-pub(crate) enum Stage {
+pub(crate) enum SearchPhase {
     /// Searching, with the elapsed fraction of the time limit.
     Searching(f64),
     /// This many simplifications have been tried.
@@ -39,9 +39,9 @@ pub(crate) enum Stage {
 
 /// A search with its progress or result.
 #[derive(Clone)]
-pub(crate) struct Report {
+pub(crate) struct SearchReport {
     pub(crate) search: Rc<Search>,
-    pub(crate) stage: Stage,
+    pub(crate) stage: SearchPhase,
     pub(crate) coverage: Coverage,
     /// A note shown if the violation is expected, because theory does not guarantee the property in
     /// this run.
@@ -54,14 +54,17 @@ pub(crate) struct Report {
     trials: u64,
 }
 
-impl Report {
+impl SearchReport {
     pub(crate) const fn is_busy(&self) -> bool {
-        matches!(self.stage, Stage::Searching(_) | Stage::Shrinking(_))
+        matches!(
+            self.stage,
+            SearchPhase::Searching(_) | SearchPhase::Shrinking(_)
+        )
     }
 
     pub(crate) const fn example(&self) -> Option<&Rc<Counterexample>> {
         match &self.stage {
-            Stage::Found(example) => Some(example),
+            SearchPhase::Found(example) => Some(example),
             _ => None,
         }
     }
@@ -69,7 +72,7 @@ impl Report {
 
 /// The cancellation signal of a running search.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Control {
+enum CancelSignal {
     Continue,
     /// End, and report what is known.
     Stop,
@@ -80,12 +83,12 @@ enum Control {
 /// Runs one search at a time.
 #[derive(Clone)]
 pub(crate) struct Searcher {
-    set_report: UseStateSetter<Option<Report>>,
-    current: Rc<Cell<Option<Rc<Cell<Control>>>>>,
+    set_report: UseStateSetter<Option<SearchReport>>,
+    current: Rc<Cell<Option<Rc<Cell<CancelSignal>>>>>,
 }
 
 impl Searcher {
-    pub(crate) fn new(set_report: UseStateSetter<Option<Report>>) -> Self {
+    pub(crate) fn new(set_report: UseStateSetter<Option<SearchReport>>) -> Self {
         let current = Rc::default();
         Self {
             set_report,
@@ -94,21 +97,21 @@ impl Searcher {
     }
 
     /// Starts a search, or continues an earlier one, for the form's time limit.
-    pub(crate) fn start(&self, form: &SearchForm, earlier: Option<Report>) {
-        self.control(Control::Discard);
-        let report = earlier.unwrap_or_else(|| Report {
+    pub(crate) fn start(&self, form: &SearchForm, earlier: Option<SearchReport>) {
+        self.control(CancelSignal::Discard);
+        let report = earlier.unwrap_or_else(|| SearchReport {
             search: Rc::new(form.search.clone()),
-            stage: Stage::Searching(0.0),
+            stage: SearchPhase::Searching(0.0),
             coverage: Coverage::default(),
             allowance: None,
             seconds: 0.0,
             workers: 0,
             trials: 0,
         });
-        let control = Rc::new(Cell::new(Control::Continue));
+        let control = Rc::new(Cell::new(CancelSignal::Continue));
         let set_report = self.set_report.clone();
         self.current.set(Some(control.clone()));
-        let mut run = Run {
+        let mut run = RunningSearch {
             report,
             control,
             set_report,
@@ -116,62 +119,65 @@ impl Searcher {
         };
         let limit = f64::from(form.seconds);
         spawn_local(async move {
-            run.report.stage = run.finish(limit).await.unwrap_or_else(Stage::Failed);
+            run.report.stage = run.finish(limit).await.unwrap_or_else(SearchPhase::Failed);
             run.publish();
         });
     }
 
     /// Cancels the search, or ends the shrinking with the smallest run so far.
     pub(crate) fn stop(&self) {
-        self.control(Control::Stop);
+        self.control(CancelSignal::Stop);
     }
 
     /// Ends the search, and removes its report.
     pub(crate) fn clear(&self) {
-        self.control(Control::Discard);
+        self.control(CancelSignal::Discard);
         self.set_report.set(None);
     }
 
-    fn control(&self, control: Control) {
+    fn control(&self, control: CancelSignal) {
         let current = self.current.take();
         self.current.set(
             current
                 .inspect(|it| it.set(control))
-                .filter(|_| control == Control::Stop),
+                .filter(|_| control == CancelSignal::Stop),
         );
     }
 }
 
 /// A search in progress.
-struct Run {
-    report: Report,
-    control: Rc<Cell<Control>>,
-    set_report: UseStateSetter<Option<Report>>,
+struct RunningSearch {
+    report: SearchReport,
+    control: Rc<Cell<CancelSignal>>,
+    set_report: UseStateSetter<Option<SearchReport>>,
     /// When it last reported.
     last_report: f64,
 }
 
-impl Run {
-    async fn finish(&mut self, limit: f64) -> Result<Stage, Problem> {
+impl RunningSearch {
+    async fn finish(&mut self, limit: f64) -> Result<SearchPhase, Problem> {
         let Some(finding) = self.search(limit).await? else {
-            let is_cancelled = self.control.get() != Control::Continue;
-            return Ok(Stage::NotFound { is_cancelled });
+            let is_cancelled = self.control.get() != CancelSignal::Continue;
+            return Ok(SearchPhase::NotFound { is_cancelled });
         };
-        let rules = removable_rules(finding.scenario.spec.name);
+        let rules = registry::system(finding.scenario.spec.name).removable();
         let shrunk = self.shrink(finding).await?;
         self.report.allowance = shrunk.allowance;
         let mut replay = Explaining::new(shrunk.best);
         let mut stop = deadline(SLICE);
-        while self.control.get() != Control::Discard {
+        while self.control.get() != CancelSignal::Discard {
             if replay.advance() {
-                return Ok(Stage::Found(described(replay.counterexample(rules), FOUND)));
+                return Ok(SearchPhase::Found(described(
+                    replay.counterexample(rules),
+                    FOUND,
+                )));
             }
             if stop.passed() {
                 pause().await;
                 stop = deadline(SLICE);
             }
         }
-        Ok(Stage::NotFound { is_cancelled: true })
+        Ok(SearchPhase::NotFound { is_cancelled: true })
     }
 
     /// Announces a finding, and shrinks it until nothing is left to try or the user stops.
@@ -185,7 +191,7 @@ impl Run {
         let mut pool = Pool::with_staffing(task, SHRINK_KIND, &document, 0..MAX_JOBS, staffing);
         let mut shrunk = Shrunk::new(finding);
         self.last_report = 0.0;
-        while !shrunk.is_final && self.report_progress(Stage::Shrinking(shrunk.tries)) {
+        while !shrunk.is_final && self.report_progress(SearchPhase::Shrinking(shrunk.tries)) {
             if let Some(result) = pool.results().await.unwrap_or_default().last() {
                 shrunk = Shrunk::from_value(result)?;
             }
@@ -200,7 +206,7 @@ impl Run {
         let began = Date::now();
         let before = self.report.seconds;
         let mut spent = 0.0;
-        while spent < limit && self.report_progress(Stage::Searching(spent / limit)) {
+        while spent < limit && self.report_progress(SearchPhase::Searching(spent / limit)) {
             let results = pool.results().await.unwrap_or_default();
             spent = (Date::now() - began) / 1000.0;
             (self.report.seconds, self.report.workers) = (before + spent, pool.workers());
@@ -217,17 +223,17 @@ impl Run {
     }
 
     /// Reports the stage from time to time; false if the user has ended the search.
-    fn report_progress(&mut self, stage: Stage) -> bool {
+    fn report_progress(&mut self, stage: SearchPhase) -> bool {
         self.report.stage = stage;
         if (Date::now() - self.last_report).abs() >= REPORT_EVERY {
             self.last_report = Date::now();
             self.publish();
         }
-        self.control.get() == Control::Continue
+        self.control.get() == CancelSignal::Continue
     }
 
     fn publish(&self) {
-        if self.control.get() != Control::Discard {
+        if self.control.get() != CancelSignal::Discard {
             self.set_report.set(Some(self.report.clone()));
         }
     }

@@ -71,7 +71,7 @@ pub(crate) fn fitted(
 fn threshold(scenario: &Scenario, field: Field, bound: &Bound, current: f64) -> Option<Threshold> {
     let value = bound.threshold?;
     let is_below = current <= f64::from(value);
-    let trouble = if field == Field::Byzantine {
+    let consequence = if field == Field::Byzantine {
         t!("too many")
     } else if systems::Presentation::of(scenario).plays_whole() {
         t!("overloaded")
@@ -82,7 +82,7 @@ fn threshold(scenario: &Scenario, field: Field, bound: &Bound, current: f64) -> 
         value,
         // Other settings can break the bound on traitors too, but more traitors never restore it.
         fails_above: field == Field::Byzantine || bound.holds == is_below,
-        trouble,
+        consequence,
     })
 }
 
@@ -176,7 +176,7 @@ fn mean_latency(context: &PageContext) -> NumberProps {
         threshold: mark.map(|mark| Threshold {
             value: (mark.0 / 1000) as u32,
             fails_above: true,
-            trouble: t!("timeouts"),
+            consequence: t!("timeouts"),
         }),
         value: latency::mean(&context.view.scenario.latency).ms(),
         min: 0.001,

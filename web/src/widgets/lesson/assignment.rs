@@ -5,7 +5,7 @@ use crate::browser::{site, window};
 use quorumscope_course::assignment::{KEYWORD, MAX_KEYWORD};
 use quorumscope_course::curriculum::Entry;
 use quorumscope_engine::t;
-use quorumscope_model::edit::lesson_draft::Terms;
+use quorumscope_model::edit::lesson_draft::HandoutOptions;
 use quorumscope_model::study::OwnLessons;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -21,9 +21,9 @@ pub(crate) fn parameter(keyword: &str) -> Option<String> {
 }
 
 /// The field for the keyword.
-pub(crate) fn keyword_field(terms: &Terms, on_change: &Callback<Terms>) -> Html {
+pub(crate) fn keyword_field(terms: &HandoutOptions, on_change: &Callback<HandoutOptions>) -> Html {
     let before = terms.clone();
-    let oninput = on_change.reform(move |event: InputEvent| Terms {
+    let oninput = on_change.reform(move |event: InputEvent| HandoutOptions {
         keyword: event.target_unchecked_into::<HtmlInputElement>().value(),
         ..before
     });
@@ -35,7 +35,7 @@ pub(crate) fn keyword_field(terms: &Terms, on_change: &Callback<Terms>) -> Html 
 }
 
 /// The exception to the rule that a keyword, and only a keyword, withholds the key.
-pub(crate) fn key_choice(terms: &Terms, on_change: &Callback<Terms>) -> Html {
+pub(crate) fn key_choice(terms: &HandoutOptions, on_change: &Callback<HandoutOptions>) -> Html {
     let mut toggled = terms.clone();
     let (label, choice) = if terms.has_keyword() {
         (
@@ -45,7 +45,7 @@ pub(crate) fn key_choice(terms: &Terms, on_change: &Callback<Terms>) -> Html {
     } else {
         (
             t!("Withhold answers and explanations"),
-            &mut toggled.withholds,
+            &mut toggled.omits_key,
         )
     };
     let checked = std::mem::replace(choice, !*choice);
@@ -128,7 +128,7 @@ fn link(
 /// The keyword's field, and the link once it is filled in.
 #[component]
 pub(crate) fn AssignmentLink(props: &Props) -> Html {
-    let terms = use_state(Terms::default);
+    let terms = use_state(HandoutOptions::default);
     let link = use_memo((props.clone(), (*terms).clone()), |(props, terms)| {
         parameter(&terms.keyword).map(|keyword| link(props, keyword, terms.is_withheld()))
     });
