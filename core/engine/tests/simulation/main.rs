@@ -5,7 +5,7 @@
 mod loading;
 mod work;
 
-use loading::{late, linked};
+use loading::{early, late};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -22,7 +22,7 @@ use quorumscope_engine::world::{World, open};
 quorumscope_engine::define_registry!(
     built_in: &[System::bare(TICKER)],
     state: LoadState::Complete,
-    listed: [linked, late],
+    listed: [early, late],
     linked: 1
 );
 

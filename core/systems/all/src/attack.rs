@@ -1,34 +1,43 @@
-//! The scenario edits behind the settings n, f and behaviour, for every system.
+//! Changes the number of servers, the number of traitors and their behaviour in a scenario of any
+//! system. These edits are behind the settings n, f and behaviour.
+//!
+//! Some behaviours act only on an occasion, such as a view change, which the script must bring
+//! about. Each system declares those occasions in its `attacks`, and the functions here apply them.
 
-use crate::declared::{Meaning, attacks, named};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 
-/// The scenario in which `count` servers have this behaviour from the start, with the occasion
-/// that the behaviour needs. Former initial traitors and their occasion go; other faults stay.
+/// Returns the scenario in which `count` servers have this behaviour from the start, with the
+/// occasion that the behaviour needs. They replace the scenario's earlier initial traitors and the
+/// occasion of those. All other faults stay.
 #[must_use]
 pub fn with_traitors(scenario: &Scenario, count: usize, behaviour: &str) -> Scenario {
-    attacks(scenario.spec.name).with_traitors(scenario, count, behaviour)
+    registry::system(scenario.spec.name)
+        .attacks()
+        .with_traitors(scenario, count, behaviour)
 }
 
-/// The same scenario and the same attack, with another number of nodes in the first role.
+/// Returns the same scenario and attack, with another number of nodes in the first role.
 #[must_use]
 pub fn with_servers(scenario: &Scenario, servers: u16) -> Scenario {
     with_count(scenario, 0, servers)
 }
 
-/// The same scenario and the same attack, with another number of nodes in the role at `role`.
+/// Returns the same scenario and attack, with another number of nodes in the role at index `role`.
 #[must_use]
 pub fn with_count(scenario: &Scenario, role: usize, count: u16) -> Scenario {
-    let system = scenario.spec.name;
-    let weights = Vec::from_iter(named(system, Meaning::Weights));
-    attacks(system).with_count(scenario, role, count, &weights)
+    let system = registry::system(scenario.spec.name);
+    let weights = Vec::from_iter(system.names_meaning(Meaning::Weights));
+    system.attacks().with_count(scenario, role, count, &weights)
 }
 
-/// The few plain behaviours that lead the menu, the default first; none if the system has none.
+/// Returns the names of the few plain behaviours that lead the menu, with the default first. The
+/// list is empty if the system has no Byzantine behaviours.
 #[must_use]
 pub fn leading(spec: &Spec) -> &'static [&'static str] {
-    let declared = attacks(spec.name).leading;
+    let declared = registry::system(spec.name).attacks().leading;
     match spec.behaviours {
         _ if declared.iter().all(|name| spec.behaviour(name).is_some()) => declared,
         [first, ..] => std::slice::from_ref(&first.name),
@@ -36,10 +45,12 @@ pub fn leading(spec: &Spec) -> &'static [&'static str] {
     }
 }
 
-/// What [`with_traitors`] has set up in this scenario, as a sentence; `None` if the behaviour needs
-/// no occasion, or the attack was changed by hand.
+/// Returns a sentence about the occasion that [`with_traitors`] has set up in this scenario. There
+/// is none if the behaviour needs no occasion, or if the user has changed the attack by hand.
 #[must_use]
 pub fn occasion(scenario: &Scenario) -> Option<&'static str> {
-    let description = attacks(scenario.spec.name).description(scenario);
+    let description = registry::system(scenario.spec.name)
+        .attacks()
+        .description(scenario);
     description.map(quorumscope_engine::t)
 }

@@ -1,39 +1,48 @@
-//! The game "Find the traitor": deals a system's cases by number, and judges an answer.
+//! The game "Find the traitor": deals a system's cases by number, and judges the player's answer.
+//!
+//! A case is a run in which the player sees only the logs of some witnesses. It is a pure function
+//! of its system and its number, so a link needs no more than those. Three consecutive cases form a
+//! *hand*, which is drawn from the templates of one level. A *round* has one hand of each level.
 
-use crate::declared;
+use crate::FrontEndFields;
 use quorumscope_engine::audit::{self, Audit, Servers};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::case::{Dice, Draft};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use serde_json::Value;
 
-/// How many consecutive cases are drawn from the same lists of templates.
+/// The number of cases in a hand.
 const HAND: u32 = 3;
 
-/// Shuffles the hands so that the first one begins with a proof.
+/// An offset of the seeds that shuffle the hands, chosen so that the first case has a proof.
 const SHUFFLE: u32 = 3;
 
 /// A run, and the logs from which the player must judge it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Case {
-    /// What really happens.
+    /// The run that really happens.
     pub scenario: Scenario,
-    /// If the logs hold no proof: a run with other traitors, or none, that they do not rule out.
+    /// If the logs hold no proof, a run with other traitors (or none) that the logs do not rule
+    /// out.
     pub lookalike: Option<Scenario>,
     /// The nodes that hand in their logs.
     pub witnesses: Servers,
 }
 
-/// The system whose cases a page of this system offers: itself, or else the first that has any.
+/// Returns the system whose cases the page offers: this system if it has any, or else the first
+/// listed system that does.
 #[must_use]
 pub fn host(system: &'static str) -> &'static str {
-    let mut all = std::iter::once(system).chain(declared::NAMES.iter().copied());
-    all.find(|it| declared::has_cases(it)).unwrap_or(system)
+    let mut all = std::iter::once(system).chain(registry::listed_names().iter().copied());
+    all.find(|name| registry::system(name).has_cases())
+        .unwrap_or(system)
 }
 
-/// The level of a case, from 0: that of its draft, or else that of its hand.
+/// Returns the level of a case, counted from 0. A template can state its own level, and otherwise
+/// has the level of its hand.
 ///
 /// Links name a case by its number, so a template can change its level, but not its place.
 #[must_use]
@@ -41,19 +50,19 @@ pub fn level(system: &str, number: u32) -> usize {
     draw(system, number).map_or(0, |(_, level)| level)
 }
 
-/// The case to play after this one. Each round, of one hand per level, goes from easy to hard.
+/// Returns the number of the case to play after this one. Each round goes from easy to hard.
 #[must_use]
 pub fn next(system: &str, number: u32) -> u32 {
-    let round = HAND * declared::cases(system).levels.len().max(1) as u32;
+    let round = HAND * registry::system(system).cases().levels.len().max(1) as u32;
     let rank = |it: u32| (it.saturating_sub(1) / round, level(system, it), it);
     let own = rank(number);
     let near = (1..=2 * round).map(|it| rank((own.0 * round).saturating_add(it)));
     near.filter(|it| *it > own).min().map_or(1, |it| it.2)
 }
 
-/// The draft of a case, and its level. Cases count from 1.
+/// Returns the draft of a case and its level. Cases count from 1.
 fn draw(system: &str, number: u32) -> Option<(Draft, usize)> {
-    let levels = declared::cases(system).levels;
+    let levels = registry::system(system).cases().levels;
     let index = number.saturating_sub(1);
     let of_hand = ((index / HAND) as usize).checked_rem(levels.len())?;
     let level = levels[of_hand];
@@ -72,7 +81,8 @@ fn draw(system: &str, number: u32) -> Option<(Draft, usize)> {
     Some((draft, own))
 }
 
-/// The case with this number. Each hand has one with a proof and one without, in any order.
+/// Returns the case with this number. Each hand has at least one case with a proof and one without,
+/// in any order.
 ///
 /// # Errors
 /// Fails if the system has no cases, or if its auditor is not loaded.
@@ -93,12 +103,13 @@ pub fn deal(system: &str, number: u32) -> Result<Case, Problem> {
     })
 }
 
-/// What an answer is worth.
+/// The judgement of a player's answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ruling {
-    /// It names exactly the nodes that the logs prove faulty, which may be none.
+    /// The answer names exactly the nodes that the logs prove faulty, which may be none.
     Solved,
-    /// It accuses these nodes, against which the logs hold no proof, whether or not they are traitors.
+    /// The answer accuses these nodes, but the logs hold no proof against them. They may still be
+    /// traitors.
     Unfounded(Servers),
     /// The logs also prove these nodes faulty.
     Overlooked(Servers),
@@ -115,7 +126,7 @@ pub fn judge(audit: &Audit<'_>, witnesses: Servers, accused: Servers) -> Ruling 
     }
 }
 
-/// The witnesses whose logs differ between two runs, in a statement or in a suspicion.
+/// Returns the witnesses whose logs differ between two runs, in a statement or in a suspicion.
 #[must_use]
 pub fn differing(one: &Audit<'_>, other: &Audit<'_>, witnesses: Servers) -> Servers {
     let log = |audit: &Audit<'_>, node| {
@@ -127,7 +138,7 @@ pub fn differing(one: &Audit<'_>, other: &Audit<'_>, witnesses: Servers) -> Serv
     witnesses.iter().filter(differs).collect()
 }
 
-/// The servers that are Byzantine.
+/// Returns the servers that are Byzantine.
 #[must_use]
 pub fn traitors(audit: &Audit<'_>) -> Servers {
     let all: Servers = (0..audit.scenario().servers()).map(NodeId).collect();

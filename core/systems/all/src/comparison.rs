@@ -1,4 +1,10 @@
-//! Side-by-side comparison: maps the fault script of one system's run onto another system.
+//! Maps the fault script of one system's run onto another system, so that both can run side by
+//! side.
+//!
+//! Copying the script would not make a fair comparison. Node 0 may lead one system and be a
+//! follower in the other, and the same lie has different names in different systems. So each action
+//! is translated: its nodes by their part in the run, and its behaviour by its class of attack. An
+//! action without an equivalent is left out, with a reason that the page shows.
 
 use crate::FrontEndFields;
 use quorumscope_engine::base::time::Time;
@@ -18,7 +24,7 @@ use std::ops::Range;
 /// The event budget for finding leaders; once it is spent, nodes are matched by position only.
 const MAX_EVENTS: u64 = 100_000;
 
-/// The system that a preset opens side by side with, if any.
+/// Returns the system with which a preset opens side by side, if it has one.
 #[must_use]
 pub fn paired_with(preset: &str) -> Option<&'static str> {
     let names = registry::listed_names().iter();
@@ -27,7 +33,8 @@ pub fn paired_with(preset: &str) -> Option<&'static str> {
     found.map(|(_, system)| *system)
 }
 
-/// A preset's title for its own run alone. A pair has none, because its title is about both runs.
+/// Returns a preset's title for its own run alone. A paired preset has none, because its title is
+/// about both runs.
 #[must_use]
 pub fn title_alone(preset: &Preset) -> Option<&'static str> {
     paired_with(preset.name).is_none().then_some(preset.title)
@@ -38,14 +45,15 @@ fn counterpart(first: &Spec, other: &Spec) -> Option<&'static Counterpart> {
     all.iter().find(|it| it.system == other.name)
 }
 
-/// An equivalent scenario for system `other`, for side-by-side comparison, if `first`'s system
-/// defines one.
+/// Returns the scenario of the system `other` that is equivalent to `first`, if the system of
+/// `first` defines one.
 #[must_use]
 pub fn equivalent(first: &Scenario, other: &Spec) -> Option<Scenario> {
     Scenario::from_value(&(counterpart(first.spec, other)?.document)(first)).ok()
 }
 
-/// A system's short name in comparisons: the abbreviation in its title, or the title's first part.
+/// Returns a system's short name in comparisons: the abbreviation in its title, or else the title's
+/// first part.
 #[must_use]
 pub fn short_title(spec: &Spec) -> &'static str {
     let title = t(spec.title);
@@ -61,11 +69,11 @@ pub fn short_title(spec: &Spec) -> &'static str {
 /// How one script action maps onto the other run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Carried {
-    /// It applies unchanged.
+    /// The action applies unchanged.
     Same,
-    /// It is replaced by this action, with other nodes or that system's equivalent behaviour.
+    /// The action is replaced by this one, which has other nodes or the equivalent behaviour.
     As(FaultInjection),
-    /// It has no equivalent, for this reason: a clause without a full stop.
+    /// The action has no equivalent. The reason is a clause without a full stop.
     Not(String),
 }
 
@@ -147,7 +155,8 @@ impl ScriptMapper<'_> {
         {
             order.args.0.remove(parameter.name);
         }
-        // A stored value is not the argument of a call.
+        // One system stores the written value while the other passes it to a call, so the value
+        // would mean something else.
         if fault.name == names::WRITE && spec.takes_values() != self.first.spec.takes_values() {
             order.args.0.remove("value");
         }
@@ -166,8 +175,8 @@ impl ScriptMapper<'_> {
             .map_err(|_| t!("{system} has no equivalent of it", system))
     }
 
-    /// The client that stands for the user of a node. It exists if the first system has no clients,
-    /// and its counterpart has a server and a client for each of its nodes.
+    /// Returns the client that stands for the user of a node. Such a client exists if the first
+    /// system has no clients, and the other has one server and one client for each of its nodes.
     fn client_at(&self, node: NodeId) -> Option<NodeId> {
         counterpart(self.first.spec, self.other.spec)?;
         let count = self.first.servers();
@@ -176,7 +185,7 @@ impl ScriptMapper<'_> {
         (has_one_each && node.0 < count).then(|| NodeId(count + node.0))
     }
 
-    /// Puts each such client on its node's side of a partition.
+    /// Puts the client of each node (see [`Self::client_at`]) on that node's side of a partition.
     fn add_clients_to_groups(&self, action: &mut FaultInjection) {
         for (_, value) in action.args.0.iter_mut() {
             let Value::Groups(groups) = value else {
@@ -203,15 +212,13 @@ impl ScriptMapper<'_> {
         if to.behaviour(name).is_some() {
             return Ok(false);
         }
-        let comparable = registry::system(from.name)
-            .comparable()
-            .classify(name)
-            .and_then(|ours| {
-                let mut lies = registry::system(to.name).comparable().behaviours.iter();
-                let theirs = lies.find(|lie| lie.attack == ours.attack)?;
-                let needs_leader = theirs.leader_only && !ours.leader_only;
-                Some((to.behaviour(theirs.behaviour)?, needs_leader))
-            });
+        let classified = registry::system(from.name).comparable().classify(name);
+        let comparable = classified.and_then(|ours| {
+            let mut lies = registry::system(to.name).comparable().behaviours.iter();
+            let theirs = lies.find(|lie| lie.attack == ours.attack)?;
+            let needs_leader = theirs.leader_only && !ours.leader_only;
+            Some((to.behaviour(theirs.behaviour)?, needs_leader))
+        });
         let Some((behaviour, needs_leader)) = comparable else {
             return Err(t!(
                 "no comparable Byzantine behaviour is modelled for {system}",
@@ -295,8 +302,8 @@ impl ScriptMapper<'_> {
         !self.pairs.iter().any(|(_, taken)| *taken == theirs)
     }
 
-    /// The other run's counterpart of `node`: the node with the same index in its role, or a
-    /// different one if that node is the leader or is already paired.
+    /// Returns the other run's counterpart of `node`: the node with the same index in its role, or
+    /// a different one if that node is the leader or is already paired.
     fn counterpart(&mut self, node: NodeId, leaders: Option<(NodeId, NodeId)>) -> Option<NodeId> {
         if let Some(known) = self.paired(node) {
             return Some(known);
@@ -323,7 +330,8 @@ impl ScriptMapper<'_> {
     }
 }
 
-/// The IDs of the clients if `clients` is set, otherwise those of the largest server role.
+/// Returns the IDs of the clients if `clients` is set, and otherwise those of the largest server
+/// role.
 fn peers(membership: &Membership, clients: bool) -> Range<u16> {
     if clients {
         return membership.servers()..membership.total();
@@ -331,7 +339,8 @@ fn peers(membership: &Membership, clients: bool) -> Range<u16> {
     membership.peers()
 }
 
-/// The leader at an instant or, if there is none, the next node to become leader.
+/// Runs a scenario to find its leader at an instant or, if there is none, the next node to lead.
+/// The events of that run are taken from `budget`.
 fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
     /// The number of simulation steps between two checks of the budget and the nodes.
     const STEPS: u64 = 16;
@@ -352,7 +361,7 @@ fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
     found
 }
 
-/// The running node that leads in the latest round.
+/// Returns the running node that leads in the latest round.
 #[must_use]
 pub fn leading(world: &dyn World) -> Option<NodeId> {
     let servers = (0..world.scenario().servers()).map(NodeId);

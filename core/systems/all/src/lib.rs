@@ -1,4 +1,8 @@
-//! The simulated systems, one crate each, and their registry.
+//! The list of the simulated systems, which are one crate each.
+//!
+//! This is the only crate that depends on all of them. It defines the engine's
+//! [registry](quorumscope_engine::registry), through which generic code reads any system, and it has
+//! the analyses that involve several systems, such as comparisons.
 //!
 //! No system depends on another; code that several use is in the engine's module `shared`, or in
 //! `core/bft`.
@@ -8,10 +12,8 @@
 pub mod attack;
 pub mod bound_map;
 pub mod cases;
-mod comparables;
 pub mod comparison;
-pub mod declared;
-pub mod deferred;
+mod front_end;
 mod list;
 pub mod polyfills;
 mod presentation;
@@ -29,19 +31,14 @@ pub use {
     quorumscope_tendermint as tendermint, quorumscope_vote as vote,
 };
 
-pub use declared::closed_forms;
-pub use deferred::removable as removable_rules;
-pub use deferred::{
-    accounts, bound, experiments, figures, has_message_phases, opening, phases, point_of, points,
-    votings,
+pub use front_end::FrontEndFields;
+pub use list::{
+    ALL, FIRST, LISTED, Listed, absent_deciders, first, load_every_system, second_part, titles,
 };
-pub use list::{ALL, FIRST, LISTED, Listed, absent_deciders, first, titles, unseen};
-pub use presentation::Presentation;
+pub use presentation::{Presentation, bound, opening};
 pub use quorumscope_engine::base::problem::Absent;
 pub use quorumscope_engine::registry::{AUDITOR, absent_auditor, add_accountability};
-pub use quorumscope_engine::registry::{
-    System, absent, add, charts_of, find, known, metrics_of, names, presets, presets_of, reasons_of,
-};
+pub use quorumscope_engine::registry::{System, add, find, known, names, presets};
 pub use recoveries::RECOVERIES;
 
 /// Calls a macro with the module name of every system, in menu order.

@@ -1,14 +1,17 @@
-//! The modules of Node.js for users' programs, which the page loads only for a program that uses them.
+//! Tells whether a user's program needs the polyfills, which imitate modules of Node.js.
+//!
+//! Most programs use none of those modules, so the page downloads the polyfills only on demand.
+//! They are reported as [`Absent`] like a system, which lets callers wait for both in the same way.
 
 use quorumscope_engine::base::problem::Absent;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_own::lacks_polyfills;
 use serde_json::Value;
 
-/// The name under which they are [`Absent`].
+/// The name under which the polyfills are [`Absent`].
 pub const NAME: &str = "polyfills";
 
-/// What must be loaded before a scenario can run.
+/// Returns the polyfills if a scenario's program needs them and they are not loaded.
 #[must_use]
 pub fn absent_for(scenario: &Scenario) -> Option<Absent> {
     let code = scenario.code()?;

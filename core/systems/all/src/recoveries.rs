@@ -1,4 +1,5 @@
-//! The experiments of every system that end a fault: a restart, and the repair of the network.
+//! The experiments that end a fault, which the page offers for every system: restarting a crashed
+//! node, and healing the network.
 
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::declarations::experiment::Experiment;
@@ -9,8 +10,8 @@ use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 use serde_json::json;
 
-/// Each is offered if the script ends with its fault. Once the visitor has added a fault or a repair,
-/// it is offered for as long as such a fault lasts.
+/// The experiments that end a fault. Each is offered if the script ends with its kind of fault.
+/// Once the visitor has added a fault or a repair, it is offered for as long as such a fault lasts.
 pub const RECOVERIES: &[Experiment] = &[
     Experiment::inject(text!("Restart the crashed node"), |scenario| {
         let last = scenario.script.last()?;
@@ -35,7 +36,8 @@ fn has_visitors_action(scenario: &Scenario) -> bool {
     scenario.script.iter().any(|action| action.must_act)
 }
 
-/// Whether an action cuts links for the rest of the run, and the system can go on after their repair.
+/// Returns whether an action cuts links for the rest of the run, and the system can go on after
+/// their repair.
 fn is_healable(action: &FaultInjection, scenario: &Scenario) -> bool {
     // No repair resumes an exchange whose message was lost.
     let ends_exchange = scenario.spec.uses.one_exchange && !action.args.names("kinds").is_empty();
@@ -60,7 +62,7 @@ fn leaves_links_cut(scenario: &Scenario) -> bool {
     })
 }
 
-/// Whether the script has a crash that no restart ends.
+/// Returns whether the script has a crash that no restart ends.
 fn leaves_node_down(scenario: &Scenario) -> bool {
     let mut script = Vec::from_iter(
         scenario
@@ -90,7 +92,7 @@ fn leaves_node_down(scenario: &Scenario) -> bool {
     !down.is_empty()
 }
 
-/// Whether the script's last action has begun, and each of the visitor's faults as well.
+/// Returns whether the script's last action and all of the visitor's faults have begun.
 fn faults_have_begun(world: &dyn World) -> bool {
     let script = &world.scenario().script;
     let faults = script
