@@ -6,14 +6,15 @@ mod threads;
 #[path = "../timing/mod.rs"]
 mod timing;
 
-use quorumscope_systems::{LISTED, removable_rules};
+use quorumscope_engine::registry;
+use quorumscope_systems::LISTED;
 use serde_json::json;
 use timing::timed;
 
 fn rules() {
     println!("\n| System | Rules found | Most runs | Most seconds |\n|---|--:|--:|--:|");
     for system in LISTED {
-        let rules = removable_rules(system.name);
+        let rules = registry::system(system.name).removable();
         let mut found = 0;
         let mut most_runs = 0;
         let mut most_seconds = 0.0_f64;

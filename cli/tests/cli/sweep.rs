@@ -2,10 +2,11 @@
 
 mod sizes;
 
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_exploration::sweep::{Results, Sweep, fields};
 use quorumscope_export::link;
-use quorumscope_systems::{self as systems, closed_forms};
+use quorumscope_systems::{self as systems, FrontEndFields};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -302,7 +303,11 @@ fn the_closed_forms_agree_with_the_measurements() {
         let document = json!({ "scenario": scenario, "seeds": 3, "metrics": [metric],
             "vary": [{ "field": field, "values": values }] });
         let sweep = Sweep::from_value(&document).unwrap();
-        let mut results = Results::new(&sweep, closed_forms(sweep.scenario().spec.name)).unwrap();
+        let mut results = Results::new(
+            &sweep,
+            registry::system(sweep.scenario().spec.name).closed_forms(),
+        )
+        .unwrap();
         (0..sweep.runs()).for_each(|run| results.add(sweep.run(run)));
         for point in results.points(sweep.metrics()[0]) {
             let (value, theory) = point.value.zip(point.theory).expect(metric);

@@ -15,7 +15,7 @@ pub use line::Line;
 use participants::Participants;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
-use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Rendered, say};
 use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
@@ -495,7 +495,7 @@ impl<'a> Narrator<'a> {
         });
         let title = self.scenario.spec.property_title(property.promise.name);
         // "Property violated: No stale reads" would read as its opposite.
-        let names = deferred::violations(self.scenario.spec.name);
+        let names = registry::system(self.scenario.spec.name).violations();
         let own = names
             .iter()
             .find(|(name, _)| *name == property.promise.name);

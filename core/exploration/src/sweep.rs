@@ -28,7 +28,7 @@ use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::declarations::metric::{THROUGHPUT, throughput_caveat};
 use quorumscope_engine::declarations::overview::byzantine_count;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::registry::metrics_of;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::costs::PROCESSING;
 use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_engine::{t, text};
@@ -115,7 +115,7 @@ impl Sweep {
         }
         let seeds = |field: Field<'_>| Ok(field.whole(1, MAX_SEEDS as i64)?.unsigned_abs());
         let systems = protocol::systems(&scenario, &varied)?;
-        let mut known = metrics_of(systems[0].name).to_vec();
+        let mut known = registry::system(systems[0].name).metrics().to_vec();
         known.retain(|metric| systems.iter().all(|spec| metric_in(spec, metric).is_some()));
         let sweep = Self {
             varied,
@@ -336,7 +336,8 @@ fn varies_traitors(varied: &[Varied]) -> bool {
 
 /// A system's own way to measure a metric.
 fn metric_in(spec: &Spec, metric: &Metric) -> Option<&'static Metric> {
-    metrics_of(spec.name)
+    registry::system(spec.name)
+        .metrics()
         .iter()
         .copied()
         .find(|it| it.name == metric.name && it.unit == metric.unit)

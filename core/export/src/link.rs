@@ -17,7 +17,7 @@ use quorumscope_engine::audit;
 use quorumscope_engine::base::json::{self, Field};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::registry::AUDITOR;
+use quorumscope_engine::registry::{self, AUDITOR};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_systems::{self as systems, Absent, polyfills};
@@ -273,8 +273,8 @@ pub fn missing_systems(text: &str) -> Vec<Absent> {
     required.retain(|part| match *part {
         Absent::System(AUDITOR) => systems::absent_auditor().is_some(),
         Absent::System(polyfills::NAME) => true,
-        Absent::System(name) => systems::absent(name).is_some(),
-        Absent::Whole(name) => systems::unseen(name).is_some(),
+        Absent::System(name) => registry::system(name).missing_to_run().is_some(),
+        Absent::Whole(name) => registry::system(name).missing_to_show().is_some(),
     });
     required
 }
@@ -282,7 +282,7 @@ pub fn missing_systems(text: &str) -> Vec<Absent> {
 /// The next part to load before [`Scenario::from_value`] can read a document, and it can run.
 #[must_use]
 pub fn missing_system(document: &Value) -> Option<Absent> {
-    let system = system_name(document).and_then(systems::absent);
+    let system = system_name(document).and_then(|name| registry::system(name).missing_to_run());
     system
         .or_else(|| systems::absent_auditor().filter(|_| is_audited(document)))
         .or_else(|| polyfills::absent_for_document(document))

@@ -11,9 +11,10 @@ pub use svg::{Drawing, Figure, shown};
 use crate::formats::csv::text_cell;
 use crate::link::{ENGINE, LinkExtras, fragment};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::metric::Metric;
+use quorumscope_engine::registry;
 use quorumscope_exploration::sweep::{Row, Sweep, VIOLATIONS, written};
-use quorumscope_systems::declared::{self, Meaning};
 use serde_json::json;
 
 /// The metric that a chart shows unless one is chosen.
@@ -21,7 +22,7 @@ use serde_json::json;
 pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
     let path = sweep.varied()[0].field.standard_path();
     let system = sweep.scenario().spec.name;
-    let mut failover = declared::named(system, Meaning::FailoverTimeout);
+    let mut failover = registry::system(system).names_meaning(Meaning::FailoverTimeout);
     let is_fault = path.starts_with("script") || failover.any(|name| path.contains(name));
     let first: &[&str] = match path {
         "nodes" => &["messages_per_answer", "messages"],
@@ -29,7 +30,9 @@ pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
         _ if is_fault && sweep.scenario().spec.decision.is_some() => &["availability"],
         _ => &[],
     };
-    let main = declared::named(system, Meaning::MainMetric).next();
+    let main = registry::system(system)
+        .names_meaning(Meaning::MainMetric)
+        .next();
     let named = |name: &&str| sweep.metrics().iter().find(|metric| metric.name == *name);
     let found = first
         .iter()

@@ -4,10 +4,11 @@
 
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
-use quorumscope_systems::declared::{self, Meaning};
 use serde_json::Value;
 
 pub(crate) mod identifiers;
@@ -40,7 +41,7 @@ pub(crate) const fn is_list(takes: ParameterType) -> bool {
 
 /// Whether a setting lists weights, of which only the ratios count.
 pub(crate) fn is_weights(field: &str, spec: &Spec) -> bool {
-    declared::means(spec.name, field, Meaning::Weights)
+    registry::system(spec.name).means(field, Meaning::Weights)
 }
 
 /// Reads a number for the field of this name, with one of its units or as a share.
@@ -131,5 +132,7 @@ pub(crate) fn latency(text: &str) -> Result<Value, String> {
 
 /// The number of nodes that a list among the settings implies; `length` gives a setting's length.
 pub(crate) fn node_count(spec: &Spec, length: &dyn Fn(&str) -> Option<usize>) -> Option<usize> {
-    declared::per_node(spec.name).find_map(|(name, least)| length(name).filter(|it| *it >= least))
+    registry::system(spec.name)
+        .per_node_settings()
+        .find_map(|(name, least)| length(name).filter(|it| *it >= least))
 }

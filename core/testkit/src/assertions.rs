@@ -11,6 +11,7 @@ use quorumscope_engine::declarations::metric::ANSWERED;
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::DropReason;
@@ -23,7 +24,9 @@ use std::cell::Cell;
 /// If there is no such metric, or it has no value yet.
 #[must_use]
 pub fn metric(world: &dyn World, name: &str) -> f64 {
-    let mut metrics = quorumscope_engine::registry::metrics_of(world.scenario().spec.name).iter();
+    let mut metrics = registry::system(world.scenario().spec.name)
+        .metrics()
+        .iter();
     let metric = metrics.find(|metric| metric.name == name);
     let measure = metric.unwrap_or_else(|| panic!("no metric {name}")).measure;
     measure(world).unwrap_or_else(|| panic!("nothing to measure {name} by"))

@@ -4,8 +4,6 @@
 //! The slow tier sets it, and so do the checks of a changed system. A test of stored data or of a
 //! golden file does not sample.
 
-use quorumscope_engine::declarations::demo;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::registry;
 use std::ops::{Div, Range};
@@ -49,10 +47,15 @@ pub fn presets() -> Vec<&'static Preset> {
 }
 
 fn presets_of(system: &'static str) -> impl Iterator<Item = &'static Preset> {
-    let all = registry::presets_of(system);
+    let all = registry::system(system).presets();
     let mut chosen = Vec::from_iter(part(system, all).map(|preset| preset.name));
-    chosen.extend(Opening::of(system).preset);
-    chosen.extend(demo::all(system).iter().map(|demo| demo.name));
+    chosen.extend(registry::system(system).opening().preset);
+    chosen.extend(
+        registry::system(system)
+            .demos()
+            .iter()
+            .map(|demo| demo.name),
+    );
     all.iter()
         .copied()
         .filter(move |preset| chosen.contains(&preset.name))

@@ -5,9 +5,10 @@
 
 use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_exploration::sweep::{Results, Sweep};
-use quorumscope_systems::{self as systems, closed_forms};
+use quorumscope_systems::{self as systems, FrontEndFields};
 use quorumscope_tests::{files, read, run};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -26,7 +27,8 @@ fn drawn(scenario: &Scenario, name: &str) -> Option<f64> {
     let vary = json!([{ "field": "until_ms", "values": scenario.until.ms().to_string() }]);
     let plan = json!({ "vary": vary, "seeds": 1, "metrics": [name] });
     let sweep = Sweep::new(scenario, &plan).expect("a sweep");
-    let results = Results::new(&sweep, closed_forms(scenario.spec.name)).expect("valid cells");
+    let results = Results::new(&sweep, registry::system(scenario.spec.name).closed_forms())
+        .expect("valid cells");
     results.points(sweep.metrics()[0])[0].theory
 }
 
@@ -84,7 +86,8 @@ fn changed(base: &Scenario, pointer: &str, value: &Value) -> Option<Scenario> {
 }
 
 fn metrics(spec: &Spec) -> BTreeSet<&'static str> {
-    closed_forms(spec.name)
+    registry::system(spec.name)
+        .closed_forms()
         .iter()
         .map(|form| form.metric)
         .collect()
@@ -101,7 +104,7 @@ fn misses(scenario: &Scenario, case: &Case) -> Vec<String> {
     let runs = std::cell::LazyCell::new(|| Vec::from_iter((1..=case.seeds).map(with_seed)));
     let miss = |name| {
         let theory = drawn(scenario, name)?;
-        let mut known = systems::metrics_of(scenario.spec.name).iter();
+        let mut known = registry::system(scenario.spec.name).metrics().iter();
         let measure = known
             .find(|metric| metric.name == name)
             .expect(name)

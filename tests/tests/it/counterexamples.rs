@@ -1,12 +1,13 @@
 //! Tests of the counterexample search: real violations, no false positives, and shrinking.
 
 use quorumscope_engine::model::parameter::Value as Setting;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_exploration::search::{
     Counterexample, Coverage, FaultClass, FaultModel, Finding, RUNS_PER_TRIAL, Search, Shrinking,
     Trial,
 };
-use quorumscope_systems::{LISTED, removable_rules};
+use quorumscope_systems::LISTED;
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};
@@ -180,7 +181,11 @@ fn a_removed_rule_adds_the_faults_that_it_guards_against() {
     let scenario = read(&json!({ "protocol": "detector", "settings": { "broken": "wall-clock" } }));
     let search = Search::new(&scenario);
     assert_eq!(search.faults.limit(FaultClass::Clocks), 0);
-    let example = explore(&search.against(removable_rules("detector")), 20).unwrap();
+    let example = explore(
+        &search.against(registry::system("detector").removable()),
+        20,
+    )
+    .unwrap();
     let needed = FaultModel::needed(&example.scenario);
     assert_eq!(needed.limit(FaultClass::Clocks), 1);
 }
@@ -210,7 +215,7 @@ fn a_stopped_clock_is_no_violation_of_liveness() {
 fn rules_are_found_from_their_setups() {
     let systems = LISTED.iter().map(|listed| listed.name);
     for system in systems.filter(|system| expected(system).quick_counterexamples) {
-        for rule in removable_rules(system) {
+        for rule in registry::system(system).removable() {
             let mut scenario = serde_json::from_str(rule.setup).unwrap_or_else(|_| json!({}));
             scenario["protocol"] = system.into();
             scenario["settings"]["broken"] = rule.name.into();
@@ -227,7 +232,7 @@ fn rules_are_found_from_their_setups() {
 /// Sets up a search as the CLI and the page do, but without the stored counterexamples.
 fn against(document: &Value) -> Search {
     let scenario = read(document);
-    let rules = removable_rules(scenario.spec.name).iter();
+    let rules = registry::system(scenario.spec.name).removable().iter();
     let rules: Vec<_> = rules.map(|rule| rule.counterexample("")).collect();
     Search::new(&scenario).against(&rules)
 }
@@ -245,7 +250,7 @@ fn has_only_simple_faults(scenario: &Scenario) -> bool {
 #[ignore = "slow tier"]
 fn every_rule_is_found_from_the_default_scenario() {
     for system in LISTED {
-        for rule in removable_rules(system.name) {
+        for rule in registry::system(system.name).removable() {
             let search = without(system.name, rule.name);
             let name = rule.name;
             let example = explore(&search, 1000).expect(name);

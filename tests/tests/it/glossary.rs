@@ -4,7 +4,8 @@
 
 use quorumscope_course::chapters;
 use quorumscope_course::glossary::{TOPICS, Term, terms};
-use quorumscope_systems::{charts_of, presets};
+use quorumscope_engine::registry;
+use quorumscope_systems::presets;
 use quorumscope_tests::files::{read, root};
 use quorumscope_tests::run;
 use std::collections::{BTreeMap, BTreeSet};
@@ -64,7 +65,10 @@ fn an_example_has_the_view_that_its_term_names() {
         let exists = match view {
             "spacetime" => true,
             "ledger" => spec.words.slot.is_some(),
-            _ => charts_of(spec.name).iter().any(|chart| chart.name == view),
+            _ => registry::system(spec.name)
+                .charts()
+                .iter()
+                .any(|chart| chart.name == view),
         };
         assert!(exists, "{}: {} has no {view}", term.id, spec.name);
     }

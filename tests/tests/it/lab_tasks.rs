@@ -3,6 +3,7 @@
 use quorumscope_course::lesson::lab_task::{self, FEEDBACK, Program, Report, VERDICTS};
 use quorumscope_course::lesson::{Evaluation, Lesson, Outcome, Step, Verdict};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::world::open;
@@ -10,7 +11,6 @@ use quorumscope_exploration::search::{
     Coverage, Explaining, Search, Shrinking, Shrunk, Trial, shrink_document, shrink_task,
 };
 use quorumscope_exploration::task::{self, Task};
-use quorumscope_systems::removable_rules;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
@@ -246,7 +246,7 @@ fn a_search_and_its_shrinking_yield_within_a_run() {
 #[test]
 fn the_task_of_shrinking_gives_the_same_counterexample_in_any_order() {
     let scenario = json!({ "protocol": "vote", "settings": { "broken": "counts-late" } });
-    let rules = removable_rules("vote");
+    let rules = registry::system("vote").removable();
     let search = Search::new(&Scenario::from_value(&scenario).unwrap()).against(rules);
     let trial = |number| Trial::new(&search, number).finish(u64::MAX, &mut Coverage::default());
     let finding = (0..200).find_map(trial).unwrap();

@@ -2,14 +2,15 @@
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::removable::RemovableRule;
+use quorumscope_engine::registry;
 use quorumscope_engine::world::open;
 use quorumscope_exploration::search::Counterexample;
-use quorumscope_systems::{LISTED, removable_rules};
+use quorumscope_systems::LISTED;
 
 fn rules() -> impl Iterator<Item = &'static RemovableRule> {
     LISTED
         .iter()
-        .flat_map(|listed| removable_rules(listed.name))
+        .flat_map(|listed| registry::system(listed.name).removable())
 }
 
 /// With `--nocapture`, this prints every narration.

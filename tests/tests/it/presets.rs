@@ -1,9 +1,8 @@
 //! Each preset meets its expectations: violated properties, responses, views and drop reasons.
 
-use quorumscope_engine::declarations::demo;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::world::World;
@@ -146,8 +145,11 @@ fn the_sample_has_every_opening_run_and_all_presets_of_an_unsampled_system() {
     let sampled = Vec::from_iter(sample::presets().iter().map(|preset| preset.name));
     let unsampled = std::env::var("UNSAMPLED").unwrap_or_default();
     for system in quorumscope_systems::LISTED {
-        let demos = demo::all(system.name).iter().map(|demo| demo.name);
-        let mut opening = demos.chain(Opening::of(system.name).preset);
+        let demos = registry::system(system.name)
+            .demos()
+            .iter()
+            .map(|demo| demo.name);
+        let mut opening = demos.chain(registry::system(system.name).opening().preset);
         assert!(
             opening.all(|name| sampled.contains(&name)),
             "{}",

@@ -5,9 +5,10 @@
 use quorumscope_engine::analysis::verdict::verdicts;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{self, LinkExtras};
-use quorumscope_systems::{self as systems, raft, removable_rules};
+use quorumscope_systems::{self as systems, raft};
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -21,7 +22,8 @@ fn specs() -> impl Iterator<Item = &'static Spec> {
 
 fn rules() -> impl Iterator<Item = (&'static Spec, &'static RemovableRule)> {
     specs().flat_map(|spec| {
-        removable_rules(spec.name)
+        registry::system(spec.name)
+            .removable()
             .iter()
             .map(move |rule| (spec, rule))
     })
@@ -30,7 +32,7 @@ fn rules() -> impl Iterator<Item = (&'static Spec, &'static RemovableRule)> {
 #[test]
 fn every_system_offers_exactly_its_rules() {
     for spec in specs() {
-        let rules = removable_rules(spec.name);
+        let rules = registry::system(spec.name).removable();
         assert!(!rules.is_empty(), "{}", spec.name);
         let mut parameters = spec.parameters.iter();
         let parameter = parameters
@@ -143,7 +145,12 @@ fn a_term_selects_its_rule_in_a_link_and_in_a_document() {
 fn every_rule_has_a_term() {
     for spec in specs() {
         let recorded = spec.rules.iter().map(|rule| spec.rule_term(rule.name));
-        for term in recorded.chain(removable_rules(spec.name).iter().map(|rule| rule.term)) {
+        for term in recorded.chain(
+            registry::system(spec.name)
+                .removable()
+                .iter()
+                .map(|rule| rule.term),
+        ) {
             assert!(term.starts_with(char::is_uppercase), "{term}");
         }
     }

@@ -3,6 +3,7 @@
 use crate::browser::{parts, sandbox, window};
 use quorumscope_engine::base::json;
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_export::{link, source};
@@ -29,7 +30,12 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
         let names = systems::names()
             .into_iter()
             .filter(|name| *name != sandbox::SYSTEM);
-        parts::fetch_all(names.filter_map(systems::absent).collect()).await;
+        parts::fetch_all(
+            names
+                .filter_map(|name| registry::system(name).missing_to_run())
+                .collect(),
+        )
+        .await;
         result = source::scenario(text);
     }
     if let Some(absent) = result.as_ref().ok().and_then(polyfills::absent_for)

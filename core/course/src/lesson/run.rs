@@ -2,11 +2,12 @@
 
 use quorumscope_engine::base::json::{self, unknown};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use quorumscope_export::link;
 use quorumscope_export::source::{Fragment, Position, SourceError};
-use quorumscope_systems::{self as systems, Absent, LISTED, polyfills, presets};
+use quorumscope_systems::{Absent, LISTED, polyfills, presets};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -139,7 +140,10 @@ impl Run {
         };
         let scenario = Fragment::scenario(&document, self.at, &self.overlays)?;
         // A system's metrics are loaded together with its presets and charts.
-        match systems::unseen(scenario.spec.name).or_else(|| polyfills::absent_for(&scenario)) {
+        match registry::system(scenario.spec.name)
+            .missing_to_show()
+            .or_else(|| polyfills::absent_for(&scenario))
+        {
             Some(absent) => Err(self.at.with(not_loaded(scenario.spec.name, absent))),
             None if self.lacks_services => Ok(scenario.without_services()),
             None => Ok(scenario),

@@ -1,9 +1,7 @@
 //! Metadata for side-by-side comparison of two systems: which Byzantine behaviours are the same
 //! attack, and how to derive an equivalent scenario for the other system.
 
-use crate::base::table::lookup;
-use crate::model::spec::Spec;
-use crate::registry::linked::registry;
+use crate::registry;
 use crate::scenario::Scenario;
 use serde_json::Value;
 
@@ -75,12 +73,6 @@ impl Comparable {
         pairings: &[],
     };
 
-    /// The comparison metadata of a system.
-    #[must_use]
-    pub fn of(spec: &Spec) -> Self {
-        lookup(registry().comparables, spec.name).unwrap_or(Self::NONE)
-    }
-
     /// The classification of the behaviour with this name, if there is one.
     #[must_use]
     pub fn classify(&self, behaviour: &str) -> Option<ClassifiedBehaviour> {
@@ -93,10 +85,10 @@ impl Comparable {
 /// loaded. Empty if it has no family.
 #[must_use]
 pub fn family(system: &str) -> Vec<&'static str> {
-    let all = registry().families;
-    let own = lookup(all, system).flatten();
-    let members = all.iter().filter(|(_, it)| own.is_some() && *it == own);
-    members.map(|(name, _)| *name).collect()
+    let own = registry::system(system).family();
+    let names = registry::listed_names().iter().copied();
+    let members = names.filter(|name| own.is_some() && registry::system(name).family() == own);
+    members.collect()
 }
 
 /// How to derive an equivalent scenario in another system for side-by-side comparison, when copying

@@ -2,11 +2,10 @@
 
 use crate::base::json::{Field, closest, unknown};
 use crate::base::problem::Problem;
-use crate::base::table::lookup;
 use crate::model::parameter::{Parameter, Value};
 use crate::model::removable::{NONE, alias};
 use crate::model::spec::Spec;
-use crate::registry::linked::registry;
+use crate::registry;
 use crate::text;
 
 /// Reads which protocol rule to disable. The error for an unknown rule lists the textbook terms.
@@ -17,7 +16,7 @@ pub(super) fn read(
 ) -> Result<Value, Problem> {
     let names = spec.names(parameter.value_type);
     let by_name = field.name(text!("choice"), names.iter().copied());
-    let terms = lookup(registry().removable_terms, spec.name);
+    let terms = registry::system(spec.name).removable_terms();
     let (Err(_), Some(text), Some(terms)) = (&by_name, field.value.as_str(), terms) else {
         return by_name.map(Value::Name);
     };

@@ -15,7 +15,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::{Brief, Occurs, Phase};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op};
-use quorumscope_engine::registry::deferred;
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{Event, EventId, EventKind, MessageId, Recipients, event_index};
 use quorumscope_engine::world::World;
@@ -140,7 +140,7 @@ impl Traffic {
         is_correct: bool,
     ) -> Option<((usize, usize), &'static Brief)> {
         let name = world.kinds()[usize::from(kind)].name;
-        let briefs = deferred::briefs(world.scenario().spec.name);
+        let briefs = registry::system(world.scenario().spec.name).briefs();
         let own = briefs.iter().position(|brief| brief.is_for(name))?;
         // Kinds with one caption share a place. Those that no phase lists come last.
         let ranked = |phase: usize, brief: &'static Brief| {
@@ -294,8 +294,8 @@ impl Phases {
     pub fn update(&mut self, world: &dyn World, repeats: &[(EventId, u32)]) {
         let scenario = world.scenario();
         let events = &world.event_log().events;
-        let phases = deferred::phases(scenario.spec.name);
-        if !deferred::has_message_phases(scenario.spec.name) {
+        let phases = registry::system(scenario.spec.name).phases();
+        if !registry::system(scenario.spec.name).has_message_phases() {
             return self.work.update(phases, events);
         }
         let events = &events[event_index(events, self.traffic.after)..];

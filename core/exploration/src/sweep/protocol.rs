@@ -41,7 +41,10 @@ pub(super) fn systems(
         |message: String| Problem::new("vary", format!("{}: {message}", varied.field.path));
     let system = |value| {
         let name = written(value).to_ascii_lowercase();
-        match (registry::find(&name), registry::absent(&name)) {
+        match (
+            registry::find(&name),
+            registry::system(&name).missing_to_run(),
+        ) {
             (Some(spec), _) if spec.is_programmable() && spec != scenario.spec => Err(refuse(t!(
                 "{system} needs a program: sweep its own scenario",
                 system = quoted(&name)

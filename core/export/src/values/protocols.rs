@@ -3,17 +3,18 @@
 use super::spelling::same;
 use super::{flag, numbers};
 use quorumscope_engine::base::json::{closest, unknown};
+use quorumscope_engine::registry;
 use quorumscope_engine::text;
-use quorumscope_systems::declared;
+use quorumscope_systems::FrontEndFields;
 use serde_json::Value;
 
 /// The system that a name stands for, and the setting that it implies. An unknown name is kept.
 pub(crate) fn read(name: &str) -> (&str, Option<(&'static str, Value)>) {
-    for system in declared::NAMES {
+    for system in registry::listed_names() {
         if same(name, system) {
             return (system, None);
         }
-        for (aliases, setting) in declared::aliases(system) {
+        for (aliases, setting) in registry::system(system).aliases() {
             if aliases.split(' ').any(|alias| same(name, alias)) {
                 let setting = setting.split_once('=');
                 return (system, setting.map(|(key, text)| (key, typed(text))));
@@ -32,13 +33,13 @@ fn typed(text: &str) -> Value {
 pub(crate) fn misspelt(name: &str) -> Option<String> {
     let mut near = Vec::new();
     let start = name.to_ascii_lowercase() + "-";
-    for system in declared::NAMES {
-        for (aliases, _) in declared::aliases(system) {
+    for system in registry::listed_names() {
+        for (aliases, _) in registry::system(system).aliases() {
             let resembles =
                 |text: &&str| text.starts_with(&start) || closest(name, &[text]).is_some();
             near.extend(aliases.split(' ').filter(resembles));
         }
     }
-    let is_better = !near.is_empty() && closest(name, declared::NAMES).is_none();
+    let is_better = !near.is_empty() && closest(name, registry::listed_names()).is_none();
     is_better.then(|| unknown(text!("protocol"), name, &near))
 }

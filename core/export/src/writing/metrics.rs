@@ -6,10 +6,10 @@ use crate::report::number;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::metric::rank;
 use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::registry;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::trace::{DropReason, EventKind};
 use quorumscope_engine::world::World;
-use quorumscope_systems as systems;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -24,7 +24,9 @@ pub(crate) fn rows(world: &dyn World, stretch: Stretch) -> Vec<Row> {
     ];
     counted(world, stretch, &mut rows);
     answered(world, stretch, &mut rows);
-    let whole = systems::metrics_of(world.scenario().spec.name).iter();
+    let whole = registry::system(world.scenario().spec.name)
+        .metrics()
+        .iter();
     rows.extend(whole.map(|metric| (metric.name, "run".into(), number((metric.measure)(world)))));
     annotations(world, &mut rows);
     rows

@@ -2,9 +2,9 @@
 
 use super::linked;
 use quorumscope_engine::declarations::metric::issued_requests;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::timeouts::scaled;
-use quorumscope_systems::declared;
 use quorumscope_tests::{broken, run};
 
 /// Responses per second, between two responses by their number.
@@ -25,7 +25,11 @@ fn assert_rates(costs: &str, cases: &[(&str, f64)]) {
         let scenario = linked(&format!("{load}&{costs}&protocol={query}"));
         let measured = 1000.0
             / rate(
-                &scaled(&scenario, declared::timeouts(scenario.spec.name), 30),
+                &scaled(
+                    &scenario,
+                    registry::system(scenario.spec.name).timeouts(),
+                    30,
+                ),
                 40,
                 200,
             );

@@ -2,8 +2,9 @@
 
 use super::steps;
 use quorumscope_engine::declarations::metric::Unit;
+use quorumscope_engine::registry;
 use quorumscope_exploration::sweep::Results;
-use quorumscope_systems::closed_forms;
+use quorumscope_systems::FrontEndFields;
 
 /// How far a median may be from its closed form: a share, and a whole number of rounds.
 const TOLERANCES: [f64; 2] = [0.03, 1.0];
@@ -17,7 +18,11 @@ fn every_plot_is_complete_and_follows_its_closed_form() {
         let Some(sweep) = step.plot.as_ref().map(|plot| plot.sweep().unwrap()) else {
             continue;
         };
-        let mut results = Results::new(&sweep, closed_forms(sweep.scenario().spec.name)).unwrap();
+        let mut results = Results::new(
+            &sweep,
+            registry::system(sweep.scenario().spec.name).closed_forms(),
+        )
+        .unwrap();
         (0..sweep.runs()).for_each(|run| results.add(sweep.run(run)));
         let metric = sweep.metrics()[0];
         let tolerance = TOLERANCES[usize::from(metric.unit != Unit::Share)];

@@ -4,10 +4,11 @@ use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link;
 use quorumscope_model::edit::setup::opening_run;
-use quorumscope_systems::{self as systems, attack, declared};
+use quorumscope_systems::{self as systems, attack};
 use serde_json::{Value, json};
 
 /// Links, each with further script actions.
@@ -193,7 +194,7 @@ pub(super) const TABLES: &[&str] = &[
 
 pub(super) fn rare() -> Vec<Scenario> {
     let mut all = Vec::from_iter(RARE.iter().map(|(query, actions)| of_link(query, actions)));
-    let rule = &systems::removable_rules(systems::first().name)[0];
+    let rule = &registry::system(systems::first().name).removable()[0];
     all.push(Scenario::parse(rule.counterexample).unwrap());
     all
 }
@@ -222,7 +223,10 @@ pub(super) fn random(spec: &'static Spec, seed: u64) -> Option<Scenario> {
     };
     let start = [Scenario::of(spec), opening_run(spec)][below(2)].unannotated();
     let mut start = Scenario { seed, ..start };
-    if declared::explains_outcomes(spec.name) && !spec.behaviours.is_empty() && below(3) > 0 {
+    if registry::system(spec.name).explains_outcomes()
+        && !spec.behaviours.is_empty()
+        && below(3) > 0
+    {
         let behaviour = spec.behaviours[below(spec.behaviours.len())].name;
         let cluster = attack::with_servers(&start, [4, 4, 5, 7][below(4)]);
         start = attack::with_traitors(&cluster, [1, 1, 2][below(3)], behaviour);

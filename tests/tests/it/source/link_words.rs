@@ -1,6 +1,7 @@
 //! A file takes the words of a link, and reports all its mistakes at once.
 
 use super::{assert_rejected, read};
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_exploration::sweep::written;
 use quorumscope_export::link::{query_of, read_query};
@@ -43,7 +44,8 @@ fn a_file_and_a_link_agree_on_every_word_in_every_system() {
         }
         let mut queries =
             Vec::from_iter(words.iter().map(|it| format!("system={}&{it}", spec.name)));
-        if let Some(preset) = systems::presets_of(spec.name)
+        if let Some(preset) = registry::system(spec.name)
+            .presets()
             .first()
             .map(|preset| preset.name)
         {

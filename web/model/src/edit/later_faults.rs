@@ -8,10 +8,10 @@ use super::experiments::moment::trial;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{ActionKind, FaultInjection, NodeReference, names};
 use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::resize::resized;
 use quorumscope_engine::world::World;
-use quorumscope_systems::presets_of;
 
 /// The indices of the temporary faults that have begun, but have had no effect so far. To a visitor
 /// they are still to come.
@@ -28,7 +28,7 @@ pub(crate) fn yet_to_act(world: &dyn World) -> Vec<usize> {
 
 /// The actions of all presets of a run's system, for the nodes that the run has.
 fn actions_of_presets(run: &Scenario) -> Vec<FaultInjection> {
-    let presets = presets_of(run.spec.name).iter();
+    let presets = registry::system(run.spec.name).presets().iter();
     presets
         .flat_map(|preset| resized(&preset.scenario(), run.membership, &[]).0.script)
         .collect()

@@ -6,14 +6,14 @@ use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::removable::{self, RemovableRule, SETTING};
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Commentary, Scenario};
 use quorumscope_engine::t;
-use quorumscope_systems::removable_rules;
 
 /// A rule of a system, by its name.
 #[must_use]
 pub fn find(spec: &Spec, name: &str) -> Option<&'static RemovableRule> {
-    let mut all = removable_rules(spec.name).iter();
+    let mut all = registry::system(spec.name).removable().iter();
     all.find(|rule| rule.name == name)
 }
 

@@ -3,12 +3,13 @@
 use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
 use crate::widgets::stepper::Stepper;
 use crate::widgets::{ChoiceProps, PageContext};
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::bound_map::Survey;
 use quorumscope_systems::bound_map::Cost;
-use quorumscope_systems::declared::{Meaning, means};
 use yew::prelude::*;
 
 /// The fields of the settings that move the bound. They edit the scenario on the stage.
@@ -30,8 +31,9 @@ pub(super) fn fields(context: &PageContext) -> Html {
         )
     };
     let parameters = scenario.spec.parameters.iter();
-    let parameters = parameters
-        .filter(|parameter| means(scenario.spec.name, parameter.name, Meaning::MovesBound));
+    let parameters = parameters.filter(|parameter| {
+        registry::system(scenario.spec.name).means(parameter.name, Meaning::MovesBound)
+    });
     parameters.filter_map(field).collect()
 }
 

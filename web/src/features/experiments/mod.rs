@@ -6,13 +6,13 @@ use crate::widgets::PageContext;
 use crate::widgets::fields::forecast::size_warning;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Change, History, Navigation, UiAction, commands};
 use quorumscope_model::edit::experiments::fitting;
 use quorumscope_model::edit::setup::{latency, with_traitors};
 use quorumscope_model::edit::variation::Variation;
 use quorumscope_model::ui::{BottomPanel, Panel};
-use quorumscope_systems::declared::has_cases;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -47,8 +47,9 @@ fn Experiments(context: &PageContext) -> Html {
     };
     // The game follows the first experiment, so that the first screen does not grow.
     let game = Some(commands::game(view));
-    let game =
-        game.filter(|game| game.enabled && view.can_undo && has_cases(view.scenario.spec.name));
+    let game = game.filter(|game| {
+        game.enabled && view.can_undo && registry::system(view.scenario.spec.name).has_cases()
+    });
     let game = game.map(|it| html! { <button key="game" type="button" class="button" onclick={context.on_all(it.actions)}>{ t(it.title) }</button> });
     html! {
         <section class="experiments" aria-labelledby="experiments" hidden={offered.is_empty() && !view.can_undo_experiment()}>

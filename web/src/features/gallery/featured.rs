@@ -33,8 +33,8 @@ pub(super) fn split(presets: &[&'static Preset]) -> (Vec<&'static Preset>, Vec<&
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_engine::declarations::demo;
-    use quorumscope_systems::{LISTED, presets_of};
+    use quorumscope_engine::registry;
+    use quorumscope_systems::LISTED;
 
     fn names(presets: &[&'static Preset]) -> Vec<&'static str> {
         presets.iter().map(|preset| preset.name).collect()
@@ -43,11 +43,11 @@ mod tests {
     #[test]
     fn each_preset_is_listed_once_and_at_most_twelve_of_a_system_come_first() {
         for system in LISTED {
-            let all = presets_of(system.name);
+            let all = registry::system(system.name).presets();
             let (first, rest) = split(all);
             assert_eq!(first.len(), all.len().min(12), "{}", system.name);
             assert_eq!(names(&first).first(), names(all).first());
-            for demo in demo::all(system.name) {
+            for demo in registry::system(system.name).demos() {
                 assert!(names(&first).contains(&demo.name), "{}", demo.name);
             }
             let mut listed = names(&[first, rest].concat());
@@ -60,7 +60,9 @@ mod tests {
 
     #[test]
     fn each_chosen_name_is_a_preset_that_comes_first() {
-        let first = LISTED.iter().map(|system| split(presets_of(system.name)).0);
+        let first = LISTED
+            .iter()
+            .map(|system| split(registry::system(system.name).presets()).0);
         let first = names(&Vec::from_iter(first.flatten()));
         let others = Vec::from_iter(chosen().filter(|name| !first.contains(name)));
         assert_eq!(others, [""; 0]);

@@ -12,6 +12,7 @@ use crate::widgets::dialog::{dismissed, show};
 use quorumscope_course::curriculum::Curriculum;
 use quorumscope_course::search::MAX_QUERY;
 use quorumscope_course::{glossary, prebuilt};
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::action::commands::failure_table;
@@ -79,7 +80,7 @@ fn Search(context: &PageContext) -> Html {
     let close = context.on::<()>(UiAction::ShowDialog(None));
     let systems = systems::LISTED.iter();
     let loaded = systems
-        .filter(|one| systems::unseen(one.name).is_none())
+        .filter(|one| registry::system(one.name).missing_to_show().is_none())
         .count();
     html! {
         <dialog ref={dialog} class="search" aria-label={t!("Search")} oncancel={dismissed(context)} onclose={dismissed(context)} onkeydown={navigate}>
@@ -120,7 +121,7 @@ fn fetch_systems(typed: bool, rerender: &UseForceUpdateHandle) {
     let names = systems::names()
         .into_iter()
         .filter(|name| typed && *name != sandbox::SYSTEM);
-    for absent in names.filter_map(systems::unseen) {
+    for absent in names.filter_map(|name| registry::system(name).missing_to_show()) {
         let rerender = rerender.clone();
         tasks::spawn(async move {
             parts::fetch(absent).await;

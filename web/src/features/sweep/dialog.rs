@@ -4,6 +4,7 @@ use crate::browser::{parts, tasks, window};
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};
 use quorumscope_engine::audit;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Dialog;
@@ -19,7 +20,9 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
         // A sweep may turn the audit on.
         let auditor =
             systems::absent_auditor().filter(|_| audit::is_offered(request.scenario.spec));
-        systems::unseen(request.scenario.spec.name).or(auditor)
+        registry::system(request.scenario.spec.name)
+            .missing_to_show()
+            .or(auditor)
     });
     let failed = use_state(|| false);
     use_effect_with(missing.filter(|_| open), {

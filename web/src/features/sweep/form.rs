@@ -4,12 +4,12 @@ use super::{Plan, Props};
 use crate::widgets::Choice;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::model::workload;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_exploration::sweep::{DEFAULT_SEEDS, SweepField, VIOLATIONS, fields, written};
 use quorumscope_export::sweep::MAX_LINES;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::SweepRequest;
-use quorumscope_systems as systems;
 use serde_json::{Value, json};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -45,9 +45,10 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
     let request = &props.request;
     let metrics = plan
         .as_ref()
-        .map_or(systems::metrics_of(request.scenario.spec.name), |plan| {
-            plan.empty.sweep().metrics()
-        })
+        .map_or(
+            registry::system(request.scenario.spec.name).metrics(),
+            |plan| plan.empty.sweep().metrics(),
+        )
         .iter()
         .copied();
     let metrics = metrics

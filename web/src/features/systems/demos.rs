@@ -34,12 +34,14 @@ pub(super) fn list(context: &PageContext) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use quorumscope_engine::declarations::demo;
+    use quorumscope_engine::registry;
     use quorumscope_systems::LISTED;
 
     #[test]
     fn every_demo_is_listed() {
-        let all = LISTED.iter().flat_map(|system| demo::all(system.name));
+        let all = LISTED
+            .iter()
+            .flat_map(|system| registry::system(system.name).demos());
         // The list opens the simpler run of this topic.
         let all = all.filter(|demo| demo.name != "delegation");
         let mut all = Vec::from_iter(all.map(|demo| demo.name));

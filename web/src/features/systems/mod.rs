@@ -6,6 +6,7 @@ use crate::features::{Feature, Slot};
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};
 use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::ui::Dialog;
@@ -46,7 +47,7 @@ fn Systems(context: &PageContext) -> Html {
 fn group(context: &PageContext, topic: Topic, title: &'static str) -> Html {
     let systems = LISTED
         .iter()
-        .filter(|listed| Topic::of(listed.name) == topic);
+        .filter(|listed| registry::system(listed.name).topic() == topic);
     html! { <section><h3>{ t(title) }</h3>{ for systems.map(|listed| card(context, listed)) }</section> }
 }
 
@@ -63,7 +64,7 @@ fn card(context: &PageContext, listed: &'static Listed) -> Html {
         <button key={listed.name} type="button" class={classes!("card", current.then_some("current"))} aria-pressed={current.to_string()} {onclick}>
             { picture(listed) }
             <b>{ t(listed.title) }</b>
-            <span>{ t(listed.asks) }</span>
+            <span>{ t(listed.question) }</span>
         </button>
     }
 }
@@ -83,7 +84,7 @@ mod tests {
     fn every_system_has_a_question_and_a_picture() {
         assert_eq!(PICTURES.split("\n\n").count(), LISTED.len());
         for listed in LISTED {
-            assert!(listed.asks.ends_with('?'), "{}", listed.name);
+            assert!(listed.question.ends_with('?'), "{}", listed.name);
         }
     }
 }

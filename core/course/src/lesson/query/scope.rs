@@ -4,10 +4,10 @@ use super::syntax::{Call, Expression, Operator};
 use super::{Query, Value, events, functions, measures};
 use quorumscope_engine::base::json::{clipped, quoted, unknown};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use quorumscope_export::source::SourceError;
-use quorumscope_systems as systems;
 use std::cell::{Cell, RefCell};
 
 /// The maximum number of events that a step's queries may scan, since evaluation never yields.
@@ -228,7 +228,7 @@ impl<'a> Scope<'a> {
             return events::select(&context);
         }
         let world = self.world(run)?;
-        let metrics = systems::metrics_of(world.scenario().spec.name);
+        let metrics = registry::system(world.scenario().spec.name).metrics();
         if let Some(metric) = metrics.iter().find(|metric| metric.name == name) {
             context.expect_arguments(&(0..=0))?;
             return Ok((metric.measure)(world).into());

@@ -4,8 +4,9 @@ use crate::edit::rules;
 use crate::edit::setup::{check, reconciled};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::removable;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::{presets, presets_of, removable_rules};
+use quorumscope_systems::presets;
 
 const SETTING: &str = "data_type";
 
@@ -26,7 +27,7 @@ fn every_preset_takes_every_data_type() {
         .filter_map(|action| action.args.name("op"))
         .collect();
     assert_eq!(operations, ["increment", "increment", "decrement"]);
-    for preset in presets_of("gossip") {
+    for preset in registry::system("gossip").presets() {
         for name in [
             "g-counter",
             "pn-counter",
@@ -44,7 +45,7 @@ fn every_preset_takes_every_data_type() {
 #[test]
 fn a_removed_rule_comes_and_goes_with_its_data_type() {
     let set = presets::find("gossip-naive-set").unwrap().scenario();
-    for rule in removable_rules("gossip") {
+    for rule in registry::system("gossip").removable() {
         let broken = edited(set.clone(), removable::SETTING, rule.name);
         let challenge = rules::challenge(set.spec, rule).unwrap();
         assert_eq!(

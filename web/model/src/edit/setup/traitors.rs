@@ -4,9 +4,9 @@ use super::{byzantine_nodes, current_behaviour, with_traitors};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::parameter::{ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::resize::is_initial_corruption;
 use quorumscope_engine::scenario::{Scenario, tolerance};
-use quorumscope_systems::declared::attacks;
 
 fn nodes(scenario: &Scenario) -> Vec<NodeId> {
     Vec::from_iter(byzantine_nodes(scenario).iter().map(|(node, _)| *node))
@@ -14,7 +14,9 @@ fn nodes(scenario: &Scenario) -> Vec<NodeId> {
 
 /// The behaviour that a server gets as a further traitor: that of the others, if it can act on it.
 pub(crate) fn behaviour_for(scenario: &Scenario, node: NodeId) -> &'static str {
-    attacks(scenario.spec.name).behaviour_for(scenario, node, current_behaviour(scenario))
+    registry::system(scenario.spec.name)
+        .attacks()
+        .behaviour_for(scenario, node, current_behaviour(scenario))
 }
 
 /// The scenario in which a server is Byzantine from the start if it was correct, and the reverse.
@@ -70,7 +72,7 @@ fn without(scenario: &Scenario, node: NodeId) -> Scenario {
         !is_initial_corruption(action, &scenario.membership) || action.corrupts(node).is_none()
     });
     let others = byzantine_nodes(&changed);
-    let attacks = attacks(scenario.spec.name);
+    let attacks = registry::system(scenario.spec.name).attacks();
     let has_lost_leader = others.iter().any(|&(other, behaviour)| {
         attacks.behaviour_for(&changed, other, behaviour)
             != attacks.behaviour_for(scenario, other, behaviour)

@@ -1,9 +1,8 @@
 //! What carries over only between the systems of one family: settings, and whole attacks.
 
 use crate::edit::setup::{byzantine_nodes, check, with_traitors};
-use quorumscope_engine::declarations::comparable::Comparable;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::declared::attacks;
 
 /// Copies each setting that `first` has changed, if `other` has one of that name and type.
 pub(super) fn with_shared_settings(first: &Scenario, mut other: Scenario) -> Scenario {
@@ -45,11 +44,20 @@ pub(super) fn own_attack(first: &Scenario, other: &Scenario) -> Option<OwnAttack
     if other.spec.behaviour(ours).is_some() || with_traitors(first, traitors, ours) != *first {
         return None;
     }
-    let class = Comparable::of(first.spec).classify(ours)?.attack;
-    let mut all = Comparable::of(other.spec).behaviours.iter();
+    let class = registry::system(first.spec.name)
+        .comparable()
+        .classify(ours)?
+        .attack;
+    let mut all = registry::system(other.spec.name)
+        .comparable()
+        .behaviours
+        .iter();
     let theirs = all.find(|behaviour| behaviour.attack == class)?.behaviour;
     let scenario = with_traitors(other, traitors, theirs);
-    let rest = attacks(first.spec.name).without_traitors(first).script;
+    let rest = registry::system(first.spec.name)
+        .attacks()
+        .without_traitors(first)
+        .script;
     (byzantine_nodes(&scenario).len() == traitors).then(|| OwnAttack {
         scenario,
         traitors,

@@ -5,7 +5,8 @@ use crate::action::Edit;
 use crate::edit::setup::{Field, behaviour_menu, can_run, check};
 use crate::edit::sliders::{Move, Sliders};
 use quorumscope_engine::model::parameter::{self, ParameterType};
-use quorumscope_systems::{self as systems, presets, presets_of};
+use quorumscope_engine::registry;
+use quorumscope_systems::{self as systems, presets};
 
 /// The edits that the lists of a run offer, each with a description.
 fn offered(run: &Scenario) -> Vec<(String, Edit)> {
@@ -55,7 +56,7 @@ fn offered(run: &Scenario) -> Vec<(String, Edit)> {
 fn every_choice_of_every_preset_runs() {
     let mut refused = Vec::new();
     for system in systems::LISTED {
-        for preset in presets_of(system.name) {
+        for preset in registry::system(system.name).presets() {
             let run = preset.scenario();
             for (what, edit) in offered(&run) {
                 let edited = (edit.change)(&run, &Sliders::default());

@@ -7,8 +7,8 @@ use crate::edit::experiments::fitting;
 use crate::edit::setup::byzantine_nodes;
 use crate::edit::sliders::Move;
 use quorumscope_engine::declarations::experiment::{Experiment, Plan};
+use quorumscope_engine::registry;
 use quorumscope_engine::world::World;
-use quorumscope_systems::presets_of;
 use quorumscope_testkit::{broken, sample};
 
 /// The property that an experiment is to violate in any case.
@@ -39,8 +39,8 @@ fn objection(experiment: &Experiment, preset: &Scenario, run: &Scenario) -> Opti
 fn every_button_of_every_preset_gives_a_run_and_the_violation_that_it_promises() {
     let mut objections = Vec::new();
     let mut pressed = 0;
-    for preset in
-        selected_systems().flat_map(|system| sample::part(system.name, presets_of(system.name)))
+    for preset in selected_systems()
+        .flat_map(|system| sample::part(system.name, registry::system(system.name).presets()))
     {
         let mut page = Page::open(&format!("?preset={}&autoplay=0", preset.name));
         let run = Rc::clone(&page.state.view.scenario);

@@ -1,12 +1,13 @@
 //! Tests that a quantity has one value in the headline, in the captions of charts and as a metric.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::chart::ChartSource;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
-use quorumscope_engine::model::stage::Figure;
+use quorumscope_engine::drawing::stage::HeadlineMetric;
 
+use quorumscope_engine::registry;
 use quorumscope_engine::world::{World, open};
-use quorumscope_systems::{charts_of, metrics_of, presets};
+use quorumscope_systems::presets;
 use std::collections::BTreeSet;
 
 /// The instants that are compared, in milliseconds. Few are round, so most lie between events.
@@ -60,7 +61,7 @@ impl Written {
 }
 
 /// A figure's label without the words that only say what it covers.
-fn quantity(figure: &Figure) -> &str {
+fn quantity(figure: &HeadlineMetric) -> &str {
     let label = figure.label.trim_end_matches(" so far");
     label.trim_start_matches("overall ")
 }
@@ -72,7 +73,8 @@ fn on_tile(world: &dyn World, name: &str, shown: Written) -> Option<Written> {
             metric.title.eq_ignore_ascii_case(name) || metric.name.replace('_', " ") == name;
         is_named && metric.unit == shown.unit
     };
-    let metric = metrics_of(world.scenario().spec.name)
+    let metric = registry::system(world.scenario().spec.name)
+        .metrics()
         .iter()
         .find(is_same)?;
     Written::read(&metric.unit.shown((metric.measure)(world)?))
@@ -100,9 +102,11 @@ fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
         for ms in INSTANTS {
             let goes_on = world.run_until(Time(ms * 1000), MAX_STEPS) && !world.ended();
             let captions =
-                Vec::from_iter(charts_of(system).iter().filter_map(|it| match it.plot {
-                    Source::Run(plot) => Some((it.name, plot(&*world).caption)),
-                    _ => None,
+                Vec::from_iter(registry::system(system).charts().iter().filter_map(|it| {
+                    match it.plot {
+                        ChartSource::Run(plot) => Some((it.name, plot(&*world).caption)),
+                        _ => None,
+                    }
                 }));
             for figure in world.visuals().headline().figures {
                 let (name, Some(shown)) = (quantity(&figure), Written::read(&figure.value.full))
