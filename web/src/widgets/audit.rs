@@ -1,6 +1,7 @@
 //! What the audit, the game and the help share: the marks on nodes, and loading an auditor.
 
 use crate::browser::{parts, tasks, window};
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::evidence::Standing;
 use quorumscope_systems as systems;
@@ -33,7 +34,8 @@ pub(crate) fn mark(standing: Standing) -> Html {
 /// Loads a system's auditor while it `is_needed`. Returns what to show until it has arrived.
 #[hook]
 pub(crate) fn use_auditor(system: &'static str, is_needed: bool) -> Option<Html> {
-    let missing = systems::unseen(system)
+    let missing = registry::system(system)
+        .missing_to_show()
         .or_else(systems::absent_auditor)
         .filter(|_| is_needed);
     let has_failed = use_state(|| false);

@@ -2,6 +2,7 @@
 
 use crate::browser::{parts, window};
 use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::ui::Notice;
@@ -13,7 +14,8 @@ pub(crate) async fn load(act: &Callback<Action>, name: &str) -> Option<&'static 
     let system = systems::LISTED
         .iter()
         .find(|system| system.presets.contains(&name));
-    if let Some(absent) = system.and_then(|system| systems::unseen(system.name)) {
+    if let Some(absent) = system.and_then(|system| registry::system(system.name).missing_to_show())
+    {
         parts::fetch(absent).await;
     }
     let preset = presets::find(name);

@@ -15,5 +15,5 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(start)]
 fn register_systems() {
     quorumscope_browser_sandbox::install();
-    systems::deferred::add_every_system();
+    systems::load_every_system();
 }

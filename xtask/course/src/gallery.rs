@@ -2,8 +2,9 @@
 
 use crate::primer::draw;
 use anyhow::{Context, Result};
+use quorumscope_engine::registry;
 use quorumscope_engine::text::language::t;
-use quorumscope_systems::{LISTED, Listed, point_of, presets_of};
+use quorumscope_systems::{LISTED, Listed};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
@@ -18,8 +19,8 @@ pub(crate) fn write(folder: &Path, language: &str) -> Result<()> {
 
 fn topic(system: &Listed, language: &str) -> Result<Value> {
     let mut figures = Vec::new();
-    for preset in presets_of(system.name) {
-        let point = point_of(system.name, preset.name);
+    for preset in registry::system(system.name).presets() {
+        let point = registry::system(system.name).point(preset.name);
         let point = point.with_context(|| format!("{} has no point", preset.name))?;
         let drawn = draw(&point.link(), language)?;
         let file = format!("{}.svg", drawn.name);
@@ -39,7 +40,7 @@ fn topic(system: &Listed, language: &str) -> Result<Value> {
     Ok(json!({
         "name": system.name,
         "title": t(system.title),
-        "asks": t(system.asks),
+        "asks": t(system.question),
         "figures": figures,
     }))
 }
@@ -55,7 +56,7 @@ mod tests {
         let topic = topic(system, "en").unwrap();
         let figures = topic["figures"].as_array().unwrap();
         assert_eq!(figures.len(), system.presets.len());
-        for (figure, name) in figures.iter().zip(presets_of(system.name)) {
+        for (figure, name) in figures.iter().zip(registry::system(system.name).presets()) {
             let name = name.name;
             let line = format!("](./{name}.svg)](../?preset={name}&figure=");
             assert!(figure["line"].as_str().unwrap().contains(&line), "{name}");

@@ -33,7 +33,7 @@ const SPECIALIZED: &[&str] = &[
     "game",
 ];
 /// The function that finds a system's deferred declarations.
-const READER: &str = "registry::deferred::registered";
+const READER: &str = "registry::loading::expect_declarations";
 
 /// The path and the size of each function, by the stem of its module.
 type Functions = BTreeMap<String, Vec<(String, usize)>>;

@@ -3,13 +3,14 @@
 use super::edit;
 use crate::widgets::PageContext;
 use crate::widgets::committed::Committed;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::with_nodes;
-use quorumscope_systems::declared::{self, Meaning};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -56,8 +57,11 @@ pub(crate) fn field(context: &PageContext, parameter: &'static Parameter) -> Htm
 /// Sets a list. One that has an entry for each node also sets the number of nodes.
 fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> Scenario {
     let system = scenario.spec.name;
-    let is = |meaning| declared::means(system, name, meaning);
-    let is_per_node = is(Meaning::Identifiers) && declared::per_node(system).any(|it| it.0 == name);
+    let is = |meaning| registry::system(system).means(name, meaning);
+    let is_per_node = is(Meaning::Identifiers)
+        && registry::system(system)
+            .per_node_settings()
+            .any(|it| it.0 == name);
     let is_weights = is(Meaning::Weights);
     let is_quorums = is(Meaning::Quorums);
     let nodes = match &value {
