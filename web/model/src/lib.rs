@@ -12,7 +12,7 @@
 //! 4. In each frame, `Playback` converts wall time to simulated time, and the session advances
 //!    within a time limit. An author's note counts as an event for playback
 //!    (`Limits::note`), and `NoteCursor` chooses the one to show.
-//! 5. A `Scene` is a function of the `Present`, and of the painters that have loaded (`hooks`). The
+//! 5. A `Scene` is a function of the `Present`, and of the painters that have loaded. The
 //!    canvas, the screen-reader text and image exports share the same cards (`Board`).
 //!
 //! The modules are listed in dependency order: each imports only from those before it.

@@ -93,6 +93,7 @@ const SCENE: &[&[&str]] = &[
         "pen",
         "ring",
         "sentence_band",
+        "testing",
         "timer",
         "twins",
     ],
@@ -128,7 +129,6 @@ const SCENE: &[&[&str]] = &[
         "illustration",
         "node_button",
         "quiet",
-        "testing",
     ],
 ];
 
