@@ -87,30 +87,3 @@ impl Store {
         hash
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn written(keys: impl Iterator<Item = u32>) -> Store {
-        let mut store = Store::default();
-        for key in keys {
-            let entry = Entry {
-                key,
-                write: u64::from(key) + 1,
-                overwritten: 0,
-            };
-            store.0.insert(key, entry);
-        }
-        store
-    }
-
-    #[test]
-    fn stores_with_the_same_entries_are_equal_however_their_pages_were_split() {
-        let ascending = written(0..200);
-        let descending = written((0..200).rev());
-        assert_eq!(ascending, descending);
-        assert_eq!(ascending.digest(7), descending.digest(7));
-        assert_ne!(ascending, written(0..199));
-    }
-}

@@ -8,6 +8,7 @@ mod flaws;
 mod puppets;
 mod repair;
 mod stage;
+mod store;
 
 use proptest::strategy::Strategy;
 use quorumscope_pbft as pbft;
