@@ -27,12 +27,7 @@ pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>,
     let mut planned = Vec::new();
     for mut action in std::mem::take(script) {
         let lists = take_lists(&mut action, spec, &groups);
-        budget = remaining(budget, &action, &lists).ok_or_else(|| {
-            action.at.refuse(t!(
-                "the lists of nodes expand to more than {most} bytes",
-                most = MAX_TEXT
-            ))
-        })?;
+        budget = remaining(budget, &action, &lists).ok_or_else(|| action.at.refuse(too_large()))?;
         planned.push((action, lists));
     }
     let mut origins = Vec::new();
@@ -42,6 +37,14 @@ pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>,
     }
     super::outages::expand(script, &mut origins)?;
     Ok(origins)
+}
+
+/// The message for a script whose copies exceed the limit.
+pub(super) fn too_large() -> String {
+    t!(
+        "the lists of nodes expand to more than {most} bytes",
+        most = MAX_TEXT
+    )
 }
 
 /// Maps an error path in the expanded script back to the action's index in the source text.

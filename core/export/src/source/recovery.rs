@@ -3,6 +3,7 @@
 //! Validation stops at its first error, and an author should not have to mend them one by one.
 //! Errors that only follow from what was taken out are not reported.
 
+use super::node_lists::too_large;
 use super::spelling::same;
 use super::tree::{Content, Node};
 use super::{Position, SourceError, validated};
@@ -24,11 +25,14 @@ pub(super) fn errors(mut root: Node) -> Vec<SourceError> {
     let mut found = Vec::new();
     let mut damaged = Vec::new();
     let mut knows_nodes = true;
+    let mut overflow = None;
     // Some rounds only clear away what an earlier removal has broken, and report nothing.
     for _ in 0..2 * MAX_ERRORS {
-        let Err(error) = validated(&mut root.clone()) else {
+        let next = overflow.and_then(|at| next_overflow(root.clone(), at));
+        let Some(error) = next.or_else(|| validated(&mut root.clone()).err()) else {
             break;
         };
+        overflow = error.position.filter(|_| is_overflow(&error));
         let path = error.problem.path.clone();
         let mistake = Mistake {
             at: error.position.unwrap_or(root.at),
@@ -56,6 +60,24 @@ pub(super) fn errors(mut root: Node) -> Vec<SourceError> {
     found.dedup_by_key(|error| error.position);
     found.truncate(MAX_ERRORS);
     found
+}
+
+/// Whether an error says that the script's lists of nodes expand to too many actions.
+fn is_overflow(error: &SourceError) -> bool {
+    error.problem.message == too_large()
+}
+
+/// The overflow at the action after the `removed` one, if there is one.
+///
+/// Once a long script has overflowed, each further action usually does so too. The actions behind
+/// that one cannot affect its error, so they are not read again in every round.
+fn next_overflow(mut root: Node, removed: Position) -> Option<SourceError> {
+    let Content::List(script) = &mut root.get_mut("script")?.content else {
+        return None;
+    };
+    let index = script.iter().position(|action| action.at == removed)?;
+    script.truncate(index + 2);
+    validated(&mut root).err().filter(is_overflow)
 }
 
 /// The name at the end of a path: `nodes` in `script[0].nodes[1]`.

@@ -111,3 +111,13 @@ fn an_unknown_parameter_gets_a_warning_unless_others_append_it() {
         warnings[0].ends_with("did you mean \"traitors\"?") && warnings[1].contains("\"pre_vote\"")
     );
 }
+
+#[test]
+fn each_action_beyond_the_limit_of_node_lists_is_reported() {
+    let many = ["0"; 200].join(", ");
+    let large = format!("- {{do: cut, from: [{many}], to: [{many}]}}\n");
+    let text = format!("script:\n{large}{large}- {{do: crash, node: 0}}\n{large}");
+    let errors = source::errors(&text);
+    let lines = errors.iter().map(|error| error.position.unwrap().line);
+    assert_eq!(Vec::from_iter(lines), [2, 3, 5]);
+}
