@@ -23,6 +23,8 @@ use quorumscope_session::present::{Actor, Present};
 const LINE: Pen = Pen::new(12.0, true, Ink::Ink);
 const CELL_HEIGHT: f32 = 17.0;
 const CELL_GAP: f32 = 3.0;
+/// How much wider a cell is than its text.
+const CELL_PADDING: f32 = 9.0;
 /// A queue's meter is no wider than this, so that it stays next to its node.
 const MAX_METER_WIDTH: f32 = 112.0;
 
@@ -228,7 +230,7 @@ impl Room {
 }
 
 fn natural_width(cell: &Cell) -> f32 {
-    width(&cell.text.full, SMALL, true) + 9.0
+    width(&cell.text.full, SMALL, true) + CELL_PADDING
 }
 
 /// Gives a cell its short text, if it has one.
@@ -284,7 +286,9 @@ fn draw_cells(
         let widths = cells.iter().map(|cell| cell_width(cell) + CELL_GAP);
         widths.sum::<f32>() - CELL_GAP
     };
-    while total(cells) > room.area.w + 0.01 {
+    // A store may have thousands of keys. No more cells than these fit, even without any text.
+    let most = (room.area.w / CELL_PADDING) as usize + 1;
+    while cells.len() > most || total(cells) > room.area.w + 0.01 {
         let (_, rest) = if rings.has_stored_values {
             cells.split_last()?
         } else {

@@ -42,6 +42,9 @@ struct CastVotes {
     indexed: Range<EventId>,
     /// In the order of their first votes.
     slots: Vec<Slot>,
+    /// For each step, the highest round and sequence number with a vote. A higher slot is new, so no
+    /// search for it is needed.
+    highest: Vec<Option<(u32, u64)>>,
 }
 
 /// The index of one run. Equal scenarios have equal runs.
@@ -107,7 +110,7 @@ impl CastVotes {
         if world.events() < self.indexed.start || first > self.indexed.end {
             *self = Self {
                 indexed: first..first,
-                slots: Vec::new(),
+                ..Self::default()
             };
         }
         let past = &events[..event_index(events, world.events())];
@@ -135,12 +138,17 @@ impl CastVotes {
             self.slots.drain(..MAX_SLOTS / 2);
             self.indexed.start = self.slots[MAX_OPEN].votes[0].0;
         }
-        let known = self
-            .slots
-            .iter()
-            .rev()
-            .take(MAX_OPEN)
-            .position(|slot| slot.key == key);
+        let (step, place) = key;
+        if self.highest.len() <= step {
+            self.highest.resize(step + 1, None);
+        }
+        let known = if Some(place) > self.highest[step] {
+            self.highest[step] = Some(place);
+            None
+        } else {
+            let mut open = self.slots.iter().rev().take(MAX_OPEN);
+            open.position(|slot| slot.key == key)
+        };
         if known.is_none() {
             self.slots.push(Slot {
                 key,
