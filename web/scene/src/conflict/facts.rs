@@ -321,7 +321,8 @@ fn draw_time(
     let free = all.filter(|area| is_free(area.inflate(1.0), layout, taken));
     if let Some(area) = free.min_by_key(crossings) {
         scene.text(area.center(), time, SMALL, Ink::Bad, Align::Middle);
-        taken.push(area);
+        // Without a gap, the name of a passing message would read as part of the time.
+        taken.push(area.inflate(4.0));
     }
 }
 

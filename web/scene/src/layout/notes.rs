@@ -94,10 +94,12 @@ pub(crate) fn outside_ellipse(
     let other_notes = layout.notes.iter().flatten().filter(|note| **note != place);
     obstacles.extend(other_notes.map(|note| note.area));
     obstacles.extend(layout.nodes.iter().map(|other| other.bounds()));
-    // The note is moved outwards, past the spokes to the neighbours.
+    // The note is moved outwards until it is clear of the neighbours, and so of the spokes to them.
     let size = (WIDTHS[1], ROW_HEIGHT * rows as f32);
-    let sides = [1.0, -1.0].map(|side| NotePosition::Side(side, outwards * size.1 / 2.0));
-    let mut tries = sides.into_iter().map(|side| side.place(node, size, stage));
+    let mut tries = [0.0, 0.4, 0.8].into_iter().flat_map(|radii| {
+        let down = outwards * (size.1 / 2.0 + radii * node.radius);
+        [1.0, -1.0].map(|side| NotePosition::Side(side, down).place(node, size, stage))
+    });
     tries.find(|note| is_free(note.area, layout, &obstacles))
 }
 
