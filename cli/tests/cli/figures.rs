@@ -294,7 +294,7 @@ fn a_figure_for_a_web_page_has_the_parameters_of_its_link() {
 
     let (status, html, error) = figure("?preset=normal-case&lang=de&view=spacetime");
     assert!(status == Some(0) && html.contains(r#"view="spacetime" lang="de""#));
-    assert!(error.contains("the still is in English"), "{error}");
+    assert!(error.contains("the preview image is in English"), "{error}");
 
     let (status, html, error) = figure("?preset=normal-case&figure=size");
     assert_eq!((status, html.as_str()), (Some(2), ""));

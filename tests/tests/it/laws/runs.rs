@@ -112,6 +112,7 @@ const RARE: &[(&str, &str)] = &[
         r#"{"do": "crash", "node": 0}, {"at_ms": 500, "until_ms": 3000, "do": "pause", "node": 1}"#,
     ),
     ("?protocol=generals", r#"{"do": "isolate", "node": 2}"#),
+    ("?protocol=generals&until=150", ""),
     (
         "?protocol=generals&n=7&latency=150&round_ms=100",
         r#"{"do": "corrupt", "node": 0, "behaviour": "sleeper"}"#,

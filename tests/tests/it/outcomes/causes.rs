@@ -139,7 +139,7 @@ fn a_silent_traitor_does_not_take_over() {
     for (protocol, part) in [
         ("pbft", "eplica 2"),
         ("tendermint", "last to take over was validator 2"),
-        ("hotstuff", "view 9"),
+        ("hotstuff", "replica 2 took over"),
     ] {
         assert_outcome(
             &json!({ "protocol": protocol, "nodes": 7, "script": [traitor(0, "silent"), traitor(1, "silent")] }),

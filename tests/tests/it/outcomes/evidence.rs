@@ -178,7 +178,11 @@ fn no_single_fault_is_blamed_for_an_outage_that_needs_two() {
         &crash,
         "recovered",
         "Server 2 crashed at 987 ms.",
-        &["ithout the ", "ithout this fault"],
+        &[
+            "ithout the crash",
+            "ithout the fault at",
+            "ithout this fault",
+        ],
     );
 }
 

@@ -251,7 +251,7 @@ fn a_preset_has_the_time_limit_of_the_first_run() {
 fn a_wrong_twin_is_named_and_the_first_run_stands_alone() {
     for (link, cause) in [
         ("?twin=raft", "only with figure"),
-        ("?figure&twin=nothing", "is no preset"),
+        ("?figure&twin=nothing", "is not a preset"),
         ("?figure&twin=raft,paxos", "two runs"),
         ("?figure&twin=without:9", "has no such action"),
     ] {
