@@ -12,7 +12,7 @@ mod tests;
 use crate::site::File;
 use crate::{boot, policy, project, words};
 use anyhow::{Context, Result};
-use blocks::Block;
+use blocks::PrimerLine;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
@@ -159,7 +159,10 @@ pub(crate) fn texts() -> Result<Vec<PrimerText>> {
     let written = blocks.iter().filter_map(|block| {
         Some(PrimerText {
             english: block.text()?.into(),
-            is_listed: matches!(block, Block::Idea { .. } | Block::ListedIdea { .. }),
+            is_listed: matches!(
+                block,
+                PrimerLine::Idea { .. } | PrimerLine::ListedIdea { .. }
+            ),
         })
     });
     let labels = LABELS.map(|label| PrimerText {

@@ -4,14 +4,14 @@
 #[expect(unreachable_pub, reason = "the core exports these items")]
 mod block;
 
-pub(super) use block::Block;
+pub(super) use block::PrimerLine;
 
 use anyhow::{Result, anyhow, ensure};
 
 /// The beginning of the line below a table's head.
 const TABLE_RULE: &str = "|-";
 
-impl<'a> Block<'a> {
+impl<'a> PrimerLine<'a> {
     /// Whether it is a line of a table. Each row is one text.
     pub(super) fn is_in_table(self) -> bool {
         matches!(self, Self::Paragraph(text) if text.starts_with('|'))
@@ -34,12 +34,12 @@ impl<'a> Block<'a> {
 }
 
 /// The blocks of the primer, whose contents must list its ideas in their order.
-pub(super) fn parse(source: &str) -> Result<Vec<Block<'_>>> {
+pub(super) fn parse(source: &str) -> Result<Vec<PrimerLine<'_>>> {
     let mut blocks = Vec::new();
     let mut last_paragraph = None;
     for (number, block) in block::read(source) {
         let block = block.map_err(|mistake| anyhow!("line {number}: {mistake}"))?;
-        if matches!(block, Block::Paragraph(_)) && !block.is_in_table() {
+        if matches!(block, PrimerLine::Paragraph(_)) && !block.is_in_table() {
             ensure!(
                 last_paragraph != Some(number - 1),
                 "line {number}: write a paragraph on one line"
@@ -52,13 +52,13 @@ pub(super) fn parse(source: &str) -> Result<Vec<Block<'_>>> {
     Ok(blocks)
 }
 
-fn check_contents(blocks: &[Block<'_>]) -> Result<()> {
+fn check_contents(blocks: &[PrimerLine<'_>]) -> Result<()> {
     let mut listed = Vec::new();
     let mut present = Vec::new();
     for block in blocks {
         match *block {
-            Block::ListedIdea { anchor, .. } => listed.push(anchor),
-            Block::Idea { anchor, .. } => {
+            PrimerLine::ListedIdea { anchor, .. } => listed.push(anchor),
+            PrimerLine::Idea { anchor, .. } => {
                 ensure!(
                     !present.contains(&anchor),
                     "two ideas have the anchor {anchor}"

@@ -1,6 +1,6 @@
 //! Writes the primer's page in one language.
 
-use super::blocks::Block;
+use super::blocks::PrimerLine;
 use super::{Edition, FOLDER, field, in_language, path};
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use serde_json::Value;
@@ -11,18 +11,18 @@ const SOURCE_ROOT: &str = "../";
 
 /// The whole page. `languages` are the codes of all editions.
 pub(super) fn page(
-    blocks: &[Block<'_>],
+    blocks: &[PrimerLine<'_>],
     edition: &Edition,
     languages: &[String],
     style: &str,
 ) -> String {
     let title = blocks.iter().find_map(|block| match block {
-        Block::Title(title) => Some(edition.say(title)),
+        PrimerLine::Title(title) => Some(edition.say(title)),
         _ => None,
     });
     let title = title.unwrap_or_default();
     let opening = blocks.iter().find_map(|block| match block {
-        Block::Paragraph(text) => edition.translate(text).split_inclusive(['?', '.']).next(),
+        PrimerLine::Paragraph(text) => edition.translate(text).split_inclusive(['?', '.']).next(),
         _ => None,
     });
     let description = escape(&opening.unwrap_or_default().replace("**", ""));
@@ -107,13 +107,14 @@ pub(super) fn header(edition: &Edition, languages: &[String], folder: &str, file
     )
 }
 
-fn main(blocks: &[Block<'_>], edition: &Edition) -> String {
-    let is_idea = |block: &Block<'_>| matches!(block, Block::Idea { .. });
-    let is_heading = |block: &Block<'_>| is_idea(block) || matches!(block, Block::Part(_));
+fn main(blocks: &[PrimerLine<'_>], edition: &Edition) -> String {
+    let is_idea = |block: &PrimerLine<'_>| matches!(block, PrimerLine::Idea { .. });
+    let is_heading =
+        |block: &PrimerLine<'_>| is_idea(block) || matches!(block, PrimerLine::Part(_));
     let mut html = String::new();
     for group in blocks.chunk_by(|_, next| !is_heading(next)) {
         let own_anchor = match group[0] {
-            Block::Idea { anchor, .. } => anchor,
+            PrimerLine::Idea { anchor, .. } => anchor,
             _ => "",
         };
         let mut content = String::new();
@@ -125,14 +126,14 @@ fn main(blocks: &[Block<'_>], edition: &Edition) -> String {
             };
         }
         let _ = match group[0] {
-            Block::Idea { anchor, .. } => {
+            PrimerLine::Idea { anchor, .. } => {
                 writeln!(
                     html,
                     "<section id=\"{}\">\n{content}</section>",
                     escape(anchor)
                 )
             }
-            Block::Title(_) => write!(html, "{content}{}", contents(group, edition)),
+            PrimerLine::Title(_) => write!(html, "{content}{}", contents(group, edition)),
             _ => write!(html, "{content}"),
         };
     }
@@ -140,7 +141,7 @@ fn main(blocks: &[Block<'_>], edition: &Edition) -> String {
 }
 
 /// A table, whose first row is its head. The first cell of any other names that row.
-fn table(lines: &[Block<'_>], edition: &Edition) -> String {
+fn table(lines: &[PrimerLine<'_>], edition: &Edition) -> String {
     let mut html = String::new();
     for (row, line) in lines.iter().filter_map(|line| line.text()).enumerate() {
         html += "<tr>";
@@ -159,36 +160,38 @@ fn table(lines: &[Block<'_>], edition: &Edition) -> String {
 }
 
 /// A block in the column of text, in the section with this anchor.
-fn element(block: Block<'_>, section: &str, edition: &Edition) -> String {
+fn element(block: PrimerLine<'_>, section: &str, edition: &Edition) -> String {
     match block {
-        Block::Title(title) => format!("<h1>{}</h1>\n", edition.say(title)),
-        Block::Part(part) => format!("<h2>{}</h2>\n", edition.say(part)),
-        Block::Idea { heading, anchor } => {
+        PrimerLine::Title(title) => format!("<h1>{}</h1>\n", edition.say(title)),
+        PrimerLine::Part(part) => format!("<h2>{}</h2>\n", edition.say(part)),
+        PrimerLine::Idea { heading, anchor } => {
             format!(
                 "<h3>{}</h3>\n",
                 edition.link(heading, &format!("#{anchor}"))
             )
         }
-        Block::Paragraph(text) => format!("<p>{}</p>\n", edition.markup(edition.translate(text))),
-        Block::Step { label, link } => {
+        PrimerLine::Paragraph(text) => {
+            format!("<p>{}</p>\n", edition.markup(edition.translate(text)))
+        }
+        PrimerLine::Step { label, link } => {
             // The step then leads back here.
             let link = format!("{link}&primer={section}");
             format!("<p class=\"step\">{}</p>\n", edition.link(label, &link))
         }
-        Block::Figure { link } => figure(link, edition),
-        Block::ListedPart(_) | Block::ListedIdea { .. } => String::new(),
+        PrimerLine::Figure { link } => figure(link, edition),
+        PrimerLine::ListedPart(_) | PrimerLine::ListedIdea { .. } => String::new(),
     }
 }
 
-fn contents(blocks: &[Block<'_>], edition: &Edition) -> String {
+fn contents(blocks: &[PrimerLine<'_>], edition: &Edition) -> String {
     let mut parts = String::new();
-    for group in blocks.chunk_by(|_, next| !matches!(next, Block::ListedPart(_))) {
-        let Block::ListedPart(part) = group[0] else {
+    for group in blocks.chunk_by(|_, next| !matches!(next, PrimerLine::ListedPart(_))) {
+        let PrimerLine::ListedPart(part) = group[0] else {
             continue;
         };
         let _ = write!(parts, "<li><b>{}</b><ul>", edition.say(part));
         for block in group {
-            if let Block::ListedIdea { name, anchor } = block {
+            if let PrimerLine::ListedIdea { name, anchor } = block {
                 let _ = write!(
                     parts,
                     "<li>{}</li>",
