@@ -1,4 +1,4 @@
-//! Rules about the text of the source and the guides. They need no other crate.
+//! Checks rules about the text of the source code and the guides. These tests need no other crate.
 
 mod architecture;
 mod docs;
@@ -6,9 +6,10 @@ mod generic;
 mod indices;
 mod layers;
 mod manual;
+mod style;
 mod workflows;
 
-/// The names of all systems.
+/// Returns the names of all systems.
 fn systems() -> Vec<String> {
     let name = |path: &String| {
         Some(
@@ -21,7 +22,7 @@ fn systems() -> Vec<String> {
     let names: Vec<String> = files
         .iter()
         .filter_map(name)
-        .filter(|it| it != "all")
+        .filter(|name| name != "all")
         .collect();
     assert!(!names.is_empty());
     names
