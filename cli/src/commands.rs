@@ -1,5 +1,9 @@
-//! The commands, one per file. Invalid input prints one line on standard error and exits with
-//! status 2.
+//! Parses the command line and dispatches to the commands.
+//!
+//! Each command has its own module, with a struct for its options and a `perform` method that
+//! returns the exit status or an error. The options `--output` and `--encoding` are shared, so they
+//! are added to the commands here and applied around `perform`. Invalid input prints one line on
+//! standard error and exits with status 2.
 
 /// Shadows the standard macro in every command, because that one panics on a closed pipe.
 macro_rules! eprintln {
@@ -142,7 +146,8 @@ impl Command {
     }
 }
 
-/// The definition of every command and argument, from which `docs/reference/cli.md` is generated.
+/// Returns the definition of every command and argument. `docs/reference/cli.md` is generated from
+/// this definition.
 #[must_use]
 pub fn definition() -> clap::Command {
     output::with_flag(encoding::with_flag(Cli::command()))
@@ -160,7 +165,8 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
             while let Some(inner) = arguments.subcommand() {
                 (name, arguments) = inner;
             }
-            // A starter file is what its author then edits, so it never takes the place of one.
+            // The author edits a starter file afterwards, so `new` never overwrites an existing
+            // file.
             output::redirect(arguments, name != "new", || {
                 let cli = Cli::from_arg_matches(&matches);
                 let cli = cli.map_err(|error| in_one_line(&error.to_string()))?;
@@ -180,7 +186,7 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
     })
 }
 
-/// The argument parser's error on one line, without the usage text.
+/// Condenses the argument parser's error message to one line, without the usage text.
 fn in_one_line(said: &str) -> String {
     let lines = said.lines().map(str::trim);
     let told = lines.take_while(|line| {

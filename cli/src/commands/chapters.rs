@@ -1,4 +1,4 @@
-//! `quorumscope chapters`: the course, chapter by chapter.
+//! `quorumscope chapters`: lists the chapters of the built-in course, as text or as JSON.
 
 use super::{Outcome, print};
 use quorumscope_course::lesson::Figures;

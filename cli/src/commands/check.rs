@@ -1,4 +1,10 @@
-//! `quorumscope check`: grades result codes, the exported course progress that students submit.
+//! `quorumscope check`: marks result codes, which are the exported course progress that students
+//! submit.
+//!
+//! The command collects the codes from files and folders (`inputs`), and verifies them by replaying
+//! the students' runs on several threads (`replays`). It then prints the marks as a table, as CSV,
+//! or as a gradebook for a learning management system (LMS). An unreadable submission does not stop
+//! the others from being marked, but makes the exit status 2.
 
 pub(super) mod inputs;
 mod programs;
@@ -100,15 +106,20 @@ impl Args {
         }))
     }
 
-    /// An empty marking with the options applied, and the files of the instructor's lessons.
+    /// Returns an empty marking with the options applied, together with the files of the
+    /// instructor's own lessons.
     fn marking(&self) -> Result<(Marking, Vec<Bundle>), String> {
-        if self.keyword.as_ref().is_some_and(|it| it.trim().is_empty()) {
+        if self
+            .keyword
+            .as_ref()
+            .is_some_and(|keyword| keyword.trim().is_empty())
+        {
             return Err("--keyword is empty: give your course keyword, or leave it out".into());
         }
         if self
             .only
             .iter()
-            .any(|it| !it.contains(char::is_alphanumeric))
+            .any(|name| !name.contains(char::is_alphanumeric))
         {
             return Err("--only is empty: name a chapter or a lab, or leave it out".into());
         }
@@ -122,7 +133,8 @@ impl Args {
         }
         let files = names.iter().zip(&bundles).zip(&lessons);
         let files = files.map(|((name, bundle), curriculum)| LessonFile {
-            // A link would fill the screen.
+            // A lesson that is given as a link is named by its main file, because the link would
+            // fill the screen.
             name: if name.contains(MARK) {
                 &bundle.main
             } else {
@@ -140,7 +152,7 @@ impl Args {
         Ok((marking, bundles))
     }
 
-    /// Prints the marks, and warns of what they leave out.
+    /// Prints the marks in the requested format, and warns about anything that they leave out.
     fn report(&self, book: &Gradebook, marker: &mut Marker) -> Result<(), String> {
         let lms = self.lms.as_deref().and_then(Lms::named);
         let lms = lms.unwrap_or_else(|| book.lms());
@@ -177,8 +189,12 @@ impl Args {
         Ok(())
     }
 
+    /// Warns about problems with importing the gradebook, and names the options that include the
+    /// students who were left out.
     fn warn_of_import(&self, book: &Gradebook, lms: Lms) {
-        book.import_notes(lms).iter().for_each(|it| style::warn(it));
+        book.import_notes(lms)
+            .iter()
+            .for_each(|note| style::warn(note));
         if book.has_other_versions() && !self.import_other_versions {
             style::warn(
                 "to import them without a point for that step, add --import-other-versions",

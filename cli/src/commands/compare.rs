@@ -1,4 +1,9 @@
-//! `quorumscope compare`: the measured cost of one decision, and of a failed leader, in each system.
+//! `quorumscope compare`: measures what one decision and a failed leader cost in each consensus
+//! system.
+//!
+//! The table has one row for each system and cluster size. The cost of a decision is the difference
+//! between a run with the decision and a run without it, and is printed beside the message count
+//! that the system's formula predicts. The options in `costs` add columns for throughput and bytes.
 
 mod costs;
 
@@ -49,7 +54,7 @@ const HEAD: [&str; 11] = [
     "failover bytes",
 ];
 
-/// How many of these columns every comparison has.
+/// The number of leading columns of `HEAD` that every comparison prints.
 const BASIC: usize = 8;
 
 impl Args {
@@ -82,8 +87,8 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    /// The systems of `--systems` in the given order, or else all that define a decision and take
-    /// the flags.
+    /// Returns the systems of `--systems` in the given order. The default is every system that
+    /// defines a decision and accepts the cost options.
     fn chosen_systems(&self) -> Result<Vec<&'static Spec>, String> {
         let mut all = systems::known();
         all.retain(|spec| spec.decision.is_some());
@@ -104,9 +109,12 @@ impl Args {
     }
 }
 
-/// Measures a system, if it supports this cluster size.
+/// Measures one system at one cluster size. Returns `None` if the system does not support that
+/// size.
 fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<Row>, Exceeded> {
-    let runs = spec.decision.and_then(|it| Some((it, it.runs(nodes)?)));
+    let runs = spec
+        .decision
+        .and_then(|decision| Some((decision, decision.runs(nodes)?)));
     let Some((decision, [with, without])) = runs else {
         return Ok(None);
     };
@@ -146,7 +154,9 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
         time,
         messages,
         timeouts,
-        throughput.map(|it| format!("{it:.1}")).unwrap_or_default(),
+        throughput
+            .map(|rate| format!("{rate:.1}"))
+            .unwrap_or_default(),
         bytes.map(|byte| byte.to_string()).unwrap_or_default(),
         failover
             .and_then(|failover| Some(failover.bytes?.to_string()))
@@ -154,7 +164,7 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
     ]))
 }
 
-/// The three fields of a row about failover.
+/// Formats the three failover columns of a row: the time, the messages and the timeouts.
 fn failover_fields(cost: &FailoverCost) -> [String; 3] {
     let timeouts = (cost.timeouts.iter()).map(|(name, span)| format!("{name}={}", span.ms()));
     [
@@ -169,7 +179,8 @@ fn write_table(out: &mut dyn Write, rows: &[Row], columns: usize, costs: Costs) 
     let mut notes = Vec::new();
     for row @ [system, n, messages, formula, delays, time, more, ..] in rows {
         let priced = String::from_iter(
-            (BASIC..columns).map(|it| format!("{:>1$}", row[it], HEAD[it].len().max(10) + 2)),
+            (BASIC..columns)
+                .map(|column| format!("{:>1$}", row[column], HEAD[column].len().max(10) + 2)),
         );
         let decision = format!("{system:12}{n:>5}{messages:>10}{formula:>12}{delays:>8}");
         writeln!(

@@ -1,4 +1,7 @@
 //! `quorumscope describe`: prints a system's specification as text or JSON.
+//!
+//! `sections` builds the text from the system's declarations, and `outline` lays it out. A topic
+//! argument narrows the output to one section or entry.
 
 mod json;
 mod outline;
@@ -42,7 +45,7 @@ impl Args {
     }
 }
 
-/// One line for each system.
+/// Lists all systems, one per line.
 fn list(as_json: bool) -> String {
     let known = systems::known();
     let width = known.iter().map(|spec| spec.name.len()).max().unwrap_or(0);
@@ -56,6 +59,7 @@ fn list(as_json: bool) -> String {
     known.into_iter().map(line).collect()
 }
 
+/// Returns the full description of a system: an introduction, followed by all sections.
 fn whole(spec: &'static Spec, mut page: Outline) -> String {
     let name = spec.name;
     let sections = sections::system_sections(spec);
@@ -77,7 +81,8 @@ fn topics(sections: &[Section]) -> String {
     topics.join(", ")
 }
 
-/// The section of this name, or else the entries of this name in their sections.
+/// Returns the section called `name`. If there is none, returns the sections that have an entry of
+/// that name, reduced to those entries.
 fn topic(spec: &'static Spec, name: &str) -> Result<Vec<Section>, String> {
     let mut sections = sections::system_sections(spec);
     let topics = topics(&sections);

@@ -1,4 +1,7 @@
-//! `--encoding`: how the input files are read that are not Unicode.
+//! Implements `--encoding`, which names the encoding of input files that are not Unicode.
+//!
+//! The option is added to every command that reads text files. While such a command runs, the
+//! chosen encoding is installed for the code that decodes its input.
 
 use clap::{Arg, ArgMatches, Command};
 use encoding_rs::Encoding;
@@ -47,6 +50,7 @@ pub(super) fn apply<T>(arguments: &ArgMatches, perform: impl FnOnce() -> T) -> T
     source::with_encoding(Rc::new(Flag(named.copied())), perform)
 }
 
+/// The value of `--encoding`, or `None` if the option was not given.
 struct Flag(Option<&'static Encoding>);
 
 impl NamedEncoding for Flag {

@@ -1,4 +1,12 @@
-//! `quorumscope export`: a run, or a time range of it, as a file.
+//! `quorumscope export`: writes a run, or a time range of it, as a diagram, a picture or data.
+//!
+//! Most formats cover a time range and are implemented by the export crate. Line-based formats
+//! among them are streamed, and the others are built in memory. The submodules handle the remaining
+//! formats: single pictures (`still`), a figure for a web page (`snippet`), and the map of cluster
+//! sizes and traitors (`bound`).
+//!
+//! If the scenario comes from a link to an exercise, the export must not reveal the faults. The
+//! command then uses a variant of the format that hides them, or refuses.
 
 mod bound;
 mod snippet;
@@ -51,15 +59,16 @@ pub(crate) struct Args {
     limits: Limits,
 }
 
-/// What is exported.
+/// The kind of output that the chosen format produces.
 #[derive(Clone, Copy)]
 enum Target {
-    /// A time range.
+    /// A format that covers a time range of the run.
     Range(&'static Format),
+    /// A picture without a time range.
     Still(Still),
     /// A figure for a web page.
     Snippet,
-    /// The map of n and f.
+    /// The map that shows which cluster sizes (n) tolerate how many traitors (f).
     Map(MapFormat),
 }
 
@@ -77,8 +86,9 @@ impl Target {
         let is_snippet = matches!(self, Self::Snippet);
         let tabs = view.tabs;
         let is_reason = matches!(self, Self::Still(Still::Reason));
-        let is_other =
-            |it| it != BottomPanel::Hidden && !(is_diagram && it == BottomPanel::SpaceTime);
+        let is_other = |panel| {
+            panel != BottomPanel::Hidden && !(is_diagram && panel == BottomPanel::SpaceTime)
+        };
         let has_reason = view.rest.is_some() || tabs.reason == ReasonMode::Asked;
         let parts = [
             ("moment", view.moment.is_some() && !is_stage && !is_snippet),
@@ -112,7 +122,8 @@ impl Target {
         }
     }
 
-    /// The variant that hides the faults, if a link is an exercise.
+    /// Returns the variant of this target that hides the faults if the link is an exercise, and
+    /// otherwise the target itself. Fails for an exercise if there is no such variant.
     fn for_link(self, link: Option<&str>) -> Result<Self, String> {
         let (name, variant) = match self {
             _ if !link.is_some_and(exercise::is_requested) => return Ok(self),
@@ -130,6 +141,7 @@ impl Target {
     }
 }
 
+/// Returns the argument parser for the name of a format.
 fn named() -> impl TypedValueParser<Value = Target> {
     let names = export::ALL.iter().map(|format| format.name);
     let names = names.chain(Still::ALL.map(Still::name));
@@ -141,19 +153,19 @@ fn named() -> impl TypedValueParser<Value = Target> {
         if name == snippet::NAME {
             return Ok(Target::Snippet);
         }
-        let still = Still::ALL.into_iter().find(|it| it.name() == name);
+        let still = Still::ALL.into_iter().find(|still| still.name() == name);
         let format = export::find(&name).map(Target::Range);
         format.or(still.map(Target::Still)).ok_or("unknown format")
     })
 }
 
-/// Reads the name of a target size.
+/// Returns the argument parser for `--size`.
 pub(super) fn sizes() -> impl TypedValueParser<Value = Size> {
     let names = Size::ALL.iter().map(|size| size.name());
     PossibleValuesParser::new(names).try_map(|name| Size::find(&name).ok_or("unknown size"))
 }
 
-/// The text of a refusal, with the flags of a time range that fits.
+/// Formats a refusal, and suggests the options for a time range that fits, if there is one.
 fn advice(refusal: &Refusal) -> String {
     match refusal.fitting {
         Some(Stretch { from, to }) => {
@@ -173,7 +185,8 @@ fn instant(text: &str) -> Result<Time, String> {
     Ok(Time::ZERO + Span::try_from_ms(ms)?)
 }
 
-/// Warns of actions without effect up to the end of the range, and of a range after the run.
+/// Warns about script actions that had no effect up to the end of the range, and about a range that
+/// starts after the run has ended.
 fn warn(world: &dyn World, format: &Format, Stretch { from, to }: Stretch) {
     if !format.is_exercise() {
         warnings::warn(world, to);
@@ -197,7 +210,9 @@ impl Args {
         self.warn_of_idle_flags();
         let target = self.format.for_link(link.as_deref())?;
         let requested = link.as_deref().and_then(|link| address::read(link).ok());
-        let mut view = requested.map(|it| it.view).unwrap_or_default();
+        let mut view = requested
+            .map(|requested| requested.view)
+            .unwrap_or_default();
         self.format.warn_of_unshown(&view);
         if self.at.is_some() {
             (view.moment, view.event) = (self.at, None);
@@ -219,6 +234,7 @@ impl Args {
         }
     }
 
+    /// Warns about each given option that has no effect on the chosen format.
     fn warn_of_idle_flags(&self) {
         let (name, has_range, has_size) = match self.format {
             Target::Range(format) => (format.name, true, format.takes_size()),
@@ -241,6 +257,7 @@ impl Args {
         }
     }
 
+    /// Exports a format that is built in memory from the recorded run.
     fn whole(
         &self,
         format: &Format,
@@ -263,8 +280,10 @@ impl Args {
     }
 }
 
-/// Runs twice, so that no file is held in memory: for the header, which may depend on the end of
-/// the run, and then for the lines.
+/// Exports a line-based format without holding the file in memory.
+///
+/// The scenario runs twice. The first run provides the header, which may depend on the end of the
+/// run. The second run produces the lines.
 fn stream(
     format: &'static Format,
     scenario: &Scenario,

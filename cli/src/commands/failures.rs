@@ -1,4 +1,9 @@
-//! `quorumscope failures`: one node fails in every way, and a table says what became of each run.
+//! `quorumscope failures`: makes one node fail in each possible way, and prints a table with the
+//! outcome of each run.
+//!
+//! Each row also has a small timeline of the messages that a witness heard from the failing node.
+//! The timeline shows when a failure looks the same as a crash. The table can be printed as text,
+//! JSON, CSV or SVG.
 
 use super::input::Input;
 use super::link::Page;
@@ -15,7 +20,7 @@ use quorumscope_model::failure_table::{Cell, FailureTable, Question, Row, TableL
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
-/// The characters of a row's picture.
+/// The width of a row's timeline, in characters.
 const STRIP: usize = 30;
 
 #[derive(clap::Args)]
@@ -73,7 +78,7 @@ impl Args {
             }
         };
         let left_out = table.left_out(&scenario);
-        left_out.iter().for_each(|it| style::warn(it));
+        left_out.iter().for_each(|warning| style::warn(warning));
         let text = match (self.json, self.csv, self.svg) {
             (true, ..) => format!("{:#}\n", self.document(&table, left_out.as_deref())?),
             (_, true, _) => table.csv(),
@@ -86,7 +91,8 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    /// Rejects the flags that the table would ignore, and reads `--beside`.
+    /// Validates the options against the scenario, and returns the parsed value of `--beside`, if
+    /// it was given.
     fn check(&self, scenario: &Scenario) -> Result<Option<Variation>, String> {
         let servers = scenario.servers();
         if let Some(node) = self.node.filter(|node| *node >= servers) {
@@ -115,7 +121,7 @@ impl Args {
         }
     }
 
-    /// The link that opens a row's run above this table.
+    /// Returns the link that opens a row's run on the page, with this table below it.
     fn link(&self, scenario: &Scenario) -> Result<String, String> {
         let mut view = json!({ "deck": "failures" });
         if let Some(node) = self.node {
@@ -129,10 +135,12 @@ impl Args {
             view: Some(view),
             ..LinkExtras::default()
         };
-        let fragment = fragment(scenario, &extras).map_err(|it| it.to_string())?;
+        let fragment = fragment(scenario, &extras).map_err(|problem| problem.to_string())?;
         Ok(format!("{}{fragment}", self.page.address))
     }
 
+    /// Returns the table as JSON. `left_out` is the warning about what the table ignores in the
+    /// scenario.
     fn document(&self, table: &FailureTable, left_out: Option<&str>) -> Result<Value, String> {
         let result = |cell: &Cell| {
             json!({ "sign": cell.look().icon, "says": cell.words, "story": cell.story,
@@ -145,14 +153,17 @@ impl Args {
                 .as_ref()
                 .map(|scenario| self.link(scenario))
                 .transpose()?;
-            let heard = Value::from_iter(row.heard.iter().map(|it| it.at.ms()));
+            let heard = Value::from_iter(row.heard.iter().map(|message| message.at.ms()));
             rows.push(
                 json!({ "failure": row.class.name(), "title": row.class.title(),
                 "fault": row.fault, "heard_ms": heard, "like_crash": row.is_like_crash,
                 "results": Value::from_iter(row.cells.iter().map(result)), "link": link }),
             );
         }
-        let same = table.same.as_ref().map(|it| [it.start.ms(), it.end.ms()]);
+        let same = table
+            .same
+            .as_ref()
+            .map(|period| [period.start.ms(), period.end.ms()]);
         Ok(
             json!({ "node": table.node, "at_ms": table.at.ms(), "witness": table.witness,
             "same_ms": same, "seed": table.base.seed, "left_out": left_out,
@@ -161,7 +172,8 @@ impl Args {
     }
 }
 
-/// A row's picture: `|` for messages, `!` for those of a traitor, and `~` where it is like a crash.
+/// Draws a row's timeline as text. `|` marks a message, `!` a traitor's message, and `~` the period
+/// in which the failure looks like a crash.
 fn strip(table: &FailureTable, row: &Row) -> String {
     if row.scenario.is_none() {
         return String::new();
@@ -182,6 +194,7 @@ fn strip(table: &FailureTable, row: &Row) -> String {
     String::from_iter(signs)
 }
 
+/// Formats the table as aligned text, followed by its notes.
 fn text(table: &FailureTable) -> String {
     let head = [table.subject(), String::new(), table.hearing()].into_iter();
     let mut lines = vec![Vec::from_iter(head.chain(table.columns.clone()))];
@@ -210,15 +223,16 @@ fn text(table: &FailureTable) -> String {
     let mut out = String::new();
     for line in &lines {
         let cells = line.iter().enumerate();
-        let cells = cells
-            .map(|(column, it)| pad_str(it, widest(column).unwrap_or(0), Alignment::Left, None));
+        let cells = cells.map(|(column, cell)| {
+            pad_str(cell, widest(column).unwrap_or(0), Alignment::Left, None)
+        });
         out += Vec::from_iter(cells).join("  ").trim_end();
         out.push('\n');
     }
     let [from, to] = table.axis();
     out +=
         &format!("\nThe pictures go from {from} to {to}: | is a message, ! one from a traitor.\n");
-    let marked_stretch_note = table.marked_stretch_note().map(|it| format!("~ {it}"));
+    let marked_stretch_note = table.marked_stretch_note().map(|note| format!("~ {note}"));
     for note in marked_stretch_note
         .into_iter()
         .chain(table.reasons())

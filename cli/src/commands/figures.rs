@@ -1,4 +1,10 @@
-//! `quorumscope figures`: writes and refreshes the pictures of the figures in Markdown notes.
+//! `quorumscope figures`: creates and refreshes the preview images of the figures in Markdown
+//! notes.
+//!
+//! In a note, a figure is an image inside a link to the live simulation. The command finds the
+//! notes (`files`), locates their figures (`markdown`), and draws each link's picture (`pictures`).
+//! It then edits only the figures' own text, so that the rest of the note stays unchanged. With
+//! `--check`, it reports the same changes without writing them.
 
 mod dialects;
 mod files;
@@ -33,11 +39,11 @@ pub(crate) struct Args {
     limits: Limits,
 }
 
-/// What has been done so far.
+/// The changes, errors and counts collected over all notes.
 #[derive(Default)]
 struct Report {
     only_checks: bool,
-    /// The files that were written, or that would be.
+    /// The files that were written, or that would be written without `--check`.
     changed: Vec<PathBuf>,
     has_errors: bool,
     /// How many figures have a picture with each [`Assurance`].
@@ -52,6 +58,8 @@ impl Report {
         self.has_errors = true;
     }
 
+    /// Writes a file and records the change, at most once per file. With `--check`, the change is
+    /// only recorded.
     fn write(&mut self, file: &Path, contents: &str) -> Result<(), String> {
         if self.changed.iter().any(|earlier| earlier == file) {
             return Ok(());
@@ -115,7 +123,8 @@ impl Args {
     }
 }
 
-/// Writes the pictures of a note, and then the note, so that it never names a missing one.
+/// Refreshes all figures of one note. The pictures are written before the note, so that the note
+/// never refers to a missing file.
 fn refresh(note: &Note, pictures: &mut Pictures, report: &mut Report) -> Result<(), String> {
     let mut text = String::new();
     let mut copied = 0;

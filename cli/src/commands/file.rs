@@ -1,12 +1,14 @@
-//! The identity of files, and their replacement as a whole.
+//! File system helpers that recognise different paths to the same file, and replace a file
+//! atomically.
 
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-/// One path for all the ways to a file, which need not exist.
+/// Returns a canonical path, which is the same for all paths to a file. The file need not exist.
 pub(super) fn identity(path: &Path) -> PathBuf {
-    // A link whose target does not exist yet. A cycle of links has another error.
+    // Follow a symbolic link whose target does not exist yet. A cycle of links gives a different
+    // error, so the recursion ends.
     if fs::metadata(path).is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
         && let Ok(target) = fs::read_link(path)
     {
@@ -30,14 +32,16 @@ pub(super) fn check_writable(path: &Path) -> io::Result<()> {
     }
 }
 
-/// Writes a file whole or not at all. It keeps its permissions, and a link to it stays a link.
+/// Replaces a file atomically. The file keeps its permissions, and a symbolic link to it stays a
+/// link.
 pub(super) fn replace(path: &Path, mut contents: impl Read) -> io::Result<()> {
     check_writable(path)?;
     let target = identity(path);
     // A rename is atomic only within one file system, so the new file begins beside the old one.
     let folder = target.parent().ok_or(io::ErrorKind::IsADirectory)?;
     fs::create_dir_all(folder)?;
-    // By default only its owner could read the file, whereas a new result follows the umask.
+    // A temporary file is by default readable only by its owner, whereas a new result should follow
+    // the umask.
     let mut partial = tempfile::Builder::new()
         .prefix(".quorumscope-")
         .suffix(".tmp")

@@ -49,6 +49,7 @@ impl Args {
     }
 }
 
+/// Prints `count` generated inputs, starting with the seed `from`.
 fn show(seeds: &Seeds, from: u64, count: u64) -> Outcome {
     print(|out| {
         let mut inputs = (from..from.saturating_add(count)).map(|number| input(seeds, number));
@@ -101,7 +102,8 @@ fn play(from: u64, count: u64, show: bool, budget: Budget) -> Outcome {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Reads hostile links until a check fails or all were read.
+/// Feeds `count` hostile inputs to the parsers, and prints either the first that fails a check or a
+/// summary.
 fn search(seeds: &Seeds, from: u64, count: u64) -> Outcome {
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {

@@ -1,4 +1,9 @@
-//! Where a scenario comes from: a file, a link, standard input or a preset.
+//! Reads the scenario that a command works on, from a file, a link, standard input or a preset.
+//!
+//! Commands include [`Input`] in their arguments, and call the `read` method that returns what they
+//! need. A link can be an exercise, which hides its faults. Most methods refuse such a link,
+//! because the command's output would reveal the answer. Errors in a scenario file are formatted
+//! like a compiler's, with an excerpt of the source.
 
 mod main_file;
 pub(super) mod program;
@@ -20,7 +25,7 @@ use quorumscope_systems::presets;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-/// What begins each line of the source excerpt below an error.
+/// The prefix of each line of the source excerpt below an error.
 pub(super) const EXCERPT: &str = "\n  | ";
 
 #[derive(clap::Args)]
@@ -49,32 +54,33 @@ fn named() -> impl TypedValueParser<Value = &'static Preset> {
 }
 
 impl Input {
-    /// The parameters of the page's display in the argument, if that is a link.
+    /// Returns the names of the display parameters in the scenario argument, if the argument is a
+    /// link.
     pub(super) fn page_parameters(&self) -> Vec<String> {
         let argument = self.source.scenario.as_deref();
         argument.map(link::page_parameters).unwrap_or_default()
     }
 
-    /// The scenario that the arguments name.
+    /// Reads the scenario that the arguments name.
     pub(super) fn read(&self) -> Result<Scenario, String> {
         Ok(self.read_with_main()?.0)
     }
 
-    /// The same, and the link that it was read from, if any. That may be an exercise, whose faults
-    /// the caller must hide.
+    /// Reads the scenario, and also returns the link that it came from, if any. The link may be an
+    /// exercise, whose faults the caller must hide.
     pub(super) fn read_with_link(&self) -> Result<(Scenario, Option<String>), String> {
         self.read_all().map(|(scenario, link, _)| (scenario, link))
     }
 
-    /// The scenario, and where its program's main file is.
+    /// Reads the scenario, and also returns the location of its program's main file.
     pub(super) fn read_with_main(&self) -> Result<(Scenario, MainFile), String> {
         let (scenario, link, main) = self.read_all()?;
         refuse_exercise(link.as_deref(), "this command")?;
         Ok((scenario, main))
     }
 
-    /// The scenario with the view of its link, for a command that uses that view. As in the page, a
-    /// link to the table of failure models need not name a run.
+    /// Reads the scenario together with the view settings of its link. As on the page, a link to
+    /// the table of failure models need not name a run.
     pub(super) fn read_with_view(&self) -> Result<(Scenario, LinkView), String> {
         let is_table = |link: &&str| {
             is_link(link)
@@ -122,6 +128,7 @@ impl Input {
         ))
     }
 
+    /// Reads the source, and warns if its link compares several runs.
     fn read_all(&self) -> Result<(Scenario, Option<String>, MainFile), String> {
         let (scenario, link, main) = self.read_source()?;
         if link.as_deref().is_some_and(has_comparison) {
@@ -130,6 +137,7 @@ impl Input {
         Ok((scenario, link, main))
     }
 
+    /// Reads the scenario and its link, and adds the program of `--code`.
     fn read_source(&self) -> Result<(Scenario, Option<String>, MainFile), String> {
         let (mut scenario, link) = match (&self.source.scenario, self.source.preset) {
             (Some(input), _) => scenario(input)?,
@@ -160,6 +168,7 @@ pub(super) fn refuse_exercise(link: Option<&str>, what: &str) -> Result<(), Stri
     }
 }
 
+/// Returns whether a link compares runs side by side.
 fn has_comparison(text: &str) -> bool {
     let packed = link::open(text).ok().and_then(|(_, extras)| extras.view);
     packed.is_some_and(|view| view.get("beside").is_some())
@@ -168,7 +177,8 @@ fn has_comparison(text: &str) -> bool {
             .any(|name| name == "beside")
 }
 
-/// The link that a text is or holds, repaired; `None` if the text is a scenario or has no link.
+/// Returns the repaired link that a text is or contains, or `None` if the text is a scenario or has
+/// no link.
 pub(super) fn link_in(text: &str) -> Result<Option<String>, String> {
     let found = if is_link(text) {
         link::repaired(text).map(Some)
@@ -178,6 +188,8 @@ pub(super) fn link_in(text: &str) -> Result<Option<String>, String> {
     found.map_err(|problem| problem.to_string())
 }
 
+/// Reads a scenario from a file, a link, or standard input for `-`. Also returns the link, if the
+/// scenario came from one.
 fn scenario(input: &str) -> Result<(Scenario, Option<String>), String> {
     let (name, text) = match input {
         "-" => ("<stdin>", text_of("standard input", io::stdin())?),
@@ -227,7 +239,7 @@ fn text_of(name: &str, file: impl Read) -> Result<String, String> {
     })
 }
 
-/// An error as compilers print it: `FILE:LINE:COLUMN: reason`, then the line with a caret.
+/// Formats an error as compilers do: `FILE:LINE:COLUMN: reason`, followed by the line with a caret.
 pub(super) fn diagnostic(name: &str, text: &str, error: &SourceError) -> String {
     /// A longer line is cut to this many characters on either side of the column.
     const CONTEXT: usize = 60;

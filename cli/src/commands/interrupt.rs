@@ -1,5 +1,8 @@
-//! Ctrl-C in a long command: the first asks it to print its result so far, the second ends it.
-//! A lack of memory can make the same request.
+//! Handles Ctrl-C during a long command.
+//!
+//! The first Ctrl-C sets a flag that the command polls, so that it can print its result so far. The
+//! second Ctrl-C ends the process. Running out of memory on a worker thread can interrupt the
+//! command in the same way.
 
 use signal_hook::consts::SIGINT;
 use signal_hook::flag;
@@ -35,18 +38,22 @@ pub(super) fn mark_thread_discardable() {
     IS_DISCARDABLE.set(true);
 }
 
-/// Interrupts the command, if this thread [is discardable](mark_thread_discardable).
+/// Interrupts the command because memory has run out, if this thread [is
+/// discardable](mark_thread_discardable). Returns whether it did.
 pub(super) fn for_lack_of_memory() -> bool {
     LACKS_MEMORY.fetch_or(IS_DISCARDABLE.get(), Ordering::Release);
     IS_DISCARDABLE.get()
 }
 
-/// Whether a lack of memory has interrupted the command.
+/// Returns whether a lack of memory has interrupted the command.
 pub(super) fn lacks_memory() -> bool {
     LACKS_MEMORY.load(Ordering::Acquire)
 }
 
-/// Whether Ctrl-C was pressed since [`watch`], or memory has run out.
+/// Returns whether Ctrl-C was pressed since [`watch`], or memory has run out.
 pub(super) fn requested() -> bool {
-    lacks_memory() || REQUESTED.get().is_some_and(|it| it.load(Ordering::Relaxed))
+    lacks_memory()
+        || REQUESTED
+            .get()
+            .is_some_and(|flag| flag.load(Ordering::Relaxed))
 }

@@ -1,4 +1,8 @@
-//! `quorumscope lesson`: start a lesson, check it, query its runs, test a program, and make its links.
+//! `quorumscope lesson`: the subcommands for writing and handing out lessons.
+//!
+//! A lesson is a Markdown file with runs and questions. This module implements `lesson new` and
+//! `lesson link`, and the other subcommands have their own modules. A link contains a bundle, which
+//! holds the lesson's files and images, with or without the answer key.
 
 mod check;
 pub(super) mod files;
@@ -55,6 +59,8 @@ pub(crate) struct Key {
 }
 
 impl Key {
+    /// Returns whether the answer key is left out. A course keyword implies this, unless
+    /// `--practice` is given.
     const fn is_withheld(&self, has_keyword: bool) -> bool {
         self.withhold || has_keyword && !self.practice
     }
@@ -85,11 +91,13 @@ impl LessonCommand {
     }
 }
 
+/// Gives the text of a new lesson its own random identifier.
 fn with_own_id(text: &str) -> Result<String, String> {
     let random = getrandom::u32().map_err(|error| error.to_string())?;
     Ok(lesson::with_own_id(text, random))
 }
 
+/// Warns that a link is too long for chats and mail, and suggests hosting the lesson instead.
 fn advise_hosting(length: usize, withhold: bool) {
     let file = if withhold {
         "a copy without the answers (Hand out, in the lesson editor)"
@@ -103,13 +111,14 @@ fn advise_hosting(length: usize, withhold: bool) {
 
 fn warn_of_errors(course: &Curriculum) {
     let lessons = course.lessons.iter();
-    let mut found = lessons.flat_map(|it| lesson::check::lesson(&it.lesson, 0));
+    let mut found = lessons.flat_map(|entry| lesson::check::lesson(&entry.lesson, 0));
     if found.any(|diagnostic| diagnostic.is_error) {
         style::warn("the lesson has errors: `quorumscope lesson check` lists them");
     }
 }
 
-/// The `#l=` part of a link, with the bundle of `file` and its images.
+/// Returns the `#l=` part of a link, which holds the bundle of `file` and its images. `withhold`
+/// removes the answer key.
 fn fragment(file: &str, mut bundle: Bundle, withhold: bool) -> Result<String, String> {
     if withhold {
         let original = files::parse(file, &bundle)?;
@@ -133,6 +142,7 @@ fn fragment(file: &str, mut bundle: Bundle, withhold: bool) -> Result<String, St
     bundle.fragment().map_err(|problem| problem.to_string())
 }
 
+/// Returns the Markdown of the built-in chapter with this name or number.
 fn copy(name: &str) -> Result<String, String> {
     let course = library::course_with(name);
     let chapter = course.find(name).map(|index| &course.lessons[index].lesson);

@@ -1,4 +1,9 @@
-//! The limits on a run's events and memory: their flags, and the messages when they are exceeded.
+//! Defines the limits on a run's events and memory: their options, and the error for a run that
+//! exceeds them.
+//!
+//! A valid scenario can still be too large for the machine. The `runner` module enforces the
+//! limits, either from a forecast or during the run. The error extrapolates from the part that has
+//! run, and suggests a limit that should suffice.
 
 use indicatif::HumanCount;
 use quorumscope_engine::base::time::Time;
@@ -8,11 +13,12 @@ use std::process::ExitCode;
 /// The exit status of a run that was refused or stopped.
 pub(super) const STATUS: u8 = 3;
 
-/// What is printed when the machine has no memory for a user's program.
+/// The message for when the machine has no memory left for a user's program.
 pub(super) const NO_MEMORY: &str = "the machine is out of memory, which is not an error of the program; use fewer threads or servers, or a lower memory_mb";
 
-/// Ends the process because the machine has no memory for a user's program, or interrupts a command
-/// that prints its result so far. None may go on, since its verdict would depend on the machine.
+/// Handles a lack of memory for a user's program, by ending the process or by interrupting a
+/// command that can print its result so far. No command may continue, since its verdict would
+/// depend on the machine.
 pub(super) fn exit_without_memory() {
     if super::interrupt::for_lack_of_memory() {
         return;
@@ -36,7 +42,7 @@ pub(super) struct Limits {
 }
 
 impl Limits {
-    /// The limit on a resource; `u64::MAX` if there is none.
+    /// Returns the limit on a resource, or `u64::MAX` if there is none.
     pub(super) const fn of(self, resource: Resource) -> u64 {
         match resource {
             Resource::Events => self.max_events,
@@ -45,7 +51,7 @@ impl Limits {
     }
 }
 
-/// What a run uses up.
+/// A resource that a run consumes.
 #[derive(Clone, Copy)]
 pub(super) enum Resource {
     /// Events, as the report counts them.
@@ -65,6 +71,7 @@ impl Resource {
         }
     }
 
+    /// Parses an amount such as `50M`, `4GiB` or `unlimited`.
     fn parse(self, text: &str) -> Result<u64, String> {
         let text = text.trim().to_uppercase().replace('_', "");
         if text == "UNLIMITED" || text == "NONE" {
@@ -87,7 +94,8 @@ impl Resource {
         }
     }
 
-    /// An amount as a multiple of a power of the base, and the index of that power's suffix.
+    /// Splits an amount into a multiple of a power of the base, and the index of that power's
+    /// suffix.
     fn scaled(self, amount: u64) -> (f64, usize) {
         let mut value = amount as f64;
         let mut power = 0;
@@ -97,7 +105,7 @@ impl Resource {
         (value, power)
     }
 
-    /// An amount in words: `1.5 million events`, `512 MiB of memory`.
+    /// Formats an amount in words, such as `1.5 million events` or `512 MiB of memory`.
     pub(super) fn words(self, amount: u64) -> String {
         let (value, power) = self.scaled(amount);
         let tenths = if value < 10.0 { 10.0 } else { 1.0 };
@@ -113,9 +121,10 @@ impl Resource {
         }
     }
 
-    /// The range of limits that an error message may suggest. The minimum covers an export's buffer
-    /// and small runs, for which extrapolation is unreliable. Above the maximum, it suggests
-    /// `unlimited`.
+    /// Returns the range of limits that an error message may suggest.
+    ///
+    /// The minimum covers an export's buffer and small runs, for which extrapolation is unreliable.
+    /// Above the maximum, the message suggests `unlimited`.
     const fn sensible(self) -> (f64, f64) {
         match self {
             Self::Events => (1e6, 1e12),
@@ -123,7 +132,7 @@ impl Resource {
         }
     }
 
-    /// The command-line flag to suggest for raising the limit to at least `amount`.
+    /// Returns the option to suggest for raising the limit to at least `amount`.
     fn advice(self, amount: f64) -> String {
         let name = match self {
             Self::Events => "--max-events",
@@ -138,7 +147,7 @@ impl Resource {
     }
 }
 
-/// Why a run was not finished.
+/// The error for a run that was refused or stopped because of a limit.
 pub(super) struct Exceeded {
     pub(super) resource: Resource,
     pub(super) limit: u64,
@@ -159,7 +168,8 @@ pub(super) enum Finding {
 }
 
 impl Exceeded {
-    /// A limit that should let the run finish: its extrapolated use, with a margin.
+    /// Returns a limit that should let the run finish, which is its extrapolated use with a safety
+    /// margin.
     fn enough(&self) -> f64 {
         let margin = match (self.resource, &self.finding) {
             (Resource::Events, _) => 2.0,
@@ -204,6 +214,8 @@ impl fmt::Display for Exceeded {
         }
         let advice = resource.advice(self.enough());
         write!(f, "; raise it with {advice}, or make the scenario smaller")?;
-        self.overload.iter().try_for_each(|it| write!(f, ". {it}"))
+        self.overload
+            .iter()
+            .try_for_each(|sentence| write!(f, ". {sentence}"))
     }
 }

@@ -1,4 +1,7 @@
-//! `quorumscope link`: a scenario as a link.
+//! `quorumscope link`: prints a link that opens a scenario on the page.
+//!
+//! The command runs the scenario in order to add the first digits of its trace hash to the link.
+//! This module also defines the option `--page`, which other commands share.
 
 use super::input::Input;
 use super::limits::Limits;
@@ -38,20 +41,22 @@ pub(crate) struct Page {
     pub(super) address: String,
 }
 
-/// An address copied from the browser ends with the run that was open there.
+/// Removes the `#` part of an address. An address copied from the browser ends with the run that
+/// was open there.
 fn without_fragment(mut address: String) -> String {
     address.truncate(address.find('#').unwrap_or(address.len()));
     address
 }
 
 impl Page {
-    /// The link to a preset.
+    /// Returns the link to a preset.
     pub(super) fn preset(&self, name: &str) -> String {
         let joint = if self.address.contains('?') { '&' } else { '?' };
         format!("{}{joint}preset={name}", self.address)
     }
 
-    /// The link to a scenario, with the first digits of the trace hash if its run is given.
+    /// Returns the link to a scenario. If its run is given, the link includes the first digits of
+    /// the trace hash.
     pub(super) fn link(
         &self,
         scenario: &Scenario,
@@ -86,7 +91,7 @@ impl Args {
         let run = Runner::new(self.limits, allocated).run(&scenario);
         let link = self.page.link(&scenario, run.as_deref().ok())?;
         match run {
-            // The warnings name the faults.
+            // The warnings would reveal the faults that an exercise hides.
             Ok(_) if is_exercise => {}
             Ok(world) => warnings::warn(world.as_ref(), Time::NEVER),
             // Only the hash needs the run: the link works without it.

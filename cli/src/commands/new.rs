@@ -1,4 +1,6 @@
-//! `quorumscope new`: a commented starter scenario.
+//! `quorumscope new`: prints a commented starter scenario for a system, or the scenario of a lab.
+//!
+//! `starter` chooses the contents, and `document` writes them as YAML or as JSON with comments.
 
 mod document;
 mod starter;
@@ -56,7 +58,7 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    /// The scenario of the lab, if one is named.
+    /// Returns the scenario of the lab, if `--lab` names one.
     fn lab(&self) -> Result<Option<Scenario>, String> {
         // A build without the JavaScript engine refuses `own` here, and says what to install.
         Scenario::from_value(&json!({ "protocol": self.system.name }))
@@ -69,7 +71,7 @@ impl Args {
         }
     }
 
-    /// The opening comment: how to use the file.
+    /// Returns the lines of the opening comment, which explains how to use the file.
     fn header(&self) -> Vec<String> {
         let name = self.system.name;
         let title = t(self.system.title);

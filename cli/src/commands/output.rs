@@ -1,6 +1,10 @@
-//! Where a command's result goes: standard output, or the file of `--output`.
+//! Sends a command's result to standard output, or to the file of `--output`.
 //!
-//! The flag exists because `>` in Windows PowerShell changes the encoding of a program's output.
+//! The option exists because `>` in Windows PowerShell changes the encoding of a program's output.
+//!
+//! Commands write through `print`, and need not know the destination. Output for a file is
+//! collected in a temporary file, and is saved only when the command ends. An incomplete result
+//! never replaces an existing file, and no result replaces one of the command's own inputs.
 
 use super::{Outcome, file, interrupt, limits, style};
 use clap::{Arg, ArgMatches, Command};
@@ -18,25 +22,25 @@ const ID: &str = "redirect";
 
 /// The file of `--output`, once [`Destination::reserve`] has accepted it.
 static RESERVED: OnceLock<PathBuf> = OnceLock::new();
-/// What takes the place of standard output.
+/// The destination that replaces standard output, if `--output` was given.
 static REDIRECTED: OnceLock<Destination> = OnceLock::new();
 
 /// Whether a part of the result could not be written.
 static HAS_FAILED: AtomicBool = AtomicBool::new(false);
-/// See [`mark_partial`].
+/// Whether [`mark_partial`] has been called.
 static IS_PARTIAL: AtomicBool = AtomicBool::new(false);
 
 /// How much of its result a command has printed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Extent {
     Whole,
-    /// It is valid, but lacks something. It makes a new file, and replaces none.
+    /// The result is valid but incomplete. It may create a new file, but never replaces one.
     Partial,
-    /// Nothing, or a text that ends anywhere.
+    /// Nothing was printed, or the text breaks off at an arbitrary point.
     Missing,
 }
 
-/// Declares that the result lacks something, although the exit status does not say so.
+/// Declares that the result is incomplete, although the exit status does not say so.
 pub(super) fn mark_partial() {
     IS_PARTIAL.store(true, Ordering::Relaxed);
 }
@@ -49,7 +53,7 @@ pub(super) fn with_flag(command: Command) -> Command {
     let has_own = command
         .get_arguments()
         .any(|arg| arg.get_long() == Some("output"));
-    // `figures` changes notes in place, and the flag would suggest that it spares them.
+    // `figures` edits notes in place, and the option would suggest that it leaves them unchanged.
     if has_own || command.get_name() == "figures" {
         return command;
     }
@@ -60,7 +64,8 @@ pub(super) fn with_flag(command: Command) -> Command {
     )
 }
 
-/// Performs a command, and saves what it prints if its arguments ask for that.
+/// Performs a command, and saves its output to the file of `--output`, if that option is given.
+/// `may_replace` says whether an existing file may be overwritten.
 pub(super) fn redirect(
     matches: &ArgMatches,
     may_replace: bool,
@@ -94,8 +99,8 @@ pub(super) fn redirect(
 /// The file of `--output`, which does not change until it is committed.
 pub(super) struct Destination {
     path: PathBuf,
-    /// The contents so far, in a file without a name, so that a killed process leaves nothing.
-    /// A device, a pipe or a file that the shell has opened is written directly.
+    /// The contents so far. They are kept in an unnamed file, so that a killed process leaves
+    /// nothing behind. A device, a pipe or a file that the shell has opened is written directly.
     sink: File,
     is_device: bool,
 }
@@ -133,11 +138,13 @@ impl Destination {
         written.map_err(|error| failure(&self.path, &error))
     }
 
+    /// Returns whether saving would overwrite an existing file.
     fn replaces(&self) -> bool {
         !self.is_device && self.path.exists()
     }
 
-    /// Saves the contents, or says why not. Returns whether they are saved.
+    /// Saves the contents if `extent` allows it, and otherwise warns. Returns whether they were
+    /// saved.
     pub(super) fn finish(&self, extent: Extent) -> Result<bool, String> {
         if self.is_device {
             return Ok(true);
@@ -168,7 +175,8 @@ impl Destination {
     }
 }
 
-/// A file without a name beside `path`, or the reason why `path` cannot be written.
+/// Creates an unnamed temporary file beside `path`, or fails with the reason why `path` cannot be
+/// written.
 fn spool_for(path: &Path) -> io::Result<File> {
     if path.is_dir() || path.to_string_lossy().ends_with(path::is_separator) {
         return Err(io::Error::other("is a folder: name a file"));
@@ -178,7 +186,8 @@ fn spool_for(path: &Path) -> io::Result<File> {
         return Err(io::Error::other("its folder does not exist"));
     };
     file::check_writable(path)?;
-    // This finds an invalid name, and on Windows a file that a spreadsheet program has locked.
+    // Opening the file detects an invalid name, and on Windows a file that a spreadsheet program
+    // has locked.
     if let Err(error) = File::options().write(true).open(path)
         && error.kind() != io::ErrorKind::NotFound
     {
@@ -191,7 +200,8 @@ fn failure(path: &Path, cause: &impl Display) -> String {
     format!("--output: {}: {cause}", path.display())
 }
 
-/// Opens a file that a command reads. All of them are opened here, so that none can be replaced.
+/// Opens a file that a command reads. Every input is opened here, so that `--output` cannot replace
+/// any of them.
 pub(super) fn open_input(path: impl AsRef<Path>) -> io::Result<File> {
     let path = path.as_ref();
     let input = File::open(path).map_err(|error| super::wildcards::explain(path, error))?;
@@ -199,8 +209,8 @@ pub(super) fn open_input(path: impl AsRef<Path>) -> io::Result<File> {
     Ok(input)
 }
 
-/// Ends the process if an input is the file of `--output`, since some commands go on after an
-/// error in one input.
+/// Ends the process if an input is the file of `--output`. Returning an error would not suffice,
+/// since some commands continue after an error in one input.
 fn exit_if_reserved(input: impl FnOnce() -> io::Result<Handle>) {
     if let Some(path) = RESERVED.get()
         && let Ok(output) = Handle::from_path(path)
@@ -216,12 +226,12 @@ pub(super) fn is_redirected() -> bool {
     REDIRECTED.get().is_some()
 }
 
-/// Whether the result appears on a terminal.
+/// Returns whether the result appears on a terminal.
 pub(super) fn is_terminal() -> bool {
     !is_redirected() && io::stdout().is_terminal()
 }
 
-/// A buffered writer for the result. The caller must flush it.
+/// Returns a buffered writer for the result. The caller must flush it.
 pub(super) fn stream() -> BufWriter<Box<dyn Write>> {
     BufWriter::new(match REDIRECTED.get() {
         Some(destination) => Box::new(&destination.sink),

@@ -1,4 +1,4 @@
-//! `quorumscope presets`: the presets, one line each, for people or for programs.
+//! `quorumscope presets`: lists the presets, one per line, as text or as JSON.
 
 use super::{Outcome, print};
 use quorumscope_engine::declarations::preset::Preset;

@@ -1,10 +1,10 @@
-//! The progress bar of a long run, on standard error if that is a terminal.
+//! Shows the progress bar of a long command on standard error, if that is a terminal.
 
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::{self, IsTerminal};
 use std::time::{Duration, Instant};
 
-/// Work that takes less shows no bar.
+/// The time before the bar appears, so that quick work shows none.
 const DELAY: Duration = Duration::from_secs(2);
 const REDRAW: Duration = Duration::from_millis(100);
 const LENGTH: u64 = 1000;
@@ -25,7 +25,8 @@ impl Progress {
         }
     }
 
-    /// Draws the bar if that is due; `state` gives the fraction done and a text.
+    /// Redraws the bar if a redraw is due. `state` is called only then, and returns the fraction
+    /// done and a message.
     pub(super) fn show(&mut self, state: impl FnOnce() -> (f64, String)) {
         if self.due.is_none_or(|due| Instant::now() < due) {
             return;
@@ -52,7 +53,8 @@ impl Drop for Progress {
     }
 }
 
-/// The speed of some runs in words. A slow one is given as the time for a run, and never as 0.
+/// Formats the speed of some runs. A low speed is given as seconds per run, so that it never rounds
+/// to 0.
 pub(super) fn speed(runs: u64, time: Duration) -> String {
     let rate = runs as f64 / time.as_secs_f64();
     match runs {

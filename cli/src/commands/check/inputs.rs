@@ -1,4 +1,7 @@
-//! Reads the files and folders of `check`, and names each bad entry on standard error.
+//! Reads the students' submissions from the files and folders that are given to `check`.
+//!
+//! Reading continues after an error, so that one bad file does not prevent the class from being
+//! marked. Each bad entry is reported on standard error.
 
 use crate::commands::output::open_input;
 use crate::commands::style;
@@ -69,6 +72,7 @@ impl Submissions {
         Ok(())
     }
 
+    /// Reads every visible file in a folder and its subfolders, in order of name.
     fn add_folder(&mut self, folder: &str) {
         let walk = WalkDir::new(folder).follow_links(true).sort_by_file_name();
         for entry in walk.into_iter().filter_entry(is_visible) {
@@ -87,6 +91,7 @@ impl Submissions {
         }
     }
 
+    /// Adds the submissions in one file, and reports each submission that has no readable code.
     fn add(&mut self, file: &str, bytes: io::Result<Vec<u8>>) {
         let bytes = match bytes {
             Ok(bytes) => bytes,
@@ -94,7 +99,9 @@ impl Submissions {
         };
         for submission in intake::read(file, &bytes) {
             let whose = submission.name.as_ref().or(submission.id.as_ref());
-            let whose = whose.map(|it| format!(" ({it})")).unwrap_or_default();
+            let whose = whose
+                .map(|student| format!(" ({student})"))
+                .unwrap_or_default();
             let at = place(&submission) + &whose;
             match &submission.content {
                 Content::Code(..) => self.entries += 1,
@@ -112,12 +119,14 @@ impl Submissions {
     }
 }
 
-/// Whether an entry is neither hidden nor the metadata that macOS adds to archives.
+/// Returns whether a directory entry should be read. Hidden files and the metadata that macOS adds
+/// to archives are skipped.
 fn is_visible(entry: &DirEntry) -> bool {
     let name = entry.file_name().to_string_lossy();
     entry.depth() == 0 || !(name.starts_with('.') || name == "__MACOSX")
 }
 
+/// Reads the whole input, or fails if it is larger than `MAX_MIB`.
 pub(in crate::commands) fn limited(input: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     let most = MAX_MIB << 20;

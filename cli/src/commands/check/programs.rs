@@ -6,7 +6,8 @@ use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::Path;
 
-/// Creates the folder. It must be empty, so that no file is replaced or left from another class.
+/// Creates the output folder. An existing folder must be empty, so that no file is replaced or left
+/// over from another class.
 pub(super) fn prepare(folder: &Path) -> Result<(), String> {
     let entries = fs::create_dir_all(folder).and_then(|()| fs::read_dir(folder));
     match entries.map_err(|error| failure(folder, &error))?.next() {
@@ -15,7 +16,7 @@ pub(super) fn prepare(folder: &Path) -> Result<(), String> {
     }
 }
 
-/// Writes all programs, and returns whether that succeeded. It warns of each file that fails.
+/// Writes all programs, and returns whether every file was written. Each failure prints a warning.
 pub(super) fn write(book: &Gradebook, folder: &Path) -> bool {
     let programs = book.programs();
     let mut is_complete = true;

@@ -1,4 +1,8 @@
-//! Marks submissions in order, while threads replay their runs and test their programs.
+//! Marks the submissions in order, while worker threads replay their runs and test their programs.
+//!
+//! All replays are first collected in one queue, from which the threads take their work. The main
+//! thread marks each submission as soon as the replays that it needs have finished. After Ctrl-C,
+//! the submissions marked so far can therefore still be reported.
 
 use crate::commands::interrupt;
 use crate::commands::progress::Progress;
@@ -29,7 +33,7 @@ pub(super) fn mark(
     submissions: Vec<Submission>,
     threads: usize,
 ) -> Gradebook {
-    // Each submission needs at most the replays up to its index in `ends`.
+    // Submission `i` needs only replays before the index `ends[i]`.
     let mut replays = Vec::new();
     let mut ends = Vec::new();
     for submission in submissions.iter().take_while(|_| !interrupt::requested()) {
@@ -48,7 +52,7 @@ pub(super) fn mark(
     let mut begin = 0;
     let mut replayed = 0;
     for (marked, (submission, end)) in submissions.into_iter().zip(&ends).enumerate() {
-        // After a lack of memory, the results that came before it are still used.
+        // If memory has run out, the results that arrived earlier are still used.
         let mut is_ready = false;
         while !interrupt::requested() || interrupt::lacks_memory() {
             progress.show(|| {

@@ -1,4 +1,5 @@
-//! The marks of a class as text: the steps, the totals, the flags and the typed answers.
+//! Prints the marks of a class as plain text: a table of steps, a table of totals, and then
+//! identical runs, flags and typed answers.
 
 use crate::commands::style::plain;
 use console::{Alignment, measure_text_width, pad_str};
@@ -7,9 +8,11 @@ use quorumscope_course::gradebook::{Gradebook, Student};
 use quorumscope_model::narration::answer;
 use std::io::{self, Write};
 
-/// A longer cell does not widen its column.
+/// The maximum width of a column, in characters. A longer cell overflows instead of widening its
+/// column.
 const WIDEST: usize = 40;
 
+/// Writes the whole report for a gradebook.
 pub(super) fn write(book: &Gradebook, marker: &mut Marker, out: &mut dyn Write) -> io::Result<()> {
     let head = ["who", "step", "result", "stars", "right", "tries", "id"];
     let mut steps = vec![head.map(String::from)];
@@ -48,10 +51,12 @@ fn flags(student: &Student) -> impl Iterator<Item = String> {
     flags.map(|flag| format!("flag for {}: {flag}", student.label()))
 }
 
+/// Returns one line for each answer that a student typed, in words where the step is known.
 fn answers(student: &Student, marker: &mut Marker) -> Vec<String> {
     let typed = student.marks.iter().filter(|mark| !mark.typed.is_empty());
     let lines = typed.map(|mark| {
-        // The run of another version is not known.
+        // An answer from another version is printed as typed, because that version's run is not
+        // known.
         let step = marker
             .step(&mark.step)
             .filter(|_| mark.finding != Finding::OtherVersion);
@@ -62,7 +67,7 @@ fn answers(student: &Student, marker: &mut Marker) -> Vec<String> {
     lines.collect()
 }
 
-/// Writes lines after an empty one, if there are any.
+/// Writes an empty line followed by `lines`, or nothing if there are no lines.
 fn paragraph(lines: impl Iterator<Item = String>, out: &mut dyn Write) -> io::Result<()> {
     for (index, line) in lines.enumerate() {
         let gap = if index == 0 { "\n" } else { "" };
@@ -71,6 +76,7 @@ fn paragraph(lines: impl Iterator<Item = String>, out: &mut dyn Write) -> io::Re
     Ok(())
 }
 
+/// Writes rows as left-aligned columns.
 fn aligned<const N: usize>(rows: &[[String; N]], out: &mut dyn Write) -> io::Result<()> {
     let widths: [usize; N] = std::array::from_fn(|column| {
         let widths = rows

@@ -1,4 +1,5 @@
-//! The flags of `compare` that give messages a cost, and the throughput under load.
+//! The options of `compare` that make messages cost time or bandwidth, and the measurement of
+//! throughput under those costs.
 
 use crate::commands::limits::Exceeded;
 use crate::commands::runner::Runner;
@@ -12,11 +13,12 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::timeouts;
 use serde_json::{Value, json};
 
-/// The requests in flight, unless a flag gives them.
+/// The default number of requests in flight.
 const CONCURRENCY: u32 = 32;
 /// How many requests each identity of the client issues. The first and the last are not measured.
 const WAVES: u32 = 6;
-/// The factor on all timers, so that no queue is taken for a crash or a loss.
+/// The factor by which all timers are lengthened, so that a queueing delay is not mistaken for a
+/// crash or a lost message.
 const PATIENCE: u64 = 100;
 
 #[derive(Clone, Copy, Default, PartialEq, clap::Args)]
@@ -44,7 +46,7 @@ impl Costs {
         self.bandwidth_mbit.is_some()
     }
 
-    /// The scenario of a document, with these costs.
+    /// Adds these costs to a scenario document, and parses the result.
     pub(super) fn applied(self, mut document: Value) -> Result<Scenario, Problem> {
         // JSON would turn NaN into null, which stands for the default.
         let number = |number: f64| {
@@ -77,7 +79,8 @@ impl Costs {
         })
     }
 
-    /// Responses per second in a closed loop, if the system takes one and finishes it.
+    /// Measures the responses per second in a closed loop, where each response triggers the next
+    /// request. Returns `None` if the system does not accept this workload or does not finish it.
     pub(super) fn throughput(
         self,
         spec: &Spec,
@@ -108,7 +111,7 @@ impl Costs {
         Ok(None)
     }
 
-    /// How throughput was measured.
+    /// Returns the note below the table that explains how throughput was measured.
     pub(super) fn method(self) -> String {
         let count = self.concurrency.unwrap_or(CONCURRENCY);
         let free = if self.processing_ms.unwrap_or(0.0) > 0.0 {

@@ -1,4 +1,4 @@
-//! The description of a system as JSON.
+//! Builds the output of `describe --json` from a system's declarations.
 
 use crate::reference::actions::{accepted, accepted_fields};
 use crate::reference::parameters::{choices, default_value, derived_from, type_of};
@@ -11,8 +11,8 @@ use quorumscope_engine::text::language::t;
 use quorumscope_engine::text::template::capital;
 use serde_json::{Value, json};
 
-/// A system's roles, parameters, actions and so on, each with its identifier, title and
-/// description.
+/// Describes a system's roles, parameters, actions and other declarations, each with its
+/// identifier, title and description.
 pub(super) fn system_json(spec: &'static Spec) -> Value {
     let roles = spec.roles.iter().map(|role| {
         json!({ "name": role.name, "title": capital(t(role.noun())), "plural": role.plural,
@@ -70,7 +70,8 @@ pub(super) fn system_json(spec: &'static Spec) -> Value {
     })
 }
 
-/// `bug` and `setup` are `null` for a rule without one.
+/// Describes a removable rule. The fields `bug` and `setup` are `null` if the rule does not declare
+/// them.
 fn removable(rule: &RemovableRule) -> Value {
     let bug = Some(rule.bug).filter(|url| !url.is_empty());
     let setup = serde_json::from_str::<Value>(rule.setup).ok();
@@ -80,6 +81,7 @@ fn removable(rule: &RemovableRule) -> Value {
         "counterexample": serde_json::from_str::<Value>(rule.counterexample).ok() })
 }
 
+/// Describes a list of parameters, leaving out the optional fields that do not apply.
 fn parameters(spec: &'static Spec, parameters: &[Parameter]) -> Value {
     let entry = |parameter: &Parameter| {
         let takes = type_of(spec, parameter).replace('`', "");

@@ -1,4 +1,7 @@
-//! Lays out sections, entries and fields as wrapped text.
+//! Lays out the output of `describe` as wrapped, indented text.
+//!
+//! The output consists of sections, such as the settings. Each section has entries, and an entry
+//! may have fields.
 
 use anstyle::Style;
 use textwrap::{Options, WordSplitter};
@@ -6,37 +9,37 @@ use textwrap::{Options, WordSplitter};
 /// The maximum length of a line.
 const WIDTH: usize = 80;
 
-/// One kind of thing that a system has, such as its settings.
+/// A group of entries of the same kind, such as a system's settings.
 pub(super) struct Section {
     /// The topic arguments of `describe` that select this section. Topic lists show only the first.
     pub(super) topics: &'static [&'static str],
     pub(super) heading: &'static str,
-    /// Where its entries go in a scenario or report.
+    /// Paragraphs that say where the section's entries go in a scenario or report.
     pub(super) introduction: Vec<String>,
     pub(super) entries: Vec<Entry>,
 }
 
-/// One named thing, such as a setting or an action.
+/// The description of one named item, such as a setting or an action.
 pub(super) struct Entry {
-    /// Its identifier.
+    /// The identifier of the item.
     pub(super) name: &'static str,
-    /// What follows the identifier on its line: its display name, type and default.
+    /// The text that follows the identifier on the same line: the display name, type and default.
     pub(super) summary: String,
     pub(super) paragraphs: Vec<String>,
-    /// The name and the description of each of its fields.
+    /// The name and the description of each of the item's fields.
     pub(super) fields: Vec<(&'static str, String)>,
     /// Paragraphs that follow the fields.
     pub(super) remarks: Vec<String>,
 }
 
-/// The text that is being written.
+/// A builder that accumulates the formatted text.
 pub(super) struct Outline {
     text: String,
     emphasis: Style,
 }
 
 impl Outline {
-    /// An empty page, whose headings and identifiers are `bold` or plain.
+    /// Creates an empty outline. `bold` says whether headings and identifiers are emphasised.
     pub(super) fn new(bold: bool) -> Self {
         let plain = Style::new();
         Self {
@@ -89,7 +92,7 @@ impl Outline {
         }
     }
 
-    /// The finished text, with these sections at its end.
+    /// Appends the sections, and returns the finished text.
     pub(super) fn with(mut self, sections: &[Section]) -> String {
         for section in sections {
             self.blank_line();

@@ -1,4 +1,8 @@
-//! The contents of `describe`: first what a scenario can contain, then what a run reports.
+//! Builds the sections that `describe` prints for a system.
+//!
+//! Each function turns one kind of declaration, such as the settings or the message kinds, into a
+//! [`Section`]. The sections about what a scenario can contain come first, followed by the sections
+//! about what a run reports.
 
 use super::outline::{Entry, Section};
 use crate::reference::actions::{NODE_WORDS, accepted, accepted_fields, example, note};
@@ -19,7 +23,7 @@ use quorumscope_engine::text::language::t;
 use quorumscope_engine::text::template::capital;
 use serde_json::Value;
 
-/// The sections that have entries for a system.
+/// Returns all sections that have at least one entry for this system.
 pub(super) fn system_sections(spec: &'static Spec) -> Vec<Section> {
     let mut sections = vec![
         file(spec),
@@ -69,6 +73,7 @@ fn entry(name: &'static str, title: &str, says: &str) -> Entry {
     }
 }
 
+/// Adds a remark that cites `source`, unless the source is empty.
 fn cited(mut entry: Entry, source: &str) -> Entry {
     if !source.is_empty() {
         let source = source.trim_end_matches('.');
@@ -77,13 +82,14 @@ fn cited(mut entry: Entry, source: &str) -> Entry {
     entry
 }
 
-/// `ms; default: 400`, or `node; required`.
+/// Formats a type with its default, such as `ms; default: 400` or `node; required`.
 fn type_and_default(takes: &str, default: Option<&str>) -> String {
     let default = default.map_or("required".into(), |default| format!("default: {default}"));
     format!("{takes}; {default}").replace('`', "")
 }
 
-/// The type and default of a parameter among `siblings`, and its meaning.
+/// Returns two texts for a parameter: its type and default, and its meaning. `siblings` are the
+/// parameters from which the default may be derived.
 fn parameter_texts(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> (String, String) {
     let (default, meaning) = default_and_meaning(parameter, siblings);
     let mut facts = type_and_default(&type_of(spec, parameter), default.as_deref());
@@ -114,6 +120,7 @@ fn fields(spec: &Spec, parameters: &[Parameter]) -> Vec<(&'static str, String)> 
     parameters.iter().map(field).collect()
 }
 
+/// Describes the top-level fields of a scenario file.
 fn file(spec: &'static Spec) -> Section {
     let defaults = Scenario::of(spec).to_value();
     let fields = MAIN_FIELDS.into_iter();
@@ -136,6 +143,7 @@ fn file(spec: &'static Spec) -> Section {
     )
 }
 
+/// Describes the system's roles, with the node numbers that each role has by default.
 fn membership(spec: &Spec) -> Section {
     let membership = Membership::with_default_counts(spec.roles);
     let entries = membership.role_ranges().map(|(role, nodes)| {
@@ -226,6 +234,8 @@ fn latency() -> Section {
     section(&["latency"], "Latency models", introduction, entries)
 }
 
+/// Describes the script actions that the system accepts. An example is shown only if it is valid
+/// for this system.
 fn actions(spec: &'static Spec) -> Section {
     let scenario = Scenario::of(spec);
     let is_accepted = |example: &&str| {
@@ -255,6 +265,7 @@ fn actions(spec: &'static Spec) -> Section {
     section
 }
 
+/// Returns the paragraph that explains how a script can refer to nodes.
 fn node_references(spec: &Spec) -> String {
     let applies = |(word, _): &&(&str, &str)| *word == "crashed" || spec.words.leads.is_some();
     let words = NODE_WORDS.iter().filter(applies);

@@ -1,4 +1,7 @@
-//! `export bound-svg` and `export bound-csv`: the map "Which n and f work?" for a run's settings.
+//! `export bound-svg` and `export bound-csv`: the map "Which n and f work?".
+//!
+//! The map shows what happens with the scenario's settings for each cluster size n and number of
+//! traitors f.
 
 use super::super::runner::Runner;
 use super::super::{Outcome, print};
@@ -28,7 +31,8 @@ impl MapFormat {
         }
     }
 
-    /// Makes the runs of the whole map, and prints it. The picture shows the link's `cost`.
+    /// Performs the runs for the whole map, and prints the map. The picture shows the measure that
+    /// the link's `cost` parameter selects.
     pub(super) fn write(
         self,
         scenario: &Scenario,
@@ -44,7 +48,7 @@ impl MapFormat {
                 "the format {name} needs a system with a bound on traitors, and {system} has none"
             ));
         }
-        // This format is the view, so the link need not name it.
+        // The format implies the view, so the link does not have to name it.
         let mut query = query_of(link);
         query.retain(|(name, _)| name.eq_ignore_ascii_case("cost"));
         query.push(("view".into(), "bound".into()));

@@ -1,4 +1,5 @@
-//! `export figure-html`: a figure for a web page, as *Share* writes it.
+//! `export figure-html`: prints the HTML that embeds a figure in a web page, as the page's *Share*
+//! dialog does.
 
 use super::super::run::warnings;
 use super::super::runner::Runner;

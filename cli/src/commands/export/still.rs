@@ -1,4 +1,5 @@
-//! The figures that the page's own code draws: the stage, its story, and the reason for an outcome.
+//! Exports the pictures that are drawn by the same code as the page: the stage, the story of a
+//! failure, and the reason for an outcome.
 
 use super::super::run::warnings;
 use super::super::runner::Runner;
@@ -27,14 +28,14 @@ pub(super) enum Still {
     /// The stage without faults, violations and the title.
     Exercise,
     Reason,
-    /// A strip of stills, and whether it is that of an exercise.
+    /// A strip of still pictures. The flag is set for an exercise, whose faults are hidden.
     Story(bool),
 }
 
 impl Still {
     pub(super) const ALL: [Self; 3] = [Self::Stage, Self::Reason, Self::Story(false)];
 
-    /// The name of its format.
+    /// Returns the name of the format on the command line.
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Stage | Self::Exercise => "stage-svg",
@@ -43,7 +44,8 @@ impl Still {
         }
     }
 
-    /// Prints it. By default the stage is that at the end of the run, and all but a story fit a slide.
+    /// Runs the scenario and prints the picture. By default, the stage shows the end of the run,
+    /// and every picture except a story is sized for a slide.
     pub(super) fn write(
         self,
         scenario: &Scenario,
@@ -61,7 +63,7 @@ impl Still {
         match self {
             Self::Stage => warnings::warn(world.as_ref(), shown.moment.unwrap_or(Time::NEVER)),
             Self::Reason | Self::Story(false) => warnings::warn(world.as_ref(), Time::NEVER),
-            // The warnings name the faults.
+            // The warnings would reveal the faults that an exercise hides.
             Self::Exercise | Self::Story(true) => {}
         }
         let draw = async {
@@ -95,6 +97,8 @@ impl Still {
     }
 }
 
+/// Returns the picture's title: the scenario's own, or that of the matching preset, or else the
+/// system's. An exercise always gets the system's title.
 fn title(scenario: &Scenario, is_exercise: bool) -> String {
     let own = Some(scenario.title()).filter(|title| !title.is_empty());
     let of_preset = || {
@@ -106,6 +110,7 @@ fn title(scenario: &Scenario, is_exercise: bool) -> String {
     title.unwrap_or_else(|| scenario.spec.title.into())
 }
 
+/// Draws the stage as SVG, with the moment, selection and viewpoint of `shown`.
 async fn stage(scenario: &Scenario, shown: &LinkView, size: Size, is_exercise: bool) -> String {
     let moment = Moment {
         at: shown.moment.unwrap_or_default(),

@@ -1,10 +1,17 @@
-//! Makes the parser of CommonMark see the blocks that site generators see. No offset changes.
+//! Adapts the Markdown dialects of site generators, such as MkDocs and Docusaurus, to the
+//! CommonMark parser.
+//!
+//! These dialects allow figures in places that CommonMark treats as code or as HTML, such as an
+//! indented admonition or a tab. This module rewrites a copy of the note so that the parser sees
+//! the same blocks as the generator. Every replacement keeps the length of the text, so an offset
+//! in the copy is also valid in the original note.
 
 use pulldown_cmark::{Event, Parser, Tag};
 use std::ops::Range;
 
-/// What begins a block whose indented text is no code: an admonition or a tab of MkDocs, or a
-/// definition. That of a list item is the same.
+/// The markers of blocks whose indented text is not code: MkDocs admonitions and tabs, and
+/// definitions. Each is paired with a list marker of the same length, because the indented text of
+/// a list item is not code either.
 const CONTAINERS: [(&str, &str); 5] = [
     ("!!! ", "-   "),
     ("??? ", "-   "),
@@ -13,7 +20,7 @@ const CONTAINERS: [(&str, &str); 5] = [
     (":   ", "-   "),
 ];
 
-/// A note as CommonMark, without its front matter.
+/// Converts a note to CommonMark of the same length, with its front matter blanked out.
 pub(super) fn as_commonmark(note: &str, is_mdx: bool) -> String {
     let mut text = String::with_capacity(note.len());
     let mut letters = note.chars().peekable();
@@ -50,7 +57,8 @@ pub(super) fn as_commonmark(note: &str, is_mdx: bool) -> String {
     text
 }
 
-/// YAML or TOML at the very beginning. Anywhere else, `---` parts two slides.
+/// Returns the range of the YAML or TOML front matter. Front matter must be at the very beginning,
+/// since `---` anywhere else separates two slides.
 fn front_matter(text: &str) -> Option<Range<usize>> {
     let start = if text.starts_with("\n\n\n") { 3 } else { 0 };
     let mut lines = text[start..].split_inclusive('\n');
@@ -67,18 +75,20 @@ fn front_matter(text: &str) -> Option<Range<usize>> {
     None
 }
 
+/// Overwrites a range with line feeds, which keeps all offsets.
 fn blank(text: &mut String, range: Range<usize>) {
     text.replace_range(range.clone(), &"\n".repeat(range.len()));
 }
 
+/// Turns a line that begins one of the `CONTAINERS` into a list item.
 fn as_list_item(line: &str) -> String {
     let rest = line.trim_start_matches(' ');
     let container = CONTAINERS.iter().find(|(mark, _)| rest.starts_with(mark));
     container.map_or_else(|| line.into(), |(mark, item)| line.replacen(mark, item, 1))
 }
 
-/// Lines in which neither a tag nor an indentation hides Markdown. The indentation moves to the end
-/// of the line before.
+/// Rewrites a block so that neither an HTML tag nor indentation hides its Markdown from the parser.
+/// Each line's indentation moves to the end of the previous line.
 fn without_tags(block: &str) -> String {
     let mut text = String::with_capacity(block.len());
     for (index, line) in block.split('\n').enumerate() {
@@ -95,7 +105,7 @@ fn without_tags(block: &str) -> String {
     text
 }
 
-/// Whether some HTML is a comment or code.
+/// Returns whether a piece of HTML begins a comment or code.
 pub(super) fn is_verbatim(html: &str) -> bool {
     let starts = ["<!--", "<pre", "<code", "<script", "<style", "<textarea"];
     starts
@@ -103,7 +113,8 @@ pub(super) fn is_verbatim(html: &str) -> bool {
         .any(|start| html.trim_start().starts_with(start))
 }
 
-/// MDX has no indented code, but comments and JavaScript of its own.
+/// Converts MDX to CommonMark. MDX has no indented code blocks, but has its own comments and
+/// JavaScript statements, which are blanked out.
 fn without_mdx(mut text: String) -> String {
     while let Some(start) = text.find("{/*")
         && let Some(length) = text[start..].find("*/}")

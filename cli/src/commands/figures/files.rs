@@ -1,4 +1,5 @@
-//! Finds and reads notes.
+//! Finds and reads the Markdown notes that are given to `figures`, and checks that a note can
+//! safely be rewritten.
 
 use crate::commands::file::identity;
 use crate::commands::wildcards;
@@ -15,12 +16,13 @@ const EXTENSIONS: [&str; 5] = ["md", "markdown", "mdx", "qmd", "rmd"];
 /// A Markdown file.
 pub(super) struct Note {
     pub(super) path: PathBuf,
-    /// Its text. In UTF-8, that is every byte of the file.
+    /// The decoded text. For a UTF-8 file, the text has exactly the bytes of the file.
     pub(super) text: String,
     bytes: Vec<u8>,
 }
 
-/// The named files, and the Markdown files in the named folders, each once.
+/// Reads the named files, and the Markdown files in the named folders. Each file is read once, and
+/// each failure yields an error message.
 pub(super) fn notes(paths: &[PathBuf]) -> Vec<Result<Note, String>> {
     let is_own = |entry: &DirEntry| {
         let name = entry.file_name().to_string_lossy();
@@ -74,7 +76,8 @@ impl Note {
         self.path.parent().unwrap_or(Path::new(""))
     }
 
-    /// Fails if writing an edited text would change more than the edits do.
+    /// Fails if writing the edited text back would change more than the edits, because the file is
+    /// not UTF-8 or has changed since it was read.
     pub(super) fn check_replaceable(&self) -> Result<(), String> {
         let cause = if self.text.as_bytes() != self.bytes {
             "its lines were not updated, because it is not in UTF-8: save it as UTF-8"
@@ -87,7 +90,7 @@ impl Note {
     }
 }
 
-/// The bytes of a file that is within the limit.
+/// Reads a file, or fails if it is larger than `MAX_MIB`.
 pub(super) fn read(path: &Path) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     let limit = MAX_MIB << 20;

@@ -1,4 +1,4 @@
-//! Tells links to a run from those of other sites, which have parameters of the same names.
+//! Distinguishes links to a run from links to other sites, which may use the same parameter names.
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{is_parameter, query_of};
@@ -6,6 +6,7 @@ use quorumscope_model::address::options::options;
 use quorumscope_model::state::snippet::Snippet;
 use quorumscope_systems::{self as systems, presets};
 
+/// Returns the last value of a query parameter, ignoring the case of its name.
 fn value(link: &str, wanted: &str) -> Option<String> {
     let mut query = query_of(link).into_iter();
     Some(
@@ -15,14 +16,14 @@ fn value(link: &str, wanted: &str) -> Option<String> {
     )
 }
 
-/// Whether a link names a run that exists.
+/// Returns whether a link contains a scenario, or names an existing preset or system.
 pub(super) fn names_run(link: &str) -> bool {
     link.contains("#s=1.")
         || value(link, "preset").is_some_and(|name| presets::find(&name).is_some())
         || value(link, "protocol").is_some_and(|name| systems::find(&name).is_some())
 }
 
-/// Whether a link is meant as a figure. It may still have a mistake.
+/// Returns whether a link is meant as a figure, even if it contains a mistake.
 pub(super) fn is_figure(link: &str) -> bool {
     let (Some(figure), query) = (value(link, "figure"), query_of(link)) else {
         return false;

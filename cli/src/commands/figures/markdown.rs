@@ -1,4 +1,9 @@
-//! Finds the figures in Markdown, and edits their lines.
+//! Finds the figures in a Markdown note, and computes the edits that update them.
+//!
+//! A figure is written either as a bare image, `![](LINK)`, or as a picture inside a link,
+//! `[![SENTENCE](PICTURE)](LINK)`. The parser runs on a CommonMark copy of the note that has the
+//! same offsets (see `dialects`). Edits replace small byte ranges of the original, which preserves
+//! the author's formatting.
 
 use super::dialects::{as_commonmark, is_verbatim};
 use super::links::{is_figure, names_run};
@@ -6,37 +11,38 @@ use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
 use quorumscope_model::address::share::markdown_text;
 use std::ops::Range;
 
-/// A range of a note, and what takes its place.
+/// A byte range of a note, and the text that replaces it.
 pub(super) type Edit = (Range<usize>, String);
 
-/// A picture that has to do with a run.
+/// A Markdown image that refers to a run.
 pub(super) struct RunPicture {
     /// The address of the run.
     pub(super) link: String,
     pub(super) form: Form,
-    /// Where it is, from its `![` on.
+    /// The byte range of the image, starting at its `![`.
     pub(super) image: Range<usize>,
-    /// Its text without a size, and where that is written.
+    /// The image's alternative text, without a size suffix.
     pub(super) text: String,
     text_range: Range<usize>,
-    /// Where the `]` after its text is.
+    /// The offset of the `]` that ends the alternative text.
     text_end: usize,
-    /// The attributes that follow it, such as `{ width="300" }`.
+    /// The range of the attributes that follow the image, such as `{ width="300" }`.
     attributes: Range<usize>,
-    /// Where its link has spaces, which only some generators accept.
+    /// The offsets of the spaces in the link, which only some site generators accept.
     spaces: Vec<usize>,
 }
 
+/// How a figure is written in the note.
 pub(super) enum Form {
     /// `![](LINK)`, which has no picture yet.
     Bare,
     /// `[![](PICTURE)](LINK)`, with the address of the picture.
     Linked(String),
-    /// Neither, for this reason.
+    /// A figure that cannot be updated, with the reason.
     Unusable(&'static str),
 }
 
-/// The figures outside code, comments and front matter, in order.
+/// Returns the figures of a note in order, skipping code, comments and front matter.
 pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<RunPicture> {
     let mut source = as_commonmark(note, is_mdx);
     let spaces = join_links(&mut source);
@@ -87,7 +93,8 @@ pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<RunPicture> {
     found
 }
 
-/// The link that begins a text and ends at a `)`, a title or the end of the line.
+/// Returns the link at the start of `text`. The link ends at an unmatched `)`, a title or the end
+/// of the line.
 fn destination(text: &str) -> &str {
     let mut depth = 0;
     let end = text.find(|letter| {
@@ -102,7 +109,8 @@ fn destination(text: &str) -> &str {
     link[..title.unwrap_or(link.len())].trim_end()
 }
 
-/// Replaces each space in a figure's link by `+`, which means the same. Returns where they were.
+/// Replaces each space in a figure's link by the equivalent `+`, so that the parser accepts the
+/// link. Returns the offsets of the spaces.
 fn join_links(source: &mut String) -> Vec<usize> {
     let mut spaces = Vec::new();
     for (at, mark) in source.match_indices("](") {
@@ -120,8 +128,10 @@ fn join_links(source: &mut String) -> Vec<usize> {
     spaces
 }
 
-/// What is written as a figure, although the parser sees neither an image nor code there. The
-/// `settled` ranges are in the order of their starts.
+/// Finds text that is written as a figure, but that the parser read neither as an image nor as
+/// code.
+///
+/// `settled` holds the ranges that the parser did recognise, sorted by their starts.
 fn unparsed(source: &str, settled: &[Range<usize>]) -> impl Iterator<Item = RunPicture> {
     source.match_indices("![").filter_map(|(at, _)| {
         let before = &settled[..settled.partition_point(|range| range.start <= at)];
@@ -135,7 +145,7 @@ fn unparsed(source: &str, settled: &[Range<usize>]) -> impl Iterator<Item = RunP
     })
 }
 
-/// The length of the list of attributes with which a text begins.
+/// Returns the length of the attribute list at the start of `text`, if there is one.
 fn attributes(text: &str) -> Option<usize> {
     let line = text
         .lines()
@@ -144,7 +154,8 @@ fn attributes(text: &str) -> Option<usize> {
     Some(line.find('}')? + 1)
 }
 
-/// Reads to the end of an image. Returns its text, and where the last piece of that ends.
+/// Consumes the events up to the end of an image. Returns the alternative text, and the offset at
+/// which its last piece ends.
 fn image_text<'a>(events: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>) -> (String, usize) {
     let mut text = String::new();
     let mut end = 0;
@@ -163,7 +174,8 @@ fn image_text<'a>(events: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>) 
     (text, end)
 }
 
-/// The link and the form of an image that may be inside a link; `None` if it is no figure.
+/// Classifies an image, and returns its run's link and its form, or `None` if it is not a figure.
+/// `around` is the enclosing link, if any.
 fn form(image: &str, kind: LinkType, around: Option<&str>) -> Option<(String, Form)> {
     if let Some(link) = around.filter(|link| is_figure(link)) {
         return Some((link.into(), Form::Linked(image.into())));
@@ -178,7 +190,8 @@ fn form(image: &str, kind: LinkType, around: Option<&str>) -> Option<(String, Fo
     Some((image.into(), form))
 }
 
-/// A text without Obsidian's size, such as `|400` or `|400x300`. Resizing a picture can repeat it.
+/// Strips Obsidian's size suffix, such as `|400` or `|400x300`. Resizing a picture can add the
+/// suffix several times.
 fn without_size(mut text: &str) -> &str {
     let is_size = |size: &str| size.split('x').all(|number| number.parse::<u16>().is_ok());
     while let Some((rest, size)) = text.rsplit_once('|')
@@ -203,7 +216,8 @@ impl RunPicture {
         }
     }
 
-    /// `last` is where the last piece of its text ends.
+    /// Records the image's alternative text and its position. `last` is the offset at which the
+    /// last piece of the text ends.
     fn read_text(&mut self, source: &str, text: String, last: usize) {
         let start = self.image.start + "![".len();
         let last = last.max(start);
@@ -216,7 +230,8 @@ impl RunPicture {
         };
     }
 
-    /// The edits, in order, that give its line a new sentence and a new picture.
+    /// Returns the edits, sorted by position, that give the figure a new sentence and a new
+    /// picture. `None` leaves that part unchanged.
     pub(super) fn edits(
         &self,
         note: &str,
@@ -233,7 +248,8 @@ impl RunPicture {
             if note[..start].ends_with('!') && !note[..start].ends_with("\\!") {
                 edits.push(insert(start - 1, "\\"));
             }
-            // What followed the image's text now follows that of the link, so the link keeps every byte.
+            // The original destination becomes that of the enclosing link, so the link keeps every
+            // byte.
             let image = format!("]({path}){}", &note[self.attributes.clone()]);
             edits.extend([insert(start, "["), insert(self.text_end, &image)]);
             edits.push((self.attributes.clone(), String::new()));
@@ -241,7 +257,8 @@ impl RunPicture {
             && picture.is_some()
         {
             let rest = self.text_end + 1..self.image.end;
-            // Unless the old address is written out there, a title or a reference goes with it.
+            // Replace only the old address if it is written inline. Otherwise replace the whole
+            // destination, including any title or reference.
             edits.push(
                 match note[rest.clone()]
                     .find(old)

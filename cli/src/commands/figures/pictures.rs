@@ -1,7 +1,11 @@
 //! Draws the picture of each figure, and decides which file it goes into.
 //!
-//! Any other note may use a picture, so none is ever replaced. A file is named after its contents
-//! and its sentence, by which a note alone tells our sentence from its author's.
+//! A picture file is never replaced, because another note may use it. A changed picture gets a new
+//! file instead.
+//!
+//! The file name includes hashes of the picture and of its generated sentence. Even when the file
+//! is missing, the note alone therefore shows whether a sentence was generated and may be updated,
+//! or was written by the author and must be kept.
 
 use super::files::{self, Note};
 use super::markdown::{Edit, Form, RunPicture};
@@ -19,28 +23,30 @@ use std::io::ErrorKind;
 use std::path::Path;
 use std::rc::Rc;
 
-/// The folder beside a note that gets its new pictures, and that of a site with those of all presets.
+/// The folder beside a note that receives its new pictures. The page's site keeps the pictures of
+/// all presets in a folder of the same name.
 const FOLDER: &str = "figures";
 
-/// Writes a picture.
+/// A callback that writes a picture's SVG to a path.
 type Writer<'a> = &'a mut dyn FnMut(&Path, &str) -> Result<(), String>;
 
 /// The pictures of all notes.
 pub(super) struct Pictures {
     runner: Runner,
-    /// Those that are drawn, by their links.
+    /// The pictures drawn so far, by link.
     drawn: BTreeMap<String, Rc<Drawn>>,
 }
 
-/// What is known of the picture in a line.
+/// How the picture that a note currently shows compares with the figure's link.
 enum Held {
-    /// It is the link's.
+    /// The picture matches the link.
     Right,
-    /// It is missing, or another link's. The flag says whether the line's text was written for it.
+    /// The picture is missing, or belongs to another link. The flag says whether the figure's text
+    /// is the sentence generated for that picture.
     Wrong(bool),
     /// The picture is the one that the page's own site has for the link's preset.
     Published,
-    /// It stays without a comparison, for this reason.
+    /// The picture cannot be compared, for the given reason, and is kept.
     Unknown(&'static str),
 }
 
@@ -108,7 +114,8 @@ impl Pictures {
         ))
     }
 
-    /// The figure of a link, if its runs are within the limits.
+    /// Draws the figure of a link, or returns the cached drawing. Fails if the link is invalid or
+    /// its runs exceed the limits.
     fn draw(&mut self, link: &str, warn: &dyn Fn(&str)) -> Result<Rc<Drawn>, String> {
         if let Some(drawn) = self.drawn.get(link) {
             return Ok(Rc::clone(drawn));
@@ -135,6 +142,8 @@ impl Pictures {
         Ok(drawn)
     }
 
+    /// Compares the picture at the address `picture` with the one that was just drawn for the
+    /// figure's link.
     fn compare(
         &mut self,
         note: &Note,
@@ -179,7 +188,7 @@ impl Pictures {
         })
     }
 
-    /// Whether a text is the sentence of the picture with this name.
+    /// Returns whether `text` is the sentence that was generated for the picture called `name`.
     fn has_written(&mut self, name: &str, text: &str) -> bool {
         let point = presets::find(name)
             .and_then(|preset| registry::system(preset.scenario().spec.name).point(name));
@@ -199,12 +208,13 @@ fn language(link: &str) -> &'static str {
         .unwrap_or("en")
 }
 
-/// The part of a file's name that stands for its sentence.
+/// Returns the part of a picture's file name that is a hash of its sentence.
 fn mark_of(sentence: &str) -> String {
     format!("-{:06x}", fnv::hash32(sentence.bytes()) >> 8)
 }
 
-/// Writes a picture unless it is there, and returns its path from the note.
+/// Writes a picture unless an identical file exists, and returns its path relative to the note. A
+/// number is appended if the name is taken.
 fn save(note: &Note, drawn: &Drawn, write: Writer<'_>) -> Result<String, String> {
     let sentence = mark_of(&drawn.sentence);
     let contents = fnv::hash32(drawn.svg.bytes()) >> 16;

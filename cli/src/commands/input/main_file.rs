@@ -1,4 +1,5 @@
-//! Where the main file of a program for the system `own` is on disk. A run knows only its name.
+//! Remembers where the main file of a program for the system `own` is on disk. A run knows only the
+//! file's name, but advice to the user needs its path.
 
 use quorumscope_systems::own::foreign::bundle_command;
 use std::path::Path;
@@ -6,9 +7,9 @@ use std::path::Path;
 /// The two names of a main file. Both are empty if the program did not come from `--code`.
 #[derive(Clone, Default)]
 pub(in crate::commands) struct MainFile {
-    /// Its name in the program.
+    /// The file's name within the program.
     pub(in crate::commands) name: String,
-    /// Its path as it was typed, with `/` on every system.
+    /// The file's path as the user typed it, with `/` as the separator on every platform.
     pub(in crate::commands) path: String,
 }
 
@@ -20,7 +21,8 @@ impl MainFile {
         }
     }
 
-    /// A text from a run, with a bundling command that works in the current folder.
+    /// Rewrites any bundling command in a run's text to use the file's path, so that the command
+    /// works in the current folder.
     pub(in crate::commands) fn with_path(&self, text: &str) -> String {
         text.replace(&bundle_command(&self.name), &bundle_command(&self.path))
     }

@@ -1,4 +1,9 @@
-//! The program that `--code` names for the system `own`: files, folders, and what they import.
+//! Collects the JavaScript program that `--code` names for the system `own`.
+//!
+//! The option accepts files and folders. Relative imports are found by a simple scan of the text,
+//! and are followed so that the user only has to name the main file. Because the program becomes
+//! part of reports and links, an import is read only if it is a visible file within the current
+//! folder or the folder of a `--code` argument.
 
 use super::super::output::open_input;
 use super::super::style;
@@ -11,7 +16,8 @@ use std::io::Read;
 use std::path::{Component, Path, PathBuf};
 use walkdir::{DirEntry, WalkDir};
 
-/// What the sandbox appends to a path. TypeScript is read too, so that its error names it.
+/// The endings that the sandbox tries when it resolves an import. TypeScript files are read too, so
+/// that the error can name them.
 const ENDINGS: [&str; 7] = [
     "",
     ".js",
@@ -28,12 +34,13 @@ struct ProgramFile {
     /// An absolute path.
     path: PathBuf,
     text: String,
-    /// Whether the command line names it, and nothing imports it by its path.
+    /// Whether the file is loose: named on the command line, but not imported by its path.
     is_loose: bool,
     has_imports: bool,
 }
 
-/// The program at these paths, with names from its topmost folder. The first gives the main file.
+/// Reads the program at `paths`, or returns `None` if there are no paths. The first path provides
+/// the main file, and files are named relative to the program's topmost folder.
 pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainFile)>, String> {
     let mut given: Vec<ProgramFile> = Vec::new();
     let mut bounds = Vec::from_iter(fs::canonicalize(".").ok());
@@ -49,7 +56,7 @@ pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainF
             absolute(path).parent().map(Path::to_owned)
         });
         for source in sources {
-            if given.iter().all(|it| it.path != source.path) {
+            if given.iter().all(|known| known.path != source.path) {
                 given.push(source);
             }
         }
@@ -65,9 +72,10 @@ pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainF
         Ok(root) if root.is_dir() => paths[0].join(name_in(&root, &main.path)),
         _ => paths[0].clone(),
     };
-    // A loose file stands in for an import with its base name, so the second pass leaves that out.
+    // A loose file replaces any import with the same base name. The first pass finds the loose
+    // files, and the second leaves out the imports that they replace.
     let (mut loose, _) = with_imports(given.clone(), &bounds, &[])?;
-    loose.retain(|it| it.is_loose);
+    loose.retain(|file| file.is_loose);
     let (files, outside) = with_imports(given, &bounds, &loose)?;
     for path in outside {
         style::warn(&format!(
@@ -80,15 +88,17 @@ pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainF
     Ok(Some((Code::new(&main.name, files), main)))
 }
 
-/// A path with a canonical folder. The file itself may be a link or a pipe.
+/// Returns the path with its folder made canonical. The file name is kept, because the file may be
+/// a link or a pipe.
 fn absolute(path: &Path) -> PathBuf {
     let folder = Path::new(".").join(path.parent().unwrap_or(path));
     let folder = fs::canonicalize(&folder).unwrap_or(folder);
     folder.join(path.file_name().unwrap_or_default())
 }
 
+/// Reads and decodes one file of the program. Fails if the file is too large or is not text.
 fn read_file(path: &Path, is_loose: bool) -> Result<ProgramFile, String> {
-    /// Enough to tell that a file is too large, even in UTF-16.
+    /// The number of bytes that suffices to tell that a file is too large, even in UTF-16.
     const MAX_READ: usize = 2 * Code::MAX_BYTES + 4;
     let shown = path.display().to_string();
     let mut bytes = Vec::new();
@@ -117,11 +127,13 @@ fn read_file(path: &Path, is_loose: bool) -> Result<ProgramFile, String> {
     })
 }
 
-/// The JavaScript and JSON files in a folder, after its main file if that is needed.
+/// Reads the JavaScript and JSON files in a folder, with the main file first. If `needs_main` is
+/// set, a folder without a main file is an error.
 fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<ProgramFile>, String> {
     let shown = root.display();
-    let is_kept =
-        |it: &DirEntry| it.depth() == 0 || !folder::is_left_out(&it.file_name().to_string_lossy());
+    let is_kept = |entry: &DirEntry| {
+        entry.depth() == 0 || !folder::is_left_out(&entry.file_name().to_string_lossy())
+    };
     let mut paths = Vec::new();
     let mut sources = Vec::new();
     let mut files = Vec::new();
@@ -155,8 +167,8 @@ fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<ProgramFile>, String
         Some(index) => sources.swap(0, index),
         None if needs_main || sources.is_empty() => {
             let foreign =
-                folder::foreign_file(&paths).map(|it| root.join(it).display().to_string());
-            let refusal = foreign.and_then(|it| foreign::refusal(&it.replace('\\', "/"), &[]));
+                folder::foreign_file(&paths).map(|name| root.join(name).display().to_string());
+            let refusal = foreign.and_then(|path| foreign::refusal(&path.replace('\\', "/"), &[]));
             return Err(refusal.unwrap_or_else(|| if sources.is_empty() {
                 format!("{shown}: the folder has no JavaScript file")
             } else {
@@ -168,8 +180,9 @@ fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<ProgramFile>, String
     Ok(sources)
 }
 
-/// Adds the files that these import, if they lie within `bounds` and no file of `loose` has their
-/// base name. Also returns those that lie outside.
+/// Adds the files that `files` import, directly or indirectly. An import is skipped if a `loose`
+/// file has its base name. Imports outside `bounds` are not read, and their paths are returned
+/// separately.
 fn with_imports(
     mut files: Vec<ProgramFile>,
     bounds: &[PathBuf],
@@ -179,12 +192,13 @@ fn with_imports(
     let mut next = 0;
     while next < files.len().min(Code::MAX_FILES + 1) {
         let importer = &files[next];
-        let paths = relative_imports(&importer.text).filter_map(|it| find(&importer.path, it));
+        let paths =
+            relative_imports(&importer.text).filter_map(|import| find(&importer.path, import));
         for path in paths.collect::<Vec<_>>() {
             files[next].has_imports = true;
             let is_replaced = loose
                 .iter()
-                .any(|it| it.path.file_name() == path.file_name());
+                .any(|file| file.path.file_name() == path.file_name());
             match files.iter_mut().find(|file| file.path == path) {
                 Some(known) => known.is_loose = false,
                 None if is_replaced || outside.contains(&path) => {}
@@ -197,7 +211,8 @@ fn with_imports(
     Ok((files, outside))
 }
 
-/// The relative paths in a text's `import`, `export … from` and `require`, unless they are computed.
+/// Returns the literal relative paths in a text's `import`, `export … from` and `require`. Computed
+/// paths are not found.
 fn relative_imports(text: &str) -> impl Iterator<Item = &str> {
     text.match_indices(['\'', '"', '`'])
         .filter_map(|(index, quote)| {
@@ -208,13 +223,15 @@ fn relative_imports(text: &str) -> impl Iterator<Item = &str> {
             let keyword = before.trim_end().trim_end_matches('(').trim_end();
             let is_import = ["from", "import", "require"]
                 .iter()
-                .any(|it| keyword.ends_with(it));
-            let is_comment = ["//", "/*", "*"].iter().any(|it| line.starts_with(it));
+                .any(|word| keyword.ends_with(word));
+            let is_comment = ["//", "/*", "*"]
+                .iter()
+                .any(|marker| line.starts_with(marker));
             (is_import && !is_comment).then_some(path)
         })
 }
 
-/// The source file that a relative path names.
+/// Resolves a relative import to an existing source file.
 fn find(importer: &Path, relative: &str) -> Option<PathBuf> {
     let folder = importer.parent()?;
     let relative = relative.replace('\\', "/");
@@ -222,10 +239,12 @@ fn find(importer: &Path, relative: &str) -> Option<PathBuf> {
         Some("" | "." | "..") => format!("{relative}/index"),
         _ => relative,
     };
-    let typescript = relative.strip_suffix(".js").map(|it| format!("{it}.ts"));
+    let typescript = relative
+        .strip_suffix(".js")
+        .map(|stem| format!("{stem}.ts"));
     let names = ENDINGS
         .iter()
-        .map(|it| format!("{relative}{it}"))
+        .map(|ending| format!("{relative}{ending}"))
         .chain(typescript);
     let is_code = |text: &String| {
         folder::is_script(text)
@@ -238,6 +257,7 @@ fn find(importer: &Path, relative: &str) -> Option<PathBuf> {
     paths.find(|path| path.is_file())
 }
 
+/// Resolves the `..` components of a path without consulting the file system.
 fn without_dots(path: &Path) -> PathBuf {
     let mut plain = PathBuf::new();
     for part in path.components() {
@@ -249,10 +269,14 @@ fn without_dots(path: &Path) -> PathBuf {
     plain
 }
 
-/// Whether a file lies in one of the folders, and is not hidden there. A report or a link holds
-/// every file that is read, so a stranger's program must not choose any other.
+/// Returns whether a file lies in one of the folders, and is not hidden there. Every file that is
+/// read ends up in a report or a link, so a stranger's program must not be able to import any other
+/// file.
 fn is_within(path: &Path, bounds: &[PathBuf]) -> bool {
-    let is_visible = |rest: &Path| rest.iter().all(|it| !it.to_string_lossy().starts_with('.'));
+    let is_visible = |rest: &Path| {
+        rest.iter()
+            .all(|part| !part.to_string_lossy().starts_with('.'))
+    };
     fs::canonicalize(path).is_ok_and(|real| {
         bounds
             .iter()
@@ -260,7 +284,8 @@ fn is_within(path: &Path, bounds: &[PathBuf]) -> bool {
     })
 }
 
-/// The names and texts. A loose file from elsewhere moves beside the main one, if it can.
+/// Returns each file's name within the program, and its text. A loose file from another folder is
+/// placed beside the main file, unless it has imports or the name is taken.
 fn named(mut files: Vec<ProgramFile>) -> Vec<(String, String)> {
     let home = files[0]
         .path
@@ -285,7 +310,7 @@ fn named(mut files: Vec<ProgramFile>) -> Vec<(String, String)> {
         .collect()
 }
 
-/// A file's path from a folder, with `/` on every system.
+/// Returns a file's path relative to `root`, with `/` as the separator on every platform.
 fn name_in(root: &Path, path: &Path) -> String {
     let parts = path.strip_prefix(root).unwrap_or(path).components();
     let names = parts.filter(|part| matches!(part, Component::Normal(_)));

@@ -1,4 +1,5 @@
-//! `quorumscope lesson check`: every claim and solution of some lessons, run and reported by line.
+//! `quorumscope lesson check`: runs every claim and solution of the given lessons, and reports each
+//! problem with its line number.
 
 use super::files;
 use crate::commands::{Outcome, print, style, wildcards};
@@ -48,7 +49,10 @@ impl Args {
             for diagnostic in &found {
                 line(&described(&name, diagnostic))?;
             }
-            let errors = found.iter().filter(|it| it.is_error).count();
+            let errors = found
+                .iter()
+                .filter(|diagnostic| diagnostic.is_error)
+                .count();
             let counts = [
                 (entry.lesson.steps.len(), "step"),
                 (errors, "error"),
@@ -64,7 +68,7 @@ impl Args {
     }
 }
 
-/// A diagnostic as compilers print it: `FILE:LINE:COLUMN: error: reason`.
+/// Formats a diagnostic as compilers do: `FILE:LINE:COLUMN: error: reason`.
 fn described(name: &str, diagnostic: &Diagnostic) -> String {
     let at = diagnostic.error.position;
     let at = at.map_or_else(String::new, |at| format!(":{}:{}", at.line, at.column));

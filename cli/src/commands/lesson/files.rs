@@ -8,14 +8,15 @@ use quorumscope_course::curriculum::{Bundle, Curriculum, FileError, MARK, MAX_BU
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-/// The lessons of a file, of standard input for `-`, or of a link.
+/// Reads and parses the lessons of a file, a link, or standard input for `-`.
 pub(super) fn open(input: &str) -> Result<Curriculum, String> {
     parse(input, &bundle(input)?)
 }
 
-/// Whether a text is or holds a link with lessons.
+/// Returns whether a text is or contains a link with lessons.
 pub(super) fn is_lesson_link(text: &str) -> bool {
-    text.contains(MARK) || link_in(text).is_ok_and(|it| it.is_some_and(|link| link.contains(MARK)))
+    text.contains(MARK)
+        || link_in(text).is_ok_and(|found| found.is_some_and(|link| link.contains(MARK)))
 }
 
 /// Reads the input, and the lesson files that it lists.
@@ -35,7 +36,8 @@ pub(in crate::commands) fn bundle(input: &str) -> Result<Bundle, String> {
     };
     let main = text(input.as_ref(), main)?;
     let mut bundle = Bundle::new(&name, &main);
-    // A lesson may link to another, so only a file that is no lesson stands for its link.
+    // A lesson may link to another lesson, so a file is treated as a link only if it is not a
+    // lesson itself.
     if is_lesson_link(&main) && !main.lines().any(is_structure) {
         return Bundle::decode(&main).map_err(|problem| problem.to_string());
     }
@@ -66,6 +68,7 @@ pub(super) fn add_images(input: &str, bundle: &mut Bundle) -> Vec<String> {
     failures
 }
 
+/// Parses the lessons of a bundle. An error names the file and shows the faulty line.
 pub(in crate::commands) fn parse(input: &str, bundle: &Bundle) -> Result<Curriculum, String> {
     bundle.open().map_err(|FileError { file, error, .. }| {
         let name = name_of(input, &file);
@@ -78,7 +81,7 @@ pub(in crate::commands) fn parse(input: &str, bundle: &Bundle) -> Result<Curricu
     })
 }
 
-/// How messages name a file of the bundle.
+/// Returns the name by which messages refer to a file of the bundle.
 pub(super) fn name_of(input: &str, file: &str) -> String {
     if is_lesson_link(input) {
         file.into()
@@ -87,11 +90,12 @@ pub(super) fn name_of(input: &str, file: &str) -> String {
     }
 }
 
-/// Whether a line is a heading or the edge of front matter, of which every lesson has one.
+/// Returns whether a line is a heading or a delimiter of front matter. Every lesson has such a
+/// line.
 fn is_structure(line: &str) -> bool {
     ["# ", "## ", "---", "==="]
         .iter()
-        .any(|it| line.starts_with(it))
+        .any(|marker| line.starts_with(marker))
 }
 
 fn path_of(input: &str, file: &str) -> PathBuf {

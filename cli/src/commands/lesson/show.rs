@@ -1,4 +1,5 @@
-//! `quorumscope lesson show`: a lesson as its learners will read it, or queries on a step's runs.
+//! `quorumscope lesson show`: prints a lesson as its learners will read it, or evaluates queries on
+//! a step's runs.
 
 use super::files;
 use crate::commands::{Outcome, print, style, wildcards};
@@ -53,6 +54,8 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
+    /// Evaluates one step, and returns its text, answer and explanation, or the values of the
+    /// queries.
     fn lines(&self, number: usize, step: &Rc<Step>) -> Result<Vec<String>, SourceError> {
         let mut given = Evaluation::new(step, &step.scenarios()?);
         let before = given.finish()?;
@@ -76,7 +79,7 @@ impl Args {
             let run = exhibit
                 .run
                 .map(|run| &step.runs[run].label)
-                .filter(|it| !it.is_empty());
+                .filter(|label| !label.is_empty());
             let run = run.map(|label| format!(" ({label})")).unwrap_or_default();
             lines.push(format!(
                 "   Shows {}{run}: {}",
@@ -97,7 +100,7 @@ impl Args {
     }
 }
 
-/// Each choice of a step in the plain layout, with its result.
+/// Returns one line for each choice of a step in the plain layout, with the result of that choice.
 fn choices(step: &Rc<Step>, screen: &lesson::Screen) -> Result<Vec<String>, SourceError> {
     let given = &step.scenarios()?[0];
     let line = |choice| {
@@ -110,13 +113,13 @@ fn choices(step: &Rc<Step>, screen: &lesson::Screen) -> Result<Vec<String>, Sour
     (0..screen.choice_count(given)).map(line).collect()
 }
 
-/// The options or the computed answer of a step.
+/// Returns the lines that list a step's options or give its computed answer.
 fn answer(step: &Step, outcome: &lesson::Outcome) -> Vec<String> {
     match &step.task {
         Task::Choice(options) => {
             let line = |option: &lesson::Choice| {
                 let [text, reply] =
-                    [&option.text, &option.reply].map(|it| it.plain(&outcome.figures));
+                    [&option.text, &option.reply].map(|text| text.plain(&outcome.figures));
                 let mark = if option.correct { 'x' } else { ' ' };
                 let gap = if reply.is_empty() { "" } else { " > " };
                 format!("[{mark}] {text}{gap}{reply}")
@@ -131,8 +134,8 @@ fn answer(step: &Step, outcome: &lesson::Outcome) -> Vec<String> {
         }
         Task::Point(_) => vec![format!("Events accepted: {}", outcome.accepted.len())],
         Task::Accusation(_) => outcome.ruling.as_ref().map_or_else(Vec::new, |ruling| {
-            let [witnesses, culprits] =
-                [&ruling.witnesses, &ruling.culprits].map(|it| lesson::Accusation::written(it));
+            let [witnesses, culprits] = [&ruling.witnesses, &ruling.culprits]
+                .map(|nodes| lesson::Accusation::written(nodes));
             vec![
                 format!("Witnesses: {witnesses}"),
                 format!("Answer: {culprits}"),

@@ -1,4 +1,8 @@
-//! `quorumscope lesson test`: the verdict of a lab's tests on a program of the system `own`.
+//! `quorumscope lesson test`: runs a lab's tests on a program for the system `own`, as the page
+//! does.
+//!
+//! If a test fails, the failing run is shrunk, and `--output` saves its scenario for replay. Ctrl-C
+//! stops the tests and prints the result so far.
 
 mod attempt;
 mod lab;
@@ -40,6 +44,8 @@ impl Args {
         outcome
     }
 
+    /// Tests the program, prints the verdict, and writes the failing scenario to `output`, if there
+    /// is one.
     fn judge(&self, output: Option<&Destination>) -> Outcome {
         let step = lab::find(&self.lab, self.step.as_deref())?;
         let (attempt, main) = attempt::read(&step, &wildcards::all(&self.code))?;
@@ -52,7 +58,7 @@ impl Args {
         };
         let outcome = result.map_err(|error| error.to_string())?;
         if let Some(Verdict::Reached(stars)) = outcome.verdict {
-            let stars = stars.map_or_else(String::new, |it| format!(" Stars: {it} of 3."));
+            let stars = stars.map_or_else(String::new, |stars| format!(" Stars: {stars} of 3."));
             print(|out| writeln!(out, "The program passes. Runs: {runs}.{stars}"))?;
             return Ok(ExitCode::SUCCESS);
         }
@@ -78,7 +84,8 @@ impl Args {
         Ok(ExitCode::from(1))
     }
 
-    /// The file for the failing scenario. It must not be a script, even one that is not read.
+    /// Reserves the file for the failing scenario. Refuses to replace any script, even one that is
+    /// not part of the program.
     fn reserve_output(&self) -> Result<Option<Destination>, String> {
         let existing = self
             .output
@@ -91,7 +98,7 @@ impl Args {
     }
 }
 
-/// The final report of the tests, or the last one before Ctrl-C.
+/// Runs the tests, and returns their final report, or the last report before Ctrl-C.
 fn test(step: &Rc<Step>, attempt: &Scenario) -> Result<Report, String> {
     let document = lab_task::document(&[Program::new(step, attempt)]);
     let task = lab_task::read(FEEDBACK, &document).map_err(|problem| problem.to_string())?;
@@ -118,6 +125,7 @@ fn test(step: &Rc<Step>, attempt: &Scenario) -> Result<Report, String> {
     Ok(report)
 }
 
+/// Finishes the output file, and says how to replay the scenario if the file was saved.
 fn save(output: &Destination, has_verdict: bool) -> Result<(), String> {
     let extent = if !has_verdict {
         Extent::Missing

@@ -1,4 +1,8 @@
-//! `quorumscope lesson variants`: each student's personal link, and the answer key.
+//! `quorumscope lesson variants`: prints a CSV table with each student's personal link and answer
+//! key.
+//!
+//! Steps with personal seeds give each student different runs, so the answers are computed
+//! separately for everyone on the class list.
 
 use super::{Key, files, fragment, warn_of_errors};
 use crate::commands::check::inputs::limited;
@@ -49,7 +53,10 @@ impl Args {
         }
         let (link, lessons) = self.lessons()?;
         let class = self.class()?;
-        class.skipped.iter().for_each(|it| style::warn(it));
+        class
+            .skipped
+            .iter()
+            .for_each(|warning| style::warn(warning));
         self.advise(&link, &lessons);
         let keyed = if self.links_only { &[] } else { &lessons[..] };
         let mut variants = Variants::new(&link, &self.keyword, keyed);
@@ -74,7 +81,7 @@ impl Args {
         Ok(ExitCode::from(u8::from(!failures.is_empty())))
     }
 
-    /// The link that opens the lessons, and the lessons.
+    /// Returns the link that opens the lessons, together with the lessons themselves.
     fn lessons(&self) -> Result<(String, Vec<Entry>), String> {
         let name = self.lesson.as_str();
         let page = self.page.as_deref().unwrap_or("").trim();
@@ -107,6 +114,8 @@ impl Args {
         Ok((link, course.lessons))
     }
 
+    /// Returns the link and the lessons for a built-in chapter, for the labs, or for the whole
+    /// course.
     fn built_in(&self, page: &str) -> Result<(String, Vec<Entry>), String> {
         let mut course = library::course_with(&self.lesson);
         let found = match course.find(&self.lesson) {
@@ -153,6 +162,7 @@ impl Args {
         class.map_err(|cause| style::plain(&cause))
     }
 
+    /// Warns if the links lack an address, are very long, or give all students the same questions.
     fn advise(&self, link: &str, lessons: &[Entry]) {
         if self.page.is_none() {
             style::warn("the links lack the address of your page: give it with --page ADDRESS");
@@ -171,10 +181,11 @@ impl Args {
     }
 }
 
-/// Whether the page opens a lesson at this path.
+/// Returns whether the page can open a lesson at this path, which must name a text file within the
+/// page's folder.
 fn is_hosted_file(path: &str) -> bool {
     let extension = Path::new(path).extension().unwrap_or_default();
-    let is_lesson = ["md", "markdown", "txt"].map(|it| extension.eq_ignore_ascii_case(it));
+    let is_lesson = ["md", "markdown", "txt"].map(|known| extension.eq_ignore_ascii_case(known));
     let is_below = path.split('/').all(|part| !["", ".."].contains(&part));
     is_lesson.contains(&true) && is_below && !path.contains([':', '\\'])
 }

@@ -1,4 +1,7 @@
 //! Writes a document with comments, as YAML or as JSON.
+//!
+//! The document is a tree of [`Item`]s, each of which can carry a comment. The same tree produces
+//! both formats.
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::yaml;
@@ -17,11 +20,11 @@ pub(super) enum Format {
     Json,
 }
 
-/// A field of an object or an entry of a list, below its comment.
+/// A field of an object or an entry of a list, with the comment above it.
 pub(super) struct Item {
-    /// Empty for no comment.
+    /// The comment, or an empty string for none.
     pub(super) comment: String,
-    /// `None` in a list.
+    /// The field's name, or `None` for an entry of a list.
     pub(super) key: Option<&'static str>,
     pub(super) content: Content,
 }
@@ -51,7 +54,8 @@ impl Format {
         }
     }
 
-    /// The document: a reference to its `schema`, a comment, and paragraphs of top-level fields.
+    /// Writes a document: a reference to its `schema`, the `header` comment, and the top-level
+    /// fields, with a blank line between `parts`.
     pub(super) fn write(self, schema: &str, header: &[String], parts: &[Vec<Item>]) -> String {
         let depth = usize::from(self == Self::Json);
         let parts: Vec<String> = parts.iter().map(|part| self.items(part, depth)).collect();
@@ -59,7 +63,8 @@ impl Format {
         self.framed(schema, header, &body)
     }
 
-    /// The same for a finished scenario, whose fields have no comments.
+    /// Writes a finished scenario with the same frame as [`Self::write`], but without comments on
+    /// its fields.
     pub(super) fn write_scenario(
         self,
         schema: &str,
@@ -75,6 +80,7 @@ impl Format {
         self.framed(schema, header, body.trim_matches('\n'))
     }
 
+    /// Surrounds `body` with the schema reference, the header and, in JSON, the outer braces.
     fn framed(self, schema: &str, header: &[String], body: &str) -> String {
         let mark = self.comment_mark();
         let header: String = header
@@ -103,6 +109,7 @@ impl Format {
         items.join(self.separator())
     }
 
+    /// Formats one item and its comment, indented by `depth` levels.
     fn item(self, item: &Item, depth: usize) -> String {
         let indent = "  ".repeat(depth);
         let mut text = String::new();
@@ -146,7 +153,8 @@ impl Format {
         }
     }
 
-    /// Every JSON value is valid YAML; only identifiers lose their quotes.
+    /// Formats a value. Every JSON value is valid YAML, so the only difference is that identifiers
+    /// lose their quotes in YAML.
     fn scalar(self, value: &Value) -> String {
         match value.as_str() {
             Some(text) if self == Self::Yaml && is_plain(text) => text.into(),
@@ -155,7 +163,7 @@ impl Format {
     }
 }
 
-/// Whether YAML 1.1 and 1.2 both read a text as a string without quotes.
+/// Returns whether YAML 1.1 and 1.2 both read the unquoted text as a string.
 fn is_plain(text: &str) -> bool {
     const RESERVED: [&str; 9] = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"];
     let is_letter = |sign: char| sign.is_ascii_lowercase();

@@ -1,4 +1,8 @@
-//! The contents of a starter scenario, chosen from a system's specification.
+//! Chooses the contents of a starter scenario from a system's specification.
+//!
+//! No system has a hand-written starter. The roles, the workload and the first few settings come
+//! from the system's declarations, with their descriptions as comments. The script shows one fault
+//! that suits the system, such as an isolated leader or a Byzantine node.
 
 use super::document::{Content, Item};
 use crate::reference::parameters::{choices, default_value};
@@ -21,7 +25,7 @@ const SETTINGS: usize = 4;
 /// Enough requests for each client to outlast the faults of the script.
 const REQUEST_COUNT: i64 = 20;
 
-/// The top-level fields, in paragraphs.
+/// Returns the top-level fields of the starter, grouped into paragraphs.
 pub(super) fn top_level_fields(spec: &'static Spec) -> Vec<Vec<Item>> {
     let story = story(spec);
     let latency = inline([
@@ -89,7 +93,7 @@ fn inline<const N: usize>(fields: [(&'static str, Value); N]) -> Content {
     Content::Inline(fields.into())
 }
 
-/// A paragraph with one object; empty if the object has no fields.
+/// Returns a paragraph that holds one object, or an empty paragraph if the object has no fields.
 fn object(key: &'static str, fields: Vec<Item>) -> Vec<Item> {
     if fields.is_empty() {
         Vec::new()
@@ -123,8 +127,8 @@ fn workload(spec: &Spec) -> Vec<Item> {
     spec.workload.iter().filter(shown).map(item).collect()
 }
 
-/// The first few settings at their defaults. Settings with a derived default are skipped: once
-/// written out, they would no longer follow the setting that they derive from.
+/// Returns the first few settings at their defaults. Settings with a derived default are skipped:
+/// once written out, they would no longer follow the setting that they derive from.
 fn settings(spec: &'static Spec) -> Vec<Item> {
     let shown = |parameter: &&Parameter| match parameter.default_value {
         _ if parameter.name == "quorum" || !parameter.voids_guarantees.is_empty() => false,
@@ -142,7 +146,8 @@ fn settings(spec: &'static Spec) -> Vec<Item> {
         .collect()
 }
 
-/// A parameter at its default, with its choices or the first sentence of its description.
+/// Returns the field for a parameter at its default. The comment lists the choices, or gives the
+/// first sentence of the description.
 fn setting(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> Item {
     let says = t(parameter.description);
     let default = default_value(parameter, siblings);
@@ -170,14 +175,15 @@ fn first_sentence(text: &str) -> String {
 struct Story {
     title: String,
     script: Vec<Item>,
-    /// When the note appears.
+    /// The time at which the note appears, in milliseconds.
     at_ms: u32,
     note: String,
 }
 
+/// Chooses the fault that the starter's script demonstrates for a system.
 fn story(spec: &'static Spec) -> Story {
     let membership = Membership::with_default_counts(spec.roles);
-    // The last node of the largest group of servers.
+    // The faulty node is the last node of the largest group of servers.
     let servers = membership.role_ranges().filter(|(role, _)| role.serves);
     let largest = servers.max_by_key(|(_, nodes)| nodes.len());
     let (noun, node) = largest.map_or(("node", 0), |(role, nodes)| {
@@ -202,14 +208,16 @@ fn story(spec: &'static Spec) -> Story {
         _ if fault == Some("crash") => crash(noun, node, 2000, None),
         // Without timers, a run is over after a few message delays.
         _ if spec.uses.untimed => crash(noun, node, 50, None),
-        // Timeouts let it recover from a crash, which comes just after the first message delay.
+        // Timeouts let this system recover from a crash, which comes just after the first message
+        // delay.
         _ if is_brief && spec.forced_timeouts => crash(noun, node, 61, Some(500)),
         _ if is_brief => slow(noun, node),
         _ => crash(noun, node, 2000, Some(5000)),
     }
 }
 
-/// Whether the default run ends within a second, so that a fault must come early to affect it.
+/// Returns whether the default run ends within a second, so that a fault must come early to affect
+/// it.
 fn is_brief(spec: &'static Spec) -> bool {
     let mut world = open(&Scenario::of(spec));
     world.run_until(Time::ZERO + Span::from_ms(1000), u64::MAX);

@@ -1,4 +1,8 @@
-//! Fits the files of `--code` to a lab, which may give some files and expect a name for the others.
+//! Combines the learner's files from `--code` with a lab's starter program.
+//!
+//! A lab may provide some files itself, and then expects the learner's part under a particular
+//! name. The learner's own copies of the provided files are ignored. A solution with a different
+//! name is renamed, or is reached through a small loader file if renaming would break its imports.
 
 use crate::commands::input::{MainFile, program};
 use crate::commands::style;
@@ -12,7 +16,8 @@ use std::path::{Path, PathBuf};
 /// A file's name and text.
 type File = (String, String);
 
-/// The lab's first run with the program at these paths, of which there is at least one.
+/// Returns the scenario of the lab's first run with the learner's program, and the location of its
+/// main file. `paths` must not be empty.
 pub(super) fn read(step: &Step, paths: &[PathBuf]) -> Result<(Scenario, MainFile), String> {
     let runs = step.scenarios().map_err(|error| error.to_string())?;
     let (Some(goal), Some(starter)) = (step.goal(), runs.first().and_then(Scenario::code)) else {
@@ -21,8 +26,8 @@ pub(super) fn read(step: &Step, paths: &[PathBuf]) -> Result<(Scenario, MainFile
     let mut names = starter.files().iter().map(|file| file.0.as_str());
     let expected = names.find(|name| !goal.given_files().is_empty() && !goal.is_given(name));
     let in_folder = expected
-        .map(|it| paths[0].join(it))
-        .filter(|it| it.is_file());
+        .map(|name| paths[0].join(name))
+        .filter(|path| path.is_file());
     let paths = [in_folder.as_slice(), paths].concat();
     let (mut code, mut main) = program::read(&paths)?.ok_or("--code names no file")?;
     if let Some(refusal) = foreign::refusal(&main.path, &[]) {
@@ -33,16 +38,19 @@ pub(super) fn read(step: &Step, paths: &[PathBuf]) -> Result<(Scenario, MainFile
         code = goal.program(&starter, &Code::new(starter.main(), files));
         main.name = code.main().into();
     }
-    let attempt = runs[0].with_code(&code).map_err(|it| it.to_string())?;
+    let attempt = runs[0]
+        .with_code(&code)
+        .map_err(|problem| problem.to_string())?;
     Ok((attempt, main))
 }
 
-/// The learner's files without those that are given, the first under a name that the lab has.
+/// Returns the learner's files without those that the lab provides. If the solution does not have a
+/// name that the lab asks for, it is made available as `expected`.
 fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Vec<File>, String> {
     let is_asked =
         |name: &str| !goal.is_given(name) && starter.files().iter().any(|file| file.0 == name);
     let has_asked = code.files().iter().any(|file| is_asked(&file.0));
-    let home = code.main().trim_end_matches(|it| it != '/');
+    let home = code.main().trim_end_matches(|letter| letter != '/');
     let mut files = code.files().to_vec();
     files.retain(|(name, text)| {
         let is_copy = |file: &File| {
@@ -60,7 +68,7 @@ fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Ve
     if is_asked(code.main()) || has_asked && !has_main {
         return Ok(files);
     }
-    let mut scripts = (0..files.len()).filter(|it| !files[*it].0.ends_with(".json"));
+    let mut scripts = (0..files.len()).filter(|index| !files[*index].0.ends_with(".json"));
     let Some(index) = scripts
         .next()
         .filter(|_| has_main || scripts.next().is_none())
@@ -87,7 +95,8 @@ fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Ve
     Ok(files)
 }
 
-/// Whether all imports survive a file's new name: it stays in its folder, and no other names it.
+/// Returns whether a file can be renamed without breaking an import. This holds if it is the only
+/// file, or if it stays in its folder and no other file mentions it.
 fn can_rename(files: &[File], old: &str, new: &str) -> bool {
     let path = Path::new(old);
     let stem = format!("/{}", path.file_stem().unwrap_or_default().display());
@@ -97,14 +106,16 @@ fn can_rename(files: &[File], old: &str, new: &str) -> bool {
     files.len() == 1 || path.parent() == Path::new(new).parent() && !is_imported
 }
 
-/// The text of a file called `name` that only loads the file `target`.
+/// Returns the source of a file called `name` that only re-exports the file `target`.
 fn loader(files: &[File], target: &str, name: &str) -> String {
     let path = json!(format!(
         "./{}{target}",
         "../".repeat(name.matches('/').count())
     ));
     let package = files.iter().find(|file| file.0 == "package.json");
-    let package: Value = package.and_then(|it| it.1.parse().ok()).unwrap_or_default();
+    let package: Value = package
+        .and_then(|file| file.1.parse().ok())
+        .unwrap_or_default();
     let is_module = package["type"]
         .as_str()
         .map_or(target.ends_with(".mjs"), |text| text == "module");

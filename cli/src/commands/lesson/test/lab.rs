@@ -1,4 +1,5 @@
-//! Finds the lab that the arguments name.
+//! Finds the lab that the arguments of `lesson test` name. A lab is a step of a lesson that asks
+//! the learner for a program.
 
 use crate::commands::lesson::files;
 use quorumscope_course::lesson::{Lesson, Step};
@@ -6,7 +7,8 @@ use quorumscope_course::{labs, library};
 use std::path::Path;
 use std::rc::Rc;
 
-/// The only lab of `input`, or its step with the number or name `wanted`.
+/// Returns the lab with the step number or name `wanted`, or the only lab of `input` if `wanted` is
+/// `None`.
 pub(super) fn find(input: &str, wanted: Option<&str>) -> Result<Rc<Step>, String> {
     let lessons = lessons(input)?;
     let steps = lessons
@@ -31,12 +33,17 @@ pub(super) fn find(input: &str, wanted: Option<&str>) -> Result<Rc<Step>, String
     }
 }
 
-/// Whether this is the step's name, with or without its lesson's.
+/// Returns whether `name` is the step's name, with or without the lesson's prefix.
 fn has_name(step: &Step, name: &str) -> bool {
-    step.name == name || step.name.split_once('.').is_some_and(|it| it.1 == name)
+    step.name == name
+        || step
+            .name
+            .split_once('.')
+            .is_some_and(|parts| parts.1 == name)
 }
 
-/// A built-in lab comes before a path, since a learner's folder often has its lab's name.
+/// Loads the lessons of a built-in lab, a file or a link. A built-in lab takes precedence over a
+/// path, since a learner's folder is often named after the lab.
 fn lessons(input: &str) -> Result<Vec<Rc<Lesson>>, String> {
     let ids = [input.to_owned(), format!("lab-{input}")];
     if let Some(lesson) = ids
