@@ -1,4 +1,7 @@
-//! `quorumscope run`: one scenario, as a summary, a JSON report or a trace.
+//! `quorumscope run`: runs one scenario, and prints a summary, a JSON report or a trace.
+//!
+//! The default is the readable summary on a terminal, and the report otherwise. Most submodules
+//! build parts of the summary. In every format, the exit status is 1 if a property was violated.
 
 mod abridge;
 mod audit;
@@ -106,7 +109,8 @@ fn print_report(scenario: &Scenario, runner: Runner) -> Result<Printed, String> 
     Ok(run)
 }
 
-/// Prints events as they occur. If the reader leaves, the run goes on, for its exit status.
+/// Prints events as they occur. If the reader closes the pipe, the run continues in order to
+/// determine the exit status.
 fn print_trace(scenario: &Scenario, runner: Runner) -> Result<Printed, String> {
     let mut written = Ok(());
     let run = runner.printing().follow(scenario, |world, events| {
@@ -126,6 +130,7 @@ fn print_trace(scenario: &Scenario, runner: Runner) -> Result<Printed, String> {
 /// The largest seed that a JSON number represents exactly.
 const MAX_SEED: u64 = (1 << 53) - 1;
 
+/// Parses the value of `--seed`. The word `random` draws a seed from the operating system.
 fn seed(text: &str) -> Result<u64, String> {
     match text {
         "random" => match getrandom::u64() {

@@ -1,4 +1,8 @@
-//! Runs one scenario to its end, within the limits and with a progress bar.
+//! Runs one scenario to its end, within the limits on events and memory, and with a progress bar.
+//!
+//! The limits are enforced twice. Before the run, a forecast refuses a scenario that is clearly too
+//! large. During the run, the simulation advances in small batches of steps, and the limits are
+//! checked after each batch.
 
 use super::limits::{Exceeded, Finding, Limits, Resource};
 use super::progress::Progress;
@@ -16,16 +20,17 @@ use quorumscope_engine::world::{World, open};
 use quorumscope_model::state::snippet::Snippet;
 use std::task::Poll;
 
-/// The most steps between two checks of the limits.
+/// The maximum number of steps between two checks of the limits.
 const STEPS: u64 = 1 << 10;
-/// The same for a user's program, whose steps can take long.
+/// The maximum number of steps between two checks for a user's program, whose steps can be slow.
 const PROGRAM_STEPS: u64 = 4;
 
-/// How scenarios are run.
+/// Runs scenarios within the limits given on the command line.
 #[derive(Clone, Copy)]
 pub(super) struct Runner {
     limits: Limits,
-    /// Returns the bytes in use on the heap. They are polled: a limit in the allocator would abort.
+    /// Returns the bytes in use on the heap. The runner polls this, because a limit in the
+    /// allocator would abort the process.
     allocated: fn() -> usize,
     with_bar: bool,
 }
@@ -58,7 +63,8 @@ impl Runner {
         self.finish(open(scenario), |_| ())
     }
 
-    /// Runs both runs of a figure, and returns the first.
+    /// Runs a figure's scenario, and the run that it is compared with, if any. Returns the main
+    /// run.
     pub(super) fn run_figure(self, snippet: &Snippet) -> Result<Box<dyn World>, Exceeded> {
         let request = snippet.request();
         if let Some(twin) = &request.twin {
@@ -67,7 +73,8 @@ impl Runner {
         self.run(&request.run)
     }
 
-    /// Does work that replays a scenario, such as drawing it, within the limit of memory.
+    /// Drives a task that replays a scenario, such as drawing it, to completion within the memory
+    /// limit.
     pub(super) fn complete<T>(
         self,
         scenario: &Scenario,
@@ -83,7 +90,7 @@ impl Runner {
         }
     }
 
-    /// Runs, and keeps all events up to a time.
+    /// Runs a scenario, and records all events up to the time `to`.
     pub(super) fn record(self, scenario: &Scenario, to: Time) -> Result<Box<dyn World>, Exceeded> {
         if to < scenario.until {
             self.admit(scenario, history_bytes)?
@@ -95,8 +102,8 @@ impl Runner {
         self.finish(world, |world| world.record(world.now() <= to))
     }
 
-    /// Runs, and hands every event to `read` without keeping it. The first call has no events, and
-    /// shows the initial state.
+    /// Runs a scenario, and passes its events to `read` in batches without keeping them. The first
+    /// call has no events, and shows the initial state.
     pub(super) fn follow(
         self,
         scenario: &Scenario,
@@ -111,13 +118,15 @@ impl Runner {
             let events = &world.event_log().events;
             read(world, &events[event_index(events, next)..]);
             next = world.events();
-            // A permanent limit could evict events before they are read.
+            // Discard the events that were just read. A permanent limit could evict events before
+            // they are read.
             world.set_event_limit(1);
             world.set_event_limit(usize::MAX);
         })
     }
 
-    /// Refuses a run that the forecast puts beyond a limit.
+    /// Refuses a run if the forecast shows that it will exceed a limit. `bytes` estimates the run's
+    /// memory.
     fn admit(self, scenario: &Scenario, bytes: Measure) -> Result<(), Exceeded> {
         let events: Measure = |world| world.stats().events();
         for (resource, measure) in [(Resource::Events, events), (Resource::Memory, bytes)] {
@@ -133,7 +142,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Runs to the end or to a limit, and calls `between` after each few steps.
+    /// Runs to the end or to a limit, and calls `between` after each batch of steps.
     fn finish(
         self,
         mut world: Box<dyn World>,
@@ -147,7 +156,7 @@ impl Runner {
             STEPS
         };
         loop {
-            // One step may send a message to every node.
+            // A single step may send a message to every node, so take fewer steps near the limit.
             let steps = (left / world.nodes().max(1) as u64).clamp(1, max_steps);
             let ended = world.run_until(Time::NEVER, steps);
             between(world.as_mut());
@@ -177,8 +186,8 @@ impl Runner {
         }
     }
 
-    /// Checks the limits for a run that has reached a time with this many events. `done` gives the
-    /// fraction of the run that this is.
+    /// Checks the limits for a run that has reached the time `now` after `events` events. `done`
+    /// returns the fraction of the run that is complete.
     pub(super) fn check(
         self,
         scenario: &Scenario,
@@ -214,7 +223,8 @@ impl Runner {
     }
 }
 
-/// The fraction of a run that is done: by its requests if they will end first, or else by its time.
+/// Estimates the fraction of a run that is done, and describes it for the progress bar. The
+/// estimate uses the requests if they will end first, and otherwise the simulated time.
 fn how_far(world: &dyn World) -> (f64, String) {
     let scenario = world.scenario();
     let now = world.now();

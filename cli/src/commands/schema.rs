@@ -1,4 +1,4 @@
-//! `quorumscope schema`: the JSON Schema of scenario files.
+//! `quorumscope schema`: prints the JSON Schema of scenario files.
 
 use super::{Outcome, print, system};
 use crate::reference::schema;

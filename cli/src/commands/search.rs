@@ -1,4 +1,10 @@
-//! `quorumscope search`: looks for a counterexample, and shrinks it.
+//! `quorumscope search`: looks for a run that violates a property, and shrinks it to a small
+//! counterexample.
+//!
+//! The search is divided into numbered trials, each of which makes a batch of runs with faults from
+//! the fault model. Threads execute the trials, but their results are consumed in order, so a
+//! search with `--runs` gives the same result on any number of threads. A counterexample is printed
+//! as a scenario on standard output, and explained on standard error.
 
 use super::input::{Input, MainFile};
 use super::link::Page;
@@ -20,7 +26,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::Poll;
 use std::time::{Duration, Instant};
 
-/// The time limit if neither it nor a number of runs is given.
+/// The default time limit, which applies if neither `--seconds` nor `--runs` is given.
 const USUAL_TIME: Duration = Duration::from_secs(10);
 const MAX_SECONDS: f64 = 10_000_000.0;
 const MAX_RUNS: u64 = 1_000_000_000_000;
@@ -121,7 +127,8 @@ impl Args {
         }
         let mut lines = vec![format!("Counterexamples: none in {runs} runs.")];
         lines.extend(coverage.describe(&search));
-        // The outputs of shards are concatenated, and a file is run, so they hold counterexamples only.
+        // The outputs of shards are concatenated, and an output file is later run as a scenario, so
+        // both may hold only counterexamples.
         if self.workers.shard.is_some() || self.all || output::is_redirected() {
             eprintln!("{}", lines.join("\n"))
         } else {
@@ -147,7 +154,7 @@ impl Args {
         let is_decided = AtomicBool::new(false);
         let is_late = || time.is_some_and(|time| began.elapsed() >= time);
         let must_stop = || interrupt::requested() || is_decided.load(Ordering::Relaxed);
-        // The first run of a built-in system is short, and is made however little time there is.
+        // The first run of a built-in system is short, so it is made however little time there is.
         let spares_first = !search.scenario.spec.is_programmable();
         let worker = || {
             let search = Search::from_value(&document).ok();
@@ -194,8 +201,8 @@ impl Args {
         outcome
     }
 
-    /// Shrinks a finding until nothing is left to try, the time is up, or Ctrl-C. Also returns whether
-    /// it was the first of these.
+    /// Shrinks a finding until nothing is left to try, the time is up, or Ctrl-C is pressed. The
+    /// returned flag is true if nothing was left to try.
     fn shrink(&self, search: &Search, finding: &Finding) -> (Shrinking, bool) {
         let mut shrinking = Shrinking::start(search, finding);
         if self.all {
@@ -255,6 +262,8 @@ impl Args {
         Ok(())
     }
 
+    /// Prints a counterexample's steps, the reason for its violation and its link on standard
+    /// error.
     fn explain(&self, example: &Counterexample, main: &MainFile) {
         eprintln!("Shrunk, it has these steps:");
         for step in &example.steps {
@@ -281,7 +290,7 @@ impl Args {
     }
 }
 
-/// The exit status, unless the search was interrupted.
+/// Returns the exit status `finished`, or the status for Ctrl-C if the search was interrupted.
 fn status(finished: u8) -> ExitCode {
     if interrupt::requested() {
         eprintln!("Interrupted: this is the result so far.");
@@ -290,8 +299,8 @@ fn status(finished: u8) -> ExitCode {
     finished.into()
 }
 
-/// Makes up to `runs` runs of a trial, while `goes_on` with the number made so far. Returns what they
-/// covered, and the first finding.
+/// Makes up to `runs` runs of a trial, as long as `goes_on` accepts the number made so far. Returns
+/// what the runs covered, and the first finding.
 fn make_runs(
     mut trial: Trial,
     runs: u64,

@@ -52,8 +52,10 @@ impl Args {
             from,
         } = self;
         if system.is_some_and(|spec| !plan.supports(spec)) {
-            let supported = systems::known().into_iter().filter(|it| plan.supports(it));
-            let names: Vec<_> = supported.map(|it| it.name).collect();
+            let supported = systems::known()
+                .into_iter()
+                .filter(|spec| plan.supports(spec));
+            let names: Vec<_> = supported.map(|spec| spec.name).collect();
             return Err(format!(
                 "this plan supports only {}; `soak given` supports every system",
                 names.join(", ")

@@ -14,7 +14,7 @@ pub(super) const BAD: Style = AnsiColor::Red.on_default().bold();
 pub(super) const CAUTION: Style = AnsiColor::Yellow.on_default();
 pub(super) const QUOTED: Style = AnsiColor::Cyan.on_default();
 
-/// A text as one line that cannot control a terminal or reorder what follows it.
+/// Turns a text into one line that cannot control a terminal or reorder the text after it.
 pub(super) fn plain(text: &str) -> String {
     let harmless = |sign: char| match sign {
         '\n' | '\r' | '\t' | '\u{2028}' | '\u{2029}' => ' ',
@@ -25,7 +25,7 @@ pub(super) fn plain(text: &str) -> String {
     text.chars().map(harmless).collect()
 }
 
-/// An error message as one plain line, followed by its source excerpt if it has one.
+/// Formats an error message as one plain line, followed by its source excerpt if it has one.
 pub(super) fn refusal(text: &str) -> String {
     let (reason, excerpt) = text.split_at(text.find(super::input::EXCERPT).unwrap_or(text.len()));
     plain(reason) + excerpt

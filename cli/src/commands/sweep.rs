@@ -1,4 +1,9 @@
-//! `quorumscope sweep`: runs a scenario for many values of some fields, and prints a table or a chart.
+//! `quorumscope sweep`: runs a scenario for many values of some fields, and prints a table or a
+//! chart.
+//!
+//! Each combination of values is a cell, and is run with several seeds. Threads execute the runs,
+//! and the rows are printed in order as they arrive. Problems with individual cells are collected,
+//! and are reported as warnings at the end.
 
 use super::export::sizes;
 use super::input::Input;
@@ -82,6 +87,7 @@ impl Args {
         })
     }
 
+    /// Builds the JSON description of the sweep from the arguments.
     fn document(&self) -> Result<Value, String> {
         let entry = |text: &String| match text.split_once('=') {
             Some((field, values)) => json!({ "field": field.trim(), "values": values }),
@@ -105,7 +111,8 @@ impl Args {
                 out.write_all(csv_header(sweep).as_bytes())?;
             }
             let mut flushed = Instant::now();
-            // After a run of a program, the next row may be long in coming.
+            // Rows of a user's program are flushed at once, because the next row may take a long
+            // time.
             let is_program = sweep.scenario().spec.is_programmable();
             // On a terminal the rows themselves show the progress.
             self.execute(sweep, !output::is_terminal(), |row| {
@@ -119,6 +126,7 @@ impl Args {
         })
     }
 
+    /// Prints the chart as SVG, or with `--link` only the link that opens it.
     fn chart(&self, sweep: &Sweep) -> Result<(), String> {
         let forms = registry::system(sweep.scenario().spec.name).closed_forms();
         let mut results = Results::new(sweep, forms).map_err(|problem| refusal(&problem))?;
@@ -127,7 +135,8 @@ impl Args {
             _ => usual_metric(sweep),
         };
         if self.link {
-            let fragment = link(sweep, metric, self.heat_map).map_err(|it| refusal(&it))?;
+            let fragment =
+                link(sweep, metric, self.heat_map).map_err(|problem| refusal(&problem))?;
             return print(|out| writeln!(out, "{}{fragment}", self.page.address));
         }
         print(|out| {
@@ -145,7 +154,8 @@ impl Args {
         })
     }
 
-    /// Executes this shard's runs, and passes their rows on in order until that fails or Ctrl-C.
+    /// Executes this shard's runs, and passes their rows to `consume` in order. Stops when
+    /// `consume` fails or Ctrl-C is pressed.
     fn execute(
         &self,
         sweep: &Sweep,
@@ -216,14 +226,14 @@ fn refusal(problem: &Problem) -> String {
     style::plain(&format!("--{flag}: {}", problem.message))
 }
 
-/// The values of a cell, such as `n=4, loss=2`.
+/// Formats the values of a cell, such as `n=4, loss=2`.
 fn combination(sweep: &Sweep, cell: u64) -> String {
     let values = sweep.varied().iter().zip(sweep.values(cell));
-    let values = values.map(|(it, value)| format!("{}={}", it.field.path, written(value)));
+    let values = values.map(|(varied, value)| format!("{}={}", varied.field.path, written(value)));
     values.collect::<Vec<_>>().join(", ")
 }
 
-/// What went wrong with single runs.
+/// The problems with individual runs, collected for the warnings at the end.
 #[derive(Default)]
 struct Remarks {
     /// The causes of rejections without their digits, so that each is reported once.
@@ -237,6 +247,7 @@ struct Remarks {
 }
 
 impl Remarks {
+    /// Records the problems of one row. Each cell is examined only once, however many seeds it has.
     fn note(&mut self, sweep: &Sweep, row: &Row) {
         self.cut_short += u64::from(row.status == Status::CutShort);
         let cell = row.run / sweep.seeds();
@@ -262,7 +273,7 @@ impl Remarks {
             if sweep
                 .varied()
                 .iter()
-                .any(|it| it.field.standard_path() == input.path)
+                .any(|varied| varied.field.standard_path() == input.path)
             {
                 let warning = format!(
                     "with {}, {}: {}",

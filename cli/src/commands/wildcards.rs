@@ -1,11 +1,12 @@
-//! `*` and `?` in the names of input files. The shells of Windows leave them to the program, and
-//! all shells do so in a quoted path.
+//! Expands `*` and `?` in the names of input files.
+//!
+//! Windows shells leave wildcards to the program, and so does every shell if the path is quoted.
 
 use glob::{MatchOptions, Pattern};
 use std::io;
 use std::path::Path;
 
-/// The paths, with each pattern replaced by its matches. One without a match stays as it is.
+/// Replaces each pattern in `paths` by its matches. A pattern without a match is kept as it is.
 pub(super) fn all<T: AsRef<Path> + Clone + From<String>>(paths: &[T]) -> Vec<T> {
     let expand = |path: &T| match matches(path.as_ref()) {
         found if found.is_empty() => vec![path.clone()],
@@ -14,7 +15,8 @@ pub(super) fn all<T: AsRef<Path> + Clone + From<String>>(paths: &[T]) -> Vec<T> 
     paths.iter().flat_map(expand).collect()
 }
 
-/// Parses an argument that can name one file. A text that matches none may be a link, and stays.
+/// Parses an argument that may match at most one file. An argument without a match is kept, since
+/// it may be a link.
 pub(super) fn one(argument: &str) -> Result<String, String> {
     let mut found = matches(argument.as_ref());
     match found.len() {
@@ -23,7 +25,8 @@ pub(super) fn one(argument: &str) -> Result<String, String> {
     }
 }
 
-/// The error for a path that cannot be opened. Windows would call a pattern an invalid name.
+/// Returns the error to show for a path that cannot be opened. For a pattern, Windows would
+/// misleadingly report an invalid name.
 pub(super) fn explain(path: &Path, error: io::Error) -> io::Error {
     match pattern(path) {
         Some(_) => io::Error::other("no file matches"),
@@ -31,7 +34,8 @@ pub(super) fn explain(path: &Path, error: io::Error) -> io::Error {
     }
 }
 
-/// The text of a path that has a wildcard, and is neither a file, a query nor a link.
+/// Returns the path as a pattern, if it has a wildcard and is not an existing file, a query or a
+/// link.
 fn pattern(path: &Path) -> Option<&str> {
     let text = path.to_str()?;
     let is_link = text.contains("://") || text.starts_with('?') && text.contains('=');
@@ -39,14 +43,16 @@ fn pattern(path: &Path) -> Option<&str> {
     (has_wildcard && !is_link && path.symlink_metadata().is_err()).then_some(text)
 }
 
-/// The matches in alphabetical order. As in shells, a wildcard does not match a hidden file.
+/// Returns the matches of a pattern in alphabetical order. As in shells, a wildcard does not match
+/// a hidden file.
 fn matches(path: &Path) -> Vec<String> {
     let Some(text) = pattern(path) else {
         return Vec::new();
     };
     let options = MatchOptions {
         case_sensitive: !cfg!(windows),
-        // The option for a leading dot panics in a folder with a name that is not Unicode.
+        // Hidden files are filtered below, because glob's option for a leading dot panics in a
+        // folder that has a non-Unicode name.
         ..MatchOptions::new()
     };
     // Brackets are ordinary characters, as in the shells of Windows.

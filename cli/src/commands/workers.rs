@@ -28,10 +28,10 @@ pub(crate) struct Workers {
     pub(super) shard: Option<Shard>,
 }
 
-/// One of several consecutive parts.
+/// A single part of the work, which `--shard` divides into consecutive parts.
 #[derive(Clone, Copy)]
 pub(super) struct Shard {
-    /// Its number, from 1.
+    /// The number of the part, counted from 1.
     pub(super) number: u64,
     count: u64,
 }
@@ -54,7 +54,7 @@ impl Workers {
         self.threads.count()
     }
 
-    /// The range of `0..jobs` that belongs to this process's shard.
+    /// Returns the range of `0..jobs` that belongs to this process's shard.
     pub(super) fn part(&self, jobs: u64) -> Range<u64> {
         let Some(Shard { number, count }) = self.shard else {
             return 0..jobs;

@@ -1,4 +1,7 @@
 //! Chooses the entries of a long timeline that the summary shows.
+//!
+//! Each entry has a `Rank`, such as violation or script action. The ranks take turns to fill the
+//! available space, so that a flood of one kind of entry does not displace all others.
 
 use super::moments::Rank;
 use super::timeline::TimelineEntry;
@@ -11,8 +14,10 @@ const WITH_OWN: usize = 20;
 /// A timeline is abridged only if that omits at least this many entries.
 const FEWEST_OMITTED: usize = 3;
 
-/// Keeps the entries that fit, chosen round-robin by `Rank` so that no rank displaces all others.
-/// If the scenario is `by_user`, not a preset, its actions and notes are dropped last.
+/// Removes the entries that do not fit. `lines` returns the height of an entry.
+///
+/// `by_user` says that the scenario is the user's own and not a preset. Its actions and notes are
+/// then dropped last.
 pub(super) fn abridge(
     entries: &mut Vec<TimelineEntry>,
     by_user: bool,
@@ -21,6 +26,8 @@ pub(super) fn abridge(
     let is_own =
         |entry: &&TimelineEntry| by_user && matches!(entry.rank, Rank::Note | Rank::Action);
     let own = entries.iter().filter(is_own).count();
+    // Order the entries by priority: the user's own first, then by the round in which their rank
+    // takes them.
     let mut turns = [0; Rank::COUNT];
     let mut order = Vec::new();
     for (index, entry) in entries.iter().enumerate() {

@@ -1,4 +1,8 @@
-//! The summary's audit: the culprits with their proofs, then who is only known or suspected.
+//! Writes the audit section of the summary.
+//!
+//! The audit examines the transcripts of the correct nodes for misbehaviour. The section lists the
+//! culprits with their proofs, followed by the nodes that are only known to be faulty or merely
+//! suspected.
 
 use super::sheet::{Sheet, listed};
 use crate::commands::style::{BAD, CAUTION, FAINT, PLAIN, STRONG};
@@ -7,9 +11,10 @@ use quorumscope_engine::audit::{self, Audit, Proof, Servers};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 
-/// The most proofs, and the most lines of each other kind; the report has all.
+/// The maximum number of proofs shown, and of lines of each other kind. The JSON report has all of
+/// them.
 const MOST: usize = 6;
-/// The most lines of one sentence or list.
+/// The maximum number of lines for one sentence or list.
 const LINES: usize = 4;
 const INDENT: &str = "               ";
 
@@ -57,6 +62,7 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     sheet.blank();
 }
 
+/// Adds one proof: the offence, and each statement with the nodes that hold it.
 fn add_proof(sheet: &mut Sheet, audit: &Audit<'_>, proof: &Proof, requests: Operations<'_>) {
     let text = format!(
         "{}: {}",
@@ -75,7 +81,8 @@ fn add_proof(sheet: &mut Sheet, audit: &Audit<'_>, proof: &Proof, requests: Oper
     }
 }
 
-/// A line for each server, except those in `settled`, of which some correct node has an opinion.
+/// Returns one line for each server that some correct node accuses, except for the servers in
+/// `settled`. `opinion` returns the servers that a node accuses.
 fn opinions<'a>(
     audit: &Audit<'a>,
     settled: Servers,
@@ -85,9 +92,11 @@ fn opinions<'a>(
     let each: Vec<_> = (audit.correct().iter())
         .map(|node| (node, opinion(audit, node)))
         .collect();
-    let all = each.iter().fold(Servers::NONE, |all, it| all | it.1);
+    let all = each
+        .iter()
+        .fold(Servers::NONE, |all, accused| all | accused.1);
     let line = |target| {
-        let holders = each.iter().filter(|it| it.1.contains(target));
+        let holders = each.iter().filter(|accused| accused.1.contains(target));
         let holders = names(audit, holders.map(|holder| holder.0).collect());
         format!(
             "{} {verb} {holders}",

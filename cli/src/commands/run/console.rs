@@ -1,4 +1,5 @@
-//! `run --log`: the console of the system `own`.
+//! Prints the console output and the errors of users' programs in the system `own`, for example for
+//! `run --log`.
 
 use super::warnings;
 use crate::commands::input::MainFile;
@@ -27,7 +28,8 @@ pub(super) fn warn_of_stopped_traitors(world: &dyn World) {
     }
 }
 
-/// Repeats an error whose bundling command needs the main file's path, which no report has.
+/// Repeats the program's first error if it suggests a bundling command. The command needs the main
+/// file's path, which the report does not contain.
 pub(super) fn note_bundling(world: &dyn World, main: &MainFile) {
     if let Some(error) = own::errors(world).first() {
         let message = main.with_path(&error.message);

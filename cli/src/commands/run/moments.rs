@@ -1,4 +1,8 @@
-//! Collects the notable events of a run as it goes, for the summary's timeline.
+//! Collects the notable events of a run as it proceeds, for the summary's timeline.
+//!
+//! A run can have millions of events, so they are filtered as they occur. A [`Moment`] is an event
+//! worth telling, such as a script action, a change of leader or a suspicion. Consecutive equal
+//! claims by several nodes are merged into one moment.
 
 use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
@@ -50,7 +54,7 @@ pub(super) enum Moment {
     Lied(usize, Sending),
     /// A node became the leader in a round, or is the leader from the start.
     Leads(NodeId, Option<u32>),
-    /// These nodes reported the same `Claim` in succession; the time is that of the last report.
+    /// Several nodes reported the same `Claim` in succession. The time is that of the last report.
     Claimed(Vec<NodeId>, Claim, Time),
     /// A script action made a node reach the stage that the `Claim` names.
     Scripted(NodeId, Claim),
@@ -84,12 +88,14 @@ pub(super) struct Moments {
     leader: Option<NodeId>,
     /// The script actions whose lies have not been told yet, by index.
     planned_lies: Vec<usize>,
-    /// Who suspects whom.
+    /// The current suspicions, as pairs of the suspecting and the suspected node.
     suspicions: BTreeSet<(NodeId, NodeId)>,
-    /// Whether a request was answered at all, and whether the leader has changed since.
+    /// Whether any request has been answered. `new_leader` says whether the leader has changed
+    /// since the last notable response.
     answered: bool,
     new_leader: bool,
-    /// The latest request of the script, whose action's entry tells its response.
+    /// The latest request issued by the script. The entry for its action already reports the
+    /// response.
     told_request: Option<(NodeId, u32)>,
 }
 
@@ -116,7 +122,8 @@ impl Moments {
         }
     }
 
-    /// Adds a lie at the time of its sending. The trace marks a message as false only where it ends.
+    /// Records a planned lie at the time when it was sent. The trace marks a message as false only
+    /// at the event that ends its transit.
     fn follow_lies(&mut self, world: &dyn World, event: &Event) {
         let script = &world.scenario().script;
         if let EventKind::ActionStarted(index) = event.kind
@@ -139,7 +146,7 @@ impl Moments {
         }
     }
 
-    /// The number of moments that were only counted.
+    /// Returns the number of moments that were counted but not stored.
     pub(super) fn omitted(&self) -> usize {
         self.counts.iter().sum::<usize>() - self.stored.len()
     }
@@ -157,7 +164,8 @@ impl Moments {
     fn notable(&mut self, world: &dyn World, event: &Event) -> Option<Moment> {
         match &event.kind {
             EventKind::ActionStarted(index) => {
-                // Without clients, rounds are steps of one algorithm, and no terms of office.
+                // Without clients, rounds are steps of one algorithm rather than a leader's terms
+                // of office.
                 let has_terms = world
                     .scenario()
                     .spec
@@ -198,6 +206,8 @@ impl Moments {
         }
     }
 
+    /// Converts a node's claim to a moment. Returns `None` if the claim is routine or is merged
+    /// into an earlier moment.
     fn claimed(&mut self, world: &dyn World, event: &Event, claim: &Claim) -> Option<Moment> {
         let by = event.node;
         let notable = match *claim {

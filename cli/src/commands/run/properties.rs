@@ -1,4 +1,5 @@
-//! The summary's verdicts: each violation with its witness, then the other properties by outcome.
+//! Writes the verdicts in the summary: first each violation with its witness, and then the other
+//! properties, grouped by outcome.
 
 use super::sheet::{Sheet, listed};
 use crate::commands::style::{BAD, CAUTION, FAINT, GOOD, PLAIN, STRONG};
@@ -11,9 +12,9 @@ use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 
-/// The most lines of a list of names, a witness or a reason.
+/// The maximum number of lines for a list of names, a witness or a reason.
 const LINES: usize = 16;
-/// The most clues to a program's violation.
+/// The maximum number of clues shown for a violation by a user's program.
 const CLUES: usize = 5;
 
 /// Adds every property's verdict, and whether theory guarantees it in this run.
@@ -57,14 +58,17 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
         .properties()
         .iter()
         .filter(|status| is_foreign(status));
-    let titles = listed(foreign.map(|it| spec.property_title(it.promise.name)), ", ");
+    let titles = listed(
+        foreign.map(|status| spec.property_title(status.promise.name)),
+        ", ",
+    );
     if !titles.is_empty() {
         let text = format!("Of other workloads: {titles}");
         sheet.row((FAINT, "  not checked  "), FAINT, &text, LINES);
     }
 }
 
-/// Whether a property applies to a program's workload, whatever the latency.
+/// Returns whether a property applies to a program's workload, regardless of the latency.
 fn concerns_workload(scenario: &Scenario, property: &Property) -> bool {
     let instant = Scenario {
         latency: Latency::Constant(Span(1)),

@@ -9,14 +9,14 @@ use console::Term;
 use textwrap::core::display_width;
 use textwrap::{Options, WordSplitter};
 
-/// The least and the greatest width of the text, in columns.
+/// The minimum and maximum width of the text, in columns.
 const WIDTHS: (usize, usize) = (40, 100);
-/// Stands for a space at which no line may break.
+/// A no-break space, which replaces spaces at which no line may break.
 const GLUE: char = '\u{a0}';
 /// A separator that never begins a line, and is dropped at the end of one.
 pub(super) const DOT: &str = "\u{a0}· ";
 
-/// Styled lines of bounded width.
+/// A buffer of styled lines, wrapped to a fixed width.
 pub(super) struct Sheet {
     width: usize,
     text: String,
@@ -24,7 +24,7 @@ pub(super) struct Sheet {
 }
 
 impl Sheet {
-    /// An empty sheet, as wide as the terminal allows.
+    /// Creates an empty sheet, as wide as the terminal allows.
     pub(super) fn new(main: &MainFile) -> Self {
         let columns = Term::stdout().size_checked();
         let columns = columns.filter(|_| !crate::commands::output::is_redirected());
@@ -60,7 +60,8 @@ impl Sheet {
         self.text += &format!("{0}{1}{0:#}{2}\n", label.0, label.1, plain(text));
     }
 
-    /// The lines of a text beside a margin; an ellipsis stands for what exceeds `most` lines.
+    /// Wraps a text to fit beside a margin of `margin` columns. Text beyond `most` lines is
+    /// replaced by an ellipsis.
     pub(super) fn wrapped(&self, margin: usize, text: &str, most: usize) -> Vec<String> {
         let width = self.width.saturating_sub(margin).max(2);
         let options = Options::new(width).word_splitter(WordSplitter::NoHyphenation);
@@ -88,7 +89,7 @@ impl Sheet {
     }
 }
 
-/// A list whose lines break only between items.
+/// Joins items into a list whose lines can break only between items.
 pub(super) fn listed(items: impl IntoIterator<Item = String>, separator: &str) -> String {
     let glued = |item: String| item.replace(' ', GLUE.encode_utf8(&mut [0; 4]));
     let items: Vec<String> = items.into_iter().map(glued).collect();

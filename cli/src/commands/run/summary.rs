@@ -1,4 +1,8 @@
-//! The summary of a run for people: what ran, what happened, verdicts, metrics and the link.
+//! Builds the readable summary that `run` prints on a terminal.
+//!
+//! The summary says what ran, shows a short timeline, and then gives the verdicts, the audit, the
+//! outcome, the main metrics and a link to the run. Every part has a size limit, so the summary
+//! stays short even for a long run. The JSON report has the full details.
 
 use super::abridge::abridge;
 use super::moments::{Moments, Rank};
@@ -24,16 +28,16 @@ use quorumscope_explain::outcome;
 use quorumscope_systems::FrontEndFields;
 use quorumscope_systems::comparison::title_alone;
 
-/// The most lines of one entry in the timeline.
+/// The maximum number of lines for one entry of the timeline.
 const ENTRY_LINES: usize = 3;
-/// The most characters of all metrics: about two lines.
+/// The maximum length of all metrics together, in characters. This is about two lines.
 const METRICS_LENGTH: usize = 160;
-/// The most ignored inputs that are named.
+/// The maximum number of ignored inputs that are named.
 const MAX_WARNINGS: usize = 5;
-/// A longer link would fill the screen.
+/// The maximum length of a link that is shown. A longer link would fill the screen.
 const LONGEST_LINK: usize = 1000;
 
-/// The summary of the finished run of a scenario, with styles.
+/// Returns the summary of a finished run, as styled text.
 pub(super) fn summary(
     scenario: &Scenario,
     world: &dyn World,
@@ -71,14 +75,16 @@ pub(super) fn summary(
     sheet.into_text()
 }
 
-/// Whether a preset scripts each step on the way to a violation. Its timeline gets as
-/// much room as that of a user's script.
+/// Returns whether a preset scripts each step on the way to a violation. The timeline of such a
+/// preset gets as much room as that of a user's script.
 fn is_worked_example(preset: &Preset, scenario: &Scenario) -> bool {
     let steps = registry::system(scenario.spec.name).timeline().step_actions;
     let mut actions = scenario.script.iter();
     !preset.expects.breaks.is_empty() && actions.any(|action| steps.contains(&action.fault.name))
 }
 
+/// Adds the title, the description, and a line with the system, its nodes, the seed and the number
+/// of events.
 fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {
     let scenario = world.scenario();
     let own = (scenario.title(), scenario.description());
@@ -127,6 +133,8 @@ fn add_ignored(sheet: &mut Sheet, scenario: &Scenario) {
     }
 }
 
+/// Adds the abridged timeline. `all` is the total number of entries, and `by_user` gives script
+/// actions and notes priority.
 fn add_timeline(sheet: &mut Sheet, mut entries: Vec<TimelineEntry>, all: usize, by_user: bool) {
     let end = entries
         .iter()
@@ -161,7 +169,7 @@ fn add_timeline(sheet: &mut Sheet, mut entries: Vec<TimelineEntry>, all: usize, 
     }
 }
 
-/// The kind of the run's outcome and its reason.
+/// Adds the kind of the run's outcome, and its reason.
 fn add_outcome(sheet: &mut Sheet, world: &dyn World) {
     if let Some(outcome) = outcome::explain_blocking(world) {
         let text = format!("{}. {}", outcome.title(), outcome.text());
@@ -169,7 +177,8 @@ fn add_outcome(sheet: &mut Sheet, world: &dyn World) {
     }
 }
 
-/// The headline metrics, in the system's order.
+/// Formats the most important metrics that fit into `METRICS_LENGTH`, in the order in which the
+/// system declares them.
 fn metrics(world: &dyn World) -> String {
     let all = registry::system(world.scenario().spec.name)
         .metrics()
@@ -216,7 +225,8 @@ fn metrics(world: &dyn World) -> String {
     listed(measured.into_iter().map(|(.., text)| text), DOT)
 }
 
-/// Which metrics are left out last: the lower, the more important.
+/// Ranks a metric for the summary. Metrics with a lower rank are more important, and are left out
+/// last.
 fn importance(metric: &Metric, value: f64) -> u8 {
     let among = |some: &[Metric]| some.iter().any(|one| one.name == metric.name);
     match metric.unit {

@@ -1,4 +1,8 @@
-//! The summary's timeline in words: notable events, the author's notes, violations and the end.
+//! Puts the summary's timeline into words.
+//!
+//! The timeline merges the notable events that `moments` has collected with the author's notes, the
+//! violations and the end of the run. Where possible, the sentences come from the system's own
+//! declarations.
 
 use super::moments::{Moment, Moments, Rank};
 use super::sheet::{DOT, listed};
@@ -25,7 +29,8 @@ pub(super) struct TimelineEntry {
 /// Script actions without effect: the index of each, and the reason.
 type NoEffect<'a> = &'a [(usize, String)];
 
-/// The timeline of a finished run in time order, and the entry count including unstored events.
+/// Returns the timeline of a finished run in time order. Also returns the total number of entries,
+/// including the events that were not stored.
 pub(super) fn entries(
     moments: &Moments,
     world: &dyn World,
@@ -47,6 +52,7 @@ pub(super) fn entries(
             one.0 != other.0 && for_any_node(one.1) == for_any_node(other.1)
         })
     };
+    // Consecutive actions that differ only in their node share one entry.
     for group in moments.stored.chunk_by(alike) {
         let (at, first) = &group[0];
         let others = group[1..]
@@ -73,12 +79,14 @@ pub(super) fn entries(
     (entries, all)
 }
 
+/// Returns the action without its node, so that actions on different nodes can be compared.
 fn for_any_node(action: &FaultInjection) -> FaultInjection {
     let mut action = action.clone();
     action.args.0.remove("node");
     action
 }
 
+/// Returns why the script action at `index` had no effect, or `None` if it had one.
 fn reason(no_effect: NoEffect<'_>, index: usize) -> Option<&str> {
     let found = no_effect.iter().find(|(idle, _)| *idle == index);
     found.map(|(_, reason)| reason.as_str())
@@ -135,6 +143,7 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
     })
 }
 
+/// Returns the sentence for a node that becomes the leader in `round`.
 fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
     let spec = scenario.spec;
     let membership = &scenario.membership;
@@ -154,6 +163,7 @@ fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
     ))
 }
 
+/// Returns the sentence for a claim that the nodes `who` made, if it is a suspicion or a stage.
 fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String> {
     let spec = scenario.spec;
     let who = Fields::new(&scenario.membership).nodes("who", who);
@@ -175,12 +185,13 @@ fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String>
     Some(said.text)
 }
 
+/// Looks up a request by its client and its number, which counts from 1.
 fn asked(world: &dyn World, request: (NodeId, u32)) -> Option<&RequestRecord> {
     let (client, number) = request;
     world.event_log().requests[client.index()].get(number.checked_sub(1)? as usize)
 }
 
-/// A scripted request with its outcome.
+/// Describes a scripted request and what became of it.
 fn outcome(world: &dyn World, asked: &RequestRecord) -> String {
     let names = Operations::of(world);
     let after = |at: Time| duration(at.since(asked.at));
@@ -197,7 +208,7 @@ fn outcome(world: &dyn World, asked: &RequestRecord) -> String {
     format!("{who} sends {}; it {outcome}.", names.name(asked.op))
 }
 
-/// The titles of the violated properties, by the time of their first violation.
+/// Returns the titles of the violated properties, grouped by the time of their first violation.
 fn violations(world: &dyn World) -> BTreeMap<Time, Vec<String>> {
     let mut by_time = BTreeMap::<Time, Vec<String>>::new();
     for status in world.properties() {
@@ -209,7 +220,8 @@ fn violations(world: &dyn World) -> BTreeMap<Time, Vec<String>> {
     by_time
 }
 
-/// The last timeline entry: describes the stall, or else gives the first three headline figures.
+/// Returns the last entry of the timeline, which describes the stall if there was one, and
+/// otherwise gives the first three headline figures.
 fn end(world: &dyn World) -> String {
     if let Some(stall) = stall(world) {
         return format!("The run ends. {}.", stalled(&stall).trim_end_matches('.'));

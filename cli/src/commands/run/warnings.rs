@@ -10,10 +10,10 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use std::io::{self, Write};
 
-/// The most warnings of one kind.
+/// The maximum number of warnings of one kind.
 pub(super) const MOST: usize = 10;
 
-/// The script actions without effect: the index of each, and the reason as a sentence.
+/// Returns the index of each script action that had no effect, with the reason as a sentence.
 pub(super) fn no_effect(world: &dyn World) -> Vec<(usize, String)> {
     let warnings = no_effect::warnings(world).into_iter();
     warnings
@@ -35,7 +35,8 @@ pub(in crate::commands) fn warn_of_ignored(scenario: &Scenario) {
     }
 }
 
-/// Warns of what is ignored, and of the script actions up to a time that had no effect, each with its sentence.
+/// Warns about ignored inputs, about script actions up to the time `to` that had no effect, and
+/// about Byzantine programs that stopped.
 pub(in crate::commands) fn warn(world: &dyn World, to: Time) {
     warn_of_ignored(world.scenario());
     let scenario = world.scenario();
@@ -63,7 +64,7 @@ pub(super) fn note_stall(world: &dyn World) {
     }
 }
 
-/// A stall in words, with its reason if that is known.
+/// Describes a stall, with its reason if that is known.
 pub(super) fn stalled(stall: &Stall) -> String {
     match &stall.why {
         Some(why) => format!("Stalled. {why}; no response since {}", stall.since),
