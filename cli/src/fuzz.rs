@@ -23,13 +23,13 @@ use std::time::{Duration, Instant};
 
 pub use hostile::Seeds;
 
-/// In bytes. An error message must not echo the whole input.
+/// The maximum length of an error message, in bytes. A message must not echo the whole input.
 const MAX_ERROR_LENGTH: usize = 2_000;
 /// An accepted link has at most one notice per query parameter.
 const MAX_NOTICES: usize = 20;
 /// The maximum size of an accepted scenario's canonical document, in bytes.
 const MAX_DOCUMENT_LENGTH: usize = 1_000_000;
-/// One in `RUN_EVERY` accepted inputs is also simulated, for `STEPS` steps.
+/// Every `RUN_EVERY`th accepted input is also simulated, for `STEPS` steps.
 const RUN_EVERY: u64 = 64;
 const STEPS: u64 = 200;
 /// The number of inputs that a thread takes at a time.
@@ -64,7 +64,7 @@ thread_local! {
     static CURRENT_SEED: Cell<u64> = const { Cell::new(0) };
 }
 
-/// The seed of the input that this thread is parsing, for the panic hook.
+/// Returns the seed of the input that this thread is parsing, for the panic hook.
 #[must_use]
 pub(crate) fn read_now() -> u64 {
     CURRENT_SEED.get()
@@ -150,6 +150,7 @@ fn check(text: &str, tally: &mut Tally) -> Result<(), String> {
 fn check_file(text: &str, tally: &mut Tally) -> Result<bool, String> {
     let read = source::decode(text.as_bytes()).map_err(Into::into);
     match read.and_then(|text| source::scenario(&text)) {
+        // An accepted file must survive a round trip through its canonical document.
         Ok(scenario) => match Scenario::from_value(&scenario.canonical()) {
             Ok(again) if again == scenario => Ok(true),
             _ => Err("the file's canonical document is not the same scenario".into()),
@@ -165,6 +166,7 @@ fn check_file(text: &str, tally: &mut Tally) -> Result<bool, String> {
     }
 }
 
+/// Checks that an error message is neither empty nor too long.
 fn check_error(problem: &Problem, tally: &mut Tally) -> Result<(), String> {
     let message = problem.to_string();
     tally.longest_refusal = tally.longest_refusal.max(message.len());

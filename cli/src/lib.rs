@@ -15,12 +15,12 @@ use rand::seq::index;
 /// a scenario only within one version of this program.
 type SeededRng = Xoshiro256PlusPlus;
 
-/// A random element of the slice.
+/// Returns a random element of the slice.
 fn pick<T: Copy>(rng: &mut SeededRng, of: &[T]) -> T {
     of[rng.random_range(0..of.len())]
 }
 
-/// `count` distinct numbers below `bound`, in random order.
+/// Returns `count` distinct numbers below `bound`, in random order.
 fn some(rng: &mut SeededRng, count: u64, bound: u64) -> Vec<u64> {
     let drawn = index::sample(rng, bound as usize, count as usize);
     drawn.iter().map(|number| number as u64).collect()

@@ -8,10 +8,11 @@ use std::sync::mpsc::sync_channel;
 /// The capacity of the result channel; workers block when it is full.
 const WAITING: usize = 256;
 
-/// Does the jobs of a range, and passes each result to `consume` until that breaks.
+/// Performs the numbered `jobs` in parallel, and passes the results to `consume` in order until it
+/// breaks.
 ///
-/// Each thread calls `worker` once for its own function, because a scenario cannot be shared between
-/// threads. `consume` sees the same sequence on any number of threads.
+/// Each thread calls `worker` once to create its own job function, because a scenario cannot be
+/// shared between threads. `consume` sees the same sequence on any number of threads.
 pub(crate) fn in_order<R: Send, W: FnMut(u64) -> R>(
     jobs: Range<u64>,
     threads: usize,
@@ -37,6 +38,7 @@ pub(crate) fn in_order<R: Send, W: FnMut(u64) -> R>(
         }
         drop(sender);
         let mut due = jobs.start;
+        // Results that arrive ahead of their turn wait here.
         let mut early = BTreeMap::new();
         for (job, result) in results {
             early.insert(job, result);

@@ -39,7 +39,7 @@ pub enum Plan {
 }
 
 impl Plan {
-    /// Whether the plan can generate scenarios of a system.
+    /// Returns whether the plan can generate scenarios for a system.
     pub(crate) fn supports(self, spec: &Spec) -> bool {
         let default = systems::first().name;
         match self {
@@ -59,7 +59,7 @@ impl Plan {
 pub fn scenario(plan: Plan, specs: &[&'static Spec], seed: u64) -> Scenario {
     let supported: Vec<_> = specs.iter().filter(|spec| plan.supports(spec)).collect();
     let turn = seed.checked_rem(supported.len() as u64);
-    let spec = turn.map_or_else(systems::first, |it| supported[it as usize]);
+    let spec = turn.map_or_else(systems::first, |index| supported[index as usize]);
     match plan {
         Plan::Given => any_system::with_lasting_faults(spec, seed),
         _ => generator::scenario(plan, spec, seed),
@@ -69,7 +69,7 @@ pub fn scenario(plan: Plan, specs: &[&'static Spec], seed: u64) -> Scenario {
 /// A failing scenario.
 #[derive(Clone, Debug)]
 pub struct Failure {
-    /// The seed that generated it.
+    /// The seed that generated the scenario.
     pub seed: u64,
     /// A one-line description of the failure.
     pub description: String,
@@ -111,7 +111,7 @@ pub fn flaw(plan: Plan, scenario: &Scenario) -> Option<String> {
     }
 }
 
-/// A request that some honest client still waits for, or has yet to make.
+/// Describes a request that an honest client still waits for or has yet to send, if there is one.
 fn unanswered(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let mut clients = scenario.servers()..scenario.total_nodes();
@@ -142,9 +142,17 @@ pub fn search(
     threads: u64,
 ) -> Option<Failure> {
     let draw = |seed| scenario(plan, specs, seed);
-    first_failure(draw, |it| flaw(plan, it), from, count, threads)
+    first_failure(
+        draw,
+        |candidate| flaw(plan, candidate),
+        from,
+        count,
+        threads,
+    )
 }
 
+/// Generates a scenario for each seed with `draw`, and tests it with `check`, on several threads.
+/// All threads stop once one finds a failure, and the failure with the lowest seed is returned.
 fn first_failure(
     draw: impl Fn(u64) -> Scenario + Sync,
     check: impl Fn(&Scenario) -> Option<String> + Sync,
@@ -178,6 +186,7 @@ fn first_failure(
     })
 }
 
+/// Shrinks a failing scenario, and describes the failure of the result.
 fn failure(check: impl Fn(&Scenario) -> Option<String>, seed: u64, scenario: &Scenario) -> Failure {
     let small = shrink(scenario, |candidate| check(candidate).is_some());
     Failure {

@@ -1,4 +1,5 @@
-//! Scenario files for the fuzzer: JSON and YAML with stray syntax, deep nesting and alias bombs.
+//! Generates scenario files for the fuzzer: JSON and YAML with stray syntax, deep nesting and alias
+//! bombs.
 
 use super::json;
 use crate::{SeededRng, pick};
@@ -12,7 +13,8 @@ const FRAGMENTS: [&str; 40] = [
     "!!str ", "|\n", ">-\n", "\n---\n", "\n```\n", ",5", ".000", " s", "%",
 ];
 
-/// A file made from a JSON document.
+/// Generates a file from a JSON document, by choosing a syntax and then damaging the text at random
+/// places.
 pub(super) fn text(document: &str, rng: &mut SeededRng) -> String {
     let value: Value = serde_json::from_str(document).unwrap_or_default();
     let mut text = match rng.random_range(0..200) {
@@ -45,7 +47,7 @@ pub(super) fn text(document: &str, rng: &mut SeededRng) -> String {
     }
 }
 
-/// A value in YAML's block style, as it follows a key or a dash.
+/// Writes a value in YAML's block style, as it would follow a key or a dash.
 fn yaml(value: &Value, depth: usize) -> String {
     let indent = "  ".repeat(depth);
     let line = |start: &str, value| format!("\n{indent}{start} {}", yaml(value, depth + 1));
@@ -64,7 +66,8 @@ fn yaml(value: &Value, depth: usize) -> String {
     }
 }
 
-/// A script in which each of `levels` items is four copies of the one before.
+/// Returns a YAML script that expands exponentially: each of `levels` items is four aliases of the
+/// previous item.
 fn alias_bomb(levels: u32) -> String {
     let mut text = String::from("script:\n- &a0 [x]\n");
     for level in 0..levels {

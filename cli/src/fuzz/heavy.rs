@@ -1,4 +1,8 @@
-//! Generates valid scenarios that are as expensive as the parser allows.
+//! Generates valid scenarios that are as expensive as the parser allows, and checks that running
+//! them respects the page's memory budget.
+//!
+//! A heavy scenario starts as a random one. Its cluster size, latency, workload and timers are then
+//! pushed towards their extremes, as far as the scenario stays valid.
 
 use crate::soak::{Plan, scenario};
 use crate::{SeededRng, pick};
@@ -47,7 +51,7 @@ pub fn heavy(number: u64) -> Scenario {
     heavy
 }
 
-/// Changes that make a scenario more expensive, as JSON pointers with new values.
+/// Returns random changes that make a scenario more expensive, as JSON pointers with new values.
 fn heavy_fields(rng: &mut SeededRng, scenario: &Scenario) -> Vec<(String, Value)> {
     let mut heavy_fields: Vec<(String, Value)> = Vec::new();
     for role in scenario.membership.roles() {

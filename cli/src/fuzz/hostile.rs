@@ -49,7 +49,8 @@ pub struct Seeds {
 }
 
 impl Seeds {
-    /// The presets, random scenarios, and the links in `corpus`, one a line.
+    /// Builds the corpus from the presets, some random scenarios, and the links in `corpus`, one
+    /// per line.
     #[must_use]
     pub fn new(corpus: &str) -> Self {
         let kept = corpus.split_whitespace().filter_map(find_in);
@@ -71,7 +72,7 @@ impl Seeds {
     }
 }
 
-/// A link code that decompresses to about `length` bytes.
+/// Returns a link code that decompresses to about `length` bytes.
 fn bomb(length: usize) -> String {
     encode_text(&format!("{{\"view\":\"{}\"}}", " ".repeat(length)))
 }
@@ -149,7 +150,7 @@ fn flip_bits(code: &str, rng: &mut SeededRng) -> String {
     format!("1.{}", BASE64_URL_SAFE_NO_PAD.encode(bytes))
 }
 
-/// A code of about the maximum accepted length, or longer.
+/// Repeats a code until it has about the maximum accepted length, or more.
 fn oversized(code: &str, rng: &mut SeededRng) -> String {
     let times = (MAX_CODE + rng.random_range(0..MAX_CODE)) / code.len().max(1);
     code.repeat(times)
@@ -170,7 +171,7 @@ fn deeply_nested(rng: &mut SeededRng) -> String {
     encode_text(&text)
 }
 
-/// A link with query parameters that have arbitrary values.
+/// Returns a link whose query parameters have arbitrary values.
 fn query(rng: &mut SeededRng) -> String {
     let mut text = String::from("https://quorumscope.example/?");
     let known = presets::known();
@@ -199,7 +200,7 @@ fn query(rng: &mut SeededRng) -> String {
     text
 }
 
-/// Random Unicode text.
+/// Returns random Unicode text.
 fn noise(rng: &mut SeededRng, max_length: u64) -> String {
     let length = rng.random_range(0..max_length);
     let character = |rng: &mut SeededRng| match rng.random_range(0..4) {

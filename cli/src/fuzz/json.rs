@@ -44,7 +44,7 @@ const WORDS: [&str; 11] = [
     "{\"do\":\"heal\"}",
 ];
 
-/// A random number as text: small, moderate or a boundary value.
+/// Returns a random number as text: a small, a moderate or a boundary value.
 pub(super) fn number(rng: &mut SeededRng) -> String {
     match rng.random_range(0..3) {
         0 => rng.random_range(0..2_000).to_string(),
@@ -53,7 +53,7 @@ pub(super) fn number(rng: &mut SeededRng) -> String {
     }
 }
 
-/// A document with some of its values or names replaced, as text.
+/// Returns the text of a document with some of its values or names replaced.
 pub(super) fn mutate(document: &str, rng: &mut SeededRng) -> String {
     let mut value: Value = serde_json::from_str(document).unwrap_or_default();
     for _ in 0..rng.random_range(0..2) {

@@ -1,4 +1,5 @@
-//! What the registry does not say about script actions: examples, and how their fields combine.
+//! Documents script actions beyond what the registry declares: gives examples, and explains how
+//! their fields combine.
 
 use super::parameters::is_number_or_text;
 use quorumscope_engine::fault::{Fault, actions};
@@ -7,7 +8,8 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use serde_json::json;
 
-/// One entry of a script for each action. An action without one is documented without an example.
+/// An example script entry for each action, one per line. An action that has no line is documented
+/// without an example.
 const EXAMPLES: &str = include_str!("actions.jsonl");
 
 const NOTES: &[(&str, &str)] = &[
@@ -69,16 +71,18 @@ pub(crate) const NODE_WORDS: [(&str, &str); 4] = [
     ("crashed", "the node that crashed last and is still down"),
 ];
 
-/// The actions that a system accepts.
+/// Returns the actions that a system accepts.
 pub fn accepted(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
     actions::accepted_by(spec)
 }
 
-/// The fields of an action that a system accepts: not every system has keys, or stores values.
+/// Returns the fields of an action that a system accepts. For example, not every system has keys or
+/// stores values.
 pub(crate) fn accepted_fields(spec: &'static Spec, action: &Fault) -> Vec<Parameter> {
     let is_accepted = |parameter: &Parameter| {
         let probe = json!({ "do": action.name, parameter.name: 0 });
-        // Whether these take a value depends on the settings, which the probe leaves out.
+        // The probe leaves out the settings, so it cannot decide for fields whose validity depends
+        // on them.
         let is_conditional = spec.owns(action) || spec.check_argument.is_some();
         parameter.is_required()
             || !is_number_or_text(parameter)
@@ -93,14 +97,14 @@ pub(crate) fn accepted_fields(spec: &'static Spec, action: &Fault) -> Vec<Parame
         .collect()
 }
 
-/// A remark on the fields of an action, if it needs one.
+/// Returns the remark on an action's fields, if there is one.
 #[must_use]
 pub fn note(action: &Fault) -> Option<&'static str> {
     let found = NOTES.iter().find(|(name, _)| *name == action.name);
     found.map(|(_, note)| *note)
 }
 
-/// An example of an action, as JSON. Not every system accepts it.
+/// Returns an example of an action, as JSON. The example is not valid for every system.
 #[must_use]
 pub fn example(action: &Fault) -> Option<&'static str> {
     let named = format!("\"do\": \"{}\"", action.name);

@@ -1,13 +1,14 @@
-//! The latency models and their fields. A test compares them with the scenario reader.
+//! Describes the latency models and their fields, for `describe` and the JSON Schema. A test
+//! compares these descriptions with the scenario parser.
 
-/// A latency model.
+/// The description of a latency model.
 pub(crate) struct Model {
     pub(crate) name: &'static str,
     pub(crate) description: &'static str,
     pub(crate) fields: &'static [LatencyField],
 }
 
-/// A field of a latency model.
+/// The description of one field of a latency model.
 pub(crate) struct LatencyField {
     pub(crate) name: &'static str,
     pub(crate) takes: FieldType,
@@ -16,6 +17,7 @@ pub(crate) struct LatencyField {
     pub(crate) description: &'static str,
 }
 
+/// The kind of value that a field of a latency model accepts.
 #[derive(Clone, Copy)]
 pub(crate) enum FieldType {
     Ms,
@@ -51,6 +53,7 @@ impl LatencyField {
         Self::required(name, FieldType::Ms, description)
     }
 
+    /// Makes the field optional, with this default.
     const fn or(self, default: &'static str) -> Self {
         Self {
             default: Some(default),

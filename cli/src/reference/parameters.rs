@@ -1,4 +1,8 @@
-//! Describes a parameter (a setting, or a field of an action): its type, default and meaning.
+//! Describes a parameter, which is a setting or a field of an action: its type, its default and its
+//! meaning.
+//!
+//! A default may be computed from the other parameters in the same list, which this module calls
+//! its siblings.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::meaning::Meaning;
@@ -13,7 +17,7 @@ use quorumscope_engine::scenario::write_value;
 use quorumscope_engine::text::language::t;
 use serde_json::Value;
 
-/// The values that a parameter accepts.
+/// Describes in words the values that a parameter accepts.
 #[must_use]
 pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
     let unit = if parameter.name.ends_with("per_mille") {
@@ -23,7 +27,8 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
     };
     match parameter.value_type {
         _ if is_number_or_text(parameter) => "integer or text".into(),
-        // The titles are long, and have a section of their own.
+        // Only the names of removable rules are listed, because their titles are long and have
+        // their own section.
         ParameterType::Choice(names) if parameter.name == removable::SETTING => {
             format!("`{}`", names.join("`, `"))
         }
@@ -70,13 +75,15 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
     }
 }
 
-/// Whether it is the key or value of a request, which a script gives as a number or a text.
+/// Returns whether the parameter is the key or value of a request, which a script may give as a
+/// number or as text.
 pub(crate) fn is_number_or_text(parameter: &Parameter) -> bool {
     matches!(parameter.name, "key" | "value")
         && !matches!(parameter.value_type, ParameterType::Choice([_, ..]))
 }
 
-/// The values of a parameter that is a choice, each with its label; none for another parameter.
+/// Returns the possible values of a choice parameter, each with its label. The list is empty for
+/// any other parameter.
 pub(crate) fn choices(spec: &Spec, parameter: &Parameter) -> Vec<(&'static str, String)> {
     let label = |name: &str| match (parameter.value_type, spec.title_of(name)) {
         (ParameterType::ByzantineChoice | ParameterType::Disk, Some(title)) => t(title).to_owned(),
@@ -92,7 +99,7 @@ pub(crate) fn choices(spec: &Spec, parameter: &Parameter) -> Vec<(&'static str, 
     names.into_iter().map(|name| (name, label(name))).collect()
 }
 
-/// Whether a label says more than its identifier.
+/// Returns whether a label adds information to its identifier.
 pub(crate) fn says_more(label: &str, name: &str) -> bool {
     !label.is_empty() && !label.replace(' ', "-").eq_ignore_ascii_case(name)
 }
@@ -105,14 +112,15 @@ fn labelled(name: &str, label: &str) -> String {
     }
 }
 
-/// The default value of a parameter whose `siblings` are all omitted, as documents spell it.
+/// Returns a parameter's default when all its `siblings` are omitted, as it is written in a
+/// scenario.
 pub(crate) fn default_value(parameter: &Parameter, siblings: &[Parameter]) -> Option<Value> {
     let value = parameter.default(&defaults(siblings));
     value.map(|value| write_value(&value))
 }
 
-/// The default of a parameter among `siblings`, or `None` if it is required, and its description
-/// without the sentence on the default.
+/// Returns a parameter's default in words, or `None` if it is required, together with its
+/// description without the sentence about the default.
 #[must_use]
 pub fn default_and_meaning(
     parameter: &Parameter,
@@ -127,14 +135,16 @@ pub fn default_and_meaning(
     let default = match (default_value(parameter, siblings), parameter.value_type) {
         (Some(value), _) => Some(format!("`{}`", value.to_string().trim_matches('"'))),
         (None, _) if parameter.is_required() => None,
-        // The one flag whose absence means true; its description does not say so.
+        // `checksum` is the only flag that is true when absent, and its description does not say
+        // so.
         (None, ParameterType::Flag) => Some(format!("`{}`", parameter.name == "checksum")),
         (None, _) => Some("none".into()),
     };
     (default, says.into())
 }
 
-/// The siblings from which the default of a parameter is derived.
+/// Returns the siblings from which a parameter's default is derived. They are found by changing
+/// each sibling in turn, and checking whether the default changes.
 pub(crate) fn derived_from(parameter: &Parameter, siblings: &[Parameter]) -> Vec<&'static str> {
     let defaults = defaults(siblings);
     let changes_it = |other: &&Parameter| {
@@ -147,7 +157,7 @@ pub(crate) fn derived_from(parameter: &Parameter, siblings: &[Parameter]) -> Vec
     those.map(|other| other.name).collect()
 }
 
-/// A different value of the same type.
+/// Returns a different value of the same type, for numbers, durations and flags.
 fn another(value: &parameter::Value) -> Option<parameter::Value> {
     Some(match value {
         parameter::Value::Number(number) => parameter::Value::Number(number + 1),

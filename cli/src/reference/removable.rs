@@ -1,4 +1,5 @@
-//! Describes the rules that the setting `broken` removes.
+//! Describes a system's removable rules. The setting `broken` runs a protocol without one of them,
+//! to show why the rule is needed.
 
 use quorumscope_engine::model::removable::{self, RemovableRule};
 use quorumscope_engine::model::spec::Spec;
@@ -6,23 +7,23 @@ use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::language::t;
 
-/// The protocol rule that the setting `broken: name` disables.
+/// Returns the protocol rule that the setting `broken: name` disables.
 pub(crate) fn find(spec: &Spec, name: &str) -> Option<&'static RemovableRule> {
     let mut rules = registry::system(spec.name).removable().iter();
     rules.find(|rule| rule.name == name)
 }
 
-/// The rule that a scenario removes.
+/// Returns the rule that a scenario removes, if any.
 pub(crate) fn removed(scenario: &Scenario) -> Option<&'static RemovableRule> {
     find(scenario.spec, removable::removed(&scenario.settings)?)
 }
 
-/// The display title of a value of the setting `broken`.
+/// Returns the display title of a value of the setting `broken`.
 pub(crate) fn title(spec: &Spec, name: &str) -> &'static str {
     find(spec, name).map_or("Correct protocol", |rule| t(rule.title))
 }
 
-/// The non-empty fields of a rule, except its title, as pairs of label and text.
+/// Returns the non-empty fields of a rule, except its title, as pairs of label and text.
 #[must_use]
 pub fn fields(spec: &Spec, rule: &RemovableRule) -> Vec<(&'static str, String)> {
     let title = spec.property_title(rule.property);
@@ -42,7 +43,7 @@ pub fn fields(spec: &Spec, rule: &RemovableRule) -> Vec<(&'static str, String)> 
     fields
 }
 
-/// Introduces the list of a system's rules.
+/// Returns the paragraph that introduces the list of a system's removable rules.
 #[must_use]
 pub fn introduction() -> String {
     format!(

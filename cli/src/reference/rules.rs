@@ -40,7 +40,8 @@ pub fn sentence(spec: &Spec, template: &str, emphasis: &str) -> String {
     })
 }
 
-/// A sentence, after a space, that explains the symbols in a system's rules; empty if there are none.
+/// Returns a sentence, with a leading space, that explains the symbols in a system's rules. The
+/// result is empty if the rules use no symbols.
 #[must_use]
 pub fn legend(spec: &Spec, emphasis: &str) -> String {
     let rules = spec.rules.iter();

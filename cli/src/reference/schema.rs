@@ -1,7 +1,11 @@
-//! The JSON Schema (draft-07) of scenario files, generated from the registries.
+//! Generates the JSON Schema (draft-07) of scenario files from the registries.
 //!
-//! It describes the spelling that Quorumscope writes. The parser also accepts other letter cases
-//! and quoted numbers, and it alone checks what depends on several fields, such as a node's number.
+//! The schema has the fields common to all systems, and one conditional case per system with its
+//! own roles, settings and actions. Equal parts are defined once and referenced.
+//!
+//! The schema describes the spelling that Quorumscope writes. The parser also accepts other letter
+//! cases and quoted numbers. Only the parser checks constraints that involve several fields, such
+//! as whether a node's number exists.
 
 mod common;
 mod link_words;
@@ -21,7 +25,7 @@ use types::{closed, nullable, open, when};
 /// The fields of an object, by name.
 type Properties = Map<String, Value>;
 
-/// The schemas that others refer to.
+/// The named schemas under `definitions`, to which other schemas refer.
 #[derive(Default)]
 struct Definitions(Map<String, Value>);
 
@@ -32,7 +36,8 @@ impl Definitions {
         reference(name)
     }
 
-    /// Refers to an equal schema if there is one; else defines it.
+    /// Returns a reference to an equal schema that is already defined, or else defines this one as
+    /// `name`.
     fn share(&mut self, name: &str, schema: Value) -> Value {
         match self.0.iter().find(|(_, known)| **known == schema) {
             Some((name, _)) => reference(name),
@@ -45,7 +50,7 @@ fn reference(name: &str) -> Value {
     json!({ "$ref": format!("#/definitions/{name}") })
 }
 
-/// The schema of the scenarios of these systems.
+/// Returns the schema for the scenarios of the given systems.
 #[must_use]
 pub fn scenario_schema(specs: &[&'static Spec]) -> Value {
     let mut definitions = Definitions::default();
@@ -68,10 +73,11 @@ pub fn scenario_schema(specs: &[&'static Spec]) -> Value {
     };
     let cases: Value = specs.iter().map(case).collect();
     let required = (!specs.iter().any(is_default)).then_some("protocol");
-    // Each system closes the object, since it has fields of its own at the top level.
+    // The common object stays open. Each system's case closes it, since systems have their own
+    // top-level fields.
     let mut schema = open(common::top_level(specs), required.as_slice());
     let presets =
-        json!({ "anyOf": Value::from_iter(specs.iter().map(|it| link_words::presets(it))) });
+        json!({ "anyOf": Value::from_iter(specs.iter().map(|spec| link_words::presets(spec))) });
     schema["properties"]["preset"] = types::described(
         link_words::or_description(presets),
         "The name of a preset, which the other fields then change. In a preset's own file, this field describes the preset instead.",
@@ -84,7 +90,8 @@ pub fn scenario_schema(specs: &[&'static Spec]) -> Value {
     schema
 }
 
-/// The top-level fields that depend on the system.
+/// Defines the schema of the top-level fields that depend on the system, and returns a reference to
+/// it.
 fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
     let name = spec.name;
     let roles = spec.roles.iter();
@@ -121,7 +128,7 @@ fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
     definitions.define(name, closed(all, &[]))
 }
 
-/// The number of nodes in a role.
+/// Returns the schema for the number of nodes in a role.
 fn count(role: &Role) -> Value {
     let mut schema = types::integer(role.bounds.0.into(), role.bounds.1.into());
     schema["description"] = format!("The number of {}.", t(role.nouns())).into();
@@ -129,7 +136,8 @@ fn count(role: &Role) -> Value {
     schema
 }
 
-/// A setting without a default value is written as `null`.
+/// Returns the schema of a setting. A setting without a default also accepts `null`, which is how
+/// it is written.
 fn setting(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> Value {
     let mut schema = types::accepted_values(spec, parameter);
     if default_value(parameter, siblings).is_none() {

@@ -1,5 +1,7 @@
-//! Describes the top-level fields, apart from the engine's table so that the page need not download
-//! these texts. A test compares the two.
+//! Describes the top-level fields of a scenario.
+//!
+//! The texts are kept apart from the engine's table of fields, so that the page need not download
+//! them. A test checks that the two agree.
 
 /// The fields that authors write, with their descriptions.
 pub(crate) const MAIN_FIELDS: [(&str, &str); 17] = [
@@ -53,7 +55,7 @@ pub(crate) const MAIN_FIELDS: [(&str, &str); 17] = [
     ),
 ];
 
-/// Shorthands, and fields for programs.
+/// The shorthands and the fields that are meant for tools, with their descriptions.
 pub(crate) const OTHER_FIELDS: [(&str, &str); 5] = [
     ("$schema", "The address of this schema, for editors."),
     ("version", "The version of the document format."),

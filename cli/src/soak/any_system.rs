@@ -1,4 +1,8 @@
-//! Generates a scenario for any system, from the specs of the system and its faults.
+//! Generates a random scenario for any system, using only the declarations of the system and its
+//! faults.
+//!
+//! The generator knows nothing about the constraints between fields. It proposes one random value
+//! at a time, and keeps it only if the parser still accepts the scenario.
 
 use super::generator::latency;
 use crate::{SeededRng, pick, some};
@@ -53,6 +57,7 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
         }
     }
     put("workload", "requests", rng.random_range(1..=20).into());
+    // In every fourth scenario, messages cost processing time and bandwidth.
     if seed % 4 == 3 {
         let mut rng = SeededRng::seed_from_u64(!seed);
         put(
@@ -78,7 +83,8 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     scenario
 }
 
-/// The same, but in a system with quorums, every third seed has a minority that fails for good.
+/// Generates a scenario as the function `scenario` does. In a system with quorums, every third seed
+/// also makes a minority of the servers fail permanently.
 pub(super) fn with_lasting_faults(spec: &'static Spec, seed: u64) -> Scenario {
     let mut scenario = scenario(spec, seed);
     if seed % 3 == 2 && spec.quorums.is_some() {
@@ -87,14 +93,14 @@ pub(super) fn with_lasting_faults(spec: &'static Spec, seed: u64) -> Scenario {
     scenario
 }
 
-/// Heals the network, and then lets up to f servers fail for good in a run that is long enough for
-/// a stall to violate liveness.
+/// Heals the network, and then lets up to f servers fail permanently. The run is made long enough
+/// for a stall to violate liveness.
 fn fail_minority(rng: &mut SeededRng, scenario: &mut Scenario) {
     let n = u64::from(scenario.servers());
     let f = u64::from(scenario.votes().f);
     let count = rng.random_range(f.min(1)..=f);
     let minority = some(rng, count, n);
-    let rest = Vec::from_iter((0..n).filter(|it| !minority.contains(it)));
+    let rest = Vec::from_iter((0..n).filter(|node| !minority.contains(node)));
     let mut actions = vec![json!({ "do": "heal" }), json!({ "do": "request" })];
     match rng.random_range(0..3) {
         0 => actions.push(json!({ "do": "partition", "groups": [minority, rest] })),
@@ -112,7 +118,8 @@ fn fail_minority(rng: &mut SeededRng, scenario: &mut Scenario) {
     }
 }
 
-/// The parameters to draw. A soak tests the correct protocol, so it removes no rule.
+/// Returns the parameters to randomise, each with the name of its object. The setting `broken` is
+/// excluded, because a soak tests the correct protocol.
 pub(super) fn parameters(
     spec: &'static Spec,
 ) -> impl Iterator<Item = (&'static str, &'static Parameter)> {
@@ -149,7 +156,7 @@ pub(super) fn random_membership(rng: &mut SeededRng, spec: &'static Spec) -> Mem
     )
 }
 
-/// A random script action that the system supports, including Byzantine behaviours.
+/// Returns a random script action that the system supports, including Byzantine behaviours.
 fn random_action(rng: &mut SeededRng, spec: &'static Spec, membership: Membership) -> Value {
     let offered: Vec<&Fault> = actions::accepted_by(spec).collect();
     let own = spec.actions;
@@ -181,7 +188,7 @@ fn random_action(rng: &mut SeededRng, spec: &'static Spec, membership: Membershi
     action
 }
 
-/// An action that gives a node a random Byzantine behaviour from the start.
+/// Returns an action that gives a node a random Byzantine behaviour from the start.
 pub(super) fn random_corruption(rng: &mut SeededRng, scenario: &Scenario, node: u64) -> Value {
     let behaviour = pick(rng, scenario.spec.behaviours).name;
     let mut action = json!({ "do": "corrupt", "node": node, "behaviour": behaviour });
@@ -217,7 +224,8 @@ fn set_random_argument(
     }
 }
 
-/// A random value for a parameter; `null`, which the parser rejects, if no node or name fits.
+/// Returns a random value for a parameter. If no node or name fits, returns `null`, which the
+/// parser rejects.
 pub(super) fn value(
     rng: &mut SeededRng,
     parameter: &Parameter,
@@ -246,8 +254,11 @@ pub(super) fn value(
         }
         // Majorities always intersect.
         ParameterType::Paths if is(Meaning::Quorums) => {
-            let majority =
-                |first| -> Value { (first..=first + total / 2).map(|it| it % total).collect() };
+            let majority = |first| -> Value {
+                (first..=first + total / 2)
+                    .map(|node| node % total)
+                    .collect()
+            };
             (0..total).map(majority).collect()
         }
         ParameterType::Numbers { .. } if is(Meaning::Identifiers) => {

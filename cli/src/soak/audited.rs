@@ -1,4 +1,7 @@
-//! Scenarios with the audit and any number of traitors, in which its two properties must hold.
+//! Generates the scenarios of `soak given --audit`.
+//!
+//! These scenarios turn the audit on, and have any number of traitors. The audit's two properties
+//! must hold in all of them.
 
 use super::{Failure, Plan, any_system, fault_free, first_failure, flaw, generator};
 use crate::{SeededRng, pick, some};
@@ -9,10 +12,17 @@ use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_systems::attack;
 use rand::{RngExt, SeedableRng};
 
-/// The first failure among `count` scenarios of these systems, starting at seed `from`, shrunk.
+/// Checks `count` scenarios of these systems, starting at seed `from`, and returns the first
+/// failure, shrunk.
 pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) -> Option<Failure> {
     let draw = |seed| scenario(of[(seed % of.len() as u64) as usize], seed);
-    first_failure(draw, |it| flaw(Plan::Given, it), from, count, threads)
+    first_failure(
+        draw,
+        |candidate| flaw(Plan::Given, candidate),
+        from,
+        count,
+        threads,
+    )
 }
 
 /// Generates the scenario for a seed, for a system that offers the audit.
@@ -24,7 +34,7 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     } else if rng.random_ratio(1, 4) {
         with_occasion(&mut rng, spec, seed)
     } else if rng.random_ratio(1, 2) {
-        // These draw every algorithm equally often.
+        // The fault-free generator chooses each of a system's algorithms equally often.
         let mut scenario = fault_free::scenario(spec, seed);
         scenario.until = scenario.until.min(Time::ZERO + Span::from_ms(8_000));
         with_traitors(&mut rng, scenario)
@@ -34,7 +44,8 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     audit::enabled(&drawn).unwrap_or(drawn)
 }
 
-/// Traitors of one leading behaviour with its occasion, which chance would rarely bring about.
+/// Generates traitors that share one of the system's main attacks, together with the conditions
+/// that the attack needs. Random faults would rarely create those conditions.
 fn with_occasion(rng: &mut SeededRng, spec: &'static Spec, seed: u64) -> Scenario {
     let servers = rng.random_range(3..=7);
     let behaviour = pick(rng, attack::leading(spec));

@@ -17,11 +17,13 @@ use rand::seq::SliceRandom;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 
-/// A run lasts at least this long, and goes on to [`LIMIT_MS`] while a request is open.
+/// The minimum length of a run, in milliseconds. A run continues up to [`LIMIT_MS`] while a request
+/// is open.
 const MIN_MS: u64 = 10_000;
 const LIMIT_MS: u64 = 2_000_000;
 
-/// The first failure among `count` scenarios of these systems, starting at seed `from`, shrunk.
+/// Checks `count` scenarios of these systems, starting at seed `from`, and returns the first
+/// failure, shrunk.
 pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) -> Option<Failure> {
     let draw = |seed| scenario(of[(seed % of.len() as u64) as usize], seed);
     first_failure(draw, check, from, count, threads)
@@ -34,7 +36,7 @@ struct DrawnField {
     value: Value,
 }
 
-/// A document that only ever takes valid changes, and the scenario that it stands for.
+/// A scenario document that accepts only valid changes, together with the parsed scenario.
 struct Draft {
     document: Value,
     scenario: Scenario,
@@ -68,11 +70,11 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
         }),
         scenario: Scenario::of(spec),
     };
-    // Parses the document as it is, in case it takes no field at all.
+    // Parse the initial document, in case every drawn field is rejected.
     draft.try_set(&[]);
     let mut rejected = random_fields(spec, seed);
     rejected.retain(|field| !draft.try_set(&[field]));
-    // Try the rest in pairs, because some are valid only together with another.
+    // Try the rejected fields in pairs, because some are valid only together.
     for (index, one) in rejected.iter().enumerate() {
         for other in &rejected[index..] {
             if draft.try_set(&[one, other]) {
@@ -114,12 +116,13 @@ fn random_fields(spec: &'static Spec, seed: u64) -> Vec<DrawnField> {
             });
         }
     }
-    // Of two fields that conflict, the first wins. Each gets its turn over many seeds.
+    // When two fields conflict, the first wins. Shuffling gives each its turn over many seeds.
     fields.shuffle(&mut rng);
     fields
 }
 
-/// A moderate value for a parameter that takes a duration or numbers.
+/// Returns a moderate random value for a parameter that takes a duration or numbers, and `None` for
+/// other types.
 fn quantity(rng: &mut SeededRng, parameter: &Parameter) -> Option<Value> {
     let is_share = parameter.name.ends_with("_per_mille");
     Some(match (parameter.value_type, parameter.default_value) {
@@ -142,7 +145,8 @@ fn quantity(rng: &mut SeededRng, parameter: &Parameter) -> Option<Value> {
     })
 }
 
-/// The guaranteed property that a run violates, or the request or decision that it leaves open.
+/// Runs a scenario, and describes any guaranteed property that it violates, or any request or
+/// decision that it leaves open.
 fn check(scenario: &Scenario) -> Option<String> {
     let mut world = open(scenario);
     loop {
@@ -165,13 +169,15 @@ fn check(scenario: &Scenario) -> Option<String> {
         {
             return Some(format!("{name}: still open at {}", world.now()));
         }
-        // For example, elections with fixed timeouts can split the vote forever.
+        // A stall is allowed if progress is not guaranteed. For example, elections with fixed
+        // timeouts can split the vote forever.
         may_stall |= name == "progress" && assumptions.uses_quorums && !is_guaranteed;
     }
     open_request(&*world).filter(|_| !may_stall)
 }
 
-/// A request that is not sent yet, or has ended neither in a response nor in an error.
+/// Describes a client that has not completed all its requests, if there is one. A request is
+/// complete once it has a response or an error.
 fn open_request(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let requests = scenario.workload.number("requests")?;

@@ -1,4 +1,8 @@
 //! Generates the fault scripts of the soak plans for Byzantine replication.
+//!
+//! Each plan has its own kind of script: [`any`] tests safety, [`transient`] tests liveness, and
+//! [`equivocators`] exceeds the fault threshold on purpose. The scripts are built as JSON, in the
+//! syntax of scenario files.
 
 use crate::{SeededRng, pick, some};
 use quorumscope_engine::base::quorum::Quorums;
@@ -35,7 +39,8 @@ impl Cluster {
     }
 }
 
-/// Arbitrary faults, some permanent; at most f replicas are Byzantine or lose state.
+/// Generates a script of arbitrary faults, some of them permanent. At most f replicas are Byzantine
+/// or lose state.
 pub(super) fn any(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let faulty_count = rng.random_range(0..=cluster.f);
     let mut script = faulty(rng, cluster, faulty_count, false);
@@ -77,7 +82,8 @@ pub(super) fn any(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     script.into()
 }
 
-/// Loses a different share of each kind of message, so that few replicas complete some phases.
+/// Generates actions that lose a different share of each kind of message, so that few replicas
+/// complete some phases.
 pub(super) fn losses_by_kind(rng: &mut SeededRng, cluster: &Cluster) -> Vec<Value> {
     let until = rng.random_range(1..=cluster.end);
     let losses = cluster.spec.kinds.iter().filter_map(|kind| {
@@ -89,7 +95,8 @@ pub(super) fn losses_by_kind(rng: &mut SeededRng, cluster: &Cluster) -> Vec<Valu
     losses.collect()
 }
 
-/// Faults that end by `cluster.end`; at most f replicas are Byzantine, lose state or stay down.
+/// Generates a script of faults that end by `cluster.end`. At most f replicas are Byzantine, lose
+/// state or stay down.
 pub(super) fn transient(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let faulty_count = rng.random_range(0..=cluster.f);
     let mut script = faulty(rng, cluster, faulty_count, true);
@@ -113,8 +120,8 @@ pub(super) fn transient(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     script.into()
 }
 
-/// Enough equivocating replicas to fill a quorum intersection, or one more; at least two stay
-/// correct.
+/// Generates a script with enough equivocating replicas to fill the intersection of two quorums, or
+/// one more. At least two replicas stay correct.
 pub(super) fn equivocators(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let shared = cluster.quorums().overlap().unsigned_abs();
     let equivocators = (shared + rng.random_range(0..2)).min(cluster.nodes - 2);
@@ -123,7 +130,8 @@ pub(super) fn equivocators(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     (0..equivocators).map(byzantine_replica).collect()
 }
 
-/// Traitors at any positions, mostly as many as a fork needs, and other faults that lose no state.
+/// Generates a script with a coalition of traitors at any positions, usually as many as a fork
+/// needs, and other faults that lose no state.
 pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let quorums = cluster.quorums();
     let shared = quorums.overlap().unsigned_abs();
@@ -166,7 +174,8 @@ pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     if shared_lie == of_view_change {
         silence_primaries(rng, cluster, &mut script);
     }
-    // A side that is cut off from the primary changes the view, and may miss what the other commits.
+    // A side that is cut off from the primary changes the view, and may miss what the other side
+    // commits.
     if is_split && rng.random_ratio(2, 3) {
         let begins = rng.random_range(0..600);
         script.push(json!({ "do": "partition", "groups": sides, "at_ms": begins,
@@ -180,7 +189,8 @@ pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     script.into()
 }
 
-/// Actions that make `faulty_count` replicas Byzantine, lose state, corrupt messages or crash.
+/// Generates actions that make `faulty_count` replicas Byzantine, lose state or corrupt messages.
+/// If `may_stop` is set, permanent crashes replace the corruption.
 fn faulty(rng: &mut SeededRng, cluster: &Cluster, faulty_count: u64, may_stop: bool) -> Vec<Value> {
     let mut script = Vec::new();
     let camps = camps(rng, cluster);
@@ -210,6 +220,7 @@ fn faulty(rng: &mut SeededRng, cluster: &Cluster, faulty_count: u64, may_stop: b
     script
 }
 
+/// Returns a restart in which the node loses some or all of its stored state.
 fn lossy_restart(rng: &mut SeededRng, cluster: &Cluster, node: u64) -> Value {
     match (rng.random_range(0..3), cluster.spec.disks.first()) {
         (0, _) => json!({ "do": "restart", "node": node, "keeps": "nothing" }),
@@ -252,7 +263,7 @@ fn byzantine_replica(rng: &mut SeededRng, cluster: &Cluster, node: u64, camps: &
     corruption(rng, cluster, node, behaviour, camps)
 }
 
-/// A `corrupt` action with random values for some of the behaviour's parameters.
+/// Returns a `corrupt` action with random values for some of the behaviour's parameters.
 fn corruption(
     rng: &mut SeededRng,
     cluster: &Cluster,
@@ -280,7 +291,8 @@ fn corruption(
     action
 }
 
-/// Two or three groups of replicas to equivocate between; some replicas may be in none.
+/// Returns up to three random groups of replicas to equivocate between. Some replicas may be in no
+/// group.
 fn camps(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let named = rng.random_range(1..=cluster.nodes);
     let mut groups = vec![Vec::new(); rng.random_range(2..=3)];
@@ -301,7 +313,7 @@ fn at_random_time(rng: &mut SeededRng, cluster: &Cluster, mut fault: Value) -> V
     fault
 }
 
-/// A non-Byzantine fault that lasts until it is healed.
+/// Returns a random non-Byzantine fault that lasts until it is healed.
 fn lasting_fault(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let one = rng.random_range(0..cluster.total());
     let other = rng.random_range(0..cluster.total());
@@ -331,6 +343,8 @@ fn lasting_fault(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     }
 }
 
+/// Returns a fault that makes a node lose messages, through a full buffer, by corruption or by
+/// their kind.
 fn omission(rng: &mut SeededRng, cluster: &Cluster, node: u64) -> Value {
     let direction = pick(rng, &["send", "receive"]);
     match rng.random_range(0..3) {
@@ -343,7 +357,7 @@ fn omission(rng: &mut SeededRng, cluster: &Cluster, node: u64) -> Value {
     }
 }
 
-/// Two or three groups of nodes; some may be in none.
+/// Returns up to three random groups of nodes for a partition. Some nodes may be in no group.
 fn groups(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let named = rng.random_range(2..=cluster.total());
     let mut groups = vec![Vec::new(); rng.random_range(2..=3)];
@@ -355,7 +369,7 @@ fn groups(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     groups.into()
 }
 
-/// Primaries fall silent one after the other, so that views change often.
+/// Adds actions that silence successive primaries, so that the view changes often.
 fn silence_primaries(rng: &mut SeededRng, cluster: &Cluster, script: &mut Vec<Value>) {
     let step = rng.random_range(200..=1500);
     for turn in 0..rng.random_range(1..=4) {

@@ -1,4 +1,7 @@
-//! Generates a scenario of pBFT or a system of its family: cluster, settings, workload and faults.
+//! Generates random scenarios for pBFT and the other systems of its family.
+//!
+//! This module chooses the cluster, the latency, the settings and the workload. The `faults` module
+//! then adds the script that the soak plan calls for.
 
 use super::Plan;
 use super::any_system::parameters;
@@ -30,20 +33,22 @@ pub(super) fn scenario(plan: Plan, spec: &'static Spec, seed: u64) -> Scenario {
         }
         Plan::Beyond | Plan::Given => faults::equivocators(&mut rng, &cluster),
     };
-    // Drawn last, so that the other seeds keep their scenarios.
+    // This choice is drawn last, so that it does not affect the scenarios of the other seeds.
     if plan == Plan::Safety && has_optimizations(spec) && rng.random_ratio(1, 6) {
         interrupt_optimizations(&mut document, &cluster, &mut rng);
     }
     parsed(&document)
 }
 
-/// Whether a system has pBFT's optimizations, whose settings the scenarios draw by name.
+/// Returns whether a system has the settings for pBFT's optimisations, which the generator sets by
+/// name.
 pub(super) fn has_optimizations(spec: &Spec) -> bool {
     let has_setting = |name| spec.parameters.iter().any(|setting| setting.name == name);
     has_setting("tentative") && has_setting("read_only")
 }
 
-/// Lets pBFT reply before a request commits, and loses messages so that views end in between.
+/// Lets pBFT reply before a request commits, and loses messages so that views end between the reply
+/// and the commit.
 fn interrupt_optimizations(document: &mut Value, cluster: &Cluster, rng: &mut SeededRng) {
     document["settings"]["tentative"] = true.into();
     if rng.random_ratio(1, 2) {
@@ -67,6 +72,8 @@ pub(super) fn parsed(document: &Value) -> Scenario {
     Scenario::from_value(document).unwrap_or_else(|problem| panic!("{problem}\n{document}"))
 }
 
+/// Generates a scenario document without a script, and the description of its cluster that the
+/// fault generators need.
 fn without_faults(
     plan: Plan,
     spec: &'static Spec,

@@ -1,5 +1,9 @@
-//! A load under a third of the uplink is served despite a tolerated fault, with a bounded multiple
-//! of the bytes that it takes without the fault.
+//! Generates and checks the scenarios of `soak given --light-load`.
+//!
+//! The load needs less than a third of a server's uplink, and one server has a fault that the
+//! system tolerates. Every request must still be served. The time is compared with a run that has
+//! unlimited bandwidth, and the bytes with a run without the fault, and each may be only a bounded
+//! multiple.
 
 use super::{Failure, first_failure, unanswered};
 use crate::{SeededRng, pick};
@@ -11,12 +15,15 @@ use quorumscope_engine::world::open;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 
-/// How many times the bytes of the fault-free run are allowed, and in that run, of the ideal.
+/// The factor by which a run's bytes may exceed those of the fault-free run, and by which that
+/// run's bytes may exceed the ideal.
 const MAX_BYTES: u64 = 6;
-/// How many times the duration with unlimited bandwidth, plus that of sending, is allowed.
+/// The factor by which a run may exceed its duration with unlimited bandwidth plus the time for
+/// sending.
 const MAX_SLOWDOWN: u64 = 3;
 
-/// The first failure among `count` scenarios of these systems, starting at seed `from`, shrunk.
+/// Checks `count` scenarios of these systems, starting at seed `from`, and returns the first
+/// failure, shrunk.
 pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) -> Option<Failure> {
     let draw = |seed| scenario(of[(seed % of.len() as u64) as usize], seed);
     let check = |scenario: &Scenario| is_light(scenario).then(|| check(scenario))?;
@@ -34,7 +41,7 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     let scale = pick(&mut rng, &[1, 1, 1, 20]);
     let defaults = Scenario::of(spec);
     let settings: Value = timeouts(&defaults)
-        .map(|(name, it)| (name, it.times(scale).ms()))
+        .map(|(name, timeout)| (name, timeout.times(scale).ms()))
         .collect();
     // Repair traffic grows with the size of a request, so half of the scenarios have large ones.
     let shortest = timeouts(&defaults)
@@ -69,7 +76,8 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     }
 }
 
-/// One server crashes, is cut off or falls silent, for a while or for good.
+/// Generates a script in which one server crashes, is isolated or falls silent, temporarily or
+/// permanently.
 fn script(rng: &mut SeededRng, nodes: u64, scale: u64) -> Value {
     let at = scale * rng.random_range(1000..6000);
     let mut fault =
@@ -89,7 +97,7 @@ fn script(rng: &mut SeededRng, nodes: u64, scale: u64) -> Value {
     json!([fault])
 }
 
-/// The settings after which a node gives up on another.
+/// Returns the name and duration of each timeout after which a node gives up on another.
 fn timeouts(scenario: &Scenario) -> impl Iterator<Item = (&'static str, Span)> {
     let names = scenario
         .spec
@@ -105,14 +113,15 @@ fn workload(scenario: &Scenario, name: &str) -> u64 {
     scenario.workload.number(name).map_or(0, i64::unsigned_abs)
 }
 
-/// How long one uplink takes to send a request and a few votes to every server.
+/// Returns the time that one uplink takes to send a request and a few votes to every server.
 fn sending_time(scenario: &Scenario) -> Span {
     let bytes = (workload(scenario, "request_bytes") + 4 * SIGNED) * u64::from(scenario.servers());
     Span(bytes * 8000 / scenario.bandwidth_kbit().map_or(u64::MAX, u64::from))
 }
 
-/// Whether the requests need at most a third of one uplink, and those in flight leave it well
-/// within a timeout. They must also be many and large enough to outweigh the fixed cost of a failover.
+/// Returns whether a scenario's load is light. The requests may need at most a third of one uplink,
+/// and those in flight must leave it well within any timeout. The requests must also be numerous
+/// and large enough to outweigh the fixed cost of a failover.
 fn is_light(scenario: &Scenario) -> bool {
     let each = sending_time(scenario);
     let in_flight = each.times(scenario.concurrency().into());
@@ -120,12 +129,13 @@ fn is_light(scenario: &Scenario) -> bool {
         Some("closed") => scenario.workload.span("gap_ms") >= Some(in_flight.times(3)),
         _ => each.times(3 * workload(scenario, "rate_per_s")) <= Span::from_ms(1000),
     };
-    fits && timeouts(scenario).all(|(_, it)| in_flight.times(2) <= it)
+    fits && timeouts(scenario).all(|(_, timeout)| in_flight.times(2) <= timeout)
         && workload(scenario, "requests") >= 40
         && workload(scenario, "request_bytes") >= 2000
 }
 
-/// The time and the bytes until every request has its response, or what went wrong by `limit`.
+/// Runs until every request has a response, and returns the time and the bytes that this took.
+/// Fails if a property is violated, or a request is still open at `limit`.
 fn serve(scenario: &Scenario, limit: Time) -> Result<(Span, u64), String> {
     let mut world = open(scenario);
     while let Some(waiting) = unanswered(&*world) {
@@ -152,13 +162,15 @@ pub fn check(scenario: &Scenario) -> Option<String> {
     compare(scenario).err()
 }
 
+/// Compares a run with its variants that have unlimited bandwidth and no fault, and fails if it is
+/// too slow or sends too much.
 fn compare(scenario: &Scenario) -> Result<(), String> {
     let mut unlimited = scenario.clone();
     let mut fault_free = scenario.clone();
     unlimited.set_bandwidth_kbit(None);
     fault_free.script.clear();
     let (time, _) = serve(&unlimited, scenario.until)
-        .map_err(|it| format!("with unlimited bandwidth, {it}"))?;
+        .map_err(|failure| format!("with unlimited bandwidth, {failure}"))?;
     let sending = sending_time(scenario).times(workload(scenario, "requests"));
     // The fault may hit a leader in only one of the runs, and a client may try each server in turn.
     let longest = timeouts(scenario)
@@ -167,7 +179,8 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
         .unwrap_or_default();
     let failover = longest.times(scenario.servers().into());
     let limit = Time::ZERO + (time + sending).times(MAX_SLOWDOWN) + failover;
-    let (_, needed) = serve(&fault_free, limit).map_err(|it| format!("without the fault, {it}"))?;
+    let (_, needed) =
+        serve(&fault_free, limit).map_err(|failure| format!("without the fault, {failure}"))?;
     // Each server gets each request once, and a few votes from every server.
     let servers = u64::from(scenario.servers());
     let each = servers * (workload(scenario, "request_bytes") + 4 * servers * SIGNED);

@@ -1,10 +1,13 @@
 //! Shrinks a failing scenario to a minimal one that still fails.
+//!
+//! The search is greedy. Each step removes a script action, lowers the number of requests or resets
+//! a parameter, and keeps the first such change after which the scenario still fails.
 
 use quorumscope_engine::model::parameter::{self, Value};
 use quorumscope_engine::model::workload;
 use quorumscope_engine::scenario::Scenario;
 
-/// The smallest scenario reached from this one, step by step, that still fails.
+/// Simplifies a scenario step by step for as long as `fails` holds, and returns the result.
 #[must_use]
 pub fn shrink(scenario: &Scenario, fails: impl Fn(&Scenario) -> bool) -> Scenario {
     let mut best = scenario.clone();
@@ -17,7 +20,7 @@ pub fn shrink(scenario: &Scenario, fails: impl Fn(&Scenario) -> bool) -> Scenari
     best
 }
 
-/// Scenarios that are simpler than this one in one respect.
+/// Returns the scenarios that are simpler than this one in exactly one respect.
 fn simpler(scenario: &Scenario) -> Vec<Scenario> {
     let mut all = Vec::new();
     for index in 0..scenario.script.len() {

@@ -1,4 +1,4 @@
-//! The schemas of the top-level fields, as far as they are the same for every system.
+//! Builds the schemas of the top-level fields, as far as they are the same for every system.
 
 use super::Properties;
 use super::types::{
@@ -20,7 +20,8 @@ use serde_json::{Value, json};
 const MAX_ACTIONS: usize = 10_000;
 const MAX_REGIONS: usize = 64;
 
-/// Every top-level field. Each system narrows those that have only a description here.
+/// Returns the schema of every top-level field. Fields that have only a description here are
+/// narrowed by each system.
 pub(super) fn top_level(specs: &[&'static Spec]) -> Properties {
     let defaults = Scenario::default().to_value();
     let field = |(name, says): (&str, &str)| {
@@ -61,6 +62,7 @@ pub(super) fn top_level(specs: &[&'static Spec]) -> Properties {
         .collect()
 }
 
+/// Returns the schema of the nodes' display names: a list, or an object keyed by node number.
 fn names() -> Value {
     let name = nullable(text(0, MAX_NAME_CHARACTERS));
     let by_number = json!({
@@ -85,6 +87,8 @@ fn notes() -> Value {
     schema
 }
 
+/// Returns the schema of `latency`: an object with a model and its fields, or a plain delay or
+/// range.
 fn latency() -> Value {
     let names = one_of(MODELS.iter().map(|model| (model.name, model.description)));
     let names = described(names, "The distribution of delays.");
@@ -128,6 +132,7 @@ fn latency_field(field: &LatencyField) -> Value {
     }
 }
 
+/// Returns the schema of a user's program: a single source text, or an object with several files.
 fn code() -> Value {
     let source = text(0, Code::MAX_BYTES);
     let files = json!({ "type": "object", "additionalProperties": source,

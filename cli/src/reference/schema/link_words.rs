@@ -1,4 +1,5 @@
-//! The schemas of the parameters of a link, which a file accepts at its top level.
+//! Builds the schemas of a link's parameters, such as `preset` and `loss`, which a scenario file
+//! also accepts at its top level.
 
 use super::types::{described, integer, list, one_of, properties};
 use super::{Properties, reference};
@@ -9,20 +10,22 @@ use quorumscope_engine::text::language::t;
 use quorumscope_export::link::field_of;
 use serde_json::{Value, json};
 
-/// The names of a system's presets.
+/// Returns a schema that accepts the names of a system's presets.
 pub(super) fn presets(spec: &Spec) -> Value {
     match registry::system(spec.name).presets() {
         [] => false.into(),
-        all => json!({ "enum": Value::from_iter(all.iter().map(|it| it.name)) }),
+        all => json!({ "enum": Value::from_iter(all.iter().map(|preset| preset.name)) }),
     }
 }
 
-/// In a preset's own file, `preset` describes the scenario. The build checks those fields.
+/// Extends a schema of preset names to accept an object too. In a preset's own file, `preset` is an
+/// object that describes the scenario, and the build checks its fields.
 pub(super) fn or_description(names: Value) -> Value {
     json!({ "anyOf": Value::from([names, json!({ "type": "object" })]) })
 }
 
-/// The parameters of a system; `fields` are the schemas of the fields that they stand for.
+/// Returns the schemas of a system's link parameters. `fields` holds the schemas of the scenario
+/// fields that the parameters stand for.
 pub(super) fn link_parameters(spec: &'static Spec, fields: &Value) -> Properties {
     let percentage = json!({ "type": "number", "minimum": 0, "maximum": 100 });
     let mut all = properties([
@@ -51,7 +54,7 @@ pub(super) fn link_parameters(spec: &'static Spec, fields: &Value) -> Properties
                 .map(|behaviour| (behaviour.name, t(behaviour.title))),
         );
         let attack = described(
-            json!({ "enum": Value::from_iter(spec.behaviours.iter().map(|it| it.name)) }),
+            json!({ "enum": Value::from_iter(spec.behaviours.iter().map(|behaviour| behaviour.name)) }),
             "A Byzantine behaviour for `f` servers. The clients, settings and faults that the behaviour needs are added too.",
         );
         let behaviour = described(names, "What the Byzantine nodes do.");
@@ -68,7 +71,7 @@ pub(super) fn link_parameters(spec: &'static Spec, fields: &Value) -> Properties
         .chain(spec.workload)
         .map(|parameter| parameter.name);
     let roles = spec.roles.iter().map(|role| role.plural);
-    let words = top_level::ALL.iter().flat_map(|it| it.words).copied();
+    let words = top_level::ALL.iter().flat_map(|field| field.words).copied();
     for name in own.chain(roles).chain(words).chain(["gap", "timeout"]) {
         let schema = match field_of(name, spec) {
             Some(("", key)) if fields[key] == true => {

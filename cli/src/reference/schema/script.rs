@@ -12,7 +12,7 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::text::language::t;
 use serde_json::{Value, json};
 
-/// Defines `action`: any action that one of these systems accepts.
+/// Defines the schema `action`, which matches any action that one of these systems accepts.
 pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definitions) {
     let start = with_default(ms(), 0);
     let says = "When the action happens, in milliseconds of simulated time.";
@@ -34,6 +34,7 @@ pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definiti
     definitions.define("action", schema);
 }
 
+/// Defines the part of an action's schema that is the same in every system.
 fn shared_action(spec: &Spec, action: &Fault, definitions: &mut Definitions) -> Value {
     let name = format!("action.{}", action.name);
     let mut fields = fields(spec, &name, action.parameters, definitions);
@@ -68,6 +69,8 @@ const fn depends_on_system(parameter: &Parameter) -> bool {
     )
 }
 
+/// Returns the schemas of the parameters of an action or behaviour called `owner`. Parameters that
+/// depend on the system accept anything here.
 fn fields(
     spec: &Spec,
     owner: &str,
@@ -101,7 +104,7 @@ fn required(parameters: &[Parameter]) -> Vec<&'static str> {
     those.map(|parameter| parameter.name).collect()
 }
 
-/// An action in the script of one system.
+/// Defines the schema of an action in one system's script, and returns a reference to it.
 pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Value {
     let mut parts = vec![reference("action")];
     for action in accepted(spec).filter(|action| takes_behaviour(action)) {
@@ -121,7 +124,8 @@ pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Valu
             parts.push(when("do", action.name, open(rejected, &[])));
         }
     }
-    // Patterns, because an editor would offer the names in `properties` in every action.
+    // System-specific fields are matched by patterns, because an editor would suggest names from
+    // `properties` in every action.
     let of_behaviours = spec.behaviours.iter().flat_map(|one| one.parameters);
     let parameters = accepted(spec).flat_map(|action| action.parameters);
     let own = parameters.chain(of_behaviours);
@@ -139,7 +143,8 @@ pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Valu
     definitions.define(&format!("{}.action", spec.name), schema)
 }
 
-/// The fields of a behaviour, beside those of the action that names it.
+/// Returns the schema of a behaviour's fields, which stand beside the fields of the action that
+/// names the behaviour.
 fn behaviour(spec: &Spec, action: &Fault, one: &Behaviour, definitions: &mut Definitions) -> Value {
     let name = format!("{}.behaviour.{}", spec.name, one.name);
     let mut fields = fields(spec, &name, one.parameters, definitions);

@@ -1,4 +1,4 @@
-//! The schemas of parameter types, and helpers to combine schemas.
+//! Builds the JSON Schemas of parameter types, and provides helpers that combine schemas.
 
 use super::{Properties, reference};
 use crate::reference::actions::NODE_WORDS;
@@ -13,7 +13,7 @@ use quorumscope_engine::text::language::t;
 use quorumscope_engine::text::template::capital;
 use serde_json::{Value, json};
 
-/// The values that a parameter accepts in a system.
+/// Returns the schema of the values that a parameter accepts in a system.
 pub(super) fn accepted_values(spec: &Spec, parameter: &Parameter) -> Value {
     let nodes = || list(reference("node"), 1);
     match parameter.value_type {
@@ -81,7 +81,8 @@ pub(super) fn accepted_values(spec: &Spec, parameter: &Parameter) -> Value {
     }
 }
 
-/// A value of the setting `broken`: its title, then a line for each field of its rule.
+/// Describes a value of the setting `broken`: its title, followed by a line for each field of its
+/// rule.
 fn removable_rule(spec: &Spec, name: &str) -> String {
     let rule = removable::find(spec, name).into_iter();
     let fields = rule.flat_map(|rule| removable::fields(spec, rule));
@@ -102,7 +103,8 @@ pub(super) fn annotated(schema: Value, parameter: &Parameter, siblings: &[Parame
     schema
 }
 
-/// A node's number, or any name. The fixed words are listed so that editors offer them.
+/// Returns the schema of a node: its number, or any name. The symbolic names are listed so that
+/// editors suggest them.
 pub(super) fn node() -> Value {
     let words = NODE_WORDS.map(|(word, meaning)| (word, format!("{}.", capital(meaning))));
     let name = json!({ "type": "string", "minLength": 1 });
@@ -140,7 +142,7 @@ pub(super) fn list(items: Value, fewest: usize) -> Value {
     schema
 }
 
-/// A list, or its only item.
+/// Returns a schema for a single item or a non-empty list of items.
 fn one_or_more(item: &Value) -> Value {
     json!({ "anyOf": [list(item.clone(), 1), item] })
 }
@@ -153,14 +155,15 @@ pub(super) fn nullable(mut schema: Value) -> Value {
     json!({ "anyOf": [schema, { "type": "null" }] })
 }
 
-/// One of these names. Unlike `enum`, this lets an editor show a description for each.
+/// Returns a schema that accepts one of the given names. Unlike `enum`, this lets an editor show a
+/// description for each.
 pub(super) fn one_of<'a>(names: impl IntoIterator<Item = (&'a str, impl AsRef<str>)>) -> Value {
     let names = names.into_iter();
     let names = names.map(|(name, says)| json!({ "const": name, "description": says.as_ref() }));
     json!({ "oneOf": names.collect::<Value>() })
 }
 
-/// An object that may have further fields.
+/// Returns the schema of an object that may have further fields.
 pub(super) fn open(properties: Properties, required: &[&str]) -> Value {
     let mut schema = json!({ "type": "object" });
     schema["properties"] = properties.into();
@@ -170,14 +173,14 @@ pub(super) fn open(properties: Properties, required: &[&str]) -> Value {
     schema
 }
 
-/// An object with no other fields than these.
+/// Returns the schema of an object that may have only these fields.
 pub(super) fn closed(properties: Properties, required: &[&str]) -> Value {
     let mut schema = open(properties, required);
     schema["additionalProperties"] = false.into();
     schema
 }
 
-/// Applies a schema to an object whose `field` is `name`.
+/// Returns a schema that applies `then` to an object whose `field` equals `name`.
 pub(super) fn when(field: &str, name: &str, then: Value) -> Value {
     let test = json!({ "properties": { field: { "const": name } }, "required": [field] });
     let mut schema = json!({ "if": test });
