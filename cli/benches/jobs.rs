@@ -1,6 +1,7 @@
-//! Times the real command: a picture against a run, and each job against a tenth of it.
+//! Benchmarks the real command. A picture's time is compared with a plain run's, and each job's
+//! time with that of a job a tenth as large.
 //!
-//! It prints Markdown tables. Run it on an idle machine.
+//! The benchmark prints Markdown tables. Run it on an idle machine.
 
 mod timing;
 
@@ -11,7 +12,7 @@ const RUN: &str = "run -";
 const STILL: &str = "export figure-html - --page /";
 const STRIP: &str = "export story-svg -";
 
-/// The best of three, in seconds.
+/// Returns the shortest of three timings, in seconds.
 fn best(command: &str, scenario: &Value) -> f64 {
     let times = (0..3).map(|_| timed(command, scenario).0);
     times.fold(f64::MAX, f64::min)
@@ -21,7 +22,7 @@ fn requests(nodes: u32, count: u32) -> Value {
     json!({ "nodes": nodes, "workload": { "requests": count }, "until_ms": 10_000_000 })
 }
 
-/// Raft's servers crash and restart in turn.
+/// Returns a scenario in which Raft's servers crash and restart in turn.
 fn actions(count: u32) -> Value {
     let action = |index: u32| {
         let what = ["crash", "restart"][index as usize % 2];
@@ -68,7 +69,7 @@ fn growth() {
     }
 }
 
-/// Replica 1 lies in one PREPARE of each request.
+/// Returns a scenario in which replica 1 lies in one PREPARE of each request.
 fn lies(count: u32) -> Value {
     let lie = |index: u32| {
         json!({
@@ -83,7 +84,7 @@ fn lies(count: u32) -> Value {
     })
 }
 
-/// pBFT's client writes one new key after another, and reads each back.
+/// Returns a scenario in which pBFT's client writes one new key after another, and reads each back.
 fn keys(count: u32) -> Value {
     let request = |index: u32| {
         let mut action = json!({ "at_ms": 1000 + 400 * index, "do": "read", "key": index / 2 });
@@ -100,7 +101,7 @@ fn keys(count: u32) -> Value {
     })
 }
 
-/// Raft's servers pause in turn, under steady requests.
+/// Returns a scenario in which Raft's servers pause in turn, under steady requests.
 fn pauses(count: u32) -> Value {
     let pause = |index: u32| {
         let at = 1000 + 400 * index;
@@ -114,7 +115,8 @@ fn pauses(count: u32) -> Value {
     })
 }
 
-/// The two generals' messages are duplicated by faults that all overlap.
+/// Returns a scenario in which the two generals' messages are duplicated by faults that all
+/// overlap.
 fn overlapping_faults(count: u32) -> Value {
     let fault = |index: u32| {
         let at = f64::from(500 * index) / f64::from(count);
@@ -124,13 +126,14 @@ fn overlapping_faults(count: u32) -> Value {
     json!({ "protocol": "armies", "settings": { "acks": 10 }, "script": script })
 }
 
-/// Each action pauses all of 1,024 replicas, so the expanded script is too long and is refused.
+/// Returns a scenario whose actions each pause all 1,024 replicas, so that the expanded script is
+/// too long and is refused.
 fn too_many_pauses(count: u32) -> Value {
     let pause = |index: u32| json!({ "at_ms": 10 * index, "until_ms": 10 * index + 5, "do": "pause", "node": "replicas" });
     json!({ "nodes": 1024, "script": Value::from_iter((0..count).map(pause)) })
 }
 
-/// A table cell with the time for the larger of two inputs, and one with the ratio of both times.
+/// Returns two table cells: the time for the larger of two inputs, and the ratio of the two times.
 fn ratio_cells(usual: f64, large: f64) -> String {
     format!("{large:.2} | {:.1}", large / usual)
 }
@@ -157,13 +160,15 @@ fn long_scripts() {
     println!("| refused | `{RUN}` | {} |", ratio_cells(usual, large));
 }
 
-/// The link of a figure that moves its latency three times, and opens at the last position.
+/// Returns the link of a figure that changes its latency three times, and opens at the last
+/// position.
 fn further_positions(requests: u32) -> Value {
     let figure = "figure=latency:10..400&then=latency:20,latency:30,latency:40&present=99";
     format!("?requests={requests}&until=1000000&{figure}").into()
 }
 
-/// One more replica crashes than pBFT tolerates, so the ending names all of them as its cause.
+/// Returns a scenario in which one more replica crashes than pBFT tolerates, so that the outcome
+/// names all of them as its cause.
 fn lost_quorum(tolerated: u32) -> Value {
     let crash = |node: u32| json!({ "do": "crash", "node": node });
     json!({ "nodes": 3 * tolerated + 1, "script": Value::from_iter((0..=tolerated).map(crash)) })

@@ -1,6 +1,7 @@
-//! Times `check` on a class whose solutions of the register lab are all correct and all differ.
+//! Benchmarks `check` on a class whose solutions of the register lab are all correct and all
+//! different.
 //!
-//! An argument gives the number of students. Run it on an idle machine.
+//! An argument gives the number of students. Run the benchmark on an idle machine.
 
 use quorumscope_course::progress::Progress;
 use quorumscope_course::{code, labs};
@@ -16,7 +17,8 @@ const THREADS: &str = "2";
 /// The size of the class that the time is scaled to.
 const CLASS: f64 = 200.0;
 
-/// A student's result code. A constant makes the program differ, so that it is tested on its own.
+/// Returns a student's result code. A constant makes each program different, so that each is tested
+/// separately.
 fn result_code(lab: &Scenario, student: usize) -> String {
     let program = Code::single(&format!("{SOLUTION}\nconst student = {student};\n"));
     let run = lab.with_code(&program).expect("it is a program");
@@ -30,9 +32,13 @@ fn result_code(lab: &Scenario, student: usize) -> String {
 }
 
 fn main() {
-    let students = std::env::args().find_map(|it| it.parse().ok()).unwrap_or(8);
+    let students = std::env::args()
+        .find_map(|argument| argument.parse().ok())
+        .unwrap_or(8);
     let lab = labs::scenario("register").expect("it is a lab");
-    let codes: String = (0..students).map(|it| result_code(&lab, it)).collect();
+    let codes: String = (0..students)
+        .map(|student| result_code(&lab, student))
+        .collect();
     let began = Instant::now();
     let mut program = Command::new(env!("CARGO_BIN_EXE_quorumscope"));
     program.args(["check", "-", "--csv", "--threads", THREADS]);

@@ -1,6 +1,6 @@
-//! Times the real command: two threads against one, and the search for each removable rule.
+//! Benchmarks the real command: two threads against one, and the search for each removable rule.
 //!
-//! It prints Markdown tables. Run it on an idle machine.
+//! The benchmark prints Markdown tables. Run it on an idle machine.
 
 mod threads;
 #[path = "../timing/mod.rs"]

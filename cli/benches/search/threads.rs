@@ -1,4 +1,4 @@
-//! The speed-up from a second thread, in two example systems.
+//! Measures the speed-up from a second thread, in two example systems.
 
 use super::timed;
 use serde_json::json;

@@ -1,11 +1,11 @@
-//! Times the real command.
+//! Helpers that time the real command, for the benchmarks.
 
 use serde_json::Value;
 use std::io::Write;
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
-/// The seconds that a command takes for a scenario, and its standard error.
+/// Runs a command on a scenario, and returns the seconds that it took and its standard error.
 pub(crate) fn timed(arguments: &str, scenario: &Value) -> (f64, String) {
     let (seconds, told, is_refused) = attempted(arguments, scenario);
     assert!(!is_refused, "{told}");

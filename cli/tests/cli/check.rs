@@ -1,4 +1,4 @@
-//! An instructor marks a class on the command line.
+//! Tests of `check`, with which an instructor marks a class on the command line.
 
 mod claims;
 mod identity;
@@ -56,11 +56,11 @@ fn check_codes(test: &str, codes: &str, flags: &[&str]) -> Checked {
 }
 
 impl Checked {
-    /// The cells below a heading of the printed CSV.
+    /// Returns the cells below a heading of the printed CSV.
     fn column(&self, heading: &str) -> Vec<String> {
         let mut reader = csv::Reader::from_reader(self.out.as_bytes());
         let head = reader.headers().expect("it is CSV");
-        let index = head.iter().position(|it| it == heading).expect(heading);
+        let index = head.iter().position(|cell| cell == heading).expect(heading);
         let rows = reader.records().map(|row| row.expect("it is CSV"));
         rows.map(|row| row[index].to_owned()).collect()
     }
@@ -78,8 +78,8 @@ fn student(who: &str, keyword: &str) -> Progress {
     }
 }
 
-/// The result code of a student who crashes two replicas at `at_ms`, with their personal seed if
-/// any.
+/// Returns the result code of a student who crashes two replicas at `at_ms`, with their personal
+/// seed if any.
 fn solved(who: &str, keyword: &str, at_ms: usize) -> String {
     let crash = |node| format!(r#"{{"at_ms": {at_ms}, "do": "crash", "node": {node}}}"#);
     let document = format!(r#"{{"script": [{}, {}]}}"#, crash(0), crash(1));
@@ -90,7 +90,7 @@ fn solved(who: &str, keyword: &str, at_ms: usize) -> String {
     line(&progress)
 }
 
-/// The first code of the class, under another name and without the keyword.
+/// Returns the first code of the class, under another name and without the keyword.
 fn copied() -> String {
     let (ada, _) = code::decode(CLASS.lines().next().expect("it has codes")).expect("it is one");
     line(&Progress {

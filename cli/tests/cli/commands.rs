@@ -168,7 +168,7 @@ fn binary_input_is_refused() {
     assert!(text(&output.stderr).starts_with("it is no text file"));
 }
 
-/// Also with a byte order mark, which some editors prepend.
+/// The input may also start with a byte order mark, which some editors prepend.
 #[test]
 fn what_was_written_about_a_run_runs_it_again() {
     let document = "{ \"nodes\": 5, \"seed\": 3 }";
@@ -432,7 +432,7 @@ fn help_is_printed_when_asked_for_and_when_no_command_is_given() {
     }
 }
 
-/// The names of the commands, as the help lists them.
+/// Returns the names of the commands, as the help lists them.
 fn commands() -> Vec<String> {
     let help = text(&quorumscope(&["--help"], "").stdout);
     let list = help.split("Commands:\n").nth(1).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The commands, arguments and values of released versions still exist.
+//! Tests that the commands, arguments and values of released versions still exist.
 
 use clap::{Arg, Command};
 use std::collections::BTreeSet;
@@ -14,13 +14,17 @@ const RELEASED: &str = concat!(
     include_str!("../../../tests/compat/f119f348-cli.txt"),
 );
 
-/// Every spelling of an argument: its position or its flags, with `=` if it takes a value.
+/// Returns every spelling of an argument: its position or its flags, with `=` if it takes a value.
 fn spellings(arg: &Arg) -> Vec<String> {
     let longs = arg.get_all_aliases().into_iter().flatten();
     let shorts = arg.get_all_short_aliases().into_iter().flatten();
     let takes_value = arg.get_action().takes_values();
     (longs.chain(arg.get_long()).map(|long| format!("--{long}")))
-        .chain(shorts.chain(arg.get_short()).map(|it| format!("-{it}")))
+        .chain(
+            shorts
+                .chain(arg.get_short())
+                .map(|letter| format!("-{letter}")),
+        )
         .chain(arg.get_index().map(|index| index.to_string()))
         .map(|name| if takes_value { name + "=" } else { name })
         .collect()

@@ -1,8 +1,8 @@
-//! The costs of messages on the command line.
+//! Tests of the options and the output for the costs of messages.
 
 use super::commands::{quorumscope, text};
 
-/// The standard output and the errors of a command.
+/// Runs a command, and returns its standard output followed by its standard error.
 fn output(line: &str) -> String {
     let output = quorumscope(&Vec::from_iter(line.split(' ')), "");
     text(&output.stdout) + &text(&output.stderr)

@@ -1,4 +1,5 @@
-//! Without any optional flag, no key is handed out, no mark is wrong and no file is lost.
+//! Tests that the defaults are safe: without any optional flag, no answer key is handed out, no
+//! mark is wrong and no file is lost.
 
 use crate::commands::text;
 use crate::programs::{errors, folder};
@@ -39,7 +40,7 @@ fn line(progress: &Progress) -> String {
     format!("r={}\n", code::encode_with_answers(progress))
 }
 
-/// The first multiple-choice question of a built-in chapter, and its right option.
+/// Returns the first multiple-choice question of a built-in chapter, and its correct option.
 fn question(chapter: &str) -> Option<(String, usize)> {
     let steps = library::chapter(chapter)?.steps;
     steps

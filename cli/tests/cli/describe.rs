@@ -1,4 +1,4 @@
-//! `describe` and `new`: what they print is readable, complete, and accepted by the parser.
+//! Tests that the output of `describe` and `new` is readable, complete, and accepted by the parser.
 
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::analysis::verdict::{Status, stall, verdicts};
@@ -36,7 +36,7 @@ fn unwrapped(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// The identifiers of the entries in a description.
+/// Returns the identifiers of the entries in a description.
 fn entries(text: &str) -> Vec<&str> {
     let heads = text.lines().filter_map(|line| line.strip_prefix("  "));
     let names = heads.filter_map(|head| head.split([' ', ':']).next());
@@ -234,8 +234,8 @@ fn every_starter_is_the_same_scenario_in_both_formats() {
     }
 }
 
-/// With 50 seeds: no warning, stall or violation, and every guarantee. Each request gets a response,
-/// unless it fails during the faults of the script.
+/// Asserts that a scenario has no warning, stall or violation with 50 seeds, and has every
+/// guarantee. Each request must get a response, unless it fails during the script's faults.
 fn assert_succeeds(mut scenario: Scenario) {
     let spec = scenario.spec;
     let not_guaranteed = expected(spec.name).not_guaranteed;
@@ -255,12 +255,14 @@ fn assert_succeeds(mut scenario: Scenario) {
         }
         let verdicts = verdicts(&*world);
         assert!(
-            verdicts.iter().any(|it| it.status == Status::Holds),
+            verdicts
+                .iter()
+                .any(|verdict| verdict.status == Status::Holds),
             "{run}"
         );
         for (property, verdict) in spec.properties.iter().zip(verdicts) {
             let name = property.name;
-            let is_provided = !not_guaranteed.iter().any(|it| it == name);
+            let is_provided = !not_guaranteed.iter().any(|excepted| excepted == name);
             assert_ne!(verdict.status, Status::Violated, "{name} of {run}");
             assert_eq!(
                 verdict.given.is_guaranteed(),

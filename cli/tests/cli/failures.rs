@@ -1,4 +1,4 @@
-//! `quorumscope failures`: the table of every system, its formats and its refusals.
+//! Tests of `quorumscope failures`: the table of every system, its formats and its refusals.
 
 #[path = "../../../tests/tests/it/goldens/file.rs"]
 mod file;
@@ -30,7 +30,12 @@ fn the_table_of_every_system_is_unchanged() {
         "?protocol=hadoop --node 1",
     ];
     let all = systems.chain(variants.map(String::from));
-    let tables = all.map(|it| format!("# {it}\n{}", table(&Vec::from_iter(it.split(' ')))));
+    let tables = all.map(|arguments| {
+        format!(
+            "# {arguments}\n{}",
+            table(&Vec::from_iter(arguments.split(' ')))
+        )
+    });
     let difference = file::difference("failure-tables", &Vec::from_iter(tables).join("\n"));
     assert!(difference.is_none(), "{}", difference.unwrap_or_default());
 }

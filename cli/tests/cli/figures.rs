@@ -1,4 +1,4 @@
-//! `export` at a target size, and of the stage and the reason.
+//! Tests of `export` at a target size, and of its pictures of the stage and of an outcome's reason.
 
 use crate::commands::{quorumscope, text};
 use quorumscope_engine::base::time::Time;
@@ -13,7 +13,7 @@ use serde_json::json;
 const SLIDE: &str = r#"<svg xmlns="http://www.w3.org/2000/svg" width="1280" height="720" "#;
 const COLUMN: &str = r#"<svg xmlns="http://www.w3.org/2000/svg" width="435" "#;
 
-/// The exit status, the file and the messages of `export`.
+/// Runs `export`, and returns its exit status, the file and the messages.
 fn export(args: &[&str]) -> (Option<i32>, String, String) {
     let output = quorumscope(&[&["export"], args].concat(), "");
     let out = text(&output.stdout);
@@ -88,7 +88,7 @@ fn the_reason_has_the_sentences_of_the_report() {
             continue;
         }
         seen.push(kind);
-        // A picture calls the nodes as the stage does.
+        // The picture uses the same node names as the stage.
         let arrangement = world.visuals().arrangement();
         let says = Names::of(world.scenario(), &arrangement).sentence(&outcome.text());
         for (size, head) in [("slide", SLIDE), ("column", COLUMN)] {
@@ -99,7 +99,7 @@ fn the_reason_has_the_sentences_of_the_report() {
             assert!(shown.join(" ").ends_with(&escape(&says)), "{svg}");
         }
     }
-    assert!(seen.iter().filter(|it| it.1.is_some()).count() >= 3);
+    assert!(seen.iter().filter(|kind| kind.1.is_some()).count() >= 3);
 }
 
 #[test]
@@ -123,8 +123,8 @@ fn each_part_of_a_view_is_in_the_picture_or_gets_a_warning() {
         json!({ "reason": "open" }),
         json!({ "zoom": [5000, 0] }),
     ];
-    let typed =
-        ["lang=de", "speed=5", "beside=nodes:7", "rest=1"].map(|it| format!("?n=4&t=0.1&{it}"));
+    let typed = ["lang=de", "speed=5", "beside=nodes:7", "rest=1"]
+        .map(|parameter| format!("?n=4&t=0.1&{parameter}"));
     for link in views.map(packed).iter().chain(&typed) {
         let (status, svg, error) = export(&["stage-svg", link]);
         assert_eq!(status, Some(0), "{error}");
@@ -190,13 +190,13 @@ fn the_texts_of_a_program_stay_text_in_every_format() {
     );
     let system = systems::known()
         .into_iter()
-        .find(|it| it.is_programmable())
+        .find(|spec| spec.is_programmable())
         .unwrap();
     let scenario = serde_json::json!({ "protocol": system.name, "code": code, "title": TEXT, "names": [TEXT],
         "workload": { "type": "echo", "requests": 1 } });
     let formats = quorumscope_export::ALL
         .iter()
-        .filter(|it| quorumscope_export::supports(system, it.name));
+        .filter(|format| quorumscope_export::supports(system, format.name));
     for (format, extension) in formats
         .map(|format| (format.name, format.extension))
         .chain([("stage-svg", "svg")])
@@ -217,7 +217,7 @@ fn the_texts_of_a_program_stay_text_in_every_format() {
                 .any(|line| !line.starts_with('%') && line.contains(r"\input")),
             "json" | "jsonl" => serde_json::Deserializer::from_str(&out)
                 .into_iter::<serde_json::Value>()
-                .all(|it| it.is_ok()),
+                .all(|parsed| parsed.is_ok()),
             "yaml" => {
                 quorumscope_export::source::scenario(&out)
                     .unwrap()
@@ -235,7 +235,7 @@ fn the_texts_of_a_program_stay_text_in_every_format() {
 
 #[test]
 fn a_story_is_a_strip_of_captioned_stills_that_fits_its_size() {
-    // A written account is shown whole, also beyond six stills.
+    // A hand-written account is shown in full, even if it has more than six stills.
     let (_, written, _) = export(&["story-svg", "?preset=crashed-primary"]);
     assert!(written.contains(">7. The primary's crash only costs time"));
     let link = "?preset=silent-primary";

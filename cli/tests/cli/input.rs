@@ -1,4 +1,4 @@
-//! Scenario files on the command line: encodings, text seeds and errors at their line.
+//! Tests of scenario files on the command line: encodings, text seeds, and the lines of errors.
 
 use serde_json::Value;
 use std::process::{Command, Output};

@@ -1,4 +1,4 @@
-//! Ctrl-C and `--seconds` act within a run of a program, and within shrinking.
+//! Tests that Ctrl-C and `--seconds` take effect within a run of a program, and during shrinking.
 
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Write};
@@ -14,8 +14,8 @@ pub(crate) fn press_ctrl_c(child: &Child) {
     assert!(status.expect("there is a shell").success());
 }
 
-/// A correct program in a run that would take hours. A search ends its runs early, so even the
-/// beginning must outlast any time limit of these tests.
+/// Returns a scenario with a correct program whose run would take hours. A search ends its runs
+/// early, so even the beginning must outlast any time limit of these tests.
 fn endless() -> Value {
     let code = [
         ECHO,
@@ -25,7 +25,8 @@ fn endless() -> Value {
     json!({ "protocol": "own", "code": code, "until_ms": 100_000_000 })
 }
 
-/// A run that fails only with all its restarts, so that shrinking tries over a hundred runs in vain.
+/// Returns a scenario that fails only with all its restarts, so that shrinking tries over a hundred
+/// runs in vain.
 fn irreducible() -> Value {
     let count = "setTimeout(() => {
       node.disk.set('starts', (node.disk.get('starts') ?? 0) + 1);

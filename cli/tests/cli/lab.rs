@@ -1,4 +1,4 @@
-//! `lesson test`: a program against a lab.
+//! Tests of `lesson test`, which runs a program against a lab.
 
 use crate::programs::{errors, folder};
 use quorumscope_course::labs;
@@ -12,7 +12,7 @@ const TRAITOR: &str = include_str!("../../../tests/tests/it/labs/traitor.js");
 const WRONG: &str = "const node = require('quorumscope');
     node.on('echo', (msg) => node.reply(msg, { echo: 'Hello' }));";
 
-/// Asserts a command's exit status and a part of its output, and returns all of that.
+/// Asserts a command's exit status and a part of its output, and returns the whole output.
 #[track_caller]
 fn expect(root: &Path, line: &str, status: i32, part: &str) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorumscope"));
@@ -24,7 +24,7 @@ fn expect(root: &Path, line: &str, status: i32, part: &str) -> String {
     text
 }
 
-/// A lesson with a lab for each workload. Their runs have a fault that does not matter.
+/// Returns a lesson with a lab for each workload. The labs' runs have a fault that does not matter.
 fn lesson(workloads: &[&str]) -> String {
     let step = |name: &&str| {
         format!(

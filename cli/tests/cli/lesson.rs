@@ -1,4 +1,4 @@
-//! An instructor starts, checks, links and marks a lesson on the command line.
+//! Tests of how an instructor starts, checks, links and marks a lesson on the command line.
 
 use quorumscope_course::code;
 use quorumscope_course::curriculum::Bundle;
@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// An empty folder for one test.
+/// Creates an empty folder for one test.
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&folder);
@@ -16,7 +16,7 @@ fn folder(name: &str) -> PathBuf {
     folder
 }
 
-/// The exit status of a command, and all that it prints.
+/// Runs a command, and returns its exit status and everything that it prints.
 fn run(folder: &Path, args: &[&str]) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorumscope"));
     let output = command

@@ -1,4 +1,4 @@
-//! `figures`: the pictures of the figures in Markdown notes.
+//! Tests of `figures`, which draws the pictures of the figures in Markdown notes.
 
 use crate::commands::{quorumscope, text};
 use crate::programs::folder;
@@ -8,7 +8,7 @@ use std::path::Path;
 const LINK: &str = "https://q.example/?preset=stale-restart&figure";
 const OTHER: &str = "https://q.example/?preset=stale-restart&figure&caption=So";
 
-/// The exit status, and all that is printed.
+/// Runs `figures`, and returns its exit status and everything that it prints.
 fn figures(notes: &Path, flags: &[&str]) -> (i32, String) {
     let notes = notes.to_string_lossy();
     let output = quorumscope(&[&["figures", &notes], flags].concat(), "");
@@ -21,13 +21,13 @@ fn read(file: &Path) -> String {
     fs::read_to_string(file).unwrap_or_default()
 }
 
-/// The text of the first picture in a note.
+/// Returns the alternative text of the first picture in a note.
 fn sentence(note: &str) -> &str {
     let rest = note.split_once("[![").map_or("", |(_, rest)| rest);
     rest.split_once("](").map_or("", |(sentence, _)| sentence)
 }
 
-/// The path of the first picture in a note.
+/// Returns the path of the first picture in a note.
 fn picture(note: &str) -> &str {
     let rest = note.split_once("](figures/").map_or("", |(_, rest)| rest);
     let start = note.len() - rest.len() - "figures/".len();

@@ -1,4 +1,4 @@
-//! `--output FILE`, and wildcards in the names of input files.
+//! Tests of `--output FILE`, and of wildcards in the names of input files.
 
 use crate::commands::text;
 use crate::programs::{errors, folder};
@@ -67,7 +67,7 @@ fn run(root: &Path, line: &str) -> Output {
     command(root, line).output().expect("it ends by itself")
 }
 
-/// Every file below a folder, with its contents.
+/// Returns every file below a folder, with its contents.
 fn contents(root: &Path) -> Vec<(PathBuf, Option<Vec<u8>>)> {
     let entries = walkdir::WalkDir::new(root).sort_by_file_name().into_iter();
     let paths = entries.flatten().map(walkdir::DirEntry::into_path);
@@ -88,7 +88,7 @@ fn assert_fails(root: &Path, line: &str, status: i32, message: &str) {
     assert!(before == contents(root), "{line} has changed a file");
 }
 
-/// The full names of the commands without subcommands.
+/// Returns the full names of the commands that have no subcommands.
 fn leaves(parent: &Definition) -> Vec<String> {
     let names = |command: &Definition| {
         let name = command.get_name();
@@ -106,7 +106,7 @@ fn leaves(parent: &Definition) -> Vec<String> {
 fn every_command_writes_what_it_prints_in_a_pipe_with_the_same_status() {
     let mut untested = leaves(&quorumscope::commands::definition());
     untested.retain(|leaf| EXAMPLES.iter().all(|(name, _)| name != leaf));
-    // The first saves its failing scenario, and the second changes notes in place.
+    // `lesson test` saves its failing scenario instead, and `figures` changes notes in place.
     assert_eq!(untested, ["lesson test", "figures"]);
     let root = folder("output-all", &FILES);
     let files = contents(&root).len();
@@ -114,7 +114,7 @@ fn every_command_writes_what_it_prints_in_a_pipe_with_the_same_status() {
         let line = format!("{name} {arguments}");
         let piped = run(&root, &line);
         assert!(!piped.stdout.is_empty(), "{line}: {}", errors(&piped));
-        // A starter file or a partial result replaces no file.
+        // A starter file or a partial result never replaces a file.
         if name.ends_with("new") || piped.status.code() == Some(2) {
             fs::remove_file(root.join("old.txt")).unwrap();
         }
@@ -122,7 +122,7 @@ fn every_command_writes_what_it_prints_in_a_pipe_with_the_same_status() {
         assert_eq!(saved.status, piped.status, "{line}: {}", errors(&saved));
         assert!(saved.stdout.is_empty(), "{line}");
         let written = fs::read(root.join("old.txt")).unwrap();
-        // Each new lesson draws its id.
+        // Each new lesson gets a random id.
         let is_drawn = name == "lesson new" && written.len() == piped.stdout.len();
         assert!(is_drawn || written == piped.stdout, "{line}");
         assert_eq!(contents(&root).len(), files, "{line}");
@@ -231,7 +231,7 @@ fn wildcards_are_expanded_in_a_path_with_spaces_and_brackets() {
     }
 }
 
-/// Windows allows no such name.
+/// Windows does not allow wildcards in file names.
 #[cfg(unix)]
 #[test]
 fn a_file_with_a_wildcard_in_its_name_is_not_a_pattern() {

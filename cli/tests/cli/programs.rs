@@ -1,4 +1,5 @@
-//! The option `--code`: imports, folders, other languages, and the command that bundles them.
+//! Tests of the option `--code`: imports, folders, other languages, and the command that bundles a
+//! program.
 
 use serde_json::Value;
 use std::fs;
@@ -8,7 +9,7 @@ use std::process::{Command, Output};
 const ECHO: &str = "import { on, reply } from 'quorumscope';
     on('echo', (msg) => reply(msg, { echo: msg.body.echo }));";
 
-/// A new folder with these files.
+/// Creates a new folder with these files.
 pub(crate) fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let root = Path::new(env!("CARGO_TARGET_TMPDIR"))
         .join("code")
@@ -37,7 +38,7 @@ fn report(output: &Output) -> Value {
     serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", errors(output)))
 }
 
-/// The main file and the sorted names of a program that answers all requests.
+/// Runs a program that answers all requests, and returns its main file and its sorted file names.
 fn names(folder: &Path, code: &[&str]) -> String {
     let output = run(folder, code);
     let report = report(&output);

@@ -63,12 +63,12 @@ fn finished(scenario: &Scenario, recorded: bool) -> Box<dyn World> {
     world
 }
 
-/// A text without its line breaks and indentation.
+/// Returns a text without its line breaks and indentation.
 fn flowing(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// The number of entries that a summary's timeline says it leaves out.
+/// Returns the number of entries that a summary's timeline says it leaves out.
 fn omitted(summary: &str) -> usize {
     let Some((_, heading)) = summary.split_once("Timeline (") else {
         return 0;
@@ -328,7 +328,7 @@ fn export_and_link_warn_of_actions_without_effect_as_run_does() {
     }
 }
 
-/// The first example of the scenario reference.
+/// Returns the first example of the scenario reference.
 fn isolated_leader() -> Value {
     json!({ "protocol": "raft", "workload": { "requests": 20, "gap_ms": 300 }, "until_ms": 8000,
         "script": [{ "at_ms": 2000, "do": "isolate", "node": "leader", "until_ms": 5000 }] })

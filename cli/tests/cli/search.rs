@@ -1,4 +1,4 @@
-//! `quorumscope search`, through the real command.
+//! Tests of `quorumscope search`, through the real command.
 
 use std::io::{Read, Write};
 use std::process::{Child, Command, Stdio};
@@ -6,7 +6,8 @@ use std::process::{Child, Command, Stdio};
 const SLOPPY: &str = r#"{ "protocol": "store", "settings": { "r": 1, "w": 1 } }"#;
 const VOTE: &str = "protocol: vote\nsettings: { broken: counts-late }";
 
-/// The exit status, standard output and standard error of a command with a scenario as its input.
+/// Runs a command with a scenario as its input, and returns its exit status, standard output and
+/// standard error.
 fn command(arguments: &str, scenario: &str) -> (i32, String, String) {
     let mut program = Command::new(env!("CARGO_BIN_EXE_quorumscope"));
     program.args(arguments.split(' ')).stdin(Stdio::piped());
@@ -131,6 +132,6 @@ fn a_closed_pipe_ends_the_search() {
     drop(child.stdout.take());
     let output = child.wait_with_output().unwrap();
     assert_eq!(output.status.code(), Some(1));
-    // No more than a pipe holds can have been printed before it was closed.
+    // Before the pipe was closed, the search can have printed no more than the pipe holds.
     assert!(String::from_utf8_lossy(&output.stderr).lines().count() < 300);
 }

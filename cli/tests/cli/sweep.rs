@@ -1,4 +1,4 @@
-//! A user sweeps settings on the command line.
+//! Tests of `quorumscope sweep`.
 
 mod sizes;
 
@@ -327,7 +327,7 @@ fn a_chart_draws_both_closed_forms_of_a_metric() {
     let flags = "--vary confirmations=1..3 --seeds 1 --metric attack_success --svg";
     let svg = call("sweep", &scenario.to_string(), flags).out;
     assert_eq!(svg.matches(">closed form: ").count(), 2, "{svg}");
-    // One dotted line is in the legend.
+    // The second dotted line is the legend's.
     let dotted = r#"stroke-width="2" stroke-dasharray="2 3""#;
     assert_eq!(svg.matches(dotted).count(), 2, "{svg}");
 }
@@ -349,7 +349,7 @@ fn a_point_is_the_median_run_within_its_band() {
     assert_eq!(sweep.run(point.run.unwrap()).values[0], point.value);
 }
 
-/// The scenario that a sweep makes of a link, with one value for each of `parameters`.
+/// Returns the scenario that a sweep makes of a link, with one value for each of `parameters`.
 fn varied(address: &str, parameters: &str) -> Scenario {
     let pairs = parameters
         .split('&')
@@ -411,12 +411,13 @@ fn ctrl_c_prints_the_rows_so_far() {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // Output shows that the handler is installed.
+    // Once there is output, the signal handler has been installed.
     child.stdout.as_mut().unwrap().read_exact(&mut [0]).unwrap();
     crate::interrupt::press_ctrl_c(&child);
     let output = child.wait_with_output().unwrap();
     assert_eq!(output.status.code(), Some(130));
-    let [table, errors] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
+    let [table, errors] =
+        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     assert!(table.ends_with(",complete\n"));
     let rows = table.lines().count() - 1;
     assert!(
@@ -469,7 +470,7 @@ fn each_protocol_has_the_rows_of_its_own_sweep_and_a_line_in_the_chart() {
     assert!(
         [">Tendermint<", ">HotStuff<", ">pBFT<"]
             .iter()
-            .all(|it| legend.contains(it))
+            .all(|name| legend.contains(name))
     );
     assert!(
         call("sweep", base, "--vary protocol=rafd")
@@ -482,7 +483,7 @@ fn each_protocol_has_the_rows_of_its_own_sweep_and_a_line_in_the_chart() {
 fn any_system_can_be_swept_beside_the_default_one() {
     for spec in systems::known()
         .into_iter()
-        .filter(|it| *it != systems::first())
+        .filter(|spec| *spec != systems::first())
     {
         let base = format!("protocol: {}\nuntil: 50", spec.name);
         let flags = format!(

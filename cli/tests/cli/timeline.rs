@@ -1,4 +1,4 @@
-//! The timeline of `run --summary` has each event at its own time.
+//! Tests that the timeline of `run --summary` shows each event at its own time.
 
 use super::run::summary;
 use serde_json::json;

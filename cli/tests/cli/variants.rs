@@ -1,4 +1,4 @@
-//! An instructor gives each student a variant of a lesson, and marks the answers.
+//! Tests of how an instructor gives each student a variant of a lesson, and marks the answers.
 
 use quorumscope_course::assignment::Learner;
 use quorumscope_course::code;
@@ -40,18 +40,18 @@ fn run(test: &str, lesson: &str, list: &str, command: &str) -> Printed {
 }
 
 impl Printed {
-    /// The cells below a heading of the printed CSV.
+    /// Returns the cells below a heading of the printed CSV.
     fn column(&self, heading: &str) -> Vec<String> {
         let mut reader = csv::Reader::from_reader(self.out.as_bytes());
         let head = reader.headers().expect("it is CSV");
-        let index = head.iter().position(|it| it == heading);
+        let index = head.iter().position(|cell| cell == heading);
         let index = index.unwrap_or_else(|| panic!("no {heading}: {}", self.errors));
         let rows = reader.records().map(|row| row.expect("it is CSV"));
         rows.map(|row| row[index].to_owned()).collect()
     }
 }
 
-/// The progress of a student who opens a personal link.
+/// Returns the progress of a student who has opened a personal link.
 fn opened(link: &str) -> Progress {
     let query = query_of(link);
     let value = |name: &str| {
@@ -65,8 +65,8 @@ fn opened(link: &str) -> Progress {
     }
 }
 
-/// The progress of the student in row `student` of the answer key, who submits the answers of row
-/// `from`. `right` is the self-reported correctness.
+/// Returns the progress of the student in row `student` of the answer key, who submits the answers
+/// of row `from`. `right` is the self-reported correctness.
 fn answered(key: &Printed, student: usize, from: usize, right: bool) -> Progress {
     let mut progress = opened(&key.column("link")[student]);
     let option: usize = key.column("week5.who")[from][1..2]
@@ -100,7 +100,7 @@ fn the_marking_accepts_the_key_whatever_the_code_claims() {
     assert_eq!(key.column("week5.size"), ["3"; 3]);
     assert!(key.column("week5.where")[0].contains("time_ms = "));
     let codes: String = (0..3)
-        .map(|it| line(&answered(&key, it, it, it > 0)))
+        .map(|row| line(&answered(&key, row, row, row > 0)))
         .collect();
     let book = run("key", LESSON, &codes, &format!("{CHECK} --gradebook"));
     assert_eq!(book.column("Total"), ["2"; 3]);
@@ -401,7 +401,7 @@ fn an_accusation_of_the_course_is_not_taken_on_trust() {
 #[test]
 fn a_mistyped_keyword_and_the_students_copy_are_named_as_the_cause() {
     let key = run("setup", LESSON, CLASS, VARIANTS);
-    let codes = [0, 1].map(|it| line(&answered(&key, it, it, true)));
+    let codes = [0, 1].map(|row| line(&answered(&key, row, row, true)));
     let errors =
         |lesson: &str, command: &str| run("setup", lesson, &codes.concat(), command).errors;
     assert_eq!(errors(LESSON, CHECK), "");

@@ -1,4 +1,5 @@
-//! A claim to be right is graded by the key. Only where that is impossible does it count with a flag.
+//! Tests that an answer is graded by the key, and not by the code's own claim to be right. Only
+//! where that is impossible does the claim count, with a flag.
 
 use super::{check_codes, line, student};
 use quorumscope_course::lesson::{Evaluation, Task};

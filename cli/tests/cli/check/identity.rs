@@ -1,4 +1,5 @@
-//! A code loses points only if it is another listed student's; any other mismatch is flagged.
+//! Tests that a code loses points only if it belongs to another listed student. Any other mismatch
+//! of identity is only flagged.
 
 use super::{Checked, GOAL, check, check_codes, solved};
 

@@ -1,4 +1,5 @@
-//! Marks reach the right student, in the form that each learning management system imports.
+//! Tests that marks reach the right student, in the form that each learning management system
+//! imports.
 
 use super::{CLASS, Checked, check, check_codes, line, student};
 use quorumscope_course::intake::{Ambiguity, Content, read};
@@ -32,7 +33,10 @@ fn dates_serial_numbers_and_course_numbers_are_no_ids() {
     ] {
         let table = filled(&format!("{one},7001,$A\n{two},7002,$B\n"));
         let all = read("a", table.as_bytes());
-        let ids: Vec<_> = all.iter().map(|it| it.id.as_deref()).collect();
+        let ids: Vec<_> = all
+            .iter()
+            .map(|submission| submission.id.as_deref())
+            .collect();
         assert_eq!(ids, [Some("7001"), Some("7002")], "{one}");
         assert_eq!(Ambiguity::find(&all, None), []);
     }
@@ -210,9 +214,13 @@ fn a_damaged_code_without_its_hash_is_reported_with_row_and_cause() {
             r#"[[{"username":"sa","response":"$A"},{"username":"sb","response":"$X"}]]"#,
         ] {
             let all = read("a", filled(&table.replace("$X", &damaged)).as_bytes());
-            let bad = all.iter().find(|it| it.row == Some(2)).unwrap();
+            let bad = all
+                .iter()
+                .find(|submission| submission.row == Some(2))
+                .unwrap();
             assert_eq!((all.len(), bad.id.as_deref()), (2, Some("sb")));
-            let is_named = matches!(&bad.content, Content::Unreadable(it) if it.contains(cause));
+            let is_named =
+                matches!(&bad.content, Content::Unreadable(reason) if reason.contains(cause));
             assert!(is_named, "{bad:?}");
         }
     }

@@ -1,4 +1,5 @@
-//! Marking labs: what is marked, copies, threads, Ctrl-C, other versions and the folder of programs.
+//! Tests of marking labs: what is marked, copied programs, threads, Ctrl-C, other versions and the
+//! folder of programs.
 
 use super::{CLASS, Checked, check, check_codes, folder, line, student};
 use quorumscope_engine::scenario::Scenario;
@@ -18,7 +19,7 @@ const ECHO: &str = "const node = require('quorumscope');\n\
     node.reply(msg, { echo: msg.body.echo });\n});\n";
 const SILENT: &str = "require('quorumscope').on('echo', () => {});";
 
-/// A result code with a program that this version of the engine has saved.
+/// Returns a result code with a program, as saved by the engine version `engine`.
 fn saved_by(engine: &str, who: &str, step: &str, program: &Code) -> String {
     let run = Scenario::parse(r#"{"protocol": "own"}"#).expect("it is a scenario");
     let run = run.with_code(program).expect("it is a program");
@@ -68,7 +69,7 @@ fn copies_are_flagged_and_threads_change_nothing() {
     let flags = book.column("Flags");
     assert_eq!(flags[0], "quick.echo: the same program as S1 & S2");
     assert!(
-        flags[3..].iter().all(|it| !it.contains("same")),
+        flags[3..].iter().all(|flag| !flag.contains("same")),
         "{flags:?}"
     );
     let parallel = check_lab("copies", &codes, &["--gradebook", "--threads", "4"]);
@@ -165,7 +166,7 @@ fn programs_are_written_under_safe_names_and_replace_nothing() {
     let files = names.map(|name| (name.to_owned(), format!("// {name}")));
     let program = Code::new("main.js", files.into());
     let codes =
-        ["../../A [s1]", "nul", "NUL"].map(|it| saved_by(ENGINE, it, "quick.echo", &program));
+        ["../../A [s1]", "nul", "NUL"].map(|who| saved_by(ENGINE, who, "quick.echo", &program));
     check_lab("written", &codes.concat(), &["--programs", "out"]);
     let out = folder("written").join("out/quick.echo");
     for student in ["A_s1", "_nul", "_NUL-2"] {
@@ -200,13 +201,14 @@ fn ctrl_c_ends_the_tests_and_leaves_no_zero() {
     command.args(["check", "a.txt", "--threads", "1", "--programs", "out"]);
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.current_dir(&folder).spawn().unwrap();
-    // The folder shows that the handler is installed.
+    // Once the folder exists, the signal handler has been installed.
     while !folder.join("out").exists() && child.try_wait().unwrap().is_none() {
         std::thread::sleep(Duration::from_millis(10));
     }
     crate::interrupt::press_ctrl_c(&child);
     let output = child.wait_with_output().unwrap();
-    let [table, errors] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
+    let [table, errors] =
+        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     assert_eq!(output.status.code(), Some(130), "{errors}");
     assert!(errors.contains("students not marked"), "{errors}");
     assert!(table.contains("flag for S299: not marked"), "{table}");
@@ -231,7 +233,8 @@ fn without_memory_the_rows_so_far_are_printed_and_the_others_have_no_total() {
     let mut command = Command::new("sh");
     command.args(["-c", script, env!("CARGO_BIN_EXE_quorumscope")]);
     let output = command.current_dir(&folder).output().unwrap();
-    let [table, errors] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
+    let [table, errors] =
+        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     assert_eq!(output.status.code(), Some(3), "{errors}");
     assert!(errors.contains("out of memory"), "{errors}");
     assert!(errors.contains("not marked: 2 of 3"), "{errors}");

@@ -1,4 +1,4 @@
-//! The lessons of several weeks, marked with one command.
+//! Tests of marking the lessons of several weeks with one command.
 
 use super::imports::assert_says;
 use super::{Checked, check, line, student};
@@ -10,7 +10,7 @@ fn lesson(id: &str, title: &str) -> String {
     )
 }
 
-/// A code with this many right answers in a lesson.
+/// Returns a result code with `right` correct answers in a lesson.
 fn answers(id: &str, keyword: &str, lesson: &str, right: usize) -> String {
     let mut progress = student(&format!("[{id}]"), keyword);
     for (index, step) in ["a", "b"].iter().enumerate() {
@@ -23,7 +23,7 @@ fn answers(id: &str, keyword: &str, lesson: &str, right: usize) -> String {
     line(&progress)
 }
 
-/// A quiz export with each student's number of right answers.
+/// Returns a quiz export in which each student has the given number of correct answers.
 fn export(lesson: &str, keyword: &str, rows: &[(&str, usize)]) -> String {
     let row =
         |(id, right): &(&str, usize)| format!("{id},{}", answers(id, keyword, lesson, *right));

@@ -1,4 +1,5 @@
-//! Moodle's grading worksheet is filled in, and its existing grades change only on request.
+//! Tests that Moodle's grading worksheet is filled in, and that its existing grades change only on
+//! request.
 
 use super::check;
 use super::imports::{assert_says, filled, gradebook};

@@ -1,4 +1,4 @@
-//! A user sweeps the size of a cluster.
+//! Tests of sweeps over the size of a cluster.
 
 use super::sweep;
 use quorumscope_engine::scenario::Scenario;
@@ -8,7 +8,7 @@ use serde_json::json;
 
 #[test]
 fn a_fault_stays_with_its_node_in_every_system() {
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         let usual = Scenario::of(spec).membership;
         for node in 0..usual.total() {
             let most = spec.roles[spec.main_role()].bounds.1;
