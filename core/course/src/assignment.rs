@@ -1,4 +1,8 @@
-//! Assignment links: the instructor's keyword and, in a personal link, the student that it is for.
+//! Assignment links, which an instructor hands out to students.
+//!
+//! An assignment link carries the instructor's course keyword. A personal link also names the
+//! student for whom it was made. This module reads and writes that name and identifier, and checks
+//! whether a student's recorded run used their personal seed.
 
 use super::progress::Progress;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -23,14 +27,15 @@ const MAX_WHO: usize = 80;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Learner {
-    /// The name.
+    /// The student's name.
     pub name: String,
     /// The student number, user name or mail address.
     pub id: String,
 }
 
 impl Learner {
-    /// Normalizes white space, and shortens what would not fit into a result code.
+    /// Creates a learner. Normalises white space, and shortens a name or identifier that would not
+    /// fit into a result code.
     #[must_use]
     pub fn new(name: &str, id: &str) -> Self {
         let tidy = |text: &str, most: usize| {
@@ -43,7 +48,8 @@ impl Learner {
         Self { name, id }
     }
 
-    /// Splits what [`Self::who`] has joined. Any other text is a name alone.
+    /// Splits a text made by [`Self::who`] into the name and the identifier. Any other text is
+    /// taken as a name alone.
     #[must_use]
     pub fn of(who: &str) -> Self {
         let (name, id) = Self::parts(who);
@@ -53,7 +59,8 @@ impl Learner {
         }
     }
 
-    /// The student whom a personal link names: after its `#`, or in its query.
+    /// Returns the student whom a personal link names, either after its `#` or in its query.
+    /// Returns `None` if the link names nobody.
     #[must_use]
     pub fn in_link(address: &str) -> Option<Self> {
         let mut pairs = link::query_of(&format!("?{}", link::student_in(address).unwrap_or("")));
@@ -67,14 +74,15 @@ impl Learner {
         Some(Self::new(value(NAME), value(ID))).filter(|student| *student != Self::default())
     }
 
-    /// Makes a link personal. Nothing after `#` reaches a server, or its logs.
+    /// Returns `link` with this student's name and identifier added. Both go after the `#`, because
+    /// that part of a link never reaches a server or its logs.
     #[must_use]
     pub fn add_to_link(&self, link: &str) -> String {
         let mut link = link.to_owned();
         for (name, value) in [(NAME, &self.name), (ID, &self.id)] {
             if !value.is_empty() {
                 link.push(if link.contains('#') { '&' } else { '#' });
-                // Mail programs take punctuation for the end of a link.
+                // Encode all punctuation, which mail programs would take for the end of the link.
                 link.extend([name, "="]);
                 link.extend(utf8_percent_encode(value, NON_ALPHANUMERIC));
             }
@@ -82,15 +90,17 @@ impl Learner {
         link
     }
 
+    /// Splits `Name [id]` into the name and the identifier, which is empty if there are no
+    /// brackets.
     pub(super) fn parts(who: &str) -> (&str, &str) {
         let parts = who.strip_suffix(']').and_then(|rest| rest.rsplit_once('['));
         let (name, id) = parts.unwrap_or((who, ""));
         (name.trim(), id)
     }
 
-    /// The text for [`Progress::who`]: `Name [id]`. The identifier
-    /// is part of the name there, so that personal seeds depend on it and the format of result
-    /// codes is unchanged.
+    /// Returns the text for [`Progress::who`], in the form `Name [id]`. The identifier is stored as
+    /// part of the name, so that personal seeds depend on it and result codes need no separate
+    /// field.
     #[must_use]
     pub fn who(&self) -> String {
         match self.id.as_str() {
@@ -100,16 +110,16 @@ impl Learner {
     }
 }
 
-/// Normalizes a student id for comparison: lowercase, and without leading zeros, which spreadsheets
-/// drop.
+/// Normalises a student's identifier for comparison. The result is in lower case and has no leading
+/// zeros, since spreadsheets drop them.
 #[must_use]
 pub fn folded_id(id: &str) -> String {
     let id = Learner::new("", id).id;
     id.trim_start_matches('0').to_lowercase()
 }
 
-/// Whether the run that is recorded for a step has another seed than [`Progress::seed`]. The run's
-/// system need not be loaded.
+/// Returns whether the run that is recorded for `step` used a seed other than the learner's
+/// [`Progress::seed`]. The run's system need not be loaded.
 #[must_use]
 pub fn lacks_seed(progress: &Progress, step: &str) -> bool {
     let run = progress.steps.get(step).and_then(|step| step.run.as_ref());

@@ -1,4 +1,6 @@
-//! What is known of the built-in chapters without their text, which [`library`](super::library) has.
+//! The names, titles and summaries of the built-in chapters.
+//!
+//! These are available without the chapters' full text, which is in [`library`](super::library).
 
 #[rustfmt::skip]
 mod listed;
@@ -10,15 +12,15 @@ pub use listed::LISTED;
 /// The metadata of a chapter.
 #[derive(Clone, Copy, Debug)]
 pub struct ChapterInfo {
-    /// Its identifier in URLs and submission codes.
+    /// The chapter's identifier in URLs and submission codes.
     pub name: &'static str,
-    /// Its title.
+    /// The chapter's title.
     pub title: &'static str,
-    /// The question that it answers.
+    /// The question that the chapter answers.
     pub summary: &'static str,
 }
 
-/// The index of the chapter with this name or 1-based number.
+/// Returns the index of the chapter with this name or 1-based number.
 #[must_use]
 pub fn find(name: &str) -> Option<usize> {
     let number = name.parse::<usize>().ok();
@@ -29,7 +31,8 @@ pub fn find(name: &str) -> Option<usize> {
         .or_else(by_name)
 }
 
-/// Each numbered name in stored data, such as `raft.2`, with the name of that step in its lesson.
+/// Returns each numbered step name that stored data may use, such as `raft.2`, paired with the name
+/// that the step has in its lesson.
 pub(super) fn numbered_steps() -> impl Iterator<Item = (String, String)> {
     numbered::STEPS.iter().flat_map(|(chapter, steps)| {
         let steps = (1..).zip(steps.split(' '));

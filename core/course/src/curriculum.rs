@@ -1,4 +1,9 @@
-//! A curriculum: the lessons of a course file in order, or one lesson alone.
+//! A curriculum: the ordered lessons of a course, or a single lesson on its own.
+//!
+//! A course file is a Markdown file whose front matter has the field `course`. Each item of its
+//! lists links to a lesson file or to a built-in chapter, and its headings divide the lessons into
+//! parts. This module parses the course file itself. A [`Bundle`] holds that file together with the
+//! lessons and images, and opens them as a [`Curriculum`].
 
 mod bundle;
 mod route;
@@ -15,32 +20,32 @@ use quorumscope_export::source::{Position, SourceError};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// The most lessons of a course.
+/// The maximum number of lessons in a course.
 const MAX_LESSONS: usize = 100;
 /// The front matter field that marks a course file, and holds its format version.
 const COURSE: &str = "course";
 
-/// Lessons in order.
+/// An ordered collection of lessons, with the texts of its course file.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Curriculum {
-    /// Its identifier, under which progress is saved.
+    /// The identifier under which the learner's progress is saved.
     pub id: String,
-    /// Its title, as plain text.
+    /// The title, as plain text.
     pub title: String,
-    /// The text before its list of lessons.
+    /// The text before the list of lessons.
     pub introduction: Prose,
     /// Notes for instructors.
     pub instructor_notes: Prose,
-    /// Its lessons, by number; at least one. See also [`Self::reading_order`].
+    /// The lessons, by number. There is at least one. See also [`Self::reading_order`].
     pub lessons: Vec<Entry>,
-    /// Whether it is the built-in course or the built-in labs, which share their progress.
+    /// Whether this is the built-in course or the built-in labs. Those two share their progress.
     pub is_built_in: bool,
-    /// The short route through it; only the built-in course has one.
+    /// The short route through the lessons. Only the built-in course has one.
     #[serde(default)]
     pub route: Option<Route>,
-    /// In an outline, the steps outside its lessons that have personal seeds, by their names in
-    /// progress.
+    /// If the curriculum is only an outline, the steps that have personal seeds but are not in
+    /// `lessons`, each with its name in the learner's progress.
     pub(crate) other_steps: Vec<(String, Rc<Step>)>,
 }
 
@@ -48,50 +53,55 @@ pub struct Curriculum {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Entry {
-    /// The lesson.
+    /// The parsed lesson.
     pub lesson: Rc<Lesson>,
-    /// The title of the part that begins with it, if one does.
+    /// The title of the part of the course that begins with this lesson, if any.
     pub part: Option<String>,
-    /// Its file in the bundle; `None` for a built-in chapter.
+    /// The path of the lesson's file in the bundle, or `None` for a built-in chapter.
     pub file: Option<String>,
-    /// The name under which the course file lists it, without a folder and an extension.
+    /// The name under which the course file lists the lesson, without a folder or an extension.
     stem: String,
-    /// Its index in the course file.
+    /// The lesson's index in the course file.
     position: usize,
     /// Whether `lesson` is only an outline.
     pub(crate) is_outline: bool,
 }
 
 impl Curriculum {
-    /// The indices of its lessons in the order of the course file, which the parts divide.
+    /// Returns the indices of the lessons in the order in which the course file lists them. The
+    /// parts of the course divide this order.
     ///
-    /// They ascend, except in the built-in course, whose chapters keep their index when they move.
+    /// The indices ascend, except in the built-in course, where a chapter keeps its index when it
+    /// is moved.
     #[must_use]
     pub fn reading_order(&self) -> Vec<usize> {
         let mut order: Vec<usize> = Vec::new();
         for (index, entry) in self.lessons.iter().enumerate() {
-            let place = order.partition_point(|it| self.lessons[*it].position <= entry.position);
+            let place =
+                order.partition_point(|placed| self.lessons[*placed].position <= entry.position);
             order.insert(place, index);
         }
         order
     }
 
-    /// The number that readers see before the title of the lesson with this index: its place in
-    /// the [reading order](Self::reading_order), from 1. Links use the index instead.
+    /// Returns the number that readers see before the title of the lesson with this index. That
+    /// number is the lesson's place in the [reading order](Self::reading_order), counted from 1.
+    /// Links use the index instead.
     #[must_use]
     pub fn reading_number(&self, index: usize) -> usize {
         let earlier = self.reading_order().into_iter();
-        1 + earlier.take_while(|it| *it != index).count()
+        1 + earlier.take_while(|other| *other != index).count()
     }
 
-    /// The index of the lesson to read after the one with this index.
+    /// Returns the index of the lesson to read after the lesson with this index, or `None` after
+    /// the last lesson.
     #[must_use]
     pub fn after(&self, index: usize) -> Option<usize> {
         let order = self.reading_order().into_iter();
-        order.skip_while(|it| *it != index).nth(1)
+        order.skip_while(|other| *other != index).nth(1)
     }
 
-    /// The index of the lesson with this identifier, 1-based number or file name.
+    /// Returns the index of the lesson with this identifier, 1-based number or file name.
     #[must_use]
     pub fn find(&self, name: &str) -> Option<usize> {
         let by_id = self
@@ -106,7 +116,7 @@ impl Curriculum {
             .or_else(|| self.lessons.iter().position(is_file))
     }
 
-    /// The step that progress and result codes call `name`.
+    /// Returns the step that progress and result codes call `name`.
     #[must_use]
     pub fn step(&self, name: &str) -> Option<&Rc<Step>> {
         self.lessons
@@ -115,13 +125,13 @@ impl Curriculum {
     }
 }
 
-/// The name of a lesson's file, without the folder and the extension.
+/// Returns the name of a lesson's file, without the folder and the extension.
 pub(crate) fn stem(path: &str) -> &str {
     let name = path.rsplit('/').next().unwrap_or(path);
     name.strip_suffix(".md").unwrap_or(name)
 }
 
-/// A course file before its lessons are read.
+/// A parsed course file whose lessons have not been read yet.
 struct Outline {
     /// The course, without its lessons.
     course: Curriculum,
@@ -135,15 +145,16 @@ struct LessonLink {
     target: Target,
 }
 
+/// The lesson that a link in a course file leads to.
 enum Target {
     /// A built-in chapter, by its identifier.
     Chapter(String),
-    /// A file, by its path from the course file.
+    /// A lesson file, by its path relative to the course file.
     File(String),
 }
 
 impl Outline {
-    /// Parses a course file; `None` if the text is not marked as one.
+    /// Parses a course file. Returns `None` if the front matter does not mark the text as a course.
     fn parse(text: &str) -> Result<Option<Self>, SourceError> {
         let document =
             markdown::read(text).or_else(|error| markdown::read_basic(text).map_err(|_| error))?;
@@ -183,6 +194,8 @@ impl Outline {
         }
     }
 
+    /// Adds a section of the course file. Lists of links become lessons, and the section's heading
+    /// names their part. All other text goes to the introduction or to the notes for instructors.
     fn add(&mut self, mut section: Section) -> Result<(), SourceError> {
         if section.is_for_instructors() {
             self.course
@@ -216,7 +229,8 @@ impl Outline {
     }
 }
 
-/// The lesson that the first link of a list item leads to.
+/// Returns the lesson that the first link of a list item leads to, or `None` if the item does not
+/// link to a lesson.
 fn target(item: &Node) -> Option<Target> {
     let item = Prose(vec![item.clone()]);
     let address = item.nodes().into_iter().find_map(|node| match node {

@@ -1,4 +1,4 @@
-//! Queries over runs that lessons share.
+//! Small helpers that read facts from a run or a scenario, shared by the code of lessons.
 
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::metric;
@@ -7,23 +7,23 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, EventKind, Recipients, event_index};
 use quorumscope_engine::world::World;
 
-/// The events so far that are still in the event log.
+/// Returns the events up to the present instant that are still in the event log.
 pub(crate) fn events(world: &dyn World) -> &[Event] {
     let events = &world.event_log().events;
     &events[..event_index(events, world.events())]
 }
 
-/// The latency of each response in milliseconds, by client and then in request order.
+/// Returns the latency of each response in milliseconds, by client and then in request order.
 pub(crate) fn took(world: &dyn World) -> Vec<f64> {
     metric::response_times(world).map(Span::ms).collect()
 }
 
-/// How many nodes the script makes Byzantine.
+/// Counts the nodes that the script makes Byzantine at any time.
 pub(crate) fn traitors(scenario: &Scenario) -> u32 {
     scenario.byzantine_by(Time::NEVER).count() as u32
 }
 
-/// The recipient of a unicast send.
+/// Returns the recipient if the event sends a message to exactly one node.
 pub(crate) const fn recipient(event: &Event) -> Option<NodeId> {
     match event.kind {
         EventKind::Sent {

@@ -1,6 +1,8 @@
-//! The glossary: the field's terms, each with a definition, a source, and where to see it here.
+//! The glossary: the field's terms, each with a definition, a source and a place where the
+//! simulator shows it.
 //!
-//! The build makes it of `core/course/glossary/`, and `docs/reference/glossary.md` is generated from it.
+//! The build script compiles the terms from the Markdown files in `core/course/glossary/`. The
+//! manual's page `docs/reference/glossary.md` is generated from those terms.
 
 mod mentions;
 pub mod questions;
@@ -9,35 +11,36 @@ use crate::search::primer::{self, PrimerSection};
 pub use mentions::Mentions;
 use quorumscope_engine::text::language::t;
 
-/// One term. Its texts are English, and are translated where they are shown.
+/// A term of the glossary. The texts are in English, and are translated where they are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Term {
-    /// Its identifier in URLs: `?term=split-brain`.
+    /// The term's identifier in URLs, as in `?term=split-brain`.
     pub id: &'static str,
     /// The term as a heading: `Split brain`.
     pub name: &'static str,
-    /// Its other names, separated by commas; may be empty.
+    /// Other names for the term, separated by commas. May be empty.
     pub synonyms: &'static str,
-    /// One or two sentences.
+    /// The definition, in one or two sentences.
     pub definition: &'static str,
-    /// The paper or textbook that defines it.
+    /// The paper or textbook that defines the term.
     pub source: &'static str,
-    /// The smallest preset that shows it; `None` if no system here simulates it.
+    /// The smallest preset that shows the term, or `None` if no system simulates it.
     pub preset: Option<&'static str>,
-    /// The chapter of the course that teaches it, if one does.
+    /// The chapter of the course that teaches the term, if any.
     pub chapter: Option<&'static str>,
-    /// The view that shows it in its preset: `spacetime`, `ledger` (the table) or a chart's name.
-    /// `None` stands for the usual view of the system.
+    /// The view that shows the term in its preset: `spacetime`, `ledger` (the table) or a chart's
+    /// name. `None` stands for the usual view of the system.
     pub view: Option<&'static str>,
-    /// The chapter and the number of a step that shows it better than its preset does. Such a
-    /// preset does not draw the term, or ends on the violation of an unrelated property.
+    /// The chapter and the number of a step that shows the term better than the preset does. A step
+    /// is given when the preset does not draw the term, or ends on the violation of an unrelated
+    /// property.
     pub step: Option<(&'static str, usize)>,
-    /// The anchor of its [section](Self::section).
+    /// The anchor of the term's [section](Self::section) in the primer.
     anchor: Option<&'static str>,
 }
 
 impl Term {
-    /// The section of the primer whose figure is its example.
+    /// Returns the section of the primer whose figure illustrates the term, if any.
     #[must_use]
     pub fn section(&self) -> Option<PrimerSection> {
         primer::sections().find(|section| self.is_shown_in(*section))
@@ -47,7 +50,7 @@ impl Term {
         self.anchor == Some(section.anchor)
     }
 
-    /// Its name and its synonyms, in English and in the current language.
+    /// Returns the term's name and synonyms, both in English and in the current language.
     pub fn names(&self) -> impl Iterator<Item = &'static str> + use<> {
         let synonyms = [self.synonyms, t(self.synonyms)].into_iter();
         let synonyms = synonyms.flat_map(|list| list.split(',').map(str::trim));
@@ -59,12 +62,12 @@ impl Term {
 /// The terms by topic, with each topic's title.
 pub const TOPICS: &[(&str, &[Term])] = include!(concat!(env!("OUT_DIR"), "/glossary.rs"));
 
-/// All terms, topic by topic.
+/// Returns all terms, topic by topic.
 pub fn terms() -> impl Iterator<Item = &'static Term> {
     TOPICS.iter().flat_map(|(_, terms)| *terms)
 }
 
-/// The term with this identifier.
+/// Returns the term with this identifier.
 #[must_use]
 pub fn find(id: &str) -> Option<&'static Term> {
     terms().find(|term| term.id == id)

@@ -1,6 +1,9 @@
-//! The steps that stored progress and result codes name by a number. Never edit this table.
+//! Maps the step numbers in stored progress and result codes to the identifiers of the steps.
+//!
+//! Never edit this table, because stored data relies on its numbering.
 
-/// Each chapter with the identifiers of its steps 1, 2 and so on.
+/// Each chapter's identifier, paired with the identifiers of its steps in order, separated by
+/// spaces.
 pub(super) const STEPS: &[(&str, &str)] = &[
     ("one-service", "1 messages waiting links 5 first-request differ crash"),
     ("nothing-shared", "memory os timestamps 4 influence"),

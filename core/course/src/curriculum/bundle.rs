@@ -1,4 +1,9 @@
-//! The files of a lesson or course as one value, which a link can carry.
+//! Holds all files of a lesson or course as one value, which a link can carry.
+//!
+//! A [`Bundle`] starts with its main file, and does no I/O. The caller asks which lessons and
+//! images are missing, fetches them and adds them. [`Bundle::open`] then parses the files into a
+//! [`Curriculum`]. A bundle can also be packed into a URL fragment, or copied without its answer
+//! key for students.
 
 use super::{Curriculum, Entry, LessonLink, Outline, Target};
 use crate::lesson::withholding::without_key;
@@ -52,7 +57,7 @@ impl fmt::Display for FileError {
 impl std::error::Error for FileError {}
 
 impl Bundle {
-    /// A bundle of one lesson or course file.
+    /// Creates a bundle that holds only its main file, a lesson or a course file.
     #[must_use]
     pub fn new(name: &str, text: &str) -> Self {
         Self {
@@ -61,25 +66,26 @@ impl Bundle {
         }
     }
 
-    /// The text of the lesson or course file.
+    /// Returns the text of the main file.
     #[must_use]
     pub fn text(&self) -> &str {
         self.files.get(&self.main).map_or("", String::as_str)
     }
 
-    /// Whether the main file is a valid course file.
+    /// Returns whether the main file is a valid course file.
     #[must_use]
     pub fn is_course(&self) -> bool {
         matches!(Outline::parse(self.text()), Ok(Some(_)))
     }
 
-    /// The lesson files that the course file lists and that are not in the bundle yet.
+    /// Returns the paths of the lesson files that the course file lists and that are not in the
+    /// bundle yet.
     #[must_use]
     pub fn missing_lessons(&self) -> Vec<String> {
         let listed = Outline::parse(self.text())
             .ok()
             .flatten()
-            .map(|it| it.listed);
+            .map(|outline| outline.listed);
         let paths = listed
             .into_iter()
             .flatten()
@@ -92,7 +98,8 @@ impl Bundle {
             .collect()
     }
 
-    /// The images that the files refer to and that are not in the bundle yet.
+    /// Returns the paths of the images that the files refer to and that are not in the bundle yet.
+    /// The list is empty if the bundle cannot be opened.
     #[must_use]
     pub fn missing_images(&self) -> Vec<String> {
         let Ok(course) = self.open() else {
@@ -119,7 +126,8 @@ impl Bundle {
         paths
     }
 
-    /// The path in the bundle of an image that `file` refers to; `None` for a `data:` URL.
+    /// Returns the path in the bundle of the image that `file` refers to as `source`, or `None` for
+    /// a `data:` URL.
     #[must_use]
     pub fn image_path(file: &str, source: &str) -> Option<String> {
         let folder = &file[..file.rfind('/').map_or(0, |slash| slash + 1)];
@@ -127,7 +135,8 @@ impl Bundle {
         (!source.starts_with("data:")).then(|| format!("{folder}{path}"))
     }
 
-    /// The media type of an image file by its extension; `None` if a lesson cannot show it.
+    /// Returns the media type for an image file's extension, or `None` if lessons cannot show such
+    /// a file.
     #[must_use]
     pub fn image_type(path: &str) -> Option<&'static str> {
         Some(
@@ -142,7 +151,7 @@ impl Bundle {
         )
     }
 
-    /// The text of a lesson or course file.
+    /// Decodes the bytes of a lesson or course file as text.
     ///
     /// # Errors
     /// Fails as [`source::decode`] does, and for a word processor's file.
@@ -157,7 +166,7 @@ impl Bundle {
         }
     }
 
-    /// Parses all its lessons.
+    /// Parses the main file and all of its lessons.
     ///
     /// # Errors
     /// Describes the first invalid or missing file.
@@ -165,7 +174,8 @@ impl Bundle {
         self.open_with(&|_| None)
     }
 
-    /// Like `open`, but `built_in` supplies the lessons at paths that the bundle does not have.
+    /// Opens the bundle as [`Self::open`] does, but asks `built_in` for each lesson whose file is
+    /// not in the bundle.
     pub(crate) fn open_with(
         &self,
         built_in: &dyn Fn(&str) -> Option<Lesson>,
@@ -226,6 +236,8 @@ impl Bundle {
         Ok(course)
     }
 
+    /// Reads the lesson that a link of the course file leads to. `position` is the link's index in
+    /// that file.
     fn entry(
         &self,
         listed: LessonLink,
@@ -266,11 +278,13 @@ impl Bundle {
         })
     }
 
-    /// The students' copy: without right answers, solutions, explanations, key points, notes for
-    /// instructors, and the images of those. Built-in chapters stay as they are.
+    /// Returns a copy of the bundle for students. The copy has no right answers, solutions,
+    /// explanations, key points or notes for instructors, and no image that only those parts use.
+    /// Built-in chapters are not changed.
     ///
     /// # Errors
-    /// Fails as [`Self::open`] does, and if a question needs a run that stands in an explanation.
+    /// Fails as [`Self::open`] does, and if a question needs a run that is defined in an
+    /// explanation.
     pub fn without_key(&self) -> Result<Self, FileError> {
         let mut lessons = BTreeMap::from([(self.main.clone(), None)]);
         let entries = self.open()?.lessons.into_iter();
@@ -289,7 +303,7 @@ impl Bundle {
         Ok(copy)
     }
 
-    /// The bundle as a JSON document.
+    /// Converts the bundle to a JSON document.
     #[must_use]
     pub fn to_value(&self) -> Value {
         json!({ "main": self.main, "files": self.files })
@@ -313,10 +327,10 @@ impl Bundle {
         }
     }
 
-    /// The URL fragment that carries the bundle, starting with [`MARK`].
+    /// Returns the URL fragment that carries the bundle, starting with [`MARK`].
     ///
     /// # Errors
-    /// Fails if it is too large for a link.
+    /// Fails if the bundle is too large for a link.
     pub fn fragment(&self) -> Result<String, Problem> {
         let code = link::pack(&self.to_value());
         match link::read_packed(&code) {
@@ -330,10 +344,10 @@ impl Bundle {
         }
     }
 
-    /// Decodes a link or fragment made by [`Self::fragment`], after [`link::repair`].
+    /// Decodes a link or fragment made by [`Self::fragment`], after applying [`link::repair`].
     ///
     /// # Errors
-    /// Describes why it is invalid.
+    /// Describes why the link is invalid.
     pub fn decode(text: &str) -> Result<Self, Problem> {
         let text = link::repaired(text)?;
         let code = text.split_once(MARK).map_or(&*text, |(_, code)| code);
@@ -342,6 +356,7 @@ impl Bundle {
     }
 }
 
+/// Returns a function that attributes an error to `file`.
 fn in_file(file: &str) -> impl Fn(SourceError) -> FileError {
     move |error| FileError {
         file: file.into(),
@@ -349,7 +364,7 @@ fn in_file(file: &str) -> impl Fn(SourceError) -> FileError {
     }
 }
 
-/// The curriculum of one lesson.
+/// Wraps a single lesson in a curriculum.
 fn alone(lesson: Lesson, file: &str) -> Curriculum {
     Curriculum {
         id: lesson.id.clone(),
@@ -370,6 +385,7 @@ fn alone(lesson: Lesson, file: &str) -> Curriculum {
     }
 }
 
+/// Returns all formatted texts of a lesson, including those of its steps.
 fn prose_of(lesson: &Lesson) -> Vec<&Prose> {
     let own = [
         &lesson.introduction,

@@ -1,23 +1,29 @@
-//! A route: some steps of some lessons of a curriculum, in an order of its own.
+//! A route is a short way through a curriculum: a selection of its steps, in an order of their own.
+//!
+//! A route is written like a course file, in which each list item also gives the numbers of the
+//! steps to take from its lesson.
 
 use super::{Curriculum, Outline, Target};
 use crate::lesson::{Prose, translated};
 use serde::{Deserialize, Serialize};
 
-/// A route through a curriculum. Its steps are the curriculum's own, so they share their progress.
+/// A route through a curriculum. The route refers to the curriculum's own steps, so both share the
+/// learner's progress.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Route {
-    /// Its title, as plain text.
+    /// The title, as plain text.
     pub title: String,
-    /// The text before its list of lessons.
+    /// The text before the list of lessons.
     pub introduction: Prose,
-    /// Its steps in order, each by the indices of its lesson and of itself.
+    /// The steps in order, each as the index of a lesson and the index of a step in that lesson.
     pub steps: Vec<(usize, usize)>,
 }
 
 impl Route {
-    /// Reads an English course file whose items end with a colon and the numbers of steps.
+    /// Parses a route from an English course file whose list items end with a colon and the numbers
+    /// of steps. Returns `None` if the file is invalid, or names a lesson or step that `course`
+    /// lacks.
     pub(crate) fn parse(english: &str, course: &Curriculum) -> Option<Self> {
         let outline = Outline::parse(&translated(english)).ok()??;
         let items = english.lines().filter(|line| line.starts_with("- "));
@@ -38,20 +44,27 @@ impl Route {
         })
     }
 
-    /// Its steps, lesson by lesson.
+    /// Returns the steps in groups of consecutive steps from the same lesson.
     pub fn by_lesson(&self) -> impl Iterator<Item = &[(usize, usize)]> {
         self.steps.chunk_by(|one, next| one.0 == next.0)
     }
 
-    /// How many of its steps lie at or before any step of a lesson; `None` if it skips that lesson.
+    /// Returns how many of the route's steps lie at or before the given step, which need not be on
+    /// the route itself. Returns `None` if the route skips that lesson.
     #[must_use]
     pub fn passed(&self, lesson: usize, step: usize) -> Option<usize> {
         let first = self.steps.iter().position(|step| step.0 == lesson)?;
         let own = self.steps[first..].iter();
-        Some(first + own.take_while(|it| it.0 == lesson && it.1 <= step).count())
+        Some(
+            first
+                + own
+                    .take_while(|stop| stop.0 == lesson && stop.1 <= step)
+                    .count(),
+        )
     }
 
-    /// Its duration, if the steps of a lesson take equally long.
+    /// Estimates the route's duration, rounded up to five minutes. Assumes that all steps of a
+    /// lesson take equally long.
     #[must_use]
     pub fn minutes(&self, course: &Curriculum) -> usize {
         let seconds = self.steps.iter().map(|(index, _)| {

@@ -1,13 +1,17 @@
 //! Finds glossary terms in running text, so that the page can link them to their definitions.
+//!
+//! [`Mentions`] indexes every name and synonym by its normalised words. A search walks through the
+//! words of a text, and at each position takes the longest sequence of words that is in the index.
 
 use super::{Term, terms};
 use crate::search::words;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// No name has more words than this.
+/// The maximum number of words in a term's name.
 const MAX_WORDS: usize = 6;
-/// Terms that are in nearly every sentence, or are everyday words too: a link would be noise.
+/// The terms that are never linked. Each occurs in nearly every sentence or is also an everyday
+/// word, so a link would be noise.
 const UNLINKED: &[&str] = &[
     "node",
     "client",
@@ -41,7 +45,8 @@ impl Default for Mentions {
 }
 
 impl Mentions {
-    /// The first mention of each term, in order; of overlapping names the longest counts.
+    /// Returns the byte range of the first mention of each term in `text`, in order. Where names
+    /// overlap, the longest name wins.
     #[must_use]
     pub fn find(&self, text: &str) -> Vec<(Range<usize>, &'static Term)> {
         let words = words::placed(text);
@@ -61,7 +66,7 @@ impl Mentions {
         found
     }
 
-    /// The term that exactly these words name.
+    /// Returns the term that exactly these words name, with the words' byte range in `text`.
     fn at(
         &self,
         text: &str,
@@ -71,8 +76,8 @@ impl Mentions {
         let (name, term) = self.0.get(&key.join(" "))?;
         let place = words.first()?.0.start..words.last()?.0.end;
         let written = &text[place.clone()];
-        // "CAP" and "PreVote" are terms, but "cap" and "prevote" are other words. No name spans a
-        // sentence or a clause.
+        // A name with inner capitals must match in case: "CAP" and "PreVote" are terms, but "cap"
+        // and "prevote" are other words. A name also never spans two sentences or clauses.
         let has_case = name.chars().all(|letter| letter.is_ascii_alphabetic())
             && name
                 .chars()

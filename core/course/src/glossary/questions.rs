@@ -1,6 +1,7 @@
-//! Common questions, and where each is answered.
+//! Lists the questions that students often ask, and where the course answers each of them.
 //!
-//! The introduction of `course/questions.md` lists those that a step answers; a test compares them.
+//! The introduction of `course/questions.md` lists the questions that a step answers. A test checks
+//! that both lists agree.
 
 use quorumscope_engine::text;
 
@@ -16,15 +17,15 @@ pub enum Answer {
     Route,
 }
 
-/// A common question. Its texts are English.
+/// A common question. The texts are in English.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Question {
-    /// The question.
+    /// The wording of the question.
     pub text: &'static str,
-    /// Other words in which students ask it.
+    /// Other words that students use to ask the question, separated by commas.
     pub keywords: &'static str,
-    /// Where it is answered.
+    /// Where the question is answered.
     pub answer: Answer,
 }
 
