@@ -1,7 +1,12 @@
-//! A lesson: one Markdown file with steps, their runs and their tasks (see `docs/guides/lessons.md`).
+//! A lesson: one Markdown file with steps, their runs and their tasks (see
+//! `docs/guides/lessons.md`).
 //!
-//! Parsing needs no system to be loaded. A step's scenarios are resolved when it is opened, and an
-//! [`Evaluation`] then computes its figures, its answer and its verdict from the runs.
+//! [`Lesson::parse`] turns the file into a list of [`Step`]s. Each step has a question, any number
+//! of simulation runs, a [`Task`] for the learner and an explanation. Numbers and answers are
+//! written as queries over the runs.
+//!
+//! Parsing needs no system to be loaded. A step's scenarios are resolved when the step is opened,
+//! and an [`Evaluation`] then computes the step's figures, answer and verdict from the runs.
 
 mod accusation;
 pub mod check;
@@ -57,8 +62,9 @@ pub const MAX_BYTES: usize = 500_000;
 /// A commented lesson with one step of each common type, to start from.
 pub const TEMPLATE: &str = include_str!("lesson/template.md");
 
-/// Gives the text of a new lesson or course an `id` of its own, since students' work is stored
-/// under it. The core has no randomness, so the caller draws `random`.
+/// Makes the `id` in the text of a new lesson or course unique, by appending `random` to it.
+/// Students' work is stored under that identifier. The core has no source of randomness, so the
+/// caller draws the number.
 #[must_use]
 pub fn with_own_id(text: &str, random: u32) -> String {
     let line = text.lines().find(|line| line.starts_with("id: "));
@@ -72,43 +78,45 @@ pub fn with_own_id(text: &str, random: u32) -> String {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Lesson {
-    /// Its identifier in result codes and links.
+    /// The lesson's identifier in result codes and links.
     pub id: String,
-    /// Its title, as plain text.
+    /// The title, as plain text.
     pub title: String,
-    /// One or two sentences for lists, as plain text; may be empty.
+    /// A summary of one or two sentences for lists, as plain text. May be empty.
     pub summary: String,
-    /// Its approximate duration, if the author gives one.
+    /// The approximate duration in minutes, if the author gives one.
     pub minutes: Option<u32>,
-    /// The syllabus topics that it covers.
+    /// The syllabus topics that the lesson covers.
     pub topics: Vec<String>,
-    /// The language of its text (BCP 47), if the author gives one.
+    /// The language of the text (BCP 47), if the author gives one.
     pub language: Option<String>,
     /// The text before the first step, such as definitions.
     pub introduction: Prose,
-    /// Its steps, in order; at least one.
+    /// The steps, in order. There is at least one.
     pub steps: Vec<Rc<Step>>,
     /// The key points, shown after the last step.
     pub key_points: Prose,
     /// Notes for instructors.
     pub instructor_notes: Prose,
-    /// What was accepted but is probably not what the author meant.
+    /// Warnings about text that the parser accepted, but that is probably not what the author
+    /// meant.
     #[serde(skip)]
     pub warnings: Vec<SourceError>,
     formulas: Vec<(Position, String)>,
 }
 
-/// One step of a lesson.
+/// A step of a lesson: a question, the runs that it is about, a task and an explanation.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Step {
-    /// Its name in progress and result codes: the lesson's identifier, a dot, and its own.
+    /// The step's name in progress and result codes: the lesson's identifier, a dot, and the step's
+    /// own identifier.
     pub name: String,
-    /// Its heading, as plain text.
+    /// The heading, as plain text.
     pub title: String,
     /// The heading with its formulas preserved for typesetting.
     pub heading: Prose,
-    /// Where its heading is.
+    /// The position of the heading in the lesson file.
     pub at: Position,
     /// The text shown before the learner answers.
     pub question: Prose,
@@ -130,14 +138,15 @@ pub struct Step {
     /// Whether the step is valid only with the author's seeds, so that learners get no personal
     /// seed.
     pub fixed_seed: bool,
-    /// Whether it has `seeds: personal`, so that its answer may differ from learner to learner.
+    /// Whether the step has `seeds: personal`, so that its answer may differ from learner to
+    /// learner.
     pub varies: bool,
     /// Whether the answer key was removed, so that answers are recorded but not graded.
     pub withheld: bool,
-    /// The identifiers of the glossary terms that it introduces.
+    /// The identifiers of the glossary terms that the step introduces.
     #[serde(deserialize_with = "stored::terms")]
     pub terms: Vec<&'static str>,
-    /// The title of the earlier step whose runs it uses, if it has none of its own.
+    /// The title of the earlier step whose runs this step reuses, if it has none of its own.
     runs_from: Option<String>,
     secrets: Vec<Secret>,
     start: Option<Query>,
@@ -146,10 +155,12 @@ pub struct Step {
     exhibits: Vec<exhibit::ExhibitQuery>,
     figures: Vec<(String, Query)>,
     claims: Vec<Query>,
-    /// For each option of a question that varies, the condition under which it is correct.
+    /// For each option of a question that varies with the seed, the condition under which the
+    /// option is correct.
     conditions: Vec<Query>,
     screen: Option<Screen>,
-    /// In the prebuilt tour: the step itself, and then each choice.
+    /// The results that were computed in advance for the prebuilt tour: first for the step itself,
+    /// and then for each choice.
     precomputed: Vec<precomputed::Precomputed>,
 }
 
@@ -187,11 +198,12 @@ pub enum Task {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Choice {
-    /// Its text.
+    /// The text of the option.
     pub text: Prose,
-    /// The reply to a learner who chooses it; may be empty.
+    /// The reply to a learner who chooses this option. May be empty.
     pub reply: Prose,
-    /// Whether it is the correct option with the lesson's own seeds; see [`Step::correct_option`].
+    /// Whether this is the correct option with the lesson's own seeds. See
+    /// [`Step::correct_option`].
     pub correct: bool,
     /// The option's position in the lesson file.
     pub at: Position,
@@ -212,9 +224,9 @@ pub struct Number {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Tolerance {
-    /// By this much.
+    /// The answer may differ by this amount.
     Absolute(f64),
-    /// By this percentage of the computed answer.
+    /// The answer may differ by this percentage of the computed answer.
     Percent(f64),
 }
 
@@ -236,19 +248,20 @@ impl Lesson {
         parse::lesson(text)
     }
 
-    /// Whether its text has a formula.
+    /// Returns whether the lesson's text contains a formula.
     #[must_use]
     pub const fn has_formulas(&self) -> bool {
         !self.formulas.is_empty()
     }
 
-    /// Whether it opens with its introduction, rather than with its first step.
+    /// Returns whether the lesson opens with its introduction, rather than with its first step.
     #[must_use]
     pub fn opens_with_introduction(&self) -> bool {
         !self.introduction.is_empty() && self.steps.iter().all(|step| step.terms.is_empty())
     }
 
-    /// The definitions of a step's terms: those of the introduction, or else of the glossary.
+    /// Returns a paragraph that defines each term of `step`. A definition in the lesson's
+    /// introduction takes precedence over the glossary.
     #[must_use]
     pub fn definitions(&self, step: &Step) -> Prose {
         let paragraph = |id: &&'static str| {
@@ -268,7 +281,7 @@ impl Lesson {
         Prose(step.terms.iter().filter_map(paragraph).collect())
     }
 
-    /// The step with this [name](Step::name).
+    /// Returns the step with this [name](Step::name).
     #[must_use]
     pub fn step(&self, name: &str) -> Option<&Rc<Step>> {
         self.steps.iter().find(|step| step.name == name)
@@ -276,7 +289,7 @@ impl Lesson {
 }
 
 impl Step {
-    /// The scenarios of all its runs, in order.
+    /// Returns the scenarios of all the step's runs, in order.
     ///
     /// # Errors
     /// Describes an invalid scenario, or names a system that must be loaded first.
@@ -284,8 +297,8 @@ impl Step {
         self.scenarios_with(None)
     }
 
-    /// The scenarios of its runs with another seed, if one is given. That seed also chooses among
-    /// an accusation's cases.
+    /// Returns the scenarios of the step's runs, with `seed` instead of their own seeds if it is
+    /// given. That seed also chooses among an accusation's cases.
     ///
     /// # Errors
     /// Fails as [`Step::scenarios`] does.
@@ -298,7 +311,8 @@ impl Step {
         self.runs.iter().map(Run::scenario).collect()
     }
 
-    /// Gives the written scenarios a seed, if any, and deals an accusation's case by that seed.
+    /// Applies `seed`, if given, to the written scenarios. For an accusation, the case that the
+    /// seed selects replaces the first scenario.
     pub(crate) fn with_seed(
         &self,
         mut scenarios: Vec<Scenario>,
@@ -317,8 +331,8 @@ impl Step {
         Ok(scenarios)
     }
 
-    /// The scenarios for a learner with this seed, if any; it applies only if the step
-    /// [has a personal seed](Step::has_personal_seed).
+    /// Returns the scenarios for a learner with this seed. The seed applies only if the step [has a
+    /// personal seed](Step::has_personal_seed).
     ///
     /// # Errors
     /// Fails as [`Step::scenarios`] does.
@@ -326,19 +340,20 @@ impl Step {
         self.scenarios_with(seed.filter(|_| self.has_personal_seed()))
     }
 
-    /// The index of the run that is shown beside the first, if one is.
+    /// Returns the index of the run that is shown beside the first run, if any.
     #[must_use]
     pub fn beside(&self) -> Option<usize> {
         (1..self.runs.len()).find(|index| !self.runs[*index].hidden)
     }
 
-    /// The time at which its run opens, in milliseconds, if that is given as a number.
+    /// Returns the time in milliseconds at which the step's run opens, if the lesson gives that
+    /// time as a plain number.
     #[must_use]
     pub fn literal_start_ms(&self) -> Option<u64> {
         self.start.as_ref()?.text().parse().ok()
     }
 
-    /// Its goal, if that is its task.
+    /// Returns the step's goal, or `None` if the step has another type of task.
     #[must_use]
     pub fn goal(&self) -> Option<&Goal> {
         match &self.task {
@@ -347,13 +362,13 @@ impl Step {
         }
     }
 
-    /// Whether its task is to write a program.
+    /// Returns whether the step's task is to write a program.
     #[must_use]
     pub fn is_lab(&self) -> bool {
         self.goal().is_some_and(Goal::is_lab)
     }
 
-    /// The author's solution to its goal, if the lesson has one.
+    /// Returns the author's solution to the step's goal, if the lesson has one.
     ///
     /// # Errors
     /// Fails as [`Step::scenarios`] does.
@@ -362,13 +377,14 @@ impl Step {
         solution.map(Run::scenario).transpose()
     }
 
-    /// Whether a learner with a course keyword gets their own seed for it.
+    /// Returns whether a learner with a course keyword gets their own seed for this step.
     #[must_use]
     pub const fn has_personal_seed(&self) -> bool {
         self.varies || !self.fixed_seed && matches!(self.task, Task::Goal(_) | Task::Point(_))
     }
 
-    /// The index of the correct option. If it depends on the learner's seed, `outcome` is required.
+    /// Returns the index of the correct option of a multiple-choice question. If the answer depends
+    /// on the learner's seed, the result is `None` unless `outcome` is given.
     #[must_use]
     pub fn correct_option(&self, outcome: Option<&Outcome>) -> Option<usize> {
         match &self.task {
@@ -378,7 +394,8 @@ impl Step {
         }
     }
 
-    /// All its text: the question, the options with their replies, and the explanation.
+    /// Returns all texts of the step: the question, the options with their replies, and the
+    /// explanation.
     pub(super) fn prose(&self) -> Vec<&Prose> {
         let mut all = vec![&self.question];
         if let Task::Choice(options) = &self.task {
@@ -394,7 +411,7 @@ impl Step {
 }
 
 impl Task {
-    /// Its identifier in files and tables.
+    /// Returns the identifier of this type of task in files and tables.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -408,7 +425,8 @@ impl Task {
         }
     }
 
-    /// Whether it is answered before the run's result is shown, so only the first answer counts.
+    /// Returns whether the task is answered before the run's result is shown, so that only the
+    /// first answer counts.
     #[must_use]
     pub const fn is_question(&self) -> bool {
         matches!(
@@ -447,7 +465,7 @@ impl Number {
         readings
     }
 
-    /// Whether a reading of what a learner typed is within the tolerance of `answer`.
+    /// Returns whether any reading of what a learner typed is within the tolerance of `answer`.
     #[must_use]
     pub fn accepts(&self, typed: &str, answer: f64) -> bool {
         /// Absorbs the rounding errors of binary fractions, as in 0.1 + 0.2.
@@ -461,7 +479,8 @@ impl Number {
     }
 }
 
-/// A file of the built-in course in the current language, with all but its text unchanged.
+/// Translates a file of the built-in course into the current language. Only the prose changes, and
+/// the headings that the parser treats as keywords stay in English.
 #[must_use]
 pub fn translated(text: &str) -> String {
     segments::replaced(text, &|english| {

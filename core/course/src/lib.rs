@@ -1,6 +1,9 @@
-//! Lessons, the built-in course, learners' progress, the glossary and the search.
+//! The teaching material: lessons, the built-in course, learners' progress, marking, the glossary
+//! and the search.
 //!
-//! A [`lesson`] is a Markdown file, and [`library`] has those of the built-in course.
+//! A [`lesson`] is a Markdown file with steps, each of which may have simulation runs and a task. A
+//! [`curriculum`] puts lessons in order, and [`library`] holds the lessons of the built-in course.
+//! A learner's [`progress`] is handed in as a result [`code`], which the [`gradebook`] marks.
 //!
 //! This crate is internal.
 

@@ -1,4 +1,12 @@
-//! The task "who is the traitor?": whose logs the learner reads, and what those logs prove.
+//! The task "Who is the traitor?", in which the learner reads some servers' logs and accuses the
+//! faulty nodes.
+//!
+//! The servers that hand in their logs are the witnesses. The right answer, the [`Ruling`], is what
+//! an audit of those logs proves. That may be less than the set of Byzantine nodes, and may be
+//! nobody at all.
+//!
+//! A step can list further cases, each a variation of its first run. The learner's seed selects one
+//! of them, so that different learners get different answers.
 
 use super::{Run, Step, Task};
 use quorumscope_engine::audit::{self, Servers};
@@ -11,38 +19,42 @@ use quorumscope_engine::world::World;
 use quorumscope_export::source::{Fragment, Position, SourceError};
 use serde::{Deserialize, Serialize};
 
-/// The most entries of `cases`. The check's seeds must reach every one.
+/// The maximum number of entries in `cases`. The seeds with which a lesson is checked must reach
+/// every case.
 const MAX_CASES: usize = 15;
-/// The answer that accuses nobody, as progress and tables spell it in every language.
+/// The words of the answer that accuses nobody. Progress and tables use this spelling in every
+/// language.
 const NOBODY: [&str; 2] = ["cannot", "tell"];
 
 /// A task in which the learner accuses the nodes that the witnesses' logs prove faulty.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Accusation {
-    /// The step's first run as it is written, then the entries of `cases`.
+    /// The step's first run as it is written, followed by the entries of the field `cases`.
     cases: Vec<Case>,
 }
 
-/// One run that a learner may be given.
+/// A run that a learner may be given, with its witnesses.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct Case {
     run: Run,
-    /// The numbers of the witnesses, each with its position; empty for all correct servers.
+    /// The node number of each witness, with its position in the lesson file. An empty list stands
+    /// for all correct servers.
     witnesses: Vec<(u16, Position)>,
-    /// Where the witnesses are listed.
+    /// The position of the list of witnesses in the lesson file.
     at: Position,
 }
 
-/// What the logs of an accusation's witnesses prove. All lists ascend.
+/// What the logs of an accusation's witnesses prove. All lists are in ascending order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Ruling {
     /// The servers whose logs the learner reads.
     pub witnesses: Vec<NodeId>,
-    /// The servers that those logs prove faulty: the right answer.
+    /// The servers that the witnesses' logs prove faulty. This is the right answer.
     pub culprits: Vec<NodeId>,
-    /// The servers that are Byzantine. They explain a wrong answer, and never decide one.
+    /// The servers that really are Byzantine. This list only helps to explain a wrong answer, and
+    /// never decides whether an answer is right.
     pub byzantine: Vec<NodeId>,
 }
 
@@ -78,7 +90,7 @@ impl Accusation {
         Ok(Self { cases: all })
     }
 
-    /// An answer as progress stores it: the nodes' numbers, as in `0 2`, or `cannot tell`.
+    /// Formats an answer as progress stores it: the nodes' numbers, as in `0 2`, or `cannot tell`.
     #[must_use]
     pub fn written(accused: &[NodeId]) -> String {
         let numbers: Vec<String> = accused.iter().map(|node| node.0.to_string()).collect();
@@ -88,7 +100,8 @@ impl Accusation {
         }
     }
 
-    /// The nodes that a [written](Self::written) answer accuses; `None` if it is no such answer.
+    /// Returns the nodes that a [written](Self::written) answer accuses, or `None` if the text is
+    /// not such an answer.
     #[must_use]
     pub fn read(answer: &str) -> Option<Vec<NodeId>> {
         if answer.split(' ').eq(NOBODY) {
@@ -98,15 +111,17 @@ impl Accusation {
         answer.split(' ').map(node).collect()
     }
 
-    /// How many runs learners may be given, the step's own included.
+    /// Returns the number of runs that learners may be given, including the step's own.
     pub(super) const fn case_count(&self) -> usize {
         self.cases.len()
     }
 
-    /// The index of the case for this seed. The lesson's own seed gives the run as it is written.
+    /// Returns the index of the case for this seed. The lesson's own seed selects the run as it is
+    /// written.
     fn case_of(&self, seed: u64) -> Result<usize, SourceError> {
         match self.cases.as_slice() {
-            // The low bits of a personal seed depend only on the low bits of the student's id.
+            // Mix in the high bits, because the low bits of a personal seed depend only on the low
+            // bits of the student's identifier.
             [own, _, ..] if own.run.scenario()?.seed != seed => {
                 Ok(((seed ^ seed >> 29) % self.cases.len() as u64) as usize)
             }
@@ -114,13 +129,15 @@ impl Accusation {
         }
     }
 
-    /// The audited scenario for this seed, or for the lesson's own; `None` in an outline.
+    /// Returns the scenario of the case for `seed`, or for the lesson's own seed, with auditing
+    /// enabled. Returns `None` in an outline, which has no cases.
     pub(super) fn scenario(&self, seed: Option<u64>) -> Result<Option<Scenario>, SourceError> {
         let index = seed.map_or(Ok(0), |seed| self.case_of(seed))?;
         self.cases.get(index).map(Case::scenario).transpose()
     }
 
-    /// The witnesses of the case for this seed, one bit each; 0 for all correct servers.
+    /// Returns the witnesses of the case for this seed as a bit set. Zero stands for all correct
+    /// servers.
     pub(super) fn witnesses(&self, seed: Option<u64>) -> Result<u64, SourceError> {
         let case = self
             .cases
@@ -129,18 +146,22 @@ impl Accusation {
         Ok(named.fold(0, |all, (node, _)| all | 1 << (node % 64)))
     }
 
-    /// The errors in the entries of `cases` that show without running them.
+    /// Returns the errors in the entries of `cases` that can be found without running them.
     pub(super) fn invalid_cases(&self) -> impl Iterator<Item = SourceError> {
         self.cases
             .iter()
             .skip(1)
             .flat_map(|case| match case.scenario() {
-                Ok(it) => case.byzantine_witnesses(&Vec::from_iter(it.byzantine_by(Time::NEVER))),
+                Ok(scenario) => {
+                    case.byzantine_witnesses(&Vec::from_iter(scenario.byzantine_by(Time::NEVER)))
+                }
                 Err(error) => vec![error],
             })
     }
 
-    /// Audits a finished run. Each witness who is Byzantine is left out, and added to `errors`.
+    /// Audits a finished run, and returns what the witnesses' logs prove. A witness that is
+    /// Byzantine is left out, and reported in `errors`. Returns `None` if there is no case or no
+    /// audit.
     pub(super) fn ruling(
         &self,
         world: &dyn World,
@@ -166,7 +187,8 @@ impl Accusation {
         }))
     }
 
-    /// A warning, with the index of its case, if a learner can answer without reading a log.
+    /// Returns a warning, with the index of its case, if a learner can answer without reading any
+    /// log.
     pub(super) fn giveaway(
         &self,
         scenario: &Scenario,
@@ -189,6 +211,7 @@ impl Accusation {
 }
 
 impl Case {
+    /// Reads the field `witnesses`, which is a list of server numbers or the word `correct`.
     fn parse(field: Fragment, run: Run) -> Result<Self, SourceError> {
         let at = field.at();
         let mut witnesses = Vec::new();
@@ -205,7 +228,8 @@ impl Case {
         Ok(Self { run, witnesses, at })
     }
 
-    /// Its scenario with the setting `audit`, if its witnesses are among the servers.
+    /// Returns the case's scenario with the setting `audit` enabled. Fails if the run cannot be
+    /// audited, or if a witness is not one of its servers.
     fn scenario(&self) -> Result<Scenario, SourceError> {
         let scenario = self.run.scenario()?;
         if !audit::is_offered(scenario.spec) {
@@ -233,7 +257,7 @@ impl Case {
         Ok(audited)
     }
 
-    /// An error for each witness that is Byzantine.
+    /// Returns an error for each witness that is in `byzantine`.
     fn byzantine_witnesses(&self, byzantine: &[NodeId]) -> Vec<SourceError> {
         let named = self.witnesses.iter();
         let wrong = named.filter(|(node, _)| byzantine.contains(&NodeId(*node)));
@@ -248,18 +272,20 @@ impl Case {
 }
 
 impl Ruling {
-    /// Whether a [written](Accusation::written) answer accuses all culprits, and nobody else.
+    /// Returns whether a [written](Accusation::written) answer accuses all culprits and nobody
+    /// else.
     #[must_use]
     pub fn accepts(&self, answer: &str) -> bool {
         Accusation::read(answer).is_some_and(|accused| {
-            let within = |some: &[NodeId], all: &[NodeId]| some.iter().all(|it| all.contains(it));
+            let within =
+                |some: &[NodeId], all: &[NodeId]| some.iter().all(|node| all.contains(node));
             within(&accused, &self.culprits) && within(&self.culprits, &accused)
         })
     }
 }
 
 impl Step {
-    /// Its accusation, if that is its task.
+    /// Returns the step's accusation, or `None` if the step has another type of task.
     #[must_use]
     pub const fn accusation(&self) -> Option<&Accusation> {
         match &self.task {

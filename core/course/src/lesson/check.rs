@@ -1,4 +1,12 @@
-//! Checks a lesson against its runs: claims, figures, answers and solutions, over many seeds.
+//! Checks a lesson against its runs, so that the author finds mistakes before the learners do.
+//!
+//! The parser only checks a lesson's form. This module executes each step's runs, and checks that
+//! the claims hold, that every figure has a value, that the question has an answer, and that the
+//! author's solution reaches the goal. Unless a step fixes its seed, the check is repeated with
+//! other seeds, because learners may get personal seeds.
+//!
+//! The check itself is asynchronous, so that a caller can execute the runs in slices (see
+//! [`in_background`]). The other entry points block until they have finished.
 
 mod exhibits;
 mod idle;
@@ -21,7 +29,7 @@ use std::pin::pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 
-/// How many other seeds a step is checked with, unless its seed is fixed.
+/// The number of extra seeds with which a step is checked, unless its seed is fixed.
 pub const SEEDS: u32 = 20;
 /// The first of the extra seeds, chosen above those that authors typically use.
 const FIRST_SEED: u64 = 101;
@@ -32,16 +40,17 @@ pub(crate) const VIEWS: [&str; 3] = ["stage", "spacetime", "ledger"];
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Diagnostic {
-    /// Whether learners would see something wrong; otherwise it is a warning.
+    /// Whether learners would see something wrong. If not, the diagnostic is only a warning.
     pub is_error: bool,
     /// The message and its position in the lesson file.
     pub error: SourceError,
-    /// The first extra seed that triggers the problem; `None` if the lesson's own seeds do.
+    /// The first extra seed that triggers the problem, or `None` if the lesson's own seeds trigger
+    /// it.
     pub seed: Option<u64>,
 }
 
 impl Diagnostic {
-    /// An error with the lesson's own seeds.
+    /// Creates an error that occurs with the lesson's own seeds.
     #[must_use]
     pub const fn error(error: SourceError) -> Self {
         Self {
@@ -51,7 +60,7 @@ impl Diagnostic {
         }
     }
 
-    /// A warning.
+    /// Creates a warning.
     #[must_use]
     pub const fn warning(error: SourceError) -> Self {
         Self {
@@ -61,7 +70,7 @@ impl Diagnostic {
         }
     }
 
-    /// What is wrong, without its position.
+    /// Returns the message for the author, which names the seed but not the position.
     #[must_use]
     pub fn message(&self) -> String {
         let problem = self.error.problem.to_string();
@@ -76,7 +85,8 @@ impl Diagnostic {
     }
 }
 
-/// The other seeds with which a step is checked.
+/// Returns `count` extra seeds with which to check a step. The range is empty if the step has a
+/// fixed seed or no runs.
 #[must_use]
 pub fn other_seeds(step: &Step, count: u32) -> RangeInclusive<u64> {
     let count = if step.fixed_seed || step.runs.is_empty() {
@@ -87,7 +97,8 @@ pub fn other_seeds(step: &Step, count: u32) -> RangeInclusive<u64> {
     FIRST_SEED..=FIRST_SEED + u64::from(count) - 1
 }
 
-/// Checks all steps, each with its own seeds and with `seeds` others.
+/// Checks all steps of a lesson, each with its own seeds and with `seeds` extra seeds. The result
+/// includes the parser's warnings.
 #[must_use]
 pub fn lesson(lesson: &Lesson, seeds: u32) -> Vec<Diagnostic> {
     let warnings = lesson
@@ -100,7 +111,8 @@ pub fn lesson(lesson: &Lesson, seeds: u32) -> Vec<Diagnostic> {
     warnings.chain(steps).collect()
 }
 
-/// Checks a step with its own seeds, then with up to `seeds` others until one fails.
+/// Checks a step with its own seeds, and then with up to `seeds` extra seeds. Stops at the first
+/// seed that gives an error.
 #[must_use]
 pub fn step(step: &Rc<Step>, seeds: u32) -> Vec<Diagnostic> {
     let mut outcomes = Vec::new();
@@ -121,29 +133,33 @@ pub fn step(step: &Rc<Step>, seeds: u32) -> Vec<Diagnostic> {
     found
 }
 
+/// Returns whether the script's action at `index` is `wear`, the fault that causes random crashes.
 fn is_wear(world: &dyn World, index: u32) -> bool {
     world.scenario().script[index as usize].fault.name == names::WEAR
 }
 
+/// Returns whether a `wear` action has had an effect in this run.
 fn crashes_at_random(world: &dyn World) -> bool {
     let mut indices = 0..world.scenario().script.len() as u32;
     indices.any(|index| is_wear(world, index) && no_effect::warning(world, index).is_none())
 }
 
-/// A warning if a step [varies](Step::varies), but one answer is right in most of these outcomes.
+/// Returns a warning if a step is meant to [vary](Step::varies) with the seed, but one answer is
+/// right in more than three quarters of these outcomes.
 #[must_use]
 pub fn variety(step: &Step, outcomes: &[Outcome]) -> Option<Diagnostic> {
     /// The minimum sample size; in smaller samples, answers too often agree by chance.
     const FEWEST: usize = 10;
     /// How many outcomes supply candidate answers, each of which is tested against all outcomes.
     const TRIED: usize = 100;
+    // Whether the right answer for the first outcome would also be accepted for the second.
     let serves = |one: &Outcome, other: &Outcome| match (&step.task, one.number, other.number) {
         (Task::Number(number), Some(one), Some(other)) => number.accepts(&one.to_string(), other),
         (Task::Choice(_), ..) => one.option == other.option,
         (Task::Point(_), ..) => one.accepted_at == other.accepted_at,
         (Task::Accusation(_), ..) => {
             let [one, other] =
-                [one, other].map(|it| it.ruling.as_ref().map(|ruling| &ruling.culprits));
+                [one, other].map(|outcome| outcome.ruling.as_ref().map(|ruling| &ruling.culprits));
             one == other
         }
         _ => false,
@@ -160,6 +176,7 @@ pub fn variety(step: &Step, outcomes: &[Outcome]) -> Option<Diagnostic> {
     })
 }
 
+/// Polls a check until it has finished, without an executor.
 fn at_once(check: impl Future<Output = Vec<Diagnostic>>) -> Vec<Diagnostic> {
     let mut check = pin!(check);
     loop {
@@ -169,10 +186,12 @@ fn at_once(check: impl Future<Output = Vec<Diagnostic>>) -> Vec<Diagnostic> {
     }
 }
 
-/// Checks a step once: with its own seeds, or with this seed in all its runs. `run` drives each
-/// `Evaluation` and may yield. A system that must be loaded first is named in the problem of an error.
+/// Checks a step once, either with its own seeds or with `seed` in all of its runs.
 ///
-/// The first evaluation is of the step's runs. Those of a goal's attempts follow, its solution last.
+/// `run` drives each `Evaluation`, and may yield. The first evaluation is of the step's runs. For a
+/// goal, the evaluations of attempts follow, with the author's solution last.
+///
+/// If a system must be loaded first, the problem of an error names that system.
 pub async fn in_background(
     step: &Rc<Step>,
     seed: Option<u64>,
@@ -190,6 +209,7 @@ pub async fn in_background(
     checker.found
 }
 
+/// Collects the diagnostics of one step with one seed. `run` drives each evaluation.
 struct Checker<'a, R> {
     step: &'a Rc<Step>,
     seed: Option<u64>,
@@ -198,6 +218,8 @@ struct Checker<'a, R> {
 }
 
 impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
+    /// Records an error. If the step reuses the runs of an earlier step, the message names that
+    /// step.
     fn fail(&mut self, mut error: SourceError) {
         if let (Some(title), Some(run)) = (&self.step.runs_from, self.step.runs.first()) {
             error.problem.message = t!(
@@ -215,7 +237,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         });
     }
 
-    /// Warnings are about the lesson as it is written, so other seeds give none.
+    /// Records a warning. Warnings are about the lesson as it is written, so they are ignored for
+    /// extra seeds.
     fn warn(&mut self, at: Position, message: impl Into<String>) {
         if self.seed.is_none() {
             self.found.push(Diagnostic::warning(at.refuse(message)));
@@ -227,12 +250,14 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         Scenario { seed, ..scenario }
     }
 
+    /// Evaluates `scenario` as a learner's attempt at the step's goal.
     async fn attempt(&mut self, scenario: &Scenario) -> Result<Outcome, SourceError> {
         let mut evaluation = Evaluation::of_attempt(self.step, scenario)?;
         (self.run)(&mut evaluation).await;
         evaluation.finish()
     }
 
+    /// Executes the step's runs, and applies the checks that suit its type of task.
     async fn check(&mut self) -> Result<(), SourceError> {
         let step = self.step;
         let scenarios = step.scenarios_with(self.seed)?;
@@ -242,7 +267,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let mut evaluation = Evaluation::new(step, &scenarios);
         (self.run)(&mut evaluation).await;
         let outcome = evaluation.finish()?;
-        // Beside a run with random crashes, one in which they never strike is the comparison.
+        // If one run has random crashes, then another run in which they never strike is a
+        // deliberate comparison, and needs no warning.
         let compares_crashes = evaluation.worlds().into_iter().any(crashes_at_random);
         for (run, world) in step.runs.iter().zip(evaluation.worlds()) {
             for (index, warning) in no_effect::warnings(world) {
@@ -267,7 +293,10 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         match step.goal() {
             Some(goal) => self.check_goal(goal, &scenarios[0], &outcome).await,
             None => {
-                outcome.missing.iter().for_each(|it| self.fail(it.clone()));
+                outcome
+                    .missing
+                    .iter()
+                    .for_each(|error| self.fail(error.clone()));
                 self.check_question(&outcome);
                 self.check_exhibits(&outcome, &evaluation.worlds());
                 Ok(())
@@ -275,6 +304,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         }
     }
 
+    /// Checks that the views, the plot and the node in `through` exist for this scenario.
     fn check_display(&mut self, scenario: &Scenario) {
         let step = self.step;
         let charts = registry::system(scenario.spec.name)
@@ -301,15 +331,20 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         }
     }
 
+    /// Checks that an accusation's cases are valid, and that the list of witnesses does not give
+    /// the answer away.
     fn check_accusation(&mut self, accusation: &Accusation, given: &Scenario, outcome: &Outcome) {
         if self.seed.is_none() {
-            accusation.invalid_cases().for_each(|it| self.fail(it));
+            accusation
+                .invalid_cases()
+                .for_each(|error| self.fail(error));
         }
-        // The first of the other seeds deal each further case once.
+        // The first few extra seeds select each further case once, so each case gets at most one
+        // warning.
         let first_seeds = FIRST_SEED..FIRST_SEED + accusation.case_count() as u64;
         let is_new = |case| {
             self.seed
-                .is_none_or(|it| case > 0 && first_seeds.contains(&it))
+                .is_none_or(|seed| case > 0 && first_seeds.contains(&seed))
         };
         let ruling = outcome.ruling.as_ref();
         let giveaway = ruling.and_then(|ruling| accusation.giveaway(given, ruling));
@@ -318,6 +353,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         }
     }
 
+    /// Checks a step that has no goal: its start, stop and evidence must be visible, and its
+    /// question must have a usable answer.
     fn check_question(&mut self, outcome: &Outcome) {
         let step = self.step;
         if outcome.start > Time::ZERO && outcome.stop <= outcome.start && outcome.missing.is_empty()
@@ -339,7 +376,10 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
             _ if step.withheld => {}
             Task::Choice(options) if step.varies => {
                 let decided = outcome.option.filter(|_| self.seed.is_none());
-                if let Some(option) = decided.map(|it| &options[it]).filter(|it| !it.correct) {
+                if let Some(option) = decided
+                    .map(|index| &options[index])
+                    .filter(|option| !option.correct)
+                {
                     self.fail(option.at.refuse(t!(
                         "this option is correct with the lesson's own seed, but another is marked"
                     )));
@@ -351,15 +391,15 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 }
                 for option in options
                     .iter()
-                    .filter(|it| !it.correct && it.reply.is_empty())
+                    .filter(|option| !option.correct && option.reply.is_empty())
                 {
                     self.warn(option.at, t!("this wrong option has no reply: add one below it, indented and after \">\""));
                 }
             }
             Task::Number(number) => {
-                let fraction = outcome
-                    .number
-                    .is_some_and(|it| (it * 1000.0 - libm::round(it * 1000.0)).abs() > 1e-6);
+                let fraction = outcome.number.is_some_and(|answer| {
+                    (answer * 1000.0 - libm::round(answer * 1000.0)).abs() > 1e-6
+                });
                 if fraction && number.tolerance == Tolerance::Absolute(0.0) {
                     self.fail(
                         number
@@ -385,6 +425,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         }
     }
 
+    /// Checks that the given run misses the goal, and that the author's solution reaches it.
+    /// `before` is the outcome of the runs as they are written.
     async fn check_goal(
         &mut self,
         goal: &Goal,
@@ -396,7 +438,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let document = given.to_value();
         for allowed in &goal.allowed {
             if let Allowed::Field(path) = allowed
-                && !top_level::find(path).is_some_and(|it| it.applies_to(given.spec))
+                && !top_level::find(path).is_some_and(|field| field.applies_to(given.spec))
                 && document
                     .pointer(&format!("/{}", path.replace('.', "/")))
                     .is_none()
@@ -407,18 +449,20 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 )));
             }
         }
-        // The question is shown with the given run, and the explanation with the solution.
+        // The question is shown with the given run, and the explanation with the solution. So only
+        // the question's placeholders need values here.
         let asked = |error: &&SourceError| {
             step.question
                 .placeholders()
-                .any(|it| Some(it.query.at()) == error.position)
+                .any(|placeholder| Some(placeholder.query.at()) == error.position)
         };
         before
             .missing
             .iter()
             .filter(asked)
-            .for_each(|it| self.fail(it.clone()));
+            .for_each(|error| self.fail(error.clone()));
         let unchanged = self.attempt(given).await?;
+        // If the goal allows no change, the learner only has to play the run.
         let plays = !goal.is_lab() && !goal.allows_faults() && !goal.allows_settings();
         if matches!(unchanged.verdict, Some(Verdict::Reached(_))) && !plays {
             self.fail(at.refuse(t!("the run reaches this goal without any change")));
@@ -451,6 +495,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         Ok(())
     }
 
+    /// Reports an error if the solution misses the goal, and a warning if it earns fewer than three
+    /// stars.
     fn check_solution(&mut self, at: Position, solved: Outcome) {
         let reason = match solved.verdict {
             Some(Verdict::Missed(condition)) => condition.problem.to_string(),
@@ -467,7 +513,12 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                     t!("the solution earns only {stars:one star|# stars}", stars),
                 );
             }
-            _ => return solved.missing.into_iter().for_each(|it| self.fail(it)),
+            _ => {
+                return solved
+                    .missing
+                    .into_iter()
+                    .for_each(|error| self.fail(error));
+            }
         };
         self.fail(at.refuse(t!("the solution does not reach the goal: {reason}", reason)));
     }

@@ -1,4 +1,11 @@
-//! Executes the runs of a step incrementally, and computes its figures, answer and verdict.
+//! Executes the runs of a step, and computes the step's figures, answer and verdict from them.
+//!
+//! An [`Evaluation`] works in small slices, so that the page stays responsive while it runs. It
+//! first plays each of the step's runs to its end. If a learner has attempted a goal that has test
+//! runs, it then plays those one at a time. Finally it evaluates the step's queries over the
+//! finished runs, which gives the [`Outcome`].
+//!
+//! A lab, in which the learner writes a program, has its own tests in the submodule `lab`.
 
 pub(super) mod lab;
 mod rows;
@@ -15,46 +22,50 @@ use quorumscope_export::source::SourceError;
 use rows::equivalents;
 use std::rc::Rc;
 
-/// The most events of all runs of a step together; they are all kept in memory.
+/// The maximum number of events in all runs of a step together. The limit exists because all events
+/// are kept in memory.
 pub const MAX_EVENTS: u64 = 3_000_000;
 /// The number of simulation steps between two checks of the time budget.
 const SLICE: u64 = 2_000;
-/// The same for a user's program, one step of which may take a tenth of a second.
+/// The number of simulation steps in a slice of a user's program, where a single step may take a
+/// tenth of a second.
 const PROGRAM_SLICE: u64 = 4;
 
-/// The runs of a step, which execute in the background.
+/// The evaluation of a step's runs, which advances in slices in the background.
 pub struct Evaluation {
     step: Rc<Step>,
     worlds: Vec<Box<dyn World>>,
-    /// How many of them have finished.
+    /// The number of `worlds` that have finished.
     finished: usize,
     /// Whether the first run is an attempt at the step's goal.
     attempted: bool,
-    /// The test runs of an attempted set-up that have not passed yet, the current one last.
+    /// The test runs of an attempted set-up that have not passed yet. The last entry is the current
+    /// run.
     trials: Vec<Scenario>,
     trial: Option<Box<dyn World>>,
-    /// Whether the runs that nothing shows or reads are left out.
+    /// Whether to skip the runs that are neither shown nor read by a query.
     skips_unread: bool,
     lab: Option<Box<dyn ProgramTests>>,
     result: Option<Result<Outcome, SourceError>>,
 }
 
-/// The tests of a lab. Behind this trait, only callers of [`Evaluation::of_attempt`] link them.
+/// The tests of a lab. They are behind a trait so that only programs that call
+/// [`Evaluation::of_attempt`] link their code.
 trait ProgramTests {
-    /// Does one slice of work; returns the outcome after the last.
+    /// Does one slice of work. Returns the outcome once the tests have finished.
     fn advance(&mut self) -> Result<Option<Outcome>, SourceError>;
 
-    /// The fixed runs.
+    /// Returns the lab's fixed runs, which the lesson lists.
     fn worlds(&self) -> Vec<&dyn World>;
 
-    /// How many runs have finished, those of the search included.
+    /// Returns the number of runs that have finished, including the runs of the search.
     fn finished_runs(&self) -> usize;
 
-    /// The lab, and its first run with the program.
+    /// Returns the lab's step, and the scenario of its first run with the tested program.
     fn program(&self) -> (&Rc<Step>, &Scenario);
 }
 
-/// What the runs of a step show.
+/// The results of evaluating a step's queries over its finished runs.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Outcome {
@@ -69,8 +80,8 @@ pub struct Outcome {
     pub evidence: Option<Moment>,
     /// The evidence that the step shows with its answer.
     pub exhibits: Vec<Exhibit>,
-    /// When the events occur, in the displayed runs, that the step names: its `evidence`, and those
-    /// whose time is read by its text, its `figures` or its `show` list.
+    /// The times of the events in the displayed runs that the step names. These are the step's
+    /// `evidence`, and the events whose time is read by its text, its `figures` or its `show` list.
     pub named_times: Vec<Time>,
     /// The answer to a numeric question.
     pub number: Option<f64>,
@@ -80,23 +91,24 @@ pub struct Outcome {
     pub result: Option<usize>,
     /// The events of the first run that are correct selections, in order.
     pub accepted: Vec<EventId>,
-    /// The times of those events.
+    /// The times of the events in `accepted`.
     pub(super) accepted_at: Vec<Time>,
-    /// The events that tell the same in another row of the log.
+    /// The events that describe the same action as an accepted event, in another row of the log.
     pub(super) equivalent: Vec<EventId>,
     /// What the logs prove, in an accusation.
     pub ruling: Option<Ruling>,
     /// The verdict on an attempt at a goal.
     pub verdict: Option<Verdict>,
-    /// Why a program fails a lab, for the learner. `stop` is then the moment that shows its cause.
+    /// The reason why a program fails a lab, worded for the learner. `stop` is then the moment that
+    /// shows the cause.
     pub failure: Option<String>,
-    /// The lines that explain that failure, each with its moment in the failing run.
+    /// The lines that explain the failure, each with its moment in the failing run.
     pub clues: Vec<(Time, String)>,
     /// The properties that no run of a lab has checked, if that is why the program fails.
     pub(super) unchecked: Vec<String>,
     /// An error for each of the lesson's assertions (`claims`) that is false in these runs.
     pub refuted: Vec<SourceError>,
-    /// The placeholders and moments that have no value in these runs.
+    /// An error for each placeholder or moment that has no value in these runs.
     pub missing: Vec<SourceError>,
 }
 
@@ -106,9 +118,9 @@ pub struct Outcome {
 pub struct Moment {
     /// The index of the run.
     pub run: usize,
-    /// The event.
+    /// The event's identifier in that run.
     pub event: EventId,
-    /// Its time.
+    /// The simulated time of the event.
     pub at: Time,
 }
 
@@ -122,12 +134,14 @@ pub enum Verdict {
     Missed(SourceError),
     /// The set-up fails in this test run.
     FailedTest(Box<Scenario>),
-    /// The attempt changes what it must not; a sentence for the learner says what.
+    /// The attempt changes something that the goal does not allow. Holds a sentence that tells the
+    /// learner what.
     NotAllowed(String),
 }
 
 impl Evaluation {
-    /// Prepares a step's runs, given as [`Step::scenarios`] or with other seeds.
+    /// Prepares to evaluate a step with these scenarios, which are its [`Step::scenarios`],
+    /// possibly with other seeds.
     #[must_use]
     pub fn new(step: &Rc<Step>, scenarios: &[Scenario]) -> Self {
         Self {
@@ -152,8 +166,8 @@ impl Evaluation {
         Ok(Self::new(step, &step.scenarios_of_learner(seed)?))
     }
 
-    /// Prepares the judgement of a learner's scenario, which takes the place of the first run. In
-    /// a lab, its program takes the place of the starter in every run.
+    /// Prepares to judge a learner's scenario, which takes the place of the step's first run. In a
+    /// lab, the scenario's program replaces the starter program in every run.
     ///
     /// # Errors
     /// Fails as [`Step::scenarios`] does.
@@ -167,7 +181,8 @@ impl Evaluation {
         Self::of_changed_run(step, attempt)
     }
 
-    /// As [`Self::of_attempt`] for a step that is not a lab, without linking the tests of labs.
+    /// Does the same as [`Self::of_attempt`] for a step that is not a lab, without linking the code
+    /// that tests labs.
     ///
     /// # Errors
     /// Fails as [`Step::scenarios`] does.
@@ -206,15 +221,16 @@ impl Evaluation {
         Ok(evaluation)
     }
 
-    /// Leaves out the runs that nothing shows or reads, such as the hidden tests of a lab.
+    /// Skips the runs that are neither shown nor read by a query, such as the hidden tests of a
+    /// lab.
     #[must_use]
     pub const fn without_unread_runs(mut self) -> Self {
         self.skips_unread = true;
         self
     }
 
-    /// Continues until the result is known or `more` returns `false`. It asks `more` after every
-    /// few steps of a run.
+    /// Continues until the result is known or `more` returns `false`. Calls `more` after each slice
+    /// of a run.
     pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
         while self.result.is_none() {
             self.result = self.advance().transpose();
@@ -224,13 +240,14 @@ impl Evaluation {
         }
     }
 
-    /// The outcome once all runs have finished, or the query or run that is at fault.
+    /// Returns the outcome, or an error that points to the query or run at fault. Returns `None`
+    /// until all runs have finished.
     #[must_use]
     pub const fn result(&self) -> Option<&Result<Outcome, SourceError>> {
         self.result.as_ref()
     }
 
-    /// Runs to the end.
+    /// Executes all remaining work, and returns the outcome.
     ///
     /// # Errors
     /// Describes an invalid query, or runs that exceed [`MAX_EVENTS`].
@@ -243,8 +260,8 @@ impl Evaluation {
         }
     }
 
-    /// The step's runs in their current state. A lab's test that is hidden and has no name returns
-    /// to its start once it has passed.
+    /// Returns the step's runs in their current state. In a lab, a hidden test run without a name
+    /// is reset to its start once it has passed.
     #[must_use]
     pub fn worlds(&self) -> Vec<&dyn World> {
         match &self.lab {
@@ -253,13 +270,14 @@ impl Evaluation {
         }
     }
 
-    /// How many of the step's runs, and of those of a lab's search, have finished.
+    /// Returns the number of runs that have finished, including the runs of a lab's search.
     #[must_use]
     pub fn finished_runs(&self) -> usize {
         (self.lab.as_ref()).map_or(self.finished, |tests| tests.finished_runs())
     }
 
-    /// The value of a query on the runs as they are, for an author: a line for each event or item.
+    /// Evaluates an author's query on the runs in their current state. Returns one line for each
+    /// event or item of the value.
     ///
     /// # Errors
     /// Describes why the query is invalid.
@@ -269,7 +287,8 @@ impl Evaluation {
         scope(&self.step, &worlds)?.describe(&query)
     }
 
-    /// Does one slice of work; returns the outcome after the last.
+    /// Does one slice of work. Returns the outcome once all runs have finished or a test run has
+    /// failed.
     fn advance(&mut self) -> Result<Option<Outcome>, SourceError> {
         if let Some(tests) = &mut self.lab {
             return tests.advance();
@@ -295,11 +314,13 @@ impl Evaluation {
         let (Some(goal), Some(scenario)) = (self.step.goal(), self.trials.last()) else {
             return outcome(&self.step, &self.worlds(), self.attempted).map(Some);
         };
+        // The step's own runs have finished, so continue with the current test run.
         let mut trial = self.trial.take().unwrap_or_else(|| recording(scenario));
         if !run_slice(&mut *trial) {
             self.trial = Some(trial);
             return Ok(None);
         }
+        // Judge the goal with the test run in place of the first run.
         let mut worlds = self.worlds();
         worlds[0] = &*trial;
         if goal.unmet(&scope(&self.step, &worlds)?)?.is_some() {
@@ -312,30 +333,34 @@ impl Evaluation {
     }
 }
 
-/// Whether a step shows the run at `index`, or has a name by which queries can read it.
+/// Returns whether the run at `index` is needed: the step shows the run, or the run has a name by
+/// which queries can read it.
 fn is_read(step: &Step, index: usize) -> bool {
     let run = step.runs.get(index);
     index == 0 || run.is_some_and(|run| !run.hidden || !run.name.is_empty())
 }
 
-/// Continues a run briefly; true once it is over.
+/// Advances a run by one slice, and returns whether the run is over.
 fn run_slice(world: &mut dyn World) -> bool {
     let is_program = world.scenario().spec.is_programmable();
     world.run_until(Time::NEVER, if is_program { PROGRAM_SLICE } else { SLICE })
 }
 
+/// Opens a run that records its events.
 pub(super) fn recording(scenario: &Scenario) -> Box<dyn World> {
     let mut world = open(scenario);
     world.record(true);
     world
 }
 
+/// Creates the scope in which the step's queries can read these runs and the step's figures.
 fn scope<'a>(step: &'a Step, worlds: &[&'a dyn World]) -> Result<Scope<'a>, SourceError> {
     let names = step.runs.iter().map(|run| run.name.as_str());
     Scope::new(names.zip(worlds.iter().copied()).collect(), &step.figures)
 }
 
-/// Evaluates all queries of a step over finished runs, and the goal too if it was `attempted`.
+/// Evaluates all queries of a step over its finished runs. If `attempted` is set, also judges the
+/// step's goal.
 pub(crate) fn outcome(
     step: &Step,
     worlds: &[&dyn World],
@@ -351,28 +376,29 @@ pub(crate) fn outcome(
         .unwrap_or(Time::ZERO);
     outcome.start = outcome
         .moment(&scope, step.start.as_ref())?
-        .map_or(Time::ZERO, |it| it.0.min(end));
+        .map_or(Time::ZERO, |moment| moment.0.min(end));
     let mut stop = step.stop.as_ref();
     if let Some(screen) = step.screen() {
         outcome.result = screen.result(&scope)?;
         stop = (outcome
             .result
-            .and_then(|it| screen.results[it].stop.as_ref()))
+            .and_then(|index| screen.results[index].stop.as_ref()))
         .or(stop);
     }
     let stop = outcome.moment(&scope, stop)?;
     outcome.stop = stop.map_or(end, |(at, _)| at.min(end));
     let evidence = outcome.moment(&scope, step.evidence.as_ref())?.or(stop);
     outcome.evidence = evidence.and_then(|(_, event)| event);
-    // The events that only set `start` and `stop` are not named.
+    // Discard the events that were only read to find `start` and `stop`. They do not count as named
+    // events.
     scope.take_timed();
-    let result = outcome.result.map(|it| step.result_text(Some(it)));
-    let texts = (result.as_ref()).map_or_else(|| step.prose(), |it| vec![&step.question, it]);
+    let result = outcome.result.map(|index| step.result_text(Some(index)));
+    let texts = (result.as_ref()).map_or_else(|| step.prose(), |text| vec![&step.question, text]);
     for placeholder in texts.into_iter().flat_map(Prose::placeholders) {
         outcome.fill(&scope, &placeholder.query)?;
     }
     outcome.measure(&scope, step)?;
-    let evidence = outcome.evidence.map(|it| (it.run, it.at));
+    let evidence = outcome.evidence.map(|moment| (moment.run, moment.at));
     let named = in_figures
         .into_iter()
         .chain(scope.take_timed())
@@ -383,7 +409,8 @@ pub(crate) fn outcome(
         outcome.refuted.extend(refutation(&scope, claim)?);
     }
     match &step.task {
-        // Its witnesses belong to the question, so they are needed without the key too.
+        // An accusation's witnesses are part of the question, so the ruling is needed even when the
+        // answer key is withheld.
         Task::Accusation(accusation) => {
             if let Some(world) = worlds.first() {
                 outcome.ruling = accusation.ruling(*world, &mut outcome.missing)?;
@@ -399,14 +426,14 @@ pub(crate) fn outcome(
         }
         Task::Point(point) => {
             let events: Vec<_> = scope.read(&point.accepted, |value| match value.events()? {
-                (0, events) => Ok(events.iter().map(|it| (it.id, it.at)).collect()),
+                (0, events) => Ok(events.iter().map(|event| (event.id, event.at)).collect()),
                 _ => Err(t!("the learner selects an event of the step's first run").into()),
             })?;
             (outcome.accepted, outcome.accepted_at) = events.into_iter().unzip();
             if let Some(world) = worlds.first() {
                 let all = outcome.accepted.iter();
                 outcome.equivalent = all
-                    .flat_map(|it| equivalents(world.event_log(), *it))
+                    .flat_map(|id| equivalents(world.event_log(), *id))
                     .collect();
             }
         }
@@ -417,13 +444,15 @@ pub(crate) fn outcome(
 }
 
 impl Outcome {
-    /// The events whose selection earns the point: those of [`Self::accepted`], the rule that
-    /// produces one, and what an accepted rule produces.
+    /// Returns the events whose selection earns the point. These are the [accepted](Self::accepted)
+    /// events, the rule that produced an accepted event, and the effects of an accepted rule.
     pub fn right_selections(&self) -> impl Iterator<Item = EventId> {
         self.accepted.iter().chain(&self.equivalent).copied()
     }
 
-    /// The time that a query gives, in milliseconds or as an event; and that event.
+    /// Evaluates a query that gives a time, either in milliseconds or as an event. Returns the
+    /// time, together with the event if there is one. A query without a value is added to
+    /// `missing`.
     fn moment(
         &mut self,
         scope: &Scope<'_>,
@@ -464,7 +493,8 @@ impl Outcome {
         Ok(())
     }
 
-    /// Finds the option whose condition holds, if the options have conditions.
+    /// Finds the one option whose condition holds, if the options have conditions. Records an error
+    /// unless exactly one condition holds.
     fn decide(&mut self, scope: &Scope<'_>, conditions: &[Query]) -> Result<(), SourceError> {
         let mut holding = Vec::new();
         for (index, condition) in conditions.iter().enumerate() {
@@ -481,6 +511,8 @@ impl Outcome {
         Ok(())
     }
 
+    /// Stores the value of a placeholder's query in `figures`, or records that the query has no
+    /// value.
     fn fill(&mut self, scope: &Scope<'_>, query: &Query) -> Result<(), SourceError> {
         let figure = scope.read(query, |value| match value.single() {
             Value::Text(text) => Ok(Some(Computed::Text(text.to_string()))),
@@ -498,7 +530,7 @@ fn no_value(query: &Query) -> SourceError {
     query.refuse(t!("the run has no such event or value"))
 }
 
-/// Why a condition is false; `None` if it is true.
+/// Returns an error that explains why a condition is false, or `None` if the condition is true.
 fn refutation(scope: &Scope<'_>, condition: &Query) -> Result<Option<SourceError>, SourceError> {
     if scope.read(condition, Value::truth)? {
         return Ok(None);
@@ -513,7 +545,8 @@ fn refutation(scope: &Scope<'_>, condition: &Query) -> Result<Option<SourceError
 }
 
 impl Goal {
-    /// The first condition that is false. All are evaluated, so that no invalid one goes unnoticed.
+    /// Returns the error for the goal's first false condition. Evaluates all conditions, so that an
+    /// invalid condition never goes unnoticed.
     fn unmet(&self, scope: &Scope<'_>) -> Result<Option<SourceError>, SourceError> {
         let all = self
             .conditions
@@ -526,8 +559,9 @@ impl Goal {
             .next())
     }
 
-    /// Whether the learner's run meets the goal, and how many stars it earns. A goal that is judged
-    /// by separate test runs always counts as met here: those must have passed beforehand.
+    /// Decides whether the learner's run meets the goal, and how many stars it earns. A goal that
+    /// is judged by separate test runs always counts as met here, because those runs must have
+    /// passed beforehand.
     fn verdict(&self, scope: &Scope<'_>) -> Result<Verdict, SourceError> {
         let stars = self.score.as_ref().map(|score| {
             let count = scope.read(&score.count, Value::number)?;

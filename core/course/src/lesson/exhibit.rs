@@ -1,4 +1,8 @@
-//! The evidence that a step shows with its answer: figures, counts, nodes and intervals.
+//! Exhibits: the evidence that a step shows with its answer.
+//!
+//! Each entry of a step's `show` list is parsed into an [`ExhibitQuery`], which asks for a figure,
+//! a count of events, a list of nodes or a time interval. Evaluating the entry over the finished
+//! runs gives an [`Exhibit`], which has a value to print and events to highlight.
 
 use super::query::{RunSet, Scope, Value};
 use super::{Figures, Query};
@@ -12,9 +16,10 @@ use quorumscope_export::source::{Fragment, SourceError};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// More events than this are counted, but not highlighted: they could not be told apart.
+/// The maximum number of events to highlight. If there are more, they are only counted, because
+/// they could not be told apart.
 const MAX_HIGHLIGHTED: usize = 300;
-/// More nodes than this are counted, but not named.
+/// The maximum number of nodes to name. If there are more, they are only counted.
 const MAX_NAMED: usize = 8;
 
 /// An entry of a step's `show` list.
@@ -23,17 +28,18 @@ pub(super) struct ExhibitQuery {
     label: String,
     unit: String,
     decimals: Option<usize>,
-    /// The figure, the events, or the start of the interval.
+    /// The query for the figure, for the events, or for the start of the interval.
     pub(super) query: Query,
     kind: ExhibitKind,
 }
 
+/// What an exhibit measures.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 enum ExhibitKind {
     Figure,
     Count,
     Nodes,
-    /// An interval, with its end.
+    /// An interval, with the query for its end.
     Interval(Query),
 }
 
@@ -41,11 +47,11 @@ enum ExhibitKind {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Exhibit {
-    /// What it measures, as plain text.
+    /// A description of what is measured, as plain text.
     pub label: String,
-    /// The index of the run that it describes; `None` if it reads several.
+    /// The index of the run that the exhibit describes, or `None` if it reads several runs.
     pub run: Option<usize>,
-    /// Its value in the current language; `None` if the run has none.
+    /// The value as text in the current language, or `None` if the run has no such value.
     pub value: Option<String>,
     /// The unit of the value; may be empty.
     pub unit: String,
@@ -55,16 +61,16 @@ pub struct Exhibit {
     pub events: Vec<Event>,
     /// The start and end of an interval.
     pub interval: Option<(Time, Time)>,
-    /// Whether it reads a hidden run, so that the stage cannot confirm it.
+    /// Whether the exhibit reads a hidden run, so that the stage cannot confirm it.
     pub is_off_stage: bool,
-    /// The runs that it reads.
+    /// The runs that the exhibit reads.
     pub(super) read: RunSet,
-    /// The time of the last event that it selects.
+    /// The time of the last event that the exhibit selects.
     pub(super) last: Time,
 }
 
 impl Exhibit {
-    /// Its value with the unit, or "none".
+    /// Returns the value with its unit, or "none" if there is no value.
     #[must_use]
     pub fn text(&self) -> String {
         let with_unit = |value| format!("{value} {}", self.unit).trim_end().into();
@@ -75,6 +81,7 @@ impl Exhibit {
 }
 
 impl ExhibitQuery {
+    /// Parses an entry of a `show` list, which needs a label and exactly one kind of query.
     pub(super) fn parse(entry: Fragment) -> Result<Self, SourceError> {
         let mut fields = entry.object()?;
         fields.only(&[
@@ -108,7 +115,7 @@ impl ExhibitQuery {
         Ok(Self {
             label: label.text()?.into(),
             unit,
-            decimals: decimals.map(|it| it as usize),
+            decimals: decimals.map(|places| places as usize),
             query: parse(query)?,
             kind,
         })
@@ -124,11 +131,15 @@ impl ExhibitQuery {
     ) -> Result<Vec<Exhibit>, SourceError> {
         let mut all = vec![self.measure(scope, 0, stop)?];
         if let Some(run) = beside.filter(|_| all[0].run == Some(0)) {
-            all.extend(Some(self.measure(scope, run, stop)?).filter(|it| it.run == beside));
+            all.extend(
+                Some(self.measure(scope, run, stop)?).filter(|exhibit| exhibit.run == beside),
+            );
         }
         Ok(all)
     }
 
+    /// Measures the exhibit with `run` as the default run of its queries, and records which runs
+    /// they read.
     fn measure(&self, scope: &Scope<'_>, run: usize, stop: Time) -> Result<Exhibit, SourceError> {
         let (measured, runs) = scope.tracking(|| match &self.kind {
             ExhibitKind::Figure => scope.read_in(run, &self.query, |value| self.figure(value)),
@@ -153,8 +164,10 @@ impl ExhibitQuery {
 
     fn number(&self, number: Option<f64>) -> Exhibit {
         let text = |number: f64| {
-            self.decimals
-                .map_or_else(|| Figures::number(number), |it| decimal(number + 0.0, it))
+            self.decimals.map_or_else(
+                || Figures::number(number),
+                |places| decimal(number + 0.0, places),
+            )
         };
         Exhibit {
             value: number.map(text),
@@ -163,6 +176,7 @@ impl ExhibitQuery {
         }
     }
 
+    /// Formats the value of a `figure` query, which may be a flag, a text or a number.
     fn figure(&self, value: &Value<'_>) -> Result<Exhibit, String> {
         let text = match value.single() {
             Value::Flag(true) => t!("yes"),
@@ -176,7 +190,8 @@ impl ExhibitQuery {
         })
     }
 
-    /// Counts the events, a send once per recipient. For `Kind::Nodes`, lists their nodes instead.
+    /// Counts the events, where a send counts once for each recipient. For `ExhibitKind::Nodes`,
+    /// lists the events' nodes instead.
     fn selection(&self, world: &dyn World, events: &[&Event]) -> Exhibit {
         let copies = |event: &&Event| match &event.kind {
             EventKind::Sent { to, .. } => to.copies(),
@@ -196,7 +211,8 @@ impl ExhibitQuery {
         }
     }
 
-    /// From the first starting event to the first ending event after it, or else to the `stop`.
+    /// Measures the time from the first starting event to the first ending event after it. If the
+    /// run has no ending event, measures up to `stop` and marks the value with `>`.
     fn interval(
         &self,
         scope: &Scope<'_>,
@@ -224,12 +240,12 @@ impl ExhibitQuery {
         if to.is_none() && !ends.is_empty() {
             return Err(end.refuse(t!("the interval ends before it starts")));
         }
-        let last = to.map_or(stop.max(from.at), |it| it.at);
+        let last = to.map_or(stop.max(from.at), |event| event.at);
         let length = self.number(Some(last.since(from.at).ms()));
         let sign = if to.is_some() { "" } else { "> " };
         Ok(Exhibit {
             run: Some(run),
-            value: length.value.map(|it| format!("{sign}{it}")),
+            value: length.value.map(|text| format!("{sign}{text}")),
             events: [from].into_iter().chain(to).cloned().collect(),
             interval: Some((from.at, last)),
             last,
@@ -238,15 +254,17 @@ impl ExhibitQuery {
     }
 }
 
+/// Lists the short names of the nodes at which the events occur, or counts the nodes if there are
+/// too many.
 fn node_names(world: &dyn World, events: &[&Event]) -> String {
     let membership = &world.scenario().membership;
     let nodes = events
         .iter()
         .map(|event| event.node)
-        .filter(|it| it.0 < membership.total());
+        .filter(|node| node.0 < membership.total());
     let names: Vec<_> = BTreeSet::from_iter(nodes)
         .into_iter()
-        .map(|it| membership.short(it))
+        .map(|node| membership.short(node))
         .collect();
     match names.len() {
         0 => t!("none").into(),
@@ -255,7 +273,8 @@ fn node_names(world: &dyn World, events: &[&Event]) -> String {
     }
 }
 
-/// The events, with each send replaced by the message's delivery or loss at each recipient.
+/// Returns the events to highlight, with each send replaced by the message's delivery or loss at
+/// each recipient. Returns none if there would be too many.
 fn highlighted(world: &dyn World, events: &[&Event]) -> Vec<Event> {
     let mut messages = BTreeSet::new();
     let mut others = BTreeSet::new();

@@ -1,11 +1,14 @@
-//! The fingerprint of what a step asks: its question, its runs, its options and its witnesses.
+//! Computes the fingerprint of what a step asks: a hash of its question, its runs, its options and
+//! its witnesses.
 //!
-//! A record of an instructor's own step holds the fingerprint that the step had when it was
-//! answered, so that an edit of the lesson is noticed. The built-in course needs none: a changed
-//! question gets a new identifier there, and its options are translated.
+//! When a learner answers a step of an instructor's own lesson, the record holds the fingerprint
+//! that the step had at that time. A later edit of the lesson can then be noticed. The built-in
+//! course needs no fingerprints: a changed question gets a new identifier there, and its options
+//! are translated.
 //!
-//! Two lessons may use one name for different questions. So an answer that does not [`fit`] is
-//! kept under the name `STEP@FINGERPRINT`, where no other answer replaces it.
+//! Two lessons may use the same step name for different questions. An answer that does not [`fit`]
+//! the current question is therefore kept apart under the name `STEP@FINGERPRINT`, where no other
+//! answer replaces it.
 
 use super::{Figures, Node, Run, Step, Tag, Task};
 use crate::progress::{Progress, Record};
@@ -14,17 +17,18 @@ use quorumscope_export::link;
 use quorumscope_export::source::SourceError;
 use serde_json::{Value, json};
 
-/// What a fingerprint begins with. No link code does, so earlier versions ignore it in [`Record::run`].
+/// The prefix of a fingerprint. No link code has this prefix, so earlier versions ignore a
+/// fingerprint in [`Record::run`].
 const PREFIX: &str = "q2.";
-/// What one begins with that does not cover the question's text.
+/// The prefix of a fingerprint that covers only the step's setup, without the question's text.
 const SETUP_PREFIX: &str = "q1.";
-/// What joins a step's name and a fingerprint. No name has it.
+/// The separator between a step's name and a fingerprint. No step name contains this character.
 const JOINT: char = '@';
 /// The key of the fingerprint in the view of a goal's run.
 pub const KEY: &str = "asked";
 
-/// The fingerprint of a step as this learner is given it. The students' copy has the same, unless
-/// it lacks a run of the explanation.
+/// Returns the fingerprint of a step as it is given to this learner. The students' copy of the
+/// lesson has the same fingerprint, unless that copy lacks a run of the explanation.
 ///
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
@@ -32,7 +36,8 @@ pub fn step_fingerprint(step: &Step, progress: &Progress) -> Result<String, Sour
     Ok(with_question(step, of_setup(step, progress)?))
 }
 
-/// Adds the question's text to the fingerprint of a step's setup.
+/// Extends the fingerprint of a step's setup with the question's text. The heading counts too if it
+/// is the only text or is itself a question.
 fn with_question(step: &Step, mut asked: String) -> String {
     if step.question.is_empty() || step.title.contains('?') {
         write_words(&step.heading.0, &mut asked);
@@ -41,24 +46,29 @@ fn with_question(step: &Step, mut asked: String) -> String {
     digest(PREFIX, &asked)
 }
 
-/// Appends a text without its formatting, white space and footnotes, which a copy may change.
+/// Appends the text of `nodes` to `words`, without formatting, white space and footnotes, which may
+/// differ in a copy.
 fn write_words(nodes: &[Node], words: &mut String) {
     for node in nodes {
         match node {
             Node::Text(text) => words.extend(text.split_whitespace()),
-            Node::Placeholder(it) => words.extend(it.query.text().split_whitespace()),
+            Node::Placeholder(placeholder) => {
+                words.extend(placeholder.query.text().split_whitespace())
+            }
             Node::Element(Tag::Footnote(_) | Tag::FootnoteMark(_), _) => {}
             Node::Element(_, content) => write_words(content, words),
         }
     }
 }
 
+/// Hashes a text into a fingerprint: the prefix and eight hexadecimal digits.
 fn digest(prefix: &str, text: &str) -> String {
     let hash = fnv::hash64(text.bytes());
     format!("{prefix}{:08x}", (hash ^ hash >> 32) as u32)
 }
 
-/// The fingerprint without the question's text, which saved attempts and codes of version 0.14 hold.
+/// Returns the fingerprint without the question's text. Saved attempts and the result codes of
+/// version 0.14 hold this form.
 ///
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
@@ -66,7 +76,7 @@ pub fn of_setup(step: &Step, progress: &Progress) -> Result<String, SourceError>
     of_runs(step, progress, |_| true)
 }
 
-/// The fingerprint of a setup with only those runs that `is_given` accepts.
+/// Returns the fingerprint of a step's setup, counting only the runs that `is_given` accepts.
 fn of_runs(
     step: &Step,
     progress: &Progress,
@@ -87,7 +97,9 @@ fn of_runs(
                     .text
                     .placeholders()
                     .map(|placeholder| placeholder.query.text());
-                queries.fold(option.text.plain(&Figures::default()), |all, it| all + it)
+                queries.fold(option.text.plain(&Figures::default()), |all, query| {
+                    all + query
+                })
             });
             texts.collect()
         }
@@ -99,13 +111,13 @@ fn of_runs(
     Ok(digest(SETUP_PREFIX, &setup.to_string()))
 }
 
-/// Whether the contents of [`Record::run`] are a fingerprint, and not a run.
+/// Returns whether the contents of [`Record::run`] are a fingerprint rather than a run.
 #[must_use]
 pub fn is_one(run: &str) -> bool {
     run.starts_with(PREFIX) || run.starts_with(SETUP_PREFIX)
 }
 
-/// The fingerprint in a record; older records have none.
+/// Returns the fingerprint that is stored in a record. Older records have none.
 #[must_use]
 pub fn recorded(record: &Record) -> Option<String> {
     let run = record.run.as_ref()?;
@@ -116,7 +128,8 @@ pub fn recorded(record: &Record) -> Option<String> {
     }
 }
 
-/// Whether the learner answered something else than the step asks now, as far as the record tells.
+/// Returns whether the learner answered a different question from the one that the step asks now. A
+/// record without a fingerprint counts as unchanged.
 ///
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
@@ -125,7 +138,8 @@ pub(crate) fn has_changed(step: &Step, progress: &Progress) -> Result<bool, Sour
     then.map_or(Ok(false), |then| Ok(!matches(step, progress, &then)?))
 }
 
-/// Whether a fingerprint is that of the step, or of the step in the students' copy.
+/// Returns whether a fingerprint, in either form, belongs to the step or to the step in the
+/// students' copy.
 fn matches(step: &Step, progress: &Progress, fingerprint: &str) -> Result<bool, SourceError> {
     let fits = |setup: String| setup == fingerprint || with_question(step, setup) == fingerprint;
     if fits(of_setup(step, progress)?) {
@@ -135,13 +149,15 @@ fn matches(step: &Step, progress: &Progress, fingerprint: &str) -> Result<bool, 
     Ok(copy_differs && fits(of_runs(step, progress, |run| !run.is_in_explanation)?))
 }
 
-/// The step of an answer that is kept apart under this name.
+/// Returns the step's name within `STEP@FINGERPRINT`, or `None` if `name` does not belong to an
+/// answer that is kept apart.
 #[must_use]
 pub fn step_of(name: &str) -> Option<&str> {
     Some(name.split_once(JOINT)?.0)
 }
 
-/// The names of the answers to other questions that a step's name has stood for.
+/// Returns the names of the answers that are kept apart for `step`, because they answer other
+/// questions with the same name.
 #[must_use]
 pub fn kept_apart(progress: &Progress, step: &str) -> Vec<String> {
     let names = progress.steps.iter().map(|(name, _)| name);
@@ -151,14 +167,15 @@ pub fn kept_apart(progress: &Progress, step: &str) -> Vec<String> {
         .collect()
 }
 
-/// Keeps a step's answer apart, if it has a fingerprint.
+/// Moves a step's answer to the name `STEP@FINGERPRINT`, if the answer has a fingerprint.
 pub fn set_apart(progress: &mut Progress, step: &str) {
     if let Some(asked) = progress.steps.get(step).and_then(recorded) {
         progress.move_answer(step, &format!("{step}{JOINT}{asked}"));
     }
 }
 
-/// Leaves under a step's name only an answer to what it asks now, and keeps any other apart.
+/// Ensures that the answer under a step's name belongs to the question that the step asks now. Sets
+/// any other answer apart, and brings back a matching answer that was set apart earlier.
 ///
 /// # Errors
 /// Fails as [`Step::scenarios`] does.

@@ -1,5 +1,10 @@
 //! Typesets LaTeX formulas as trees of known `MathML` elements.
 //!
+//! A library converts the LaTeX to `MathML` text. Formulas come from any lesson's author, so this
+//! module guards the library on both sides. Beforehand it limits the formula's size, and rejects
+//! input on which the library would panic. Afterwards it parses the output, and accepts only
+//! elements and attributes from fixed lists.
+//!
 //! The parser of lessons does not call this module, so that the page can load it on demand.
 
 mod rewrite;
@@ -13,7 +18,8 @@ use quorumscope_engine::t;
 use quorumscope_export::source::SourceError;
 
 const MAX_BYTES: usize = 2000;
-/// The limit for commands with arguments: the library recurses into each, with a large stack frame.
+/// The maximum number of commands with arguments. The library recurses into each such command, with
+/// a large stack frame.
 const MAX_COMMANDS: usize = 24;
 const MAX_DEPTH: usize = 32;
 
@@ -21,13 +27,13 @@ const MAX_DEPTH: usize = 32;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Element {
-    /// Its name, such as `mfrac`.
+    /// The element's name, such as `mfrac`.
     pub name: &'static str,
-    /// Its attributes and their values.
+    /// The names and values of the attributes.
     pub attributes: Vec<(&'static str, String)>,
-    /// Its plain text; empty if it has children.
+    /// The element's plain text, which is empty if the element has children.
     pub text: String,
-    /// The elements within it.
+    /// The nested elements.
     pub children: Vec<Self>,
 }
 
@@ -44,7 +50,7 @@ pub fn typeset(latex: &str, display: bool) -> Result<Element, String> {
     tree.map_err(|reason| t!("this formula is shown as typed: {reason}", reason))
 }
 
-/// A warning for each formula of a lesson that cannot be typeset.
+/// Returns a warning for each formula of a lesson that cannot be typeset.
 #[must_use]
 pub fn warnings(lesson: &Lesson) -> Vec<SourceError> {
     let formulas = lesson.formulas.iter();
@@ -57,17 +63,21 @@ fn unsupported() -> String {
     t!("it is too complex, or uses LaTeX that is not supported").into()
 }
 
+/// Looks up `name` in a list of names that are separated by spaces.
 fn known(names: &'static str, name: &str) -> Option<&'static str> {
     names.split(' ').find(|known| *known == name)
 }
 
-/// Whether the library might split a character where it expects a colour or a number of columns.
+/// Returns whether the library might panic by splitting a multi-byte character where it expects a
+/// colour or a number of columns.
 fn may_panic(latex: &str) -> bool {
     let mut colours = latex.split('#').skip(1);
     colours.any(|rest| !rest.bytes().take(6).all(|byte| byte.is_ascii()))
         || !latex.is_ascii() && (latex.contains("alignat") || latex.contains("alignedat"))
 }
 
+/// Returns whether a command needs an argument, by testing whether the library rejects the command
+/// on its own.
 fn takes_argument(command: &str) -> bool {
     let alone = format!("\\{command}");
     let storage = Storage::new();
@@ -79,12 +89,13 @@ fn unknown(command: &str) -> String {
     t!("{command} is not supported here", command)
 }
 
-/// Why the library has refused a formula; an unknown command or environment is named.
+/// Explains why the library rejected a formula. Names the unknown command or environment if there
+/// is one, and otherwise uses the first line of the library's `error`.
 fn reason(latex: &str, error: &str) -> String {
     let fails_with = |alone: &String, words: &str| {
         let storage = Storage::new();
         let first = Parser::new(alone, &storage).find_map(Result::err);
-        error.contains(words) && first.is_some_and(|it| it.to_string().contains(words))
+        error.contains(words) && first.is_some_and(|failure| failure.to_string().contains(words))
     };
     let mut commands = rewrite::commands(latex).map(|name| format!("\\{name}"));
     let environments = latex.split("\\begin").skip(1);
@@ -93,12 +104,17 @@ fn reason(latex: &str, error: &str) -> String {
         .map(|(name, _)| format!("\\begin{{{name}}}"));
     let culprit = commands
         .find(|command| fails_with(command, "unknown primitive"))
-        .or_else(|| environments.find(|it| fails_with(it, "mathematical environment")));
+        .or_else(|| {
+            environments.find(|environment| fails_with(environment, "mathematical environment"))
+        });
     let first = error.lines().next().unwrap_or_default();
-    culprit.map_or_else(|| first.replace("parsing error: ", ""), |it| unknown(&it))
+    culprit.map_or_else(
+        || first.replace("parsing error: ", ""),
+        |command| unknown(&command),
+    )
 }
 
-/// The library's events for a formula that is within the limits.
+/// Checks that a formula is within the limits, and parses it into the library's events.
 fn events<'a>(latex: &'a str, storage: &'a Storage) -> Result<Vec<Event<'a>>, String> {
     let names = rewrite::commands(latex);
     if let Some(name) = names.clone().find(|name| known(REFUSED, name).is_some()) {
@@ -111,7 +127,7 @@ fn events<'a>(latex: &'a str, storage: &'a Storage) -> Result<Vec<Event<'a>>, St
     events.map_err(|error| reason(latex, &error.to_string()))
 }
 
-/// The text or the operator's name in an event.
+/// Returns the text or the operator's name in an event, if it has one.
 const fn text_in<'a, 'b>(event: &'b mut Event<'a>) -> Option<&'b mut &'a str> {
     match event {
         Event::Content(Content::Text(text) | Content::Function(text)) => Some(text),
@@ -119,7 +135,7 @@ const fn text_in<'a, 'b>(event: &'b mut Event<'a>) -> Option<&'b mut &'a str> {
     }
 }
 
-/// A formula as XML of limited depth.
+/// Converts a formula to `MathML` that is well-formed XML of limited depth.
 fn markup(latex: &str, display: bool) -> Result<String, String> {
     if latex.len() > MAX_BYTES {
         return Err(unsupported());
@@ -129,7 +145,7 @@ fn markup(latex: &str, display: bool) -> Result<String, String> {
     let mut events = events(&latex, &storage)?;
     let mut texts = Vec::new();
     for text in events.iter_mut().filter_map(text_in) {
-        texts.push(rewrite::text(text).map_err(|it| unknown(&it))?);
+        texts.push(rewrite::text(text).map_err(|command| unknown(&command))?);
     }
     for (text, mended) in events.iter_mut().filter_map(text_in).zip(&texts) {
         *text = mended;
@@ -156,7 +172,8 @@ fn markup(latex: &str, display: bool) -> Result<String, String> {
     if markup.matches('\u{338}').count() < negations {
         return Err(unknown("\\not"));
     }
-    // The output is HTML, which is more lenient than XML.
+    // The library writes HTML, which is more lenient than XML, so repair what an XML parser would
+    // reject.
     let markup = markup
         .replace("\"minsize=", "\" minsize=")
         .replace("&<", "&amp;<")
@@ -178,6 +195,8 @@ fn markup(latex: &str, display: bool) -> Result<String, String> {
     Ok(markup)
 }
 
+/// Converts an XML element and its children. Drops unknown attributes, and returns `None` if any
+/// element is unknown.
 fn element(node: roxmltree::Node<'_, '_>) -> Option<Element> {
     let attributes = node.attributes();
     let children = node.children().filter(roxmltree::Node::is_element);

@@ -1,4 +1,7 @@
-//! The given files of a lab: those that the learner reads but cannot change.
+//! The given files of a lab, which the learner can read but not change.
+//!
+//! A lab's first run holds the starter program. The tests always take the given files from that
+//! starter, so a learner's edits to them have no effect.
 
 use super::Goal;
 use quorumscope_engine::base::json::unknown;
@@ -7,20 +10,23 @@ use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::{t, text};
 
 impl Goal {
-    /// The names of the files that a lab always takes from its first run.
+    /// Returns the names of the files that a lab always takes from its first run.
     #[must_use]
     pub fn given_files(&self) -> &[String] {
         &self.given
     }
 
-    /// Whether a lab always takes the file with this name from its first run.
+    /// Returns whether the lab always takes the file with this name from its first run.
     #[must_use]
     pub fn is_given(&self, name: &str) -> bool {
-        self.given.iter().any(|it| it == name)
+        self.given.iter().any(|given| given == name)
     }
 
-    /// The program that is tested for an `attempt`. If any file is given, it has the given files of
-    /// the `starter` and those that the attempt lacks, and a given main file stays the main one.
+    /// Returns the program that is tested for a learner's `attempt`.
+    ///
+    /// If the lab has no given files, this is the attempt itself. Otherwise the `starter` supplies
+    /// the given files and any file that the attempt lacks. If either program's main file is given,
+    /// the starter's main file is used.
     #[must_use]
     pub fn program(&self, starter: &Code, attempt: &Code) -> Code {
         if self.given.is_empty() {
@@ -32,7 +38,7 @@ impl Goal {
             .iter()
             .filter(|file| !self.is_given(&file.0))
         {
-            match files.iter_mut().find(|it| it.0 == file.0) {
+            match files.iter_mut().find(|known| known.0 == file.0) {
                 Some(known) => known.1.clone_from(&file.1),
                 None => files.push(file.clone()),
             }
@@ -41,7 +47,8 @@ impl Goal {
         Code::new(if is_fixed { starter } else { attempt }.main(), files)
     }
 
-    /// The name of a given file that has another text in `attempt` than in the `first` run.
+    /// Returns the name of a given file whose text in `attempt` differs from its text in the
+    /// `first` run.
     pub(super) fn changed_given_file(
         &self,
         first: &Scenario,
@@ -50,16 +57,26 @@ impl Goal {
         let starter = first.code()?;
         let code = attempt.code()?;
         let mut given = code.files().iter().filter(|file| self.is_given(&file.0));
-        Some(given.find(|it| !starter.files().contains(it))?.0.clone())
+        Some(
+            given
+                .find(|file| !starter.files().contains(file))?
+                .0
+                .clone(),
+        )
     }
 
-    /// The first file of the `starter` that is not given.
+    /// Returns the name of the first file of the `starter` that is not given, and that the learner
+    /// therefore writes.
     ///
     /// # Errors
-    /// Says that there is none, or that a given file is missing.
+    /// Fails if every file is given, or if a given file is missing from the starter.
     pub(super) fn learners_file<'a>(&self, starter: &'a Code) -> Result<&'a str, String> {
         let names: Vec<&str> = starter.files().iter().map(|file| file.0.as_str()).collect();
-        if let Some(name) = self.given.iter().find(|it| !names.contains(&it.as_str())) {
+        if let Some(name) = self
+            .given
+            .iter()
+            .find(|given| !names.contains(&given.as_str()))
+        {
             return Err(unknown(text!("file"), name, &names));
         }
         let own = names.into_iter().find(|name| !self.is_given(name));

@@ -1,4 +1,10 @@
-//! A goal: what a learner may change, the runs in which a set-up is tested, and the score.
+//! A goal: a task in which the learner changes a run until some conditions hold.
+//!
+//! A goal lists what the learner may change, such as adding faults or editing a setting.
+//! [`Goal::objection`] compares an attempt with the given run, and rejects any other change. Some
+//! goals ask for a set-up that survives a whole family of faults, such as every single crash.
+//! [`Goal::trials`] generates the test runs for those goals. A goal may also award stars, for
+//! example for using few faults.
 
 use super::query::Query;
 use super::run::Run;
@@ -16,7 +22,7 @@ use serde_json::{Value, json};
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Goal {
-    /// The most actions that the learner may add to the script.
+    /// The maximum number of actions that the learner may add to the script.
     pub max_faults: Option<u32>,
     /// How solutions are scored, if they differ in quality.
     pub score: Option<Score>,
@@ -40,7 +46,7 @@ pub struct Goal {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Score {
-    /// What is counted, such as `crashes`: the fewer, the better.
+    /// What is counted, such as `crashes`. A lower count is better.
     pub counts: String,
     /// The highest count that earns three stars, and the highest that earns two.
     pub stars: [u32; 2],
@@ -52,21 +58,21 @@ pub struct Score {
 pub(super) enum Allowed {
     /// Adding any action.
     Faults,
-    /// Adding this action.
+    /// Adding the action with this name.
     Fault(String),
     /// Adding, changing and removing actions.
     Script,
-    /// Every field of the scenario but its system and its script.
+    /// Changing any field of the scenario except its system and its script.
     Settings,
-    /// The program, and nothing else.
+    /// Changing the program, and nothing else.
     Code,
     /// In a lab: calling Maelstrom's services.
     Services,
-    /// This field, such as `settings.timeout_ms`.
+    /// Changing the field with this path, such as `settings.timeout_ms`.
     Field(String),
 }
 
-/// A family of runs in which a set-up is tested; each replaces the script by its own faults.
+/// A family of runs in which a set-up is tested. Each run replaces the script by its own faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Test {
     Crash,
@@ -75,6 +81,7 @@ pub(super) enum Test {
 }
 
 impl Score {
+    /// Returns the number of stars, from one to three, that a solution with this count earns.
     pub(super) fn stars_for(&self, count: f64) -> u8 {
         let within = self.stars.iter().filter(|most| count <= f64::from(**most));
         1 + within.count() as u8
@@ -82,67 +89,74 @@ impl Score {
 }
 
 impl Goal {
-    /// Whether the learner may inject faults.
+    /// Returns whether the learner may inject faults.
     #[must_use]
     pub fn allows_faults(&self) -> bool {
-        let adds =
-            |it: &Allowed| matches!(it, Allowed::Faults | Allowed::Fault(_) | Allowed::Script);
+        let adds = |change: &Allowed| {
+            matches!(
+                change,
+                Allowed::Faults | Allowed::Fault(_) | Allowed::Script
+            )
+        };
         self.allowed.iter().any(adds)
     }
 
-    /// Whether the learner may change settings.
+    /// Returns whether the learner may change settings.
     #[must_use]
     pub fn allows_settings(&self) -> bool {
-        let sets = |it: &Allowed| matches!(it, Allowed::Settings | Allowed::Field(_));
+        let sets = |change: &Allowed| matches!(change, Allowed::Settings | Allowed::Field(_));
         self.allowed.iter().any(sets)
     }
 
-    /// The paths of the fields that the learner may change, such as `settings.r` or `cast`; `None`
-    /// if that is the whole set-up.
+    /// Returns the paths of the fields that the learner may change, such as `settings.r` or `cast`.
+    /// Returns `None` if the learner may change the whole set-up.
     #[must_use]
     pub fn allowed_fields(&self) -> Option<Vec<&str>> {
-        let paths = self.allowed.iter().filter_map(|it| match it {
+        let paths = self.allowed.iter().filter_map(|change| match change {
             Allowed::Field(path) => Some(path.as_str()),
             _ => None,
         });
         (!self.allowed.contains(&Allowed::Settings)).then(|| paths.collect())
     }
 
-    /// The text of the query by which solutions are scored; empty if they are not.
+    /// Returns the text of the query by which solutions are scored, or an empty text if they are
+    /// not scored.
     #[must_use]
     pub fn score_query(&self) -> &str {
-        self.score.as_ref().map_or("", |it| it.count.text())
+        self.score.as_ref().map_or("", |score| score.count.text())
     }
 
-    /// Whether the learner's configuration is judged by a set of test runs, rather than by the
-    /// displayed run.
+    /// Returns whether the learner's configuration is judged by a set of test runs, rather than by
+    /// the displayed run.
     #[must_use]
     pub const fn is_tested(&self) -> bool {
         self.is_lab || !self.tests.is_empty()
     }
 
-    /// Whether the learner writes a program, which is tested in the step's runs and by a search.
+    /// Returns whether the learner writes a program, which is tested in the step's runs and by a
+    /// search.
     #[must_use]
     pub const fn is_lab(&self) -> bool {
         self.is_lab
     }
 
-    /// The number of runs in a lab's search for a counterexample.
+    /// Returns the number of runs in a lab's search for a counterexample.
     #[must_use]
     pub const fn search_runs(&self) -> u32 {
         self.search_runs
     }
 
-    /// Whether it is only reached if a property is violated.
+    /// Returns whether the goal is only reached if a property is violated.
     #[must_use]
     pub fn needs_violation(&self) -> bool {
         (self.conditions.iter()).any(|condition| condition.needed_violation().is_some())
     }
 
-    /// Why `attempt` does not count as a change of the `given` run; `None` if it does.
+    /// Returns a sentence that says why `attempt` is not an allowed change of the `given` run, or
+    /// `None` if the change is allowed.
     ///
-    /// The seed and the author's texts may always differ. In a lab anything may, since only the
-    /// program is taken from the attempt.
+    /// The seed and the author's texts may always differ. In a lab anything may differ, since only
+    /// the program is taken from the attempt.
     #[must_use]
     pub fn objection(&self, given: &Scenario, attempt: &Scenario) -> Option<String> {
         if given.spec.name != attempt.spec.name {
@@ -162,7 +176,8 @@ impl Goal {
         let Some(mut added) = added_actions(given, attempt) else {
             return Some(t!("The faults that this step begins with must stay as they are.").into());
         };
-        // Always allowed: choosing a puppet's messages, and `heal` if the given script is empty.
+        // Two actions are always allowed: choosing a puppet's messages, and `heal` if the given
+        // script is empty.
         let is_puppet = |node| attempt.behaviour_of(node, Time::NEVER) == Some(PUPPET.name);
         added.retain(|action| match action.fault.name {
             names::DICTATE => action.liar().is_some_and(|liar| !is_puppet(liar)),
@@ -172,7 +187,7 @@ impl Goal {
         let allows = |name| {
             [Allowed::Faults, Allowed::Fault(String::from(name))]
                 .iter()
-                .any(|it| self.allowed.contains(it))
+                .any(|change| self.allowed.contains(change))
         };
         if let Some(action) = added.iter().find(|action| !allows(action.fault.name)) {
             return Some(t!(
@@ -189,10 +204,10 @@ impl Goal {
         ))
     }
 
-    /// Whether two scenarios differ only in their scripts and in the allowed fields.
+    /// Returns whether two scenarios differ only in their scripts and in the allowed fields.
     ///
-    /// A default may depend on an allowed field, and may then be spelled out or not, so either the
-    /// short or the full documents must agree.
+    /// A default may depend on an allowed field, and a scenario may or may not spell that default
+    /// out. It is therefore enough if either the short or the full documents agree.
     fn same_set_up(&self, given: &Scenario, attempt: &Scenario) -> bool {
         let rest = |scenario: &Scenario, write: fn(&Scenario) -> Value| {
             let mut document = write(&Scenario {
@@ -213,7 +228,8 @@ impl Goal {
             .any(|write| rest(given, write) == rest(attempt, write))
     }
 
-    /// The runs in which a set-up is tested.
+    /// Returns the runs in which a set-up is tested. Each is the set-up with the script of one
+    /// test.
     #[must_use]
     pub fn trials(&self, set_up: &Scenario) -> Vec<Scenario> {
         let scripts = self.tests.iter().flat_map(|test| test.scripts(set_up));
@@ -231,16 +247,18 @@ impl Goal {
     }
 }
 
-/// The actions that `attempt` adds to the given ones; `None` if it lacks or has changed one of those.
+/// Returns the actions that `attempt` adds to the given script, or `None` if the attempt has
+/// removed or changed a given action.
 ///
-/// A cluster of another size may have them renumbered, exactly as resizing does it.
+/// If the attempt has a different cluster size, the given actions may be renumbered, exactly as
+/// resizing renumbers them.
 fn added_actions<'a>(given: &Scenario, attempt: &'a Scenario) -> Option<Vec<&'a FaultInjection>> {
     let beyond = |required: &[FaultInjection]| {
         let mut added = Vec::from_iter(&attempt.script);
         for action in required {
-            added.remove(added.iter().position(|it| *it == action)?);
+            added.remove(added.iter().position(|other| *other == action)?);
         }
-        // Removing a node does not excuse from its fault.
+        // Removing a node must not get rid of the node's fault.
         (required.len() >= given.script.len()).then_some(added)
     };
     if given.membership.has_sizes_of(&attempt.membership) {
@@ -255,7 +273,7 @@ fn added_actions<'a>(given: &Scenario, attempt: &'a Scenario) -> Option<Vec<&'a 
         .or_else(|| beyond(&given.script))
 }
 
-/// Removes the field at a dotted path, and an object that this leaves empty.
+/// Removes the field at a dotted path, and any enclosing object that becomes empty.
 fn remove(document: &mut Value, path: &str) {
     let Some(fields) = document.as_object_mut() else {
         return;
@@ -279,19 +297,21 @@ impl Test {
         ("each-partition", Self::Partition),
     ];
 
-    /// One fault script per test run. Only the first few servers are varied, to bound the number of
-    /// runs.
+    /// Returns the fault script of each test run. Only the first few servers are varied, to bound
+    /// the number of runs.
     fn scripts(self, set_up: &Scenario) -> Vec<Vec<Value>> {
         let crash = |node: u16| json!({"do": "crash", "node": node});
         let servers = set_up.servers();
         match self {
-            Self::Crash => (0..servers.min(20)).map(|it| vec![crash(it)]).collect(),
+            Self::Crash => (0..servers.min(20)).map(|node| vec![crash(node)]).collect(),
             Self::PairOfCrashes => {
-                let pairs = (0..servers.min(9)).flat_map(|one| (0..one).map(move |it| [it, one]));
+                let pairs =
+                    (0..servers.min(9)).flat_map(|one| (0..one).map(move |other| [other, one]));
                 pairs.map(|pair| pair.map(crash).into()).collect()
             }
             Self::Partition => {
-                // The last server that varies is always in the first group: the groups have no order.
+                // Each bit of `sides` puts one server into a group. The groups have no order, so
+                // the last server that varies always stays in the first group.
                 let varied = servers.min(7).saturating_sub(1);
                 let partition = |sides: u16| {
                     let mut groups = [Vec::new(), Vec::new()];

@@ -1,4 +1,7 @@
-//! Words that are recognized in headings and formulas. They are never shown, so not translated.
+//! Lists of words that are recognised in the headings and formulas of lessons.
+//!
+//! The words are only matched and never shown, so they are not translated. Several lists include
+//! German and Spanish words instead.
 
 /// Usual titles of the heading that begins an explanation.
 pub(super) const EXPLANATIONS: [&str; 10] = [
@@ -75,14 +78,16 @@ pub(super) const PRIVATE: [&str; 13] = [
 /// Titles of steps that need no run, unless they have a task or a placeholder.
 pub(super) const READING_LISTS: [&str; 3] = ["further reading", "references", "bibliography"];
 
+/// The `MathML` elements that a typeset formula may contain, separated by spaces.
 pub(super) const ELEMENTS: &str = "math mrow mi mn mo mtext mspace mfrac msqrt mroot msub msup msubsup \
     munder mover munderover mtable mtr mtd";
 
-/// Without `style`, a formula keeps the theme's colours and cannot cover other text.
+/// The `MathML` attributes that a typeset formula may have. `style` is left out, so that a formula
+/// keeps the theme's colours and cannot cover other text.
 pub(super) const ATTRIBUTES: &str = "display displaystyle scriptlevel class mathvariant stretchy symmetric \
     largeop movablelimits minsize maxsize linethickness accent accentunder width height depth";
 
-/// Macros would evade the limits, and `\char` panics before a character outside ASCII. Browsers
-/// would not draw the line of `\cancel`.
+/// The LaTeX commands that are rejected. Macros would evade the limits, and `\char` panics before a
+/// character outside ASCII. Browsers would not draw the line of `\cancel`.
 pub(super) const REFUSED: &str =
     "cancel char def let futurelet newcommand renewcommand providecommand";

@@ -1,4 +1,12 @@
-//! Reads Markdown into blocks with positions: headings, fenced blocks, options and prose.
+//! Reads a Markdown file into a list of top-level blocks, each with its position in the file.
+//!
+//! This is the first stage of parsing a lesson or a course file. [`MarkdownReader`] consumes the
+//! events of the Markdown library, and builds front matter, headings, fenced blocks, lists of
+//! options and prose. Within prose it also parses the `{{ ... }}` placeholders, whose values come
+//! from a step's runs. The module `parse` then groups the blocks into steps.
+//!
+//! A lesson can come from anyone, so the reader limits its size and nesting, shows HTML as plain
+//! text, and allows only certain links and images.
 
 pub(super) mod dollars;
 mod footnotes;
@@ -25,7 +33,8 @@ const MAX_LINES: usize = 20_000;
 const MAX_DECIMALS: usize = 9;
 const LINK_SCHEMES: [&str; 3] = ["http", "https", "mailto"];
 const IMAGE_TYPES: [&str; 5] = ["png", "jpeg", "gif", "webp", "svg+xml"];
-/// Stands for `\{` while placeholders are sought; Unicode reserves it for internal use.
+/// A stand-in for `\{` while the text is searched for placeholders. Unicode reserves this character
+/// for internal use.
 const ESCAPED_BRACE: &str = "\u{fdd0}";
 
 /// A top-level block of a file.
@@ -35,11 +44,12 @@ pub(crate) enum Block {
     Heading(Heading),
     /// A fenced block: the words after its fence, and its content.
     Fenced(String, String),
-    /// A task list.
+    /// A list with check boxes, which holds the options of a multiple-choice question.
     Options(Vec<Choice>),
     Prose(Node),
 }
 
+/// A heading, with the identifier and the classes from its attributes in braces.
 #[derive(Debug)]
 pub(crate) struct Heading {
     pub(crate) level: usize,
@@ -51,7 +61,7 @@ pub(crate) struct Heading {
     suffix: String,
 }
 
-/// A file as blocks.
+/// A parsed Markdown file: its blocks, and what was collected while reading them.
 #[derive(Debug)]
 pub(crate) struct Document {
     pub(crate) blocks: Vec<(Position, Block)>,
@@ -65,7 +75,7 @@ impl Heading {
         (self.name() + &self.suffix).trim().into()
     }
 
-    /// Its title as plain text and formulas.
+    /// Returns the title with its formulas, but without any other formatting.
     pub(super) fn with_formulas(&self) -> Prose {
         let mut flat = Vec::new();
         let mut nodes = self.text.nodes().into_iter();
@@ -82,12 +92,13 @@ impl Heading {
         Prose(flat)
     }
 
-    /// Its title without braces at the end.
+    /// Returns the title as plain text, without the braces at its end.
     pub(crate) fn name(&self) -> String {
         self.text.plain(&Figures::default())
     }
 
-    /// Whether it has this class, or one of these titles.
+    /// Returns whether the heading has this class or one of these titles. Titles are compared
+    /// without regard to case or a final colon.
     pub(crate) fn is(&self, class: &str, titles: &[&str]) -> bool {
         let title = self.name();
         let named = |known: &&str| known.eq_ignore_ascii_case(title.trim_end_matches(':'));
@@ -96,7 +107,7 @@ impl Heading {
 }
 
 impl Block {
-    /// The block as part of a text; `None` for front matter and options.
+    /// Converts the block to a node of a text. Returns `None` for front matter and options.
     pub(crate) fn into_node(self) -> Option<Node> {
         match self {
             Self::Heading(Heading {
@@ -112,6 +123,7 @@ impl Block {
     }
 }
 
+/// Reads a file, including its formulas and footnotes.
 pub(crate) fn read(text: &str) -> Result<Document, SourceError> {
     read_with(
         text,
@@ -119,7 +131,7 @@ pub(crate) fn read(text: &str) -> Result<Document, SourceError> {
     )
 }
 
-/// Reads a file with formulas and footnotes as ordinary text.
+/// Reads a file, treating formulas and footnotes as ordinary text.
 pub(crate) fn read_basic(text: &str) -> Result<Document, SourceError> {
     read_with(text, OPTIONS)
 }
@@ -172,9 +184,10 @@ fn read_with(text: &str, options: Options) -> Result<Document, SourceError> {
     })
 }
 
+/// Builds blocks and nodes from the Markdown library's events, by recursive descent.
 struct MarkdownReader<'a> {
     text: &'a str,
-    /// The text that the events come from: see [`dollars::masked`].
+    /// The text that the events come from. See [`dollars::masked`].
     masked: &'a str,
     /// The offset at which each line begins.
     lines: Vec<usize>,
@@ -189,7 +202,8 @@ struct MarkdownReader<'a> {
 }
 
 impl<'a> MarkdownReader<'a> {
-    /// The position at an offset. Columns count bytes beyond the first few hundred.
+    /// Converts a byte offset to a line and column. After the first few hundred bytes of a line,
+    /// the column counts bytes instead of characters.
     fn position(&self, offset: usize) -> Position {
         const COUNTED: usize = 500;
         let line = self.lines.partition_point(|start| *start <= offset);
@@ -201,6 +215,8 @@ impl<'a> MarkdownReader<'a> {
         Position::new(line, column)
     }
 
+    /// Reads the top-level block that begins with `event`. Returns `None` if the block has nothing
+    /// to show, as for a comment.
     fn block(&mut self, event: Event<'a>, at: Range<usize>) -> Result<Option<Block>, SourceError> {
         Ok(Some(match event {
             Event::Start(cmark::Tag::MetadataBlock(_)) => Block::FrontMatter(self.verbatim()),
@@ -258,7 +274,7 @@ impl<'a> MarkdownReader<'a> {
         Ok(Block::Options(options.collect::<Result<_, SourceError>>()?))
     }
 
-    /// The text up to the end of the open element.
+    /// Reads the raw text up to the end of the open element.
     fn verbatim(&mut self) -> String {
         let mut text = String::new();
         while let Some((Event::Text(part) | Event::Html(part), _)) = self.events.next() {
@@ -267,7 +283,8 @@ impl<'a> MarkdownReader<'a> {
         text
     }
 
-    /// A piece of text with its dollar signs restored, and an escaped brace marked.
+    /// Returns the text of an event with its masked dollar signs restored, and with an escaped
+    /// brace replaced by [`ESCAPED_BRACE`].
     fn piece(&self, text: &str, range: Range<usize>) -> String {
         let before = &self.text[..range.start];
         let text = if *text == self.masked[range.clone()] {
@@ -288,7 +305,7 @@ impl<'a> MarkdownReader<'a> {
         Node::Element(tag, vec![Node::Text(latex.into())])
     }
 
-    /// The nodes up to the end of the open element.
+    /// Reads the nodes up to the end of the open element.
     fn content(&mut self, depth: usize) -> Result<Vec<Node>, SourceError> {
         let mut nodes = Vec::new();
         loop {
@@ -296,6 +313,7 @@ impl<'a> MarkdownReader<'a> {
                 None | Some((Event::End(_), _)) => return Ok(nodes),
                 Some((Event::Text(text), range)) => {
                     let mut text = self.piece(&text, range.clone());
+                    // Join adjacent pieces of text, because a placeholder may span several.
                     let continues =
                         |(event, _): &_| matches!(event, Event::Text(_) | Event::SoftBreak);
                     while let Some((event, range)) = self.events.next_if(continues) {
@@ -319,6 +337,8 @@ impl<'a> MarkdownReader<'a> {
         }
     }
 
+    /// Reads the node that begins with `event`, at this nesting depth. Returns `None` for events
+    /// that show nothing in place, such as a footnote's definition.
     fn node(
         &mut self,
         event: Event<'a>,
@@ -385,7 +405,8 @@ impl<'a> MarkdownReader<'a> {
         })
     }
 
-    /// HTML is shown as the text that it is; a comment is left out.
+    /// Returns HTML as plain text without its comments, or `None` if nothing remains. Warns that
+    /// the HTML is not rendered.
     fn html(&mut self, html: &str, at: Position) -> Option<String> {
         let mut parts = html.split("<!--");
         let first = parts.next().unwrap_or_default();
@@ -399,6 +420,8 @@ impl<'a> MarkdownReader<'a> {
         (!text.is_empty()).then(|| text.into())
     }
 
+    /// Converts the library's tag to a [`Tag`]. Rejects links that are not allowed, and turns an
+    /// image from outside the lesson's folder into a link.
     fn tag(&mut self, tag: cmark::Tag<'a>, at: Position) -> Result<Tag, SourceError> {
         Ok(match tag {
             cmark::Tag::Heading { .. } => Tag::Heading,
@@ -416,7 +439,9 @@ impl<'a> MarkdownReader<'a> {
                 dest_url,
                 ..
             } => Tag::Link(format!("mailto:{dest_url}")),
-            cmark::Tag::Link { dest_url, .. } => link(&dest_url).map_err(|it| at.refuse(it))?,
+            cmark::Tag::Link { dest_url, .. } => {
+                link(&dest_url).map_err(|message| at.refuse(message))?
+            }
             cmark::Tag::Image { dest_url, .. } if is_local_image(&dest_url) => {
                 Tag::Image(dest_url.into_string())
             }
@@ -424,20 +449,20 @@ impl<'a> MarkdownReader<'a> {
                 self.warnings.push(at.refuse(t!(
                     "this image is shown as a link, because the page loads only from its own folder: put the file beside the lesson"
                 )));
-                link(&dest_url).map_err(|it| at.refuse(it))?
+                link(&dest_url).map_err(|message| at.refuse(message))?
             }
             _ => Tag::Paragraph,
         })
     }
 }
 
-/// The last pair of braces in a text, with the space before it.
+/// Returns the last pair of braces in a text, with its content and the space before it.
 fn last_braces(text: &str) -> Option<&str> {
     let start = text[..text.rfind('{')?].trim_end().len();
     text.get(start..=text.rfind('}')?)
 }
 
-/// A table with the content of each cell aligned as its column is.
+/// Builds a table, and wraps the content of each cell in the alignment of its column.
 fn table(mut rows: Vec<Node>, columns: &[Alignment]) -> Node {
     for row in &mut rows {
         let Node::Element(_, cells) = row else {
@@ -457,7 +482,7 @@ fn table(mut rows: Vec<Node>, columns: &[Alignment]) -> Node {
     Node::Element(Tag::Table, rows)
 }
 
-/// Why a line of plain text was probably meant as an option or a heading, if it was.
+/// Returns an error message if a line of plain text was probably meant as an option or a heading.
 fn misspelled(line: &str) -> Option<&'static str> {
     let signs = line.chars().filter(|sign| !sign.is_whitespace()).take(4);
     let start = signs.collect::<String>().to_lowercase();
@@ -471,7 +496,8 @@ fn misspelled(line: &str) -> Option<&'static str> {
         .then(|| t!("put a space between the number signs and the heading"))
 }
 
-/// An option from a list item: its first paragraph is the text, and the rest is the reply.
+/// Builds an option from a list item. The item's first paragraph is the option's text, and the rest
+/// is the reply.
 fn option(at: Position, correct: bool, mut content: Vec<Node>) -> Choice {
     let is_block =
         |node: &Node| matches!(node, Node::Element(tag, _) if tag.is_block() && *tag != Tag::Break);
@@ -492,7 +518,7 @@ fn option(at: Position, correct: bool, mut content: Vec<Node>) -> Choice {
     }
 }
 
-/// Appends a text that begins at `at`, with a node for each placeholder in it.
+/// Splits a text that begins at `at` into plain text and placeholders, and appends them to `nodes`.
 fn with_placeholders(
     text: &str,
     mut at: Position,
@@ -506,6 +532,7 @@ fn with_placeholders(
             "this placeholder is not closed: end it with two closing braces, and put spaces around *"
         );
         let (inner, after) = after.split_once("}}").ok_or_else(|| at.refuse(unclosed))?;
+        // A placeholder may end with a colon and a number of decimals.
         let split = inner.rsplit_once(':');
         let split = split.and_then(|(query, digits)| Some((query, digits.trim().parse().ok()?)));
         let query = Query::parse(split.map_or(inner, |(query, _)| query), at)?;
@@ -519,12 +546,14 @@ fn with_placeholders(
     Ok(())
 }
 
-/// The scheme of an address, if it has one.
+/// Returns the scheme of an address, if it has one.
 fn scheme(address: &str) -> Option<&str> {
     let (scheme, _) = address.split_once(':')?;
     (!scheme.contains(['/', '?', '#'])).then_some(scheme)
 }
 
+/// Converts a link's address to a tag. Resolves `term:` and `chapter:` links, and rejects any
+/// scheme that is not allowed.
 fn link(address: &str) -> Result<Tag, String> {
     if let Some(id) = address.strip_prefix("term:") {
         let ids = || glossary::terms().map(|term| term.id).collect::<Vec<_>>();
@@ -538,7 +567,7 @@ fn link(address: &str) -> Result<Tag, String> {
         Some(scheme)
             if !LINK_SCHEMES
                 .iter()
-                .any(|it| it.eq_ignore_ascii_case(scheme)) =>
+                .any(|allowed| allowed.eq_ignore_ascii_case(scheme)) =>
         {
             Err(t!(
                 "{address} is not allowed as a link: use http, https, mailto, term, chapter or a relative address",
@@ -549,7 +578,7 @@ fn link(address: &str) -> Result<Tag, String> {
     }
 }
 
-/// Whether an address is a file in the lesson's folder or below it.
+/// Returns whether an address names a file in the lesson's folder or below it.
 pub(crate) fn is_local(path: &str) -> bool {
     let odd = |sign: char| sign.is_control() || matches!(sign, ':' | '\\' | '?' | '#');
     let path = path.to_ascii_lowercase().replace("%2e", ".");
@@ -557,6 +586,7 @@ pub(crate) fn is_local(path: &str) -> bool {
     !path.contains(odd) && !path.split('/').any(escapes)
 }
 
+/// Returns whether an image is a local file, or a `data:` URL of an allowed type.
 fn is_local_image(address: &str) -> bool {
     let embedded = address.strip_prefix("data:image/");
     let embedded = embedded.and_then(|rest| rest.split_once(";base64,"));

@@ -1,10 +1,13 @@
-//! A lesson without its text and runs: what lists, scores and the merging of progress read.
+//! Reduces a lesson to its outline, which leaves out the text and the runs.
+//!
+//! An outline keeps only what lists of lessons, scores and the merging of progress need.
 
 use super::{Accusation, Goal, Lesson, Prose, Step, Task};
 use std::rc::Rc;
 
 impl Lesson {
-    /// A copy with its front matter and the outlines of its steps.
+    /// Returns a copy with only the front matter and the outlines of the steps. The introduction is
+    /// kept if the lesson opens with it.
     pub(crate) fn outline(&self) -> Self {
         Self {
             introduction: if self.opens_with_introduction() {
@@ -21,7 +24,7 @@ impl Lesson {
 }
 
 impl Step {
-    /// A copy with its name, its title, its type of task and its rules for seeds.
+    /// Returns a copy with only the step's name, title, type of task and rules for seeds.
     pub(crate) fn outline(&self) -> Rc<Self> {
         let task = match self.task.clone() {
             Task::Choice(_) => Task::Choice(Vec::new()),

@@ -1,4 +1,12 @@
-//! Assembles a lesson from the blocks of its file.
+//! Assembles a lesson from the Markdown blocks of its file.
+//!
+//! After the front matter, the file is split into sections at its second-level headings. The text
+//! before the first heading is the introduction. Each other section is a step, unless it holds the
+//! key points or notes for instructors.
+//!
+//! Within a step, the first deeper heading separates the question from the explanation. Fenced
+//! `run` and `task` blocks hold the step's data. A step without runs of its own reuses those of the
+//! latest step that has some.
 
 pub(crate) mod front_matter;
 mod lint;
@@ -15,20 +23,20 @@ use quorumscope_export::source::{Fragment, Position, SourceError};
 use std::rc::Rc;
 
 const MAX_STEPS: usize = 100;
-/// The most runs of one step, and how many of them can be shown.
+/// The maximum number of runs in a step, of which at most `MAX_SHOWN` are displayed.
 const MAX_RUNS: usize = 12;
 const MAX_SHOWN: usize = 2;
-/// The level of the heading that begins a step; a deeper one begins its explanation.
+/// The level of the heading that begins a step. A deeper heading begins the step's explanation.
 const STEP_LEVEL: usize = 2;
 
 /// The kinds of fenced block that hold data.
 pub(super) enum BlockKind<'a> {
-    /// A run, with its name or the empty text.
+    /// A run, with its name, which may be empty.
     Run(&'a str),
     Task,
 }
 
-/// The kind of a fenced block by the words after its fence; `None` for ordinary code.
+/// Returns the kind of a fenced block from the words after its fence, or `None` for ordinary code.
 pub(super) fn kind_of(info: &str) -> Option<BlockKind<'_>> {
     let mut words = info.split_whitespace().peekable();
     words.next_if(|word| ["yaml", "yml", "json"].contains(word));
@@ -39,7 +47,7 @@ pub(super) fn kind_of(info: &str) -> Option<BlockKind<'_>> {
     }
 }
 
-/// The blocks under one heading, or before the first.
+/// The blocks under one second-level heading, or before the first such heading.
 pub(crate) struct Section {
     pub(crate) at: Position,
     pub(crate) heading: Option<Heading>,
@@ -47,7 +55,7 @@ pub(crate) struct Section {
 }
 
 impl Section {
-    /// Splits a file at its step headings; the first section has none.
+    /// Splits a file's blocks at the headings that begin steps. The first section has no heading.
     pub(crate) fn split(blocks: Vec<(Position, Block)>) -> Vec<Self> {
         let new = |at, heading| Self {
             at,
@@ -73,7 +81,8 @@ impl Section {
         self.heading.as_ref().is_some_and(is)
     }
 
-    /// Its blocks as a text that belongs to no step.
+    /// Converts the section to a text that belongs to no step. Fails if the section has runs,
+    /// tasks, options or placeholders.
     pub(crate) fn into_prose(self) -> Result<Prose, SourceError> {
         let mut prose = Prose::default();
         for (at, block) in self.blocks {
@@ -88,6 +97,7 @@ impl Section {
     }
 }
 
+/// Fails if a text outside a step has a placeholder, since no run could fill it in.
 fn refuse_placeholders(prose: &Prose) -> Result<(), SourceError> {
     match prose.placeholders().next() {
         Some(first) => Err(first.query.at().refuse(t!(
@@ -97,11 +107,13 @@ fn refuse_placeholders(prose: &Prose) -> Result<(), SourceError> {
     }
 }
 
+/// Parses the text of a lesson file.
 pub(super) fn lesson(text: &str) -> Result<Lesson, SourceError> {
     markdown::read(text)
         .and_then(assemble)
         .or_else(|mut error| {
-            // Format 1 began without formulas and footnotes, so they never make a file invalid.
+            // Files of format 1 may predate formulas and footnotes, so those never make a file
+            // invalid. Retry with them as plain text, and turn the error into a warning.
             let Ok(mut lesson) = markdown::read_basic(text).and_then(assemble) else {
                 return Err(error);
             };
@@ -114,6 +126,7 @@ pub(super) fn lesson(text: &str) -> Result<Lesson, SourceError> {
         })
 }
 
+/// Builds a lesson from a parsed file, and collects the warnings about it.
 fn assemble(mut document: Document) -> Result<Lesson, SourceError> {
     let front = FrontMatter::take(&mut document.blocks, "lesson")?;
     let mut lesson = Lesson {
@@ -177,7 +190,7 @@ fn assemble(mut document: Document) -> Result<Lesson, SourceError> {
     Ok(lesson)
 }
 
-/// The blocks of a step, by their purpose.
+/// The blocks of a step, sorted by their purpose.
 #[derive(Default)]
 struct StepBlocks {
     question: Prose,
@@ -190,7 +203,8 @@ struct StepBlocks {
     task: Option<Fragment>,
 }
 
-/// Reads the next step of a lesson; `known` has all runs so far, and gains this step's.
+/// Reads the next step of a lesson. `known` holds the runs of all earlier steps, and this step's
+/// runs are added to it.
 fn step(
     lesson: &Lesson,
     heading: &Heading,
@@ -227,6 +241,7 @@ fn step(
         .chain(std::iter::once(&parts.question));
     let is_text = !parts.has_task() && texts.all(|text| text.placeholders().next().is_none());
     let no_run = heading.is("no-run", if is_text { &READING_LISTS } else { &[] });
+    // A step without runs reuses those of the latest step that has its own.
     let has_own = |step: &&Rc<Step>| !step.runs.is_empty() && step.runs_from.is_none();
     if parts.runs.is_empty()
         && !no_run
@@ -245,14 +260,15 @@ impl StepBlocks {
         self.task.is_some() || self.options.is_some()
     }
 
-    /// Adds the footnotes, and the first subheading of a step that has no answer to explain.
+    /// Completes the step's texts by adding their footnotes. If the step has no answer to explain,
+    /// its first subheading is kept as part of the text.
     fn complete_text(&mut self, footnotes: &Footnotes) {
         let shown = self
             .subheading
             .take()
-            .filter(|it| !self.has_task() && !it.is("", &EXPLANATIONS));
+            .filter(|heading| !self.has_task() && !heading.is("", &EXPLANATIONS));
         let explanation = self.explanation.get_or_insert_default();
-        if let Some(heading) = shown.and_then(|it| Block::Heading(it).into_node()) {
+        if let Some(heading) = shown.and_then(|heading| Block::Heading(heading).into_node()) {
             explanation.0.insert(0, heading);
         }
         let options = || self.options.iter().flat_map(|(_, options)| options);
@@ -260,6 +276,7 @@ impl StepBlocks {
         footnotes.append(explanation, options().map(|option| &option.reply));
     }
 
+    /// Adds a block to the part of the step that it belongs to. A run is also added to `known`.
     fn add(&mut self, at: Position, block: Block, known: &mut Vec<Run>) -> Result<(), SourceError> {
         let second = || at.refuse(t!("a step has one task: begin another step for this one"));
         if let Block::Fenced(info, text) = &block
@@ -300,6 +317,7 @@ impl StepBlocks {
         Ok(())
     }
 
+    /// Adds a run, after checking its name and the limits on the number of runs.
     fn add_run(&mut self, run: Run) -> Result<(), SourceError> {
         let is_name = |sign: char| sign.is_ascii_alphanumeric() || matches!(sign, '_' | '-');
         let shown = self.runs.iter().filter(|run| !run.hidden).count();
@@ -309,7 +327,7 @@ impl StepBlocks {
                 "{name} cannot name a run: begin with a letter, and use letters, digits and _",
                 name
             )
-        } else if !run.name.is_empty() && self.runs.iter().any(|it| it.name == run.name) {
+        } else if !run.name.is_empty() && self.runs.iter().any(|other| other.name == run.name) {
             t!("this step already has a run named {name}", name)
         } else if self.runs.len() >= MAX_RUNS {
             t!("a step has at most {most} runs", most = MAX_RUNS)

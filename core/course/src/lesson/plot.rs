@@ -1,4 +1,8 @@
-//! A parameter sweep that a step plots with its answer.
+//! The plot that a step can show with its answer.
+//!
+//! A plot is a parameter sweep: it repeats the step's first run with different values of some
+//! fields, and charts one metric. Parsing only collects the sweep's description. The sweep is
+//! validated later, in [`Plot::sweep`], because that needs the run's system.
 
 use super::Run;
 use quorumscope_engine::t;
@@ -7,7 +11,7 @@ use quorumscope_export::source::{Fragment, Position, SourceError};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-/// The `plot` of a step.
+/// The parsed field `plot` of a step.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Plot {
     at: Position,
@@ -18,7 +22,7 @@ pub struct Plot {
 }
 
 impl Plot {
-    /// Parses the field; `run` is the step's first run.
+    /// Parses the field `plot`. `run` is the step's first run.
     pub(super) fn parse(field: Fragment, run: Option<&Run>) -> Result<Self, SourceError> {
         let mut fields = field.object()?;
         fields.only(&["title", "vary", "metric", "seeds", "with"])?;
@@ -49,13 +53,14 @@ impl Plot {
         })
     }
 
-    /// Its `vary`, `metrics`, `seeds` and `title`, as [`Sweep::new`] reads them.
+    /// Returns the fields `vary`, `metrics`, `seeds` and `title`, in the form that [`Sweep::new`]
+    /// reads.
     #[must_use]
     pub const fn document(&self) -> &Value {
         &self.document
     }
 
-    /// The sweep, which measures the plotted metric only.
+    /// Builds the sweep, which measures only the plotted metric.
     ///
     /// # Errors
     /// Describes an invalid run, field or metric, or a sweep that is too large for a chart.
@@ -66,7 +71,8 @@ impl Plot {
     }
 }
 
-/// An entry of `vary`, whose values are a text such as `1..5`, or a list.
+/// Converts an entry of `vary` to the sweep's format. The values are a text such as `1..5`, or a
+/// list.
 fn varied(field: &str, values: Fragment) -> Result<Value, SourceError> {
     let items = values.into_items();
     let texts: Result<Vec<_>, _> = items.iter().map(Fragment::text).collect();

@@ -1,5 +1,7 @@
-//! The scenarios and outcomes of a screen's choices, computed by the build. With them, the page
-//! plays the tour without the code that lays changes over runs and evaluates queries.
+//! Stores the scenarios and outcomes of a screen's choices, which the build computes in advance.
+//!
+//! A screen has only a few choices, so the build can play them all. The page can then show the tour
+//! without the code that applies changes to runs and evaluates queries.
 
 use super::prose::Computed;
 use super::{Evaluation, Moment, Outcome, Step};
@@ -10,7 +12,8 @@ use quorumscope_export::source::SourceError;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// The runs of one choice, and what a screen reads of their [`Outcome`]. Times are in microseconds.
+/// The runs of one choice, and the parts of their [`Outcome`] that a screen reads. Times are in
+/// microseconds.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Precomputed {
     documents: Vec<String>,
@@ -40,7 +43,8 @@ impl Precomputed {
     }
 }
 
-/// Plays every choice of a step, and stores the results in it; `None` if it is no valid screen.
+/// Plays every choice of a step, and stores the results in the step. Returns `None` if the step is
+/// not a valid screen.
 pub(crate) fn precompute(step: &mut Rc<Step>) -> Option<()> {
     let given = step.scenarios().ok()?;
     let mut all = vec![Precomputed::of(step, &given)?];
@@ -55,11 +59,13 @@ pub(crate) fn precompute(step: &mut Rc<Step>) -> Option<()> {
 }
 
 impl Step {
+    /// Returns the stored results of a choice, or those of the unchanged step for `None`.
     fn stored(&self, choice: Option<usize>) -> Option<&Precomputed> {
         self.precomputed.get(choice.map_or(0, |choice| choice + 1))
     }
 
-    /// In the prebuilt tour, the scenarios of a choice, or else those of the step itself.
+    /// Returns the stored scenarios of a choice in the prebuilt tour, or those of the step itself
+    /// if `choice` is `None`.
     ///
     /// # Errors
     /// Names the system that must be loaded first.
@@ -67,14 +73,17 @@ impl Step {
         &self,
         choice: Option<usize>,
     ) -> Result<Vec<Scenario>, SourceError> {
-        let documents = self.stored(choice).map_or(&[][..], |it| &it.documents);
+        let documents = self
+            .stored(choice)
+            .map_or(&[][..], |stored| &stored.documents);
         let parsed = documents.iter().map(|document| Scenario::parse(document));
         parsed
-            .map(|it| it.map_err(|problem| self.at.with(problem)))
+            .map(|scenario| scenario.map_err(|problem| self.at.with(problem)))
             .collect()
     }
 
-    /// The start, stop, result, evidence and figures of those scenarios.
+    /// Returns the stored outcome of a choice, or of the step itself. Only the start, stop, result,
+    /// evidence and figures are filled in.
     #[must_use]
     pub fn precomputed_outcome(&self, choice: Option<usize>) -> Option<Outcome> {
         let stored = self.stored(choice)?;

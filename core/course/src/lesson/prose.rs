@@ -1,4 +1,9 @@
-//! A lesson's text as a tree of known elements, which can hold neither markup nor script.
+//! Represents a lesson's formatted text as a tree of known elements.
+//!
+//! The tree can hold neither raw markup nor script, so the page can safely show a lesson from any
+//! author. Besides text and elements, a tree may contain placeholders, which stand for values from
+//! the step's runs. Those values are kept separately in [`Figures`], and are filled in when the
+//! text is shown.
 
 use super::query::Query;
 use super::stored;
@@ -44,9 +49,9 @@ pub enum Tag {
     Table,
     /// The header row of a table.
     HeaderRow,
-    /// Any other row.
+    /// A table row other than the header.
     Row,
-    /// A cell.
+    /// A table cell.
     Cell,
     /// A horizontal rule.
     Rule,
@@ -64,12 +69,12 @@ pub enum Tag {
     Link(String),
     /// A mention of the glossary term with this identifier.
     Term(#[serde(deserialize_with = "stored::term")] stored::TermId),
-    /// An image at a path relative to the lesson file or in a `data:` URL; its content is the
-    /// alternative text.
+    /// An image, given by a path relative to the lesson file or by a `data:` URL. The content is
+    /// the alternative text.
     Image(String),
-    /// A formula within a line; its content is its LaTeX source.
+    /// A formula within a line. The content is the LaTeX source.
     Formula,
-    /// A formula on a line of its own; its content is its LaTeX source.
+    /// A formula on a line of its own. The content is the LaTeX source.
     DisplayFormula,
     /// A reference to the footnote with this number.
     FootnoteMark(usize),
@@ -95,12 +100,13 @@ pub(super) enum Computed {
     Text(String),
 }
 
-/// The values of a step's placeholders.
+/// The values of a step's placeholders, by the text of their queries.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figures(pub(super) BTreeMap<String, Computed>);
 
 impl Figures {
-    /// The text of a placeholder in the current language; an ellipsis if its value is unknown.
+    /// Formats a placeholder's value in the current language. Returns an ellipsis if the value is
+    /// unknown.
     #[must_use]
     pub fn text(&self, placeholder: &Placeholder) -> String {
         match (self.0.get(placeholder.query.text()), placeholder.decimals) {
@@ -115,7 +121,7 @@ impl Figures {
     /// trailing decimal zeros.
     #[must_use]
     pub fn number(number: f64) -> String {
-        /// Smaller numbers are shown as 0.
+        /// The maximum number of decimals. A number that needs more is shown as 0.
         const MAX_DECIMALS: i32 = 9;
         let significant = |decimals: &i32| number.abs() * libm::exp10((*decimals).into()) >= 100.0;
         let decimals = (0..MAX_DECIMALS).find(significant).unwrap_or(MAX_DECIMALS) as usize;
@@ -127,7 +133,7 @@ impl Figures {
 }
 
 impl Tag {
-    /// Whether it interrupts or contains paragraphs.
+    /// Returns whether this element interrupts or contains paragraphs, as opposed to being inline.
     #[must_use]
     pub const fn is_block(&self) -> bool {
         !matches!(
@@ -147,13 +153,14 @@ impl Tag {
 }
 
 impl Prose {
-    /// Whether it has no content.
+    /// Returns whether the text has no content.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Its text on one line, without formatting.
+    /// Returns the text on one line and without formatting, with its placeholders filled in from
+    /// `figures`.
     #[must_use]
     pub fn plain(&self, figures: &Figures) -> String {
         let mut text = String::new();
@@ -161,7 +168,7 @@ impl Prose {
         text.split_whitespace().collect::<Vec<_>>().join(" ")
     }
 
-    /// All its nodes, each before its content.
+    /// Returns all nodes in document order, with each element before its content.
     #[must_use]
     pub fn nodes(&self) -> Vec<&Node> {
         let mut all = Vec::new();
@@ -175,7 +182,8 @@ impl Prose {
         all
     }
 
-    /// The paragraph or list item whose first term in bold is this one.
+    /// Finds the definition of the glossary term `id`. That is the content of the paragraph or list
+    /// item whose first term in bold is `id`.
     pub(super) fn definition(&self, id: &str) -> Option<&[Node]> {
         let defined = |node: &Node| match node {
             Node::Element(Tag::Strong, content) => match content.first() {
@@ -202,6 +210,8 @@ impl Prose {
     }
 }
 
+/// Appends the plain text of `nodes` to `text`. Blocks are set off by spaces, and formulas by
+/// dollar signs.
 fn write(nodes: &[Node], figures: &Figures, text: &mut String) {
     for node in nodes {
         match node {
@@ -225,7 +235,8 @@ fn write(nodes: &[Node], figures: &Figures, text: &mut String) {
     }
 }
 
-/// A text with no-break spaces before units and within sums and products.
+/// Replaces spaces by no-break spaces before units and within sums and products, so that a line
+/// never breaks there.
 #[must_use]
 pub fn unbroken(text: &str) -> String {
     const UNITS: [&str; 7] = ["ms", "s", "min", "%", "ppm", "MiB", "GiB"];

@@ -1,6 +1,11 @@
 //! Queries: the expressions with which a lesson states claims, goals and figures about its runs.
 //!
-//! A query only reads finished runs. It has no loops, assignments or side effects.
+//! For example, `first(response).time_ms` is the time of the first response, and
+//! `holds and all_answered` could be a goal. A query only reads finished runs. The language has no
+//! loops, assignments or side effects.
+//!
+//! The submodule `syntax` parses a query when the lesson is read. Names are resolved later, when a
+//! [`Scope`] evaluates the query. They are defined in `functions`, `measures` and `events`.
 
 mod events;
 mod functions;
@@ -20,7 +25,7 @@ use quorumscope_export::source::{Position, SourceError};
 use std::rc::Rc;
 use syntax::Expression;
 
-/// A parsed query, and where its lesson has it.
+/// A parsed query, with its text and its position in the lesson.
 #[derive(Clone, Debug)]
 pub struct Query {
     text: Rc<str>,
@@ -39,7 +44,8 @@ impl Query {
         })
     }
 
-    /// Whether a condition holds, outside a lesson. The first of the named runs is the default.
+    /// Evaluates a condition outside a lesson, over named runs and named numbers. The first run is
+    /// the default.
     ///
     /// # Errors
     /// Describes why the query is invalid.
@@ -56,7 +62,7 @@ impl Query {
         Scope::new(runs.to_vec(), &named)?.read(&parse(text)?, Value::truth)
     }
 
-    /// The value of a query on one run, as text.
+    /// Evaluates a query on one run, and returns its value as text.
     ///
     /// # Errors
     /// Describes why the query is invalid.
@@ -65,18 +71,19 @@ impl Query {
         Scope::new(vec![("", world)], &[])?.read(&query, |value| Ok(value.shown()))
     }
 
-    /// The query as it was written.
+    /// Returns the query as it was written.
     #[must_use]
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    /// The query's position in the lesson file.
+    /// Returns the query's position in the lesson file.
     #[must_use]
     pub const fn at(&self) -> Position {
         self.at
     }
 
+    /// Creates an error at this query, which quotes the query's text.
     pub(super) fn refuse(&self, reason: impl Into<String>) -> SourceError {
         self.at.refuse(within(&self.text, reason.into()))
     }

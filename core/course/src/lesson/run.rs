@@ -1,4 +1,9 @@
 //! A run of a lesson: a preset, a link or an inline scenario, with changes laid over it.
+//!
+//! A [`Run`] is only a recipe. It holds a base and a list of overlays, each a set of changed
+//! fields. A run that is `like` an earlier run starts from that run's base and overlays, and adds
+//! its own. [`Run::scenario`] applies the recipe later, so a lesson can be parsed before its
+//! systems are loaded.
 
 use quorumscope_engine::base::json::{self, unknown};
 use quorumscope_engine::base::problem::Problem;
@@ -19,25 +24,25 @@ const MAX_OVERLAYS: usize = 20;
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Run {
-    /// Its name in queries; empty if it has none.
+    /// The run's name in queries, or an empty text if it has none.
     pub name: String,
-    /// Its caption beside another run, as plain text; may be empty.
+    /// The caption that is shown when the run is beside another, as plain text. May be empty.
     pub label: String,
-    /// Whether it only supplies figures, and is not shown.
+    /// Whether the run only supplies figures, and is not shown.
     pub hidden: bool,
-    /// Whether it is the state before a change, which a comparison shows on the left.
+    /// Whether the run is the state before a change, which a comparison shows on the left.
     pub before: bool,
-    /// Where its block is.
+    /// The position of the run's block in the lesson file.
     pub at: Position,
     base: Base,
     overlays: Vec<Rc<Fragment>>,
-    /// Whether its program may use no service, whatever the overlays say.
+    /// Whether the run's program may use no service, whatever the overlays say.
     pub(super) lacks_services: bool,
-    /// Whether its block is below the heading that begins a step's explanation.
+    /// Whether the run's block is below the heading that begins the step's explanation.
     pub(super) is_in_explanation: bool,
 }
 
-/// What a run starts from, and where the lesson says so.
+/// The scenario that a run starts from, with the position at which the lesson names it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 enum Base {
     Defaults,
@@ -92,12 +97,12 @@ impl Run {
         Ok(run)
     }
 
-    /// This run with more changes.
+    /// Returns a copy of this run with one more overlay.
     pub(super) fn changed(&self, changes: Fragment) -> Self {
         self.changed_by(&changes.into())
     }
 
-    /// The same, for changes that several runs share.
+    /// Returns a copy of this run with one more overlay, which several runs may share.
     pub(super) fn changed_by(&self, changes: &Rc<Fragment>) -> Self {
         let mut run = self.clone();
         run.at = changes.at();
@@ -105,21 +110,21 @@ impl Run {
         run
     }
 
-    /// Whether it is `like` that run, and has no script in place of that one's.
+    /// Returns whether this run builds on `model`, and does not replace the script of `model`.
     pub(super) fn has_script_of(&self, model: &Self) -> bool {
         let mut added = self.overlays.iter().skip(model.overlays.len());
         let has_script = |overlay: &Rc<Fragment>| Fragment::clone(overlay).take("script").is_some();
         self.builds_on(model) && !added.any(has_script)
     }
 
-    /// Whether it is that run, or is `like` it.
+    /// Returns whether this run is `model` or derives from it through `like`.
     pub(super) fn builds_on(&self, model: &Self) -> bool {
         let mut overlays = self.overlays.iter();
         let mut inherited = model.overlays.iter();
         inherited.all(|one| overlays.next().is_some_and(|other| Rc::ptr_eq(one, other)))
     }
 
-    /// The name of the preset that it starts from, if it does.
+    /// Returns the name of the preset that the run starts from, if any.
     #[must_use]
     pub fn preset(&self) -> Option<&str> {
         match &self.base {
@@ -128,7 +133,7 @@ impl Run {
         }
     }
 
-    /// Its scenario.
+    /// Builds the run's scenario by applying the overlays to the base.
     ///
     /// # Errors
     /// Describes what is invalid, or names the system that must be loaded first.
@@ -139,7 +144,8 @@ impl Run {
             Base::Link(text, at) => linked(text).map_err(|problem| at.with(problem))?,
         };
         let scenario = Fragment::scenario(&document, self.at, &self.overlays)?;
-        // A system's metrics are loaded together with its presets and charts.
+        // Queries may read the system's metrics, which are loaded together with its presets and
+        // charts.
         match registry::system(scenario.spec.name)
             .missing_to_show()
             .or_else(|| polyfills::absent_for(&scenario))
@@ -151,6 +157,8 @@ impl Run {
     }
 }
 
+/// Returns the scenario document of a preset. The error distinguishes an unknown preset from one
+/// whose system is not loaded.
 fn preset(name: &str) -> Result<Value, Problem> {
     if let Some(preset) = presets::find(name) {
         return json::parse(preset.document);
@@ -165,6 +173,7 @@ fn preset(name: &str) -> Result<Value, Problem> {
     }
 }
 
+/// Returns the scenario document that a link holds.
 fn linked(text: &str) -> Result<Value, Problem> {
     match link::missing_systems(text).first() {
         Some(absent) => Err(not_loaded("link", *absent)),

@@ -1,6 +1,11 @@
 //! A step in the plain layout: one screen with a text, a stage and the step's own choices.
 //!
-//! The choices are few, so that the check can play every one.
+//! The learner makes a choice, either with rows of buttons or by deciding what a two-faced traitor
+//! tells each server. The choice changes the step's runs, and the first result whose condition
+//! holds selects the text that follows. Each choice is identified by a single number. The choices
+//! are few, so that the lesson's check can play every one.
+//!
+//! Where it can, the screen draws the nodes as simple cards instead of the ordinary stage.
 
 use super::query::{Scope, Value as Found};
 use super::{Node, Prose, Query, Step, Tag};
@@ -15,22 +20,22 @@ use quorumscope_export::source::{Fragment, SourceError};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// The most choices in a row, the most results, and the most servers that a traitor addresses.
+/// The maximum number of choices in a row, of results, and of servers that a traitor addresses.
 pub(super) const MAX_CHOICES: usize = 6;
-/// The most servers that fit on the cards.
+/// The maximum number of servers that the cards can show.
 const MAX_SERVERS: u16 = 8;
 
-/// What a step in the plain layout offers.
+/// The controls and results of a step in the plain layout.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Screen {
     /// Whether the step leaves the lesson, and opens its run in the full page.
     pub opens_full_page: bool,
-    /// Whether the way on appears only after the first result.
+    /// Whether the button to the next step appears only after the first result.
     pub is_required: bool,
-    /// The text beside the controls, unless rows have their own; may be empty.
+    /// The text beside the controls, unless the rows have their own. May be empty.
     pub prompt: String,
-    /// The label of the button that leads on; may be empty.
+    /// The label of the button to the next step. May be empty.
     pub next: String,
     /// What the cards of the nodes show, besides names and decisions.
     pub details: Vec<Detail>,
@@ -50,13 +55,14 @@ pub enum Detail {
     Timer,
 }
 
+/// The kinds of choice that a screen can offer, and how each is numbered.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) enum Choices {
-    /// A choice takes one entry of each row; the first row is its lowest digit. Without rows, the
-    /// runs are played as they are.
+    /// Rows of buttons. A choice takes one entry of each row, and its number has one digit per row,
+    /// with the first row as the lowest digit. Without rows, the runs are played unchanged.
     Listed(Vec<ButtonRow>),
-    /// Which of two requests the two-faced nodes show to each correct server. Bit i of a choice is
-    /// set if the i-th of those servers is shown the second request.
+    /// The learner decides which of two requests the two-faced nodes show to each correct server.
+    /// Bit i of a choice is set if the i-th of those servers is shown the second request.
     Camps,
 }
 
@@ -64,21 +70,23 @@ pub(super) enum Choices {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct ButtonRow {
     pub(super) prompt: String,
-    /// Labelled changes to all runs of the step; at least one.
+    /// The label of each button, and the changes that it makes to all runs of the step. There is at
+    /// least one.
     pub(super) entries: Vec<(String, Rc<Fragment>)>,
 }
 
-/// One way in which a choice can end. Its text is the item of the explanation with its index.
+/// A way in which a choice can end. The ending's text is the item with the same index in the step's
+/// explanation.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Ending {
     pub(super) when: Query,
     pub(super) stop: Option<Query>,
-    /// For each of two shown runs, a few words on its end, and whether that is a failure.
+    /// For each of two shown runs, a few words on how the run ended, and whether that is a failure.
     pub(super) verdicts: Vec<(String, bool)>,
 }
 
-/// Whether the cards tell the truth about a run. They know votes for requests, crashes, and servers
-/// that are traitors throughout.
+/// Returns whether the cards can show a run faithfully. Cards can only show votes for requests,
+/// crashes, and servers that are traitors for the whole run.
 fn fits_cards(run: &Scenario) -> bool {
     let is_drawn = |action: &FaultInjection| {
         let is_traitor = (0..run.servers()).any(|node| action.corrupts(NodeId(node)).is_some());
@@ -96,13 +104,15 @@ fn is_two_faced(action: &FaultInjection) -> bool {
 }
 
 impl Screen {
-    /// Whether the step opens the full page without being shown first, unless it is in a frame.
+    /// Returns whether the step opens the full page without being shown first. That does not apply
+    /// to a lesson in a frame.
     #[must_use]
     pub const fn leaves_at_once(&self) -> bool {
         self.opens_full_page && self.next.is_empty()
     }
 
-    /// Each row, with the index of a choice's entry in it and the place value of that index.
+    /// Splits the number of a choice into its digits. Yields each row, the index of the chosen
+    /// entry in that row, and the row's place value.
     fn digits(&self, choice: usize) -> impl Iterator<Item = (&ButtonRow, usize, usize)> {
         let rows = match &self.choices {
             Choices::Listed(rows) => &rows[..],
@@ -115,14 +125,14 @@ impl Screen {
         })
     }
 
-    /// The labels of its first row.
+    /// Returns the labels of the first row of buttons.
     pub fn labels(&self) -> impl Iterator<Item = &str> {
-        let entries = self.digits(0).take(1).flat_map(|it| &it.0.entries);
+        let entries = self.digits(0).take(1).flat_map(|digit| &digit.0.entries);
         entries.map(|(label, _)| label.as_str())
     }
 
-    /// The prompt and the buttons of each row. A button has a label, and the choice that it makes
-    /// of the `current` one.
+    /// Returns the prompt and the buttons of each row. Each button has its label, and the choice
+    /// that pressing it makes when the choice is `current`.
     #[must_use]
     pub fn rows(&self, current: usize) -> Vec<(&str, Vec<(&str, usize)>)> {
         let rows = self.digits(current).map(|(row, digit, unit)| {
@@ -133,7 +143,7 @@ impl Screen {
         rows.collect()
     }
 
-    /// What a result says of each shown run, and whether that run has failed.
+    /// Returns what a result says about each shown run, and whether that run has failed.
     #[must_use]
     pub fn verdicts(&self, result: usize) -> &[(String, bool)] {
         self.results
@@ -141,7 +151,8 @@ impl Screen {
             .map_or(&[], |result| &result.verdicts)
     }
 
-    /// The servers whose message the learner chooses on the stage, in the order of their bits.
+    /// Returns the servers whose message the learner chooses on the stage, in the order of their
+    /// bits. The list is empty unless the choices are camps.
     #[must_use]
     pub fn addressed(&self, given: &Scenario) -> Vec<NodeId> {
         let is_correct = |node: &NodeId| {
@@ -159,7 +170,7 @@ impl Screen {
         }
     }
 
-    /// The number of its choices.
+    /// Returns the number of possible choices.
     #[must_use]
     pub fn choice_count(&self, given: &Scenario) -> usize {
         match &self.choices {
@@ -168,7 +179,8 @@ impl Screen {
         }
     }
 
-    /// The labels of a choice, or else the request that each server is shown, as `1: m1, 2: m2`.
+    /// Describes a choice by its labels, or by the request that each server is shown, as in
+    /// `1: m1, 2: m2`.
     #[must_use]
     pub fn described(&self, given: &Scenario, choice: usize) -> String {
         let told = self.addressed(given).into_iter().enumerate();
@@ -179,15 +191,16 @@ impl Screen {
         labels.chain(told).collect::<Vec<_>>().join(", ")
     }
 
-    /// The index of the first result whose condition holds.
+    /// Returns the index of the first result whose condition holds.
     pub(super) fn result(&self, scope: &Scope<'_>) -> Result<Option<usize>, SourceError> {
         let holding = self.results.iter();
-        let holding = holding.map(|it| scope.read(&it.when, Found::truth));
+        let holding = holding.map(|ending| scope.read(&ending.when, Found::truth));
         let holding = holding.collect::<Result<Vec<_>, _>>()?;
         Ok(holding.iter().position(|holds| *holds))
     }
 
-    /// Divides the correct servers into the camps of a choice.
+    /// Divides the correct servers into the two camps of a choice, by changing the script's
+    /// two-faced actions. Returns `None` if the scenario does not suit camps.
     fn divide(&self, scenario: &mut Scenario, choice: usize) -> Option<()> {
         let addressed = self.addressed(scenario);
         let servers = scenario.servers();
@@ -200,7 +213,8 @@ impl Screen {
         for (bit, node) in addressed.into_iter().enumerate() {
             camps[choice >> bit & 1].push(node);
         }
-        // A camp cannot be empty, and the first request needs the first camp.
+        // A camp cannot be empty, and cannot be dropped either, because the first request needs the
+        // first camp. So the traitor fills an empty camp.
         for camp in camps.iter_mut().filter(|camp| camp.is_empty()) {
             camp.push(traitor);
         }
@@ -216,7 +230,7 @@ impl Screen {
     }
 }
 
-/// The items of a text that is one list.
+/// Returns the items of a text that begins with a list, and no items for any other text.
 pub(super) fn items(text: &Prose) -> &[Node] {
     match text.0.first() {
         Some(Node::Element(Tag::List(_), items)) => items,
@@ -225,26 +239,30 @@ pub(super) fn items(text: &Prose) -> &[Node] {
 }
 
 impl Step {
-    /// What it offers, if it has the plain layout.
+    /// Returns the step's screen, if the step has the plain layout.
     #[must_use]
     pub const fn screen(&self) -> Option<&Screen> {
         self.screen.as_ref()
     }
 
-    /// Whether it has the plain layout, and the cards fit every run of every choice. Any other
-    /// screen has the ordinary stage.
+    /// Returns whether the step has the plain layout, and the cards can show every run of every
+    /// choice. Any other screen uses the ordinary stage.
     #[must_use]
     pub fn has_cards(&self) -> bool {
         let Some(screen) = &self.screen else {
             return false;
         };
-        // Camps change neither the system nor the kinds of fault.
-        let count: usize = screen.digits(0).map(|it| it.0.entries.len()).product();
-        let mut choices = (0..count).map(|it| self.scenarios_of_choice(it));
+        // Camps change neither the system nor the kinds of fault, so one choice of camps stands for
+        // all.
+        let count: usize = screen
+            .digits(0)
+            .map(|digit| digit.0.entries.len())
+            .product();
+        let mut choices = (0..count).map(|choice| self.scenarios_of_choice(choice));
         choices.all(|runs| runs.is_ok_and(|run| run.iter().all(fits_cards)))
     }
 
-    /// The scenarios of its runs after the choice with this index.
+    /// Returns the scenarios of the step's runs after the choice with this number.
     ///
     /// # Errors
     /// Fails as [`Step::scenarios`] does, or if the run does not suit the plain layout.
@@ -257,7 +275,7 @@ impl Step {
                 .digits(choice)
                 .map(|(row, digit, _)| &row.entries[digit].1);
             changes
-                .fold(run.clone(), |run, it| run.changed_by(it))
+                .fold(run.clone(), |run, change| run.changed_by(change))
                 .scenario()
         });
         let mut scenarios = changed.collect::<Result<Vec<_>, _>>()?;
@@ -272,7 +290,8 @@ impl Step {
         Ok(scenarios)
     }
 
-    /// The text of the result with this index, or the whole explanation if there is none.
+    /// Returns the text of the result with this index, or the whole explanation if there is no such
+    /// result.
     #[must_use]
     pub fn result_text(&self, result: Option<usize>) -> Prose {
         match result.and_then(|index| items(&self.explanation).get(index)) {

@@ -1,4 +1,8 @@
-//! Keeps a run that one step hides hidden in the steps that inherit it.
+//! Keeps the faults that one step hides from being revealed by a later step with the same run.
+//!
+//! An accusation, or a step that shows a run through the eyes of one node, hides the run's faults
+//! until the learner answers. A later step may reuse that run or its script. Such a step therefore
+//! inherits a [`Secret`], and hides the faults too until the earlier step is answered.
 
 use super::{Step, stored};
 use crate::progress::Progress;
@@ -10,15 +14,16 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Secret {
     step: String,
-    /// Whether not even an answer reveals them.
+    /// Whether the faults stay hidden even after an answer, because the answer key is withheld.
     withheld: bool,
-    /// The node through which that step shows the run.
+    /// The node through whose eyes the earlier step shows the run, if any.
     #[serde(with = "stored::node")]
     pub through: Option<NodeId>,
 }
 
 impl Secret {
-    /// Those of the `earlier` steps that have the runs of `step`, or the script of one of them.
+    /// Returns a secret for each of the `earlier` steps that hides its faults, and that shares its
+    /// runs or the script of a shown run with `step`.
     pub(super) fn inherited(step: &Step, earlier: &[Rc<Step>]) -> Vec<Self> {
         let block = |step: &Step| step.runs.first().map(|run| run.at);
         let is_model = |other: &Step| {
@@ -28,10 +33,10 @@ impl Secret {
         let hides = |other: &&Rc<Step>| {
             other.has_own_secret() && (block(other) == block(step) || is_model(other))
         };
-        let secret = |it: &Rc<Step>| Self {
-            step: it.name.clone(),
-            withheld: it.withheld,
-            through: it.through,
+        let secret = |earlier_step: &Rc<Step>| Self {
+            step: earlier_step.name.clone(),
+            withheld: earlier_step.withheld,
+            through: earlier_step.through,
         };
         earlier.iter().filter(hides).map(secret).collect()
     }
@@ -42,14 +47,15 @@ impl Step {
         self.through.is_some() || self.accusation().is_some()
     }
 
-    /// Whether its run's faults are hidden until the learner answers it, or an earlier step with
-    /// the same run.
+    /// Returns whether the run's faults are hidden until the learner answers this step, or an
+    /// earlier step with the same run.
     #[must_use]
     pub const fn hides_faults(&self) -> bool {
         self.has_own_secret() || !self.secrets.is_empty()
     }
 
-    /// What an earlier step with the same run still hides from a learner with these answers.
+    /// Returns a secret that an earlier step with the same run still keeps from a learner with
+    /// these answers.
     #[must_use]
     pub fn inherited_secret(&self, answers: &Progress) -> Option<&Secret> {
         let mut secrets = self.secrets.iter();

@@ -6,14 +6,14 @@
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 
-/// The Markdown extensions of lesson files.
+/// The Markdown extensions that lesson files use.
 pub(crate) const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_TASKLISTS)
     .union(Options::ENABLE_HEADING_ATTRIBUTES)
     .union(Options::ENABLE_STRIKETHROUGH)
     .union(Options::ENABLE_YAML_STYLE_METADATA_BLOCKS);
 
-/// The fields of front matter, runs and tasks whose values are shown.
+/// The fields of front matter, runs and tasks whose values are shown, and therefore translated.
 const FIELDS: [&str; 11] = [
     "title",
     "summary",
@@ -27,11 +27,11 @@ const FIELDS: [&str; 11] = [
     "next",
     "description",
 ];
-/// The fields whose value is a list of names on one line. A name without a small letter, such as
-/// `P1`, is the same in every language.
+/// The fields whose value is a list of names on one line. A name without a lower-case letter, such
+/// as `P1`, is the same in every language.
 const LISTS: [&str; 3] = ["names", "request_names", "verdicts"];
 
-/// The text with each segment replaced by what `translate` returns for it.
+/// Returns the text with each segment replaced by what `translate` returns for it.
 pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String {
     let mut result = String::new();
     let mut done = 0;
@@ -62,9 +62,11 @@ pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String
     result + &text[done..]
 }
 
-/// Where the segments are, in order, and whether each is the value of a field.
+/// Returns the byte range of each segment in order, and whether the segment is the value of a
+/// field.
 fn segments(text: &str) -> Vec<(Range<usize>, bool)> {
     let mut found = Vec::new();
+    // Adjacent inline events are merged into one segment, which ends at the next block boundary.
     let mut open = None::<Range<usize>>;
     let mut in_block = false;
     for (event, range) in Parser::new_ext(text, OPTIONS).into_offset_iter() {
@@ -92,7 +94,7 @@ fn segments(text: &str) -> Vec<(Range<usize>, bool)> {
     found
 }
 
-/// The values of the text fields among some lines of YAML.
+/// Returns the byte ranges of the translatable values within a range of YAML lines.
 fn fields(text: &str, range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
     let mut end = range.start;
     text[range].split_inclusive('\n').flat_map(move |line| {

@@ -1,4 +1,7 @@
-//! Ends a lab's tests without a verdict if the machine is out of memory.
+//! Ends a lab's tests without a verdict if the machine runs out of memory.
+//!
+//! A server that could not get its memory says nothing about the learner's program, so the run must
+//! not count as a failure.
 
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::{t, text};
@@ -9,7 +12,8 @@ const MESSAGE: &str = text!(
     "This device has run out of memory, so the program was not tested. Close other tabs or applications, and try again."
 );
 
-/// The result of `work`, unless the machine had no memory for one of its servers.
+/// Runs `work` and returns its result. Returns an error instead if the machine had no memory for
+/// one of the servers meanwhile.
 pub(crate) fn unless_short<T>(
     work: impl FnOnce() -> Result<T, SourceError>,
 ) -> Result<T, SourceError> {
@@ -22,7 +26,8 @@ pub(crate) fn unless_short<T>(
     }
 }
 
-/// Whether an error says that the machine is out of memory. A worker hands over only its text.
+/// Returns whether an error says that the machine is out of memory. The check compares texts,
+/// because a worker hands over only an error's text.
 #[must_use]
 pub fn is_shortage(error: &SourceError) -> bool {
     let text = error.to_string();

@@ -1,20 +1,23 @@
-//! How the values that Serde cannot derive are stored in a [prebuilt](crate::prebuilt) lesson.
+//! Serialises the values of a [prebuilt](crate::prebuilt) lesson for which Serde cannot derive the
+//! code.
 
 use super::Query;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::cell::RefCell;
 
-/// The identifier of a glossary term. Serde would borrow a field that is spelled as `&str`.
+/// The identifier of a glossary term. The alias is needed because Serde would borrow a field whose
+/// type is spelled as `&str`.
 pub(super) type TermId = &'static str;
 
-/// Looking the identifier up would link the glossary into the tour's download.
+/// Turns an identifier into a static string, and leaks each distinct identifier only once. Looking
+/// the identifier up instead would link the glossary into the tour's download.
 fn interned(id: String) -> TermId {
     thread_local! {
         static KNOWN: RefCell<Vec<TermId>> = const { RefCell::new(Vec::new()) };
     }
     KNOWN.with_borrow_mut(|known| {
-        let found = known.iter().copied().find(|it| *it == id);
+        let found = known.iter().copied().find(|other| *other == id);
         found.unwrap_or_else(|| {
             let id: TermId = id.leak();
             known.push(id);
@@ -45,7 +48,7 @@ impl<'de> Deserialize<'de> for Query {
     }
 }
 
-/// A node as its number.
+/// Stores an optional node as its number.
 pub(super) mod node {
     use super::{Deserialize, Deserializer, Serialize, Serializer};
     use quorumscope_engine::model::protocol::NodeId;
@@ -64,7 +67,7 @@ pub(super) mod node {
     }
 }
 
-/// A JSON value as its text, because the format does not describe itself.
+/// Stores a JSON value as its text, because the storage format is not self-describing.
 pub(super) mod json {
     use super::{Deserialize, Deserializer, Error, Serializer};
     use quorumscope_engine::base::json::parse;

@@ -1,6 +1,12 @@
-//! Writes the students' copy of a lesson or course file: its questions without their key.
+//! Writes the students' copy of a lesson or course file, which has the questions but not their
+//! answer key.
 //!
-//! The copy is assembled from the blocks that students need, so that nothing else can slip through.
+//! The copy is assembled from the blocks that students need, instead of by deleting the key, so
+//! that nothing else can slip through. Prose is copied from the source without its comments.
+//! Options lose their marks and replies. A task block is written anew from a list of allowed
+//! fields, and a question is marked as `withheld`.
+//!
+//! The submodule `solutions` finds the parts of the key that stand outside task blocks.
 
 mod solutions;
 
@@ -19,7 +25,7 @@ use std::rc::Rc;
 
 /// The fields of a task block that apply before the answer.
 const QUESTION_FIELDS: [&str; 6] = ["start", "terms", "start_view", "through", "seeds", "unit"];
-/// A goal also keeps its rules: students must see whether they have reached it.
+/// The further fields that a goal keeps, because students must see whether they have reached it.
 const GOAL_FIELDS: [&str; 14] = [
     "goal",
     "stop",
@@ -37,14 +43,15 @@ const GOAL_FIELDS: [&str; 14] = [
     "counts",
 ];
 
-/// The Markdown of a file by top-level block.
+/// The source text of a file, indexed by its top-level blocks.
 struct Source<'a> {
     text: &'a str,
-    /// The events of each block, by its first line.
+    /// The Markdown events of each block, by the number of the block's first line.
     blocks: BTreeMap<usize, Vec<(Event<'a>, Range<usize>)>>,
 }
 
-/// Removes the answer key from a file. `lesson` is the parsed file, or `None` for a course file.
+/// Returns the text of a file without its answer key. `lesson` is the parsed file, or `None` for a
+/// course file.
 pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String, SourceError> {
     let text = &with_line_feeds(text).replace('\u{a0}', " ");
     let options = OPTIONS | Options::ENABLE_MATH | Options::ENABLE_FOOTNOTES;
@@ -52,7 +59,12 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
     let parser = Parser::new_ext(&masked, options);
     let links = parser.reference_definitions().iter();
     let links: BTreeMap<_, _> = links
-        .map(|(label, it)| (format!("[{label}]"), text[it.span.clone()].to_owned()))
+        .map(|(label, definition)| {
+            (
+                format!("[{label}]"),
+                text[definition.span.clone()].to_owned(),
+            )
+        })
         .collect();
     let source = Source::new(text, parser);
     let mut copy = String::new();
@@ -82,6 +94,7 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
             }
         }
     }
+    // Copy only the footnotes and link definitions that the remaining text refers to.
     let footnotes = source
         .blocks
         .iter()
@@ -103,7 +116,10 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
 
 impl<'a> Source<'a> {
     fn new(text: &'a str, parser: Parser<'a>) -> Self {
-        let ends: Vec<usize> = text.match_indices('\n').map(|it| it.0).collect();
+        let ends: Vec<usize> = text
+            .match_indices('\n')
+            .map(|line_feed| line_feed.0)
+            .collect();
         let mut blocks = BTreeMap::<_, Vec<_>>::new();
         let mut depth = 0;
         let mut line = 0;
@@ -118,7 +134,8 @@ impl<'a> Source<'a> {
         Self { text, blocks }
     }
 
-    /// A section without the text and the runs from the line `key` on.
+    /// Returns the students' copy of a section. Text and runs from the line `key` onwards are left
+    /// out.
     fn section(&self, section: &Section, task: &Task, key: usize) -> Result<String, SourceError> {
         let mut copy = section
             .heading
@@ -148,6 +165,7 @@ impl<'a> Source<'a> {
         Ok(copy)
     }
 
+    /// Returns the source of the block that begins on this line, without its HTML comments.
     fn block(&self, line: usize) -> String {
         let range = &self.blocks[&line][0].1;
         let start = self.text[..range.start]
@@ -156,7 +174,7 @@ impl<'a> Source<'a> {
         self.uncommented(line, start..range.end) + "\n\n"
     }
 
-    /// A range of the block on this line, without its HTML comments.
+    /// Returns a range of the block that begins on this line, without its HTML comments.
     fn uncommented(&self, line: usize, mut range: Range<usize>) -> String {
         let mut kept = String::new();
         for (event, html) in &self.blocks[&line] {
@@ -175,7 +193,8 @@ impl<'a> Source<'a> {
         kept + self.text[range].trim_end()
     }
 
-    /// The first paragraph of each option, unmarked. An empty comment ends any list before them.
+    /// Returns the list of options on this line, with only the first paragraph of each option and
+    /// with no option marked. An empty comment comes first, which ends any list before the options.
     fn options(&self, line: usize) -> String {
         let mut list = String::from("<!-- -->\n");
         let mut start = None;
@@ -212,7 +231,7 @@ impl<'a> Source<'a> {
     }
 }
 
-/// A run block without its comments, in which an author may have noted the answer.
+/// Returns a run block without its comments, in which an author may have noted the answer.
 fn run_block(info: &str, text: &str) -> String {
     let read = |lines: &[&str]| Fragment::fields(&lines.join("\n"), 1).ok().map(document);
     let mut lines: Vec<&str> = text.lines().collect();
@@ -220,25 +239,27 @@ fn run_block(info: &str, text: &str) -> String {
     let is_json = text.trim_start().starts_with(['{', '/']);
     for (index, line) in text.lines().enumerate() {
         let slashes = line.match_indices("//").filter(|_| is_json);
-        // A sign begins a comment if the run is the same without the rest of its line.
+        // A `#` or `//` begins a comment if the block parses the same without the rest of that
+        // line.
         let is_comment = |at: &usize| {
             let mut without = lines.clone();
             without[index] = &line[..*at];
             read(&without) == original
         };
-        let signs = line.match_indices('#').chain(slashes).map(|it| it.0);
+        let signs = line.match_indices('#').chain(slashes).map(|sign| sign.0);
         if let Some(at) = signs.filter(is_comment).min() {
             lines[index] = line[..at].trim_end();
         }
     }
-    let backticks = text.split(|it| it != '`').map(str::len).max();
+    // The fence must be longer than any run of backticks inside the block.
+    let backticks = text.split(|character| character != '`').map(str::len).max();
     let fence = "`".repeat(backticks.unwrap_or(0).max(2) + 1);
     format!("{fence}{info}\n{}\n{fence}\n\n", lines.join("\n"))
 }
 
 impl Lesson {
-    /// Warnings about the answers that students can still read in the copy without the key, and
-    /// about the sections that the copy omits because of their titles.
+    /// Returns warnings about the answers that students can still read in the copy without the key,
+    /// and about the sections that the copy omits because of their titles.
     #[must_use]
     pub fn withholding_warnings(&self) -> Vec<String> {
         let has_one_script = |step: &&Rc<Step>| {
@@ -269,7 +290,7 @@ impl Lesson {
             .collect()
     }
 
-    /// A warning if another step openly plays the script of this accusation.
+    /// Returns a warning if `step` is an accusation, and another step openly plays the same script.
     fn exposure(&self, step: &Step) -> Option<String> {
         step.accusation()
             .filter(|accusation| !step.varies || accusation.case_count() < 2)?;
@@ -283,8 +304,9 @@ impl Lesson {
         let other = open.find(|other| {
             let shown = other.runs.iter().filter(|run| !run.hidden);
             let mut shown = shown.filter_map(|run| run.scenario().ok());
-            shown.any(|it| {
-                it.spec == secret.spec && it.canonical()["script"] == secret.canonical()["script"]
+            shown.any(|scenario| {
+                scenario.spec == secret.spec
+                    && scenario.canonical()["script"] == secret.canonical()["script"]
             })
         })?;
         Some(t!(
@@ -295,7 +317,8 @@ impl Lesson {
     }
 }
 
-/// The fields that students need, with the named figures that these or the `question` use.
+/// Writes the body of a task block with only the fields that students need. A named figure is kept
+/// only if those fields, the `question` or another kept figure use it.
 fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
     let mut kept = String::new();
     let more: &[&str] = match task {
@@ -350,30 +373,33 @@ fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
     }
 }
 
-/// A field with all that is nested in it, as the changes to a run are.
+/// Converts a field and everything nested in it to JSON, as is needed for the changes to a run.
 fn document(field: Fragment) -> Value {
     if let Ok(text) = field.text() {
         let plain = json::parse(text).ok();
-        let plain = plain.filter(|it| it.is_number() || it.is_boolean());
+        let plain = plain.filter(|parsed| parsed.is_number() || parsed.is_boolean());
         return plain.unwrap_or_else(|| text.into());
     }
     match field.clone().object() {
         Ok(object) => {
             let fields = object.into_fields().into_iter();
-            fields.map(|(name, it)| (name, document(it))).collect()
+            fields
+                .map(|(name, inner)| (name, document(inner)))
+                .collect()
         }
         Err(_) if field.is_list() => field.into_items().into_iter().map(document).collect(),
         Err(_) => Value::Null,
     }
 }
 
+/// Converts a field that holds a text or a list of texts to JSON.
 fn value(field: Fragment) -> Value {
     match field.text() {
         Ok(text) => text.into(),
         Err(_) => field
             .into_items()
             .iter()
-            .filter_map(|it| it.text().ok())
+            .filter_map(|item| item.text().ok())
             .collect(),
     }
 }

@@ -1,4 +1,8 @@
-//! Finds evidence that the stage contradicts, because it comes from after the step's stop.
+//! Warns about exhibits that the stage would contradict.
+//!
+//! An exhibit is a piece of evidence that a step shows with its answer. Exhibits are measured on
+//! whole runs, but playback pauses at the step's stop. An exhibit that depends on later events
+//! would therefore disagree with what the learner sees.
 
 use super::Checker;
 use crate::lesson::evaluation::{self, recording};
@@ -7,10 +11,12 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// A run with more events is not repeated, because the editor would stall meanwhile.
+/// The maximum number of events in a run that this check repeats. A longer run would stall the
+/// editor.
 const MAX_REPEATED: u64 = 200_000;
 
-/// The exhibits as they would be measured if the displayed runs ended at `stop`.
+/// Returns the exhibits as they would be measured if the displayed runs ended at `stop`. A run that
+/// is too long, or that executes a user's program, is used as it finished.
 fn exhibits_at(step: &Step, finished: &[&dyn World], stop: Time) -> Option<Vec<Exhibit>> {
     let repeat = |(index, world): (usize, &&dyn World)| {
         let is_cheap = world.events() <= MAX_REPEATED && !world.scenario().spec.is_programmable();
@@ -23,13 +29,14 @@ fn exhibits_at(step: &Step, finished: &[&dyn World], stop: Time) -> Option<Vec<E
     let stopped: Vec<_> = finished.iter().enumerate().map(repeat).collect();
     let pairs = stopped.iter().zip(finished);
     let worlds: Vec<_> = pairs
-        .map(|(it, whole)| it.as_deref().unwrap_or(*whole))
+        .map(|(replay, whole)| replay.as_deref().unwrap_or(*whole))
         .collect();
     Some(evaluation::outcome(step, &worlds, false).ok()?.exhibits)
 }
 
 impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
-    /// Warns of each exhibit that has events after the stop, or another value there.
+    /// Warns about each exhibit that includes events after the step's stop, or that has a different
+    /// value at the stop.
     pub(super) fn check_exhibits(&mut self, outcome: &Outcome, worlds: &[&dyn World]) {
         let step = self.step;
         if self.seed.is_some() || outcome.exhibits.is_empty() {

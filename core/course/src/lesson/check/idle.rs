@@ -1,4 +1,7 @@
-//! Tries a lab with programs that do no work, all of which it must reject.
+//! Checks that a lab rejects programs that do no work.
+//!
+//! The check submits three trivial programs: one stays silent, one refuses every request, and one
+//! acknowledges every request and forgets it. If any of them passes, the lab's tests are too weak.
 
 use super::Checker;
 use crate::lesson::{Evaluation, Goal, Verdict};
@@ -7,8 +10,9 @@ use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::{t, text};
 use quorumscope_export::source::{Position, SourceError};
 
-/// Each program's reply to `body` as a JavaScript expression, and the error if that passes. `EMPTY`
-/// stands for what a read returns before any update.
+/// The idle programs. Each entry has the program's reply to `body` as a JavaScript expression, and
+/// the error to report if that program passes. `EMPTY` stands for what a read returns before any
+/// update.
 const IDLE: [(&str, &str); 3] = [
     (
         "undefined",
@@ -24,6 +28,7 @@ const IDLE: [(&str, &str); 3] = [
     ),
 ];
 
+/// Returns the source of a program that answers every request with the expression `reply`.
 fn program(reply: &str, given: &Scenario) -> String {
     let empty = match given.workload.name("type") {
         Some("g-set") => "[]",
@@ -41,6 +46,8 @@ fn program(reply: &str, given: &Scenario) -> String {
 }
 
 impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
+    /// Submits each idle program in place of the learner's file, and reports an error if one
+    /// passes.
     pub(super) async fn check_idle_programs(
         &mut self,
         at: Position,
@@ -50,16 +57,26 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let Some(starter) = given.code() else {
             return Ok(());
         };
-        let file = goal.learners_file(&starter).map_err(|it| at.refuse(it))?;
+        let file = goal
+            .learners_file(&starter)
+            .map_err(|message| at.refuse(message))?;
         for (index, (reply, error)) in IDLE.into_iter().enumerate() {
             let idle = Code::new(file, vec![(file.into(), program(reply, given))]);
             let attempt = given.with_code(&goal.program(&starter, &idle));
-            let outcome = self.attempt(&attempt.map_err(|it| at.with(it))?).await?;
+            let outcome = self
+                .attempt(&attempt.map_err(|problem| at.with(problem))?)
+                .await?;
             if matches!(outcome.verdict, Some(Verdict::Reached(_))) {
                 self.fail(at.refuse(t(error)));
             }
-            // Silence violates liveness wherever that can be checked.
-            if index == 0 && outcome.unchecked.iter().any(|it| it == "progress") {
+            // The silent program violates liveness in every run that can check it. If liveness
+            // stays unchecked, all runs are too short.
+            if index == 0
+                && outcome
+                    .unchecked
+                    .iter()
+                    .any(|property| property == "progress")
+            {
                 self.fail(at.refuse(t!(
                     "no program can pass this lab, because no run lasts long enough after its faults to check liveness: raise until_ms"
                 )));

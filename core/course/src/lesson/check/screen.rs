@@ -1,4 +1,8 @@
-//! Checks a step in the plain layout, by playing each of its choices.
+//! Checks a step in the plain layout, where the learner picks one of a few choices and then sees a
+//! result.
+//!
+//! The check plays every choice. Each choice must lead to a result, and each result should be
+//! reachable by some choice.
 
 use super::Checker;
 use crate::lesson::{Evaluation, Screen};
@@ -8,6 +12,8 @@ use quorumscope_engine::t;
 use quorumscope_export::source::SourceError;
 
 impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
+    /// Evaluates each choice of the screen, and reports failed claims, unreachable results and
+    /// options that the step's layout cannot show.
     pub(super) async fn check_screen(
         &mut self,
         screen: &Screen,
@@ -50,7 +56,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 let message = t!(
                     "a second run and \"choices: camps\" need the cards, which cannot show this step's system, faults or number of servers"
                 );
-                // Without cards, only the first choice of camps can be played.
+                // Without cards, only the first choice of `camps` can be played.
                 if step.beside().is_some() || screen.is_required {
                     self.fail(step.at.refuse(message))
                 } else {

@@ -1,7 +1,12 @@
-//! Tests a learner's program: in the step's fixed runs, and then by a search for a counterexample.
+//! Tests a learner's program for a lab.
+//!
+//! The tests have two phases. First the program runs in each of the step's fixed runs, which the
+//! lesson lists. If all of them pass, a search makes further runs to look for a counterexample. The
+//! tests end at the first run that fails. A program also fails if no run could check one of the
+//! properties, because it would then pass without proving anything.
 //!
 //! Seeds, faults, settings and given files all come from the lesson, so the verdict depends on the
-//! learner's files alone. The tests end at the first run that fails.
+//! learner's files alone.
 
 mod judge;
 mod report;
@@ -28,17 +33,18 @@ struct Tests {
     /// The step's runs with the learner's program.
     fixed: Vec<Scenario>,
     worlds: Vec<Box<dyn World>>,
-    /// How many of them have ended, and how many have passed.
+    /// The number of fixed runs that have ended. `passed` counts the runs that have also been
+    /// judged and passed.
     ended: usize,
     passed: usize,
-    /// Whether the goal compares runs, so that all must end before one is judged.
+    /// Whether the goal compares runs, so that all runs must end before any is judged.
     compares_runs: bool,
     search: Search,
     trial: Trial,
     /// The number of runs that the search has made.
     searched: u64,
     exercised: Exercised,
-    /// The counterexample, and the replay that finds its witness.
+    /// The counterexample that the search has found, and the replay that locates its violation.
     found: Option<(Finding, Box<dyn World>)>,
 }
 
@@ -67,7 +73,7 @@ impl ProgramTests for Tests {
                 None => outcome(&self.step, &self.worlds(), true).map(Some),
             };
         }
-        Ok(self.find_failure()?.map(|it| it.outcome()))
+        Ok(self.find_failure()?.map(|failure| failure.outcome()))
     }
 
     fn worlds(&self) -> Vec<&dyn World> {
@@ -89,7 +95,7 @@ impl Tests {
         let with_code = |run: &Run| {
             run.scenario()?
                 .with_code(&code)
-                .map_err(|it| run.at.with(it))
+                .map_err(|problem| run.at.with(problem))
         };
         let fixed: Vec<_> = step.runs.iter().map(with_code).collect::<Result<_, _>>()?;
         let reads_events = goal_queries(step).any(Query::reads_events);
@@ -98,7 +104,7 @@ impl Tests {
             world.record(reads_events || is_read(step, index));
             world
         };
-        let is_compared = |run: &Run| goal_queries(step).any(|it| it.reads_run(&run.name));
+        let is_compared = |run: &Run| goal_queries(step).any(|query| query.reads_run(&run.name));
         let mut search = Search::new(&fixed[0]);
         let pauses = step.goal().is_some_and(|goal| goal.searches_pauses);
         search.faults.set(FaultClass::Pauses, pauses.into());
@@ -117,6 +123,8 @@ impl Tests {
         })
     }
 
+    /// Returns whether all fixed runs have passed, and the search has finished without a
+    /// counterexample.
     fn have_passed(&self) -> bool {
         let search_runs = self.step.goal().map_or(0, Goal::search_runs);
         self.passed == self.fixed.len()
@@ -124,7 +132,8 @@ impl Tests {
             && self.searched >= search_runs.into()
     }
 
-    /// The outcome of a program that has violated nothing only because a property was never checked.
+    /// Returns a failing outcome if the program violated nothing only because some property was
+    /// never checked.
     fn vacuous_outcome(&self) -> Option<Outcome> {
         if self.step.goal().is_some_and(Goal::needs_violation) {
             return None;
@@ -136,16 +145,23 @@ impl Tests {
             cause: Cause::new(self.fixed[0].until, description.into()),
         };
         Some(Outcome {
-            unchecked: self.exercised.unchecked().map(|it| it.0.into()).collect(),
+            unchecked: self
+                .exercised
+                .unchecked()
+                .map(|property| property.0.into())
+                .collect(),
             ..failure.outcome()
         })
     }
 
-    /// Does one slice of work, unless the tests [have passed](Self::have_passed).
+    /// Does one slice of work, and returns the failure if a run has failed. Called until the tests
+    /// [have passed](Self::have_passed).
     fn find_failure(&mut self) -> Result<Option<Failure>, SourceError> {
         unless_short(|| self.continue_tests())
     }
 
+    /// Does the next piece of work: judges a run that has ended, continues a fixed run, or
+    /// continues the search.
     fn continue_tests(&mut self) -> Result<Option<Failure>, SourceError> {
         let is_due = !self.compares_runs || self.ended == self.fixed.len();
         if self.passed < self.ended && is_due {
@@ -157,7 +173,8 @@ impl Tests {
         }
     }
 
-    /// Continues the next fixed run, up to its end or to a violation that decides it.
+    /// Continues the current fixed run, which ends early at a violation that decides it. Returns a
+    /// failure if the run has too many events.
     fn continue_fixed(&mut self) -> Option<Failure> {
         let world = &mut *self.worlds[self.ended];
         if run_slice(world) || !self.compares_runs && fatal_violation(&self.step, world).is_some() {
@@ -170,6 +187,7 @@ impl Tests {
         None
     }
 
+    /// Judges the first fixed run that has not passed yet, and returns the failure if it fails.
     fn judge_next(&mut self) -> Result<Option<Failure>, SourceError> {
         let index = self.passed;
         if let Some(goal) = self.step.goal()
@@ -179,7 +197,8 @@ impl Tests {
         }
         self.exercised.note(&*self.worlds[index]);
         if !is_read(&self.step, index) {
-            // A finished run holds an instance of the JavaScript engine for each server.
+            // A finished run holds an instance of the JavaScript engine for each server, so reset
+            // the run to free them.
             self.worlds[index] = open(&self.fixed[index]);
         }
         self.passed += 1;
@@ -197,7 +216,8 @@ impl Tests {
         }
     }
 
-    /// Continues a run of the search, or the replay of its counterexample.
+    /// Continues a run of the search, or the replay of its counterexample. Returns the failure once
+    /// the replay has reached the violation or its end.
     fn continue_search(&mut self) -> Option<Failure> {
         if let Some((finding, world)) = &mut self.found {
             let is_over = run_slice(&mut **world);
@@ -237,12 +257,14 @@ impl Failure {
     }
 }
 
-/// The program of `attempt`, with the lab's given files.
+/// Returns the program of `attempt`, combined with the lab's given files.
 fn tested_program(step: &Step, attempt: &Scenario) -> Result<Code, SourceError> {
     let first = step.runs.first().map(Run::scenario).transpose()?;
-    let (Some(goal), Some(starter), Some(code)) =
-        (step.goal(), first.and_then(|it| it.code()), attempt.code())
-    else {
+    let (Some(goal), Some(starter), Some(code)) = (
+        step.goal(),
+        first.and_then(|scenario| scenario.code()),
+        attempt.code(),
+    ) else {
         return Err(step
             .at
             .refuse(t!("a lab needs runs with \"protocol: own\"")));
@@ -252,13 +274,15 @@ fn tested_program(step: &Step, attempt: &Scenario) -> Result<Code, SourceError> 
     Ok(goal.program(&starter, &code))
 }
 
-/// The queries that are evaluated to judge a run.
+/// Returns the queries that are evaluated to judge a run: the goal's conditions and the step's
+/// figures.
 fn goal_queries(step: &Step) -> impl Iterator<Item = &Query> {
     let conditions = step.goal().into_iter().flat_map(|goal| &goal.conditions);
     conditions.chain(step.figures.iter().map(|(_, query)| query))
 }
 
-/// The first property to be violated among those that the goal requires.
+/// Returns the property that was violated first among those that the goal requires. Returns `None`
+/// if the step redefines `holds` as a figure of its own.
 fn fatal_violation(step: &Step, world: &dyn World) -> Option<&'static Property> {
     let is_redefined = step.figures.iter().any(|(name, _)| name == "holds");
     let conditions = &step.goal().filter(|_| !is_redefined)?.conditions;
@@ -268,5 +292,5 @@ fn fatal_violation(step: &Step, world: &dyn World) -> Option<&'static Property> 
             .iter()
             .any(|one| one.requires(status.promise.name))
     });
-    Some(fatal.min_by_key(|it| it.witnesses[0].at)?.promise)
+    Some(fatal.min_by_key(|status| status.witnesses[0].at)?.promise)
 }

@@ -1,9 +1,13 @@
-//! One deed of a node can have two rows in the log: the rule that applies, and its effect.
+//! Finds the rows of the event log that describe the same action.
+//!
+//! A node's action can have two rows in the log: the rule that applied, and its effect, such as a
+//! sent message. When a task asks the learner to select an event, either row counts as right.
 
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{Event, EventId, EventKind};
 
-/// Whether a node's code has emitted an event, other than by naming a rule.
+/// Returns whether the event is an effect of a node's code, as opposed to the naming of a rule or
+/// an input.
 const fn is_effect(event: &Event) -> bool {
     matches!(
         event.kind,
@@ -15,20 +19,30 @@ const fn is_effect(event: &Event) -> bool {
     )
 }
 
-/// For an effect, the rule that was named last before it in its step. For a rule, its effects.
+/// Returns the events that are equivalent to event `id`. For a rule, these are its effects. For an
+/// effect, this is the last rule that was named before it in the same step of the node.
 pub(super) fn equivalents(log: &EventLog, id: EventId) -> Vec<EventId> {
     let Some(event) = log.event(id) else {
         return Vec::new();
     };
     let in_step = |id| {
         log.event(id)
-            .filter(|it| (it.at, it.node) == (event.at, event.node))
+            .filter(|other| (other.at, other.node) == (event.at, event.node))
     };
     let is_rule = |event: &&Event| matches!(event.kind, EventKind::RuleApplied(..));
     if is_rule(&event) {
-        let later = (id + 1..).map_while(in_step).take_while(|it| is_effect(it));
-        return later.map(|it| it.id).collect();
+        let later = (id + 1..)
+            .map_while(in_step)
+            .take_while(|other| is_effect(other));
+        return later.map(|effect| effect.id).collect();
     }
-    let source = (0..=id).rev().map_while(in_step).find(|it| !is_effect(it));
-    source.filter(is_rule).map(|it| it.id).into_iter().collect()
+    let source = (0..=id)
+        .rev()
+        .map_while(in_step)
+        .find(|other| !is_effect(other));
+    source
+        .filter(is_rule)
+        .map(|rule| rule.id)
+        .into_iter()
+        .collect()
 }

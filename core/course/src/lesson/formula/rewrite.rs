@@ -1,17 +1,20 @@
-//! Rewrites usual LaTeX that the library lacks or would typeset wrongly.
+//! Rewrites common LaTeX that the typesetting library lacks or would typeset wrongly.
+//!
+//! [`formula`] replaces commands before the library parses a formula. [`text`] then resolves the
+//! escapes inside texts and operator names, which the library would print literally.
 
-/// Stands for a no-break space, which the library would double; Unicode reserves it for internal
-/// use.
+/// A stand-in for a no-break space, which the library would double. Unicode reserves this character
+/// for internal use.
 pub(super) const SPACE: &str = "\u{fdd0}";
 
-/// Splits off the name of a command from the text after its backslash: letters, or one other
-/// character.
+/// Splits the text after a backslash into the command's name and the rest. A name is a sequence of
+/// letters, or one other character.
 fn split_name(text: &str) -> (&str, &str) {
     let letters = text.bytes().take_while(u8::is_ascii_alphabetic).count();
     text.split_at(letters.max(text.chars().next().map_or(0, char::len_utf8)))
 }
 
-/// The names of the commands in a formula.
+/// Returns the names of the commands in a formula, without their backslashes.
 pub(super) fn commands(mut latex: &str) -> impl Iterator<Item = &str> + Clone {
     std::iter::from_fn(move || {
         let (name, rest) = split_name(latex.split_once('\\')?.1);
@@ -38,7 +41,8 @@ pub(super) fn split_group(text: &str) -> Option<(&str, &str)> {
     None
 }
 
-/// A formula without boxes, small capitals and equation numbers, in commands that the library has.
+/// Rewrites a formula to use only commands that the library has. Boxes, small capitals and equation
+/// numbers are dropped.
 pub(super) fn formula(mut latex: &str) -> String {
     let mut result = String::new();
     while let Some((before, command)) = latex.split_once('\\') {
@@ -77,7 +81,8 @@ pub(super) fn formula(mut latex: &str) -> String {
     result + latex
 }
 
-/// The characters of a text or of an operator's name, which the library takes literally.
+/// Resolves the escapes and braces in a text or an operator's name, which the library would take
+/// literally.
 ///
 /// # Errors
 /// Returns the command or sign that cannot be typeset there.

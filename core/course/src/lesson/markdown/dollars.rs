@@ -1,13 +1,19 @@
-//! Tells the dollar signs of prices from those of formulas.
+//! Tells the dollar signs of prices from the dollar signs that delimit formulas.
+//!
+//! The Markdown library would read the middle of `$1/$2` as a formula. This module finds such signs
+//! and masks them before the file is parsed. The reader later restores them from the original text.
 
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
-/// Each pass masks every second sign of a series such as `$1/$2/$3`.
+/// The maximum number of passes over a text. Each pass masks every second sign of a series such as
+/// `$1/$2/$3`.
 const MAX_PASSES: usize = 6;
 
-/// The text with `%` for each dollar sign that must not open a formula, so that offsets and
-/// emphasis stay the same; and the offsets of the formulas in first-level headings, which are
-/// masked too, because a file's identifier may derive from its title.
+/// Returns the text with `%` in place of each dollar sign that must not open a formula. That
+/// replacement changes neither offsets nor emphasis.
+///
+/// Formulas in first-level headings are masked too, because a file's identifier may derive from its
+/// title. The second result holds their offsets.
 pub(crate) fn masked(text: &str, options: Options) -> (String, Vec<usize>) {
     let mut masked = text.to_owned();
     let mut in_titles = Vec::new();
@@ -40,7 +46,8 @@ pub(crate) fn masked(text: &str, options: Options) -> (String, Vec<usize>) {
     (masked, in_titles)
 }
 
-/// Whether two dollar signs belong to amounts or to code, by the text around and between them.
+/// Returns whether two dollar signs belong to amounts or to code, judging by the text around and
+/// between them.
 fn is_text(before: &str, inner: &str, after: &str) -> bool {
     let is_digit = |sign: char| sign.is_ascii_digit();
     let amount = after.starts_with(is_digit)

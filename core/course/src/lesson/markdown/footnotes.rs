@@ -1,17 +1,22 @@
-//! Numbers footnotes, and puts each below the texts that cite it.
+//! Numbers a file's footnotes, and puts each below the texts that cite it.
+//!
+//! A lesson is shown one step at a time, so its footnotes cannot stay at the end of the file.
+//! [`Footnotes`] collects the citations and definitions while the file is read, and later copies
+//! each definition to the texts that need it.
 
 use crate::lesson::{Node, Prose, Tag};
 use quorumscope_engine::t;
 use quorumscope_export::source::{Position, SourceError};
 use std::collections::BTreeMap;
 
-/// The limit for all footnotes together, since every step may get a copy of them.
+/// The maximum size of all footnotes together, in bytes. The limit is low because every step may
+/// get a copy of them.
 const MAX_BYTES: usize = 20_000;
 
 /// The footnotes of a file, by their labels in lower case.
 #[derive(Debug, Default)]
 pub(crate) struct Footnotes {
-    /// In the order of their first references.
+    /// The labels that have been cited, in the order of their first citations.
     cited: Vec<String>,
     defined: BTreeMap<String, (Position, Prose)>,
     repeated: Vec<Position>,
@@ -19,6 +24,7 @@ pub(crate) struct Footnotes {
 }
 
 impl Footnotes {
+    /// Returns the numbered mark for a citation. A label gets its number when it is first cited.
     pub(super) fn cite(&mut self, label: &str) -> Node {
         let label = label.to_lowercase();
         let index = self.cited.iter().position(|known| *known == label);
@@ -30,7 +36,8 @@ impl Footnotes {
         )
     }
 
-    /// Records a footnote whose source has this many bytes.
+    /// Records the definition of a footnote whose source is `bytes` long. If a label is defined
+    /// twice, the first definition counts.
     pub(super) fn define(
         &mut self,
         label: &str,
@@ -53,7 +60,8 @@ impl Footnotes {
         Ok(())
     }
 
-    /// A warning for each footnote that is never shown.
+    /// Returns a warning for each footnote that is never shown, because it is not cited or repeats
+    /// a label.
     pub(super) fn warnings(&self) -> impl Iterator<Item = SourceError> {
         let unused = self
             .defined
@@ -64,7 +72,8 @@ impl Footnotes {
         })
     }
 
-    /// Appends to a text the footnotes that it cites, or that `others` do.
+    /// Appends to `text` the footnotes that it or `others` cite, including those that the footnotes
+    /// cite in turn.
     pub(crate) fn append<'a>(&self, text: &mut Prose, others: impl IntoIterator<Item = &'a Prose>) {
         let mut open = marks(text);
         open.extend(others.into_iter().flat_map(marks));
@@ -83,6 +92,7 @@ impl Footnotes {
     }
 }
 
+/// Returns the numbers of the footnotes that a text cites.
 fn marks(text: &Prose) -> Vec<usize> {
     let number = |node: &Node| match node {
         Node::Element(Tag::FootnoteMark(number), _) => Some(*number),

@@ -1,10 +1,13 @@
-//! Finds valid Markdown that loses text, or that another dialect would read differently.
+//! Warns about Markdown that is valid, but probably not what the author meant.
+//!
+//! Some constructs silently lose text, such as an unclosed code block or a table row with too many
+//! cells. Others come from another dialect and would appear as plain text, such as LaTeX's `\(`.
 
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 use quorumscope_engine::t;
 use std::ops::Range;
 
-/// The warnings about a file, each with its offset.
+/// Returns the warnings about a file, each with its byte offset.
 pub(super) fn warnings(text: &str, options: Options) -> Vec<(usize, &'static str)> {
     let mut found = Vec::new();
     let mut columns = 0;
@@ -63,12 +66,14 @@ pub(super) fn warnings(text: &str, options: Options) -> Vec<(usize, &'static str
     found
 }
 
-/// Whether the character after this text has a backslash before it that is not escaped itself.
+/// Returns whether the character after this text is escaped, that is, whether the text ends with an
+/// odd number of backslashes.
 pub(super) fn escapes(before: &str) -> bool {
     (before.len() - before.trim_end_matches('\\').len()) % 2 == 1
 }
 
-/// A warning if the plain text at the start of `rest` was meant as markup.
+/// Returns a warning if the plain text at the start of `rest` was meant as a formula, a footnote or
+/// another dialect's note.
 fn foreign(before: &str, rest: &str) -> Option<&'static str> {
     let begins = |starts: &[&str]| starts.iter().any(|start| rest.starts_with(start));
     if !begins(&["(", "[", "$$", "!!! ", "??? ", ":::"]) {
@@ -96,7 +101,8 @@ fn foreign(before: &str, rest: &str) -> Option<&'static str> {
     }
 }
 
-/// The offset of LaTeX in this range of plain text, and the warning about it.
+/// Finds LaTeX in this range of plain text that was not read as a formula, and returns its offset
+/// and a warning.
 fn raw_latex(text: &str, range: Range<usize>) -> Option<(usize, &'static str)> {
     let mut signs = text[range.clone()].match_indices(['$', '\\']);
     signs.find_map(|(offset, _)| {
@@ -114,8 +120,8 @@ fn raw_latex(text: &str, range: Range<usize>) -> Option<(usize, &'static str)> {
     })
 }
 
-/// Whether `rest` begins with a formula that has a space just inside a dollar sign. Amounts such as
-/// `$5 + tax, or 6 $` are not formulas.
+/// Returns whether `rest` begins with a formula that has a space just inside a dollar sign. Amounts
+/// such as `$5 + tax, or 6 $` are not formulas.
 fn is_spaced_formula(before: &str, rest: &str) -> bool {
     let is_digit = |sign: char| sign.is_ascii_digit();
     let Some((inner, after)) = rest.strip_prefix('$').and_then(|rest| rest.split_once('$')) else {
@@ -138,7 +144,7 @@ fn is_spaced_formula(before: &str, rest: &str) -> bool {
         && (has_command || !is_amount && (is_letter || has_operator))
 }
 
-/// Whether a fenced block has no closing fence, or takes that of a later block.
+/// Returns whether a fenced block has no closing fence, or ends at the fence of a later block.
 fn is_unclosed(source: &str) -> bool {
     let source = source.trim();
     let fence = &source[..source.len() - source.trim_start_matches(['`', '~']).len()];
@@ -149,6 +155,7 @@ fn is_unclosed(source: &str) -> bool {
     !source.ends_with(fence) || inner.any(|info| info.starts_with(char::is_alphabetic))
 }
 
+/// Counts the cells in the source of a table row, without empty cells at its end.
 fn cells(row: &str) -> usize {
     let row = row.trim().replace("\\|", "-");
     let row = row.strip_prefix('|').unwrap_or(&row);

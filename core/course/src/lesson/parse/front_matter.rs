@@ -1,4 +1,8 @@
-//! The front matter of a lesson or course file: its format version, identifier and title.
+//! Reads the front matter of a lesson or course file: its format version, identifier, title and
+//! other metadata.
+//!
+//! The front matter is optional. Without it, the title comes from the file's first heading, and the
+//! identifier from the title. An unknown field only gives a warning.
 
 use crate::lesson::FORMAT;
 use crate::lesson::markdown::Block;
@@ -9,7 +13,7 @@ use quorumscope_export::source::{Fragment, Position, SourceError};
 /// The maximum length of an identifier, in characters.
 const MAX_LETTERS: usize = 60;
 const MAX_MINUTES: u32 = 10_000;
-/// Fields of site generators, which are ignored without a warning.
+/// Fields that static site generators use. They are ignored without a warning.
 const SITE_FIELDS: [&str; 10] = [
     "tags",
     "categories",
@@ -22,9 +26,10 @@ const SITE_FIELDS: [&str; 10] = [
     "weight",
     "nav_order",
 ];
-/// Fields beyond this many get no warning.
+/// The number of fields that are checked for unknown names. Further fields get no warning.
 const MAX_FIELDS: usize = 100;
 
+/// The metadata of a lesson or course file, with the warnings about it.
 pub(crate) struct FrontMatter {
     pub(crate) id: String,
     pub(crate) title: String,
@@ -36,7 +41,8 @@ pub(crate) struct FrontMatter {
 }
 
 impl FrontMatter {
-    /// The fields of a file's front matter; none if it has no front matter.
+    /// Returns the fields of a file's front matter. The result is empty if the file has no front
+    /// matter.
     pub(crate) fn fields(blocks: &[(Position, Block)]) -> Result<Fragment, SourceError> {
         match blocks.first() {
             Some((at, Block::FrontMatter(text))) => Fragment::fields(text, at.line + 1),
@@ -44,9 +50,11 @@ impl FrontMatter {
         }
     }
 
-    /// Removes the front matter from a file's blocks, and a first-level heading after it.
+    /// Reads the front matter and removes it from a file's blocks, together with a first-level
+    /// heading that follows it.
     ///
-    /// `kind` is the field that holds the format version. Without a `title`, that heading is it.
+    /// `kind` names the field that holds the format version. If there is no field `title`, the
+    /// heading supplies the title.
     pub(crate) fn take(
         blocks: &mut Vec<(Position, Block)>,
         kind: &'static str,
@@ -76,7 +84,9 @@ impl FrontMatter {
         });
         let mut text = |key| {
             let field = fields.take(key);
-            field.map(|it| it.text().map(String::from)).transpose()
+            field
+                .map(|field| field.text().map(String::from))
+                .transpose()
         };
         let mut title = text("title")?;
         let summary = text("summary")?;
@@ -107,7 +117,7 @@ impl FrontMatter {
             summary: summary.unwrap_or_default(),
             minutes: fields
                 .take("minutes")
-                .map(|it| it.whole(MAX_MINUTES))
+                .map(|field| field.whole(MAX_MINUTES))
                 .transpose()?,
             topics,
             language,
@@ -116,7 +126,7 @@ impl FrontMatter {
     }
 }
 
-/// A warning for each unknown field of the front matter.
+/// Returns a warning for each unknown field of the front matter.
 fn unknown_fields(
     blocks: &[(Position, Block)],
     kind: &'static str,
@@ -139,7 +149,8 @@ fn unknown_fields(
     Ok(warnings)
 }
 
-/// A language with an optional script, region and variants (RFC 5646); `_` may stand for `-`.
+/// Validates a language tag, which is a language with an optional script, region and variants (RFC
+/// 5646). Accepts `_` for `-`, and returns the tag with hyphens.
 fn language_tag(text: &str) -> Option<String> {
     let letters = |part: &str, count| {
         part.len() == count && part.bytes().all(|byte| byte.is_ascii_alphabetic())
@@ -178,7 +189,8 @@ pub(super) fn identifier(text: &str, at: Position) -> Result<String, SourceError
     }
 }
 
-/// The identifier of a file that gives none: the words of its title, joined by hyphens.
+/// Derives an identifier from a title by joining its words with hyphens, for a file that gives no
+/// identifier.
 fn slug(title: &str) -> String {
     let words = title.split(|sign: char| !sign.is_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();

@@ -1,4 +1,8 @@
-//! Finds headings and blocks that show students more or less than their author meant.
+//! Warns about headings and blocks that would show students more or less than the author meant.
+//!
+//! A lesson's headings decide what is hidden until the answer, and what only instructors see. A
+//! small slip, such as a missing number sign or a misspelt `task`, is still valid Markdown but may
+//! reveal the answer. The checks here are heuristics, so they only give warnings.
 
 use super::{BlockKind, STEP_LEVEL, Section, Step, kind_of};
 use crate::lesson::keywords::{EXPLANATIONS, PRIVATE, QUESTIONS};
@@ -11,7 +15,7 @@ const RUN_FIELDS: [&str; 7] = [
     "preset", "link", "like", "faults", "label", "before", "hidden",
 ];
 
-/// A warning about a block that is valid Markdown, but was probably meant as something else.
+/// Returns a warning if a block is valid Markdown, but was probably meant as something else.
 pub(super) fn likely_slip(at: Position, block: &Block) -> Option<SourceError> {
     let warning = match block {
         Block::Heading(heading) if heading.level == STEP_LEVEL && heading.is("", &EXPLANATIONS) => {
@@ -34,13 +38,15 @@ pub(super) fn likely_slip(at: Position, block: &Block) -> Option<SourceError> {
     Some(at.refuse(warning))
 }
 
-/// Whether a run block can be read as a scenario file: it has no field that only lessons have.
+/// Returns whether a run block can be read as a scenario file, because it has no field that only
+/// lessons use.
 fn is_whole_scenario(text: &str) -> bool {
     let mut keys = text.lines().filter_map(|line| line.split_once(':'));
     !keys.any(|(key, _)| RUN_FIELDS.contains(&key))
 }
 
-/// A warning if a step's first subheading seems to hide a part of its question.
+/// Returns a warning if a step's first subheading, which begins the explanation, seems to hide a
+/// part of the question.
 pub(super) fn hidden_question(blocks: &[(Position, Block)]) -> Option<SourceError> {
     let mut blocks = blocks.iter();
     let (at, heading) = blocks.find_map(|(at, block)| match block {
@@ -55,7 +61,7 @@ pub(super) fn hidden_question(blocks: &[(Position, Block)]) -> Option<SourceErro
     hides.then(|| at.refuse(t!("the text after this heading is hidden until the answer: within a question, use bold text as a heading")))
 }
 
-/// A warning for each heading outside the notes for instructors that seems to address them.
+/// Returns a warning for each heading of a section for students that seems to address instructors.
 pub(super) fn exposed_notes(section: &Section) -> impl Iterator<Item = SourceError> {
     let inner = section.blocks.iter().filter_map(|(at, block)| match block {
         Block::Heading(heading) => Some((*at, heading)),
@@ -64,23 +70,26 @@ pub(super) fn exposed_notes(section: &Section) -> impl Iterator<Item = SourceErr
     let all = section
         .heading
         .iter()
-        .map(|it| (section.at, it))
+        .map(|heading| (section.at, heading))
         .chain(inner);
     all.filter(|(_, heading)| is_private(heading)).map(|(at, _)| at.refuse(t!("students see this section: notes for instructors belong under \"## For instructors\"")))
 }
 
-/// A warning if a step inherits a hidden run, but its layout shows everything.
+/// Returns a warning if a step inherits a run with hidden faults, but has a layout that shows
+/// everything.
 pub(super) fn exposed_secret(step: &Step) -> Option<SourceError> {
     let is_exposed = step.screen.is_some() && step.hides_faults();
     is_exposed.then(|| step.at.refuse(t!("this layout cannot hide the faults that an earlier step hides: give this step a run of its own")))
 }
 
+/// Returns whether a heading seems to address instructors or to announce the answers.
 fn is_private(heading: &Heading) -> bool {
     let title = heading.title().to_lowercase();
     heading.is("instructor", &["answers", "solutions"])
         || heading.id.is_none() && PRIVATE.iter().any(|part| title.contains(part))
 }
 
+/// Returns whether the first word after a fence is one typing error away from `run` or `task`.
 fn is_misspelled(info: &str) -> bool {
     let word = info.split_whitespace().next().unwrap_or_default();
     ["run", "task"]
@@ -88,7 +97,8 @@ fn is_misspelled(info: &str) -> bool {
         .any(|meant| strsim::osa_distance(word, meant) == 1)
 }
 
-/// Whether a block of code has the fields of a task or a run. One marked `text` is meant as code.
+/// Returns whether a block of code has the fields of a task or a run. A block that is marked `text`
+/// is always taken as code.
 fn is_data(info: &str, text: &str) -> bool {
     const OF_TASK: [&str; 5] = ["answer", "claims", "goal", "point", "witnesses"];
     const OF_RUN: [&str; 6] = [

@@ -1,4 +1,8 @@
 //! Reads the fields of a task block that belong to the plain layout.
+//!
+//! A step with `layout: plain` is a single screen. The learner picks one of a few `choices`, each
+//! of which changes the step's runs. The first of the `results` whose condition holds then selects
+//! an item of the explanation.
 
 use super::task::{items, query, text};
 use crate::lesson::screen::{self, ButtonRow, Choices, Detail, Ending, MAX_CHOICES, Screen};
@@ -7,10 +11,11 @@ use quorumscope_engine::t;
 use quorumscope_export::source::{Fragment, SourceError};
 use std::rc::Rc;
 
-/// The most rows of buttons.
+/// The maximum number of rows of buttons.
 const MAX_ROWS: usize = 2;
 
-/// The step's screen, if it has a `layout`.
+/// Takes the layout's fields from a task block, and returns the step's screen. Returns `None` if
+/// the block has no `layout`.
 pub(super) fn screen(fields: &mut Fragment, step: &Step) -> Result<Option<Screen>, SourceError> {
     let Some(layout) = fields.take("layout") else {
         let own = ["choices", "results", "cards", "prompt", "next", "required"];
@@ -62,6 +67,8 @@ pub(super) fn screen(fields: &mut Fragment, step: &Step) -> Result<Option<Screen
     }))
 }
 
+/// Reads the field `choices`, which is the word `camps`, a list of choices, or a list of rows that
+/// each have their own `choices`.
 fn choices(field: Option<Fragment>, prompt: &str) -> Result<Choices, SourceError> {
     if let Some(field) = field.as_ref().filter(|field| !field.is_list()) {
         return field.name(&["camps"]).map(|_| Choices::Camps);
@@ -86,6 +93,7 @@ fn choices(field: Option<Fragment>, prompt: &str) -> Result<Choices, SourceError
     rows.collect::<Result<_, _>>().map(Choices::Listed)
 }
 
+/// Reads a row of buttons. Each entry has a label, and its other fields are changes to the runs.
 fn row(prompt: String, listed: Vec<Fragment>) -> Result<ButtonRow, SourceError> {
     let choice = |item: Fragment| {
         let mut changes = item.object()?;
@@ -100,7 +108,8 @@ fn row(prompt: String, listed: Vec<Fragment>) -> Result<ButtonRow, SourceError> 
     Ok(ButtonRow { prompt, entries })
 }
 
-/// A result's words for each of two shown runs, and whether `failed` names that run.
+/// Reads a result's `verdicts`: the words for each of the two shown runs, paired with whether
+/// `failed` names that run.
 fn verdicts(fields: &mut Fragment, step: &Step) -> Result<Vec<(String, bool)>, SourceError> {
     let words = items(fields.take("verdicts"));
     let failed = items(fields.take("failed"));
@@ -113,18 +122,20 @@ fn verdicts(fields: &mut Fragment, step: &Step) -> Result<Vec<(String, bool)>, S
         .collect::<Result<Vec<_>, _>>()?;
     let names = step
         .beside()
-        .map(|second| [0, second].map(|it| step.runs[it].name.as_str()));
+        .map(|second| [0, second].map(|index| step.runs[index].name.as_str()));
     let names =
-        names.filter(|names| words.len() == 2 && failed.iter().all(|it| names.contains(it)));
+        names.filter(|names| words.len() == 2 && failed.iter().all(|name| names.contains(name)));
     let names = names.ok_or_else(|| fields.refuse(t!(
         "\"verdicts\" needs a text for each of two shown runs, and \"failed\" can name only those runs"
     )))?;
     let verdicts = words.into_iter().zip(names);
     verdicts
-        .map(|(it, name)| Ok((text(Some(it))?, failed.contains(&name))))
+        .map(|(verdict, name)| Ok((text(Some(verdict))?, failed.contains(&name))))
         .collect()
 }
 
+/// Reads the field `results`, and checks that the explanation is a list with one item for each
+/// result.
 fn results(field: Option<Fragment>, step: &Step) -> Result<Vec<Ending>, SourceError> {
     let Some(at) = field.as_ref().map(Fragment::at) else {
         return Ok(Vec::new());
@@ -152,6 +163,7 @@ fn results(field: Option<Fragment>, step: &Step) -> Result<Vec<Ending>, SourceEr
     }
 }
 
+/// Returns the items of an optional list, which may have at most [`MAX_CHOICES`] of them.
 fn few(field: Option<Fragment>) -> Result<Vec<Fragment>, SourceError> {
     at_most(items(field), MAX_CHOICES)
 }

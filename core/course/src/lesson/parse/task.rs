@@ -1,4 +1,11 @@
-//! Reads a step's task block: its type of task, its claims, and what it shows.
+//! Reads a step's task block: the type of task, the claims, and what the step shows.
+//!
+//! The type of task is not named, but follows from what the step contains. A list of options makes
+//! a multiple-choice question. Otherwise one of the fields `answer`, `point`, `witnesses` and
+//! `goal` decides, and a step with none of them is only read.
+//!
+//! Each function takes the fields that it understands out of the block. Any field that is left at
+//! the end does not apply to the task, and is reported as an error.
 
 use super::{StepBlocks, screen};
 use crate::glossary;
@@ -16,9 +23,9 @@ use quorumscope_engine::scenario::top_level::{self, Purpose};
 use quorumscope_engine::{t, text};
 use quorumscope_export::source::{Fragment, Position, SourceError};
 
-/// Saved progress holds the index of an option in one digit.
+/// The maximum number of options. Saved progress holds the index of an option in one digit.
 const MAX_OPTIONS: usize = 10;
-/// The most claims, conditions or named figures of a step.
+/// The maximum number of claims, conditions or named figures in a step.
 const MAX_QUERIES: usize = 30;
 const MAX_PLACEHOLDERS: usize = 100;
 /// The maximum number of `show` entries; more would not fit below the simulation view.
@@ -27,8 +34,8 @@ const MAX_EXHIBITS: usize = 4;
 const SEARCH_RUNS: u32 = 64;
 const MAX_SEARCH_RUNS: u32 = 2000;
 
-/// The fields that every step may have, then those of a number, a selection, an accusation, a goal
-/// and the plain layout.
+/// All fields of a task block. The fields that any step may have come first, followed by those of a
+/// number, a selection, an accusation, a goal and the plain layout.
 const FIELDS: [&str; 39] = [
     "start",
     "stop",
@@ -71,6 +78,7 @@ const FIELDS: [&str; 39] = [
     "next",
 ];
 
+/// Builds a step from its heading and its sorted blocks. `name` is the step's name in progress.
 pub(super) fn step(
     name: String,
     heading: &Heading,
@@ -155,7 +163,8 @@ fn check_rest(step: Step, fields: Fragment) -> Result<Step, SourceError> {
     Ok(step)
 }
 
-/// Turns the services off in a lab that does not allow them, because they solve most tasks.
+/// Turns Maelstrom's services off in a lab that does not allow them, because they would solve most
+/// tasks.
 fn withhold_services(step: &mut Step) {
     if let Task::Goal(goal) = &mut step.task
         && goal.is_lab
@@ -182,6 +191,7 @@ fn check_seeds(step: &Step) -> Result<(), SourceError> {
     Err(step.at.refuse(refusal))
 }
 
+/// Reads the field `seeds`, which is `any` (the default), `fixed` or `personal`.
 fn seeds(field: Option<Fragment>, runs: &[Run]) -> Result<&'static str, SourceError> {
     let Some(field) = field else {
         return Ok("any");
@@ -213,6 +223,8 @@ fn conditions(
     }
 }
 
+/// Determines the step's type of task, and takes the fields that belong to it. `run` is the step's
+/// first run.
 fn task(
     fields: &mut Fragment,
     options: Option<(Position, Vec<Choice>)>,
@@ -255,7 +267,8 @@ fn task(
     }
 }
 
-/// Parses a question whose answer key was removed. It gets a dummy query that is never evaluated.
+/// Parses a question whose answer key was removed. `kind` is the field `withheld`, which names the
+/// type of task. The answer is a dummy query that is never evaluated.
 fn task_without_key(
     kind: &Fragment,
     fields: &mut Fragment,
@@ -288,6 +301,8 @@ fn task_without_key(
     }
 }
 
+/// Builds a multiple-choice task. `correct` is the number of options that must be marked: one, or
+/// none if the key is withheld.
 fn choice(at: Position, options: Vec<Choice>, correct: usize) -> Result<Task, SourceError> {
     if !(2..=MAX_OPTIONS).contains(&options.len()) {
         return Err(at.refuse(t!(
@@ -305,6 +320,7 @@ fn choice(at: Position, options: Vec<Choice>, correct: usize) -> Result<Task, So
     }
 }
 
+/// Reads a goal. `conditions` is the field `goal`, and `run` is the run that the solution changes.
 fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, SourceError> {
     let at = conditions.at();
     let conditions = queries(Some(conditions))?;
@@ -327,10 +343,17 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
                 .filter_map(Result::transpose)
                 .collect::<Result<_, _>>()?
         }
+        // By default the learner adds faults, or changes the settings if test runs supply the
+        // faults.
         None if tests.is_empty() => vec![Allowed::Faults],
         None => vec![Allowed::Settings],
     };
-    let mut whole = |key| fields.take(key).map(|it| it.whole(u32::MAX)).transpose();
+    let mut whole = |key| {
+        fields
+            .take(key)
+            .map(|field| field.whole(u32::MAX))
+            .transpose()
+    };
     let max_faults = whole("max_faults")?;
     let test_at_ms = whole("test_at_ms")?;
     let is_lab = allowed.contains(&Allowed::Code);
@@ -359,7 +382,7 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
         max_faults,
         score: fields
             .take("score")
-            .map(|it| score(&it, fields))
+            .map(|count| score(&count, fields))
             .transpose()?,
         hint: text(fields.take("hint"))?,
         is_lab,
@@ -374,8 +397,8 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
     })
 }
 
-/// The number of runs in a lab's search, and its given files. A search fails a program at any
-/// violation, so a lab that asks for one has none by default.
+/// Returns the number of runs in a lab's search, and the lab's given files. The search fails a
+/// program at any violation, so a lab whose goal is a violation has no search by default.
 fn lab(fields: &mut Fragment, conditions: &[Query]) -> Result<(u32, Vec<String>), SourceError> {
     let runs = match fields.take("search") {
         Some(runs) => runs.whole(MAX_SEARCH_RUNS)?,
@@ -392,11 +415,11 @@ fn lab(fields: &mut Fragment, conditions: &[Query]) -> Result<(u32, Vec<String>)
     Ok((runs, given.collect::<Result<_, _>>()?))
 }
 
-/// One entry of `allow`; `None` for `nothing`.
+/// Reads one entry of `allow`. Returns `None` for `nothing`.
 fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
     let name = item.text()?;
     let (section, rest) = name.split_at(name.find('.').unwrap_or(name.len()));
-    let field = top_level::find(section).filter(|it| it.purpose == Purpose::SetUp);
+    let field = top_level::find(section).filter(|field| field.purpose == Purpose::SetUp);
     Ok(Some(match (name, field) {
         ("nothing", _) => return Ok(None),
         ("faults", _) => Allowed::Faults,
@@ -404,13 +427,13 @@ fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
         ("services", _) => Allowed::Services,
         ("script", _) => Allowed::Script,
         ("settings", _) => Allowed::Settings,
-        _ if actions::names().any(|it| it == name) => Allowed::Fault(name.into()),
+        _ if actions::names().any(|action| action == name) => Allowed::Fault(name.into()),
         (_, Some(field)) => Allowed::Field([field.name, rest].concat()),
         _ => {
             let mut known = vec!["nothing", "faults", "script", "code", "services"];
             let fields = top_level::ALL
                 .iter()
-                .filter(|it| it.purpose == Purpose::SetUp);
+                .filter(|field| field.purpose == Purpose::SetUp);
             known.extend(fields.map(|field| field.name));
             known.extend(actions::names());
             return Err(item.refuse(unknown(text!("value"), name, &known)));
@@ -418,6 +441,7 @@ fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
     }))
 }
 
+/// Reads a goal's scoring rule. `count` is the field `score`, which holds the query to minimise.
 fn score(count: &Fragment, fields: &mut Fragment) -> Result<Score, SourceError> {
     let limits = items(fields.take("stars"))
         .into_iter()
@@ -442,6 +466,8 @@ fn score(count: &Fragment, fields: &mut Fragment) -> Result<Score, SourceError> 
     })
 }
 
+/// Reads a tolerance, which is a number or a percentage. Without the field, an answer must be
+/// exact.
 fn tolerance(field: Option<Fragment>) -> Result<Tolerance, SourceError> {
     let Some(field) = field else {
         return Ok(Tolerance::Absolute(0.0));
@@ -457,6 +483,7 @@ fn tolerance(field: Option<Fragment>) -> Result<Tolerance, SourceError> {
     }
 }
 
+/// Reads the field `figures`, which gives names to queries.
 fn figures(field: Option<Fragment>) -> Result<Vec<(String, Query)>, SourceError> {
     let Some(field) = field else {
         return Ok(Vec::new());
@@ -501,6 +528,7 @@ fn queries(field: Option<Fragment>) -> Result<Vec<Query>, SourceError> {
         .collect()
 }
 
+/// Fails if a list has more than [`MAX_QUERIES`] entries.
 fn limited<T>(at: Position, list: Vec<T>) -> Result<Vec<T>, SourceError> {
     if list.len() > MAX_QUERIES {
         Err(at.refuse(t!("has more than {most} entries", most = MAX_QUERIES)))
@@ -522,10 +550,12 @@ fn view(field: Option<Fragment>) -> Result<Option<View>, SourceError> {
     field.map(view).transpose()
 }
 
+/// Returns the items of an optional list, or no items if the field is missing.
 pub(super) fn items(field: Option<Fragment>) -> Vec<Fragment> {
     field.map_or_else(Vec::new, Fragment::into_items)
 }
 
+/// Returns the text of an optional field, or an empty text if the field is missing.
 pub(super) fn text(field: Option<Fragment>) -> Result<String, SourceError> {
     field.map_or_else(|| Ok(String::new()), |field| field.text().map(String::from))
 }

@@ -1,4 +1,8 @@
-//! The types and fields by which queries select the events of a run.
+//! Selects the events of a run for a query, by their types and fields.
+//!
+//! In a query, the name of a type selects all events of that type, and the arguments filter them,
+//! as in `delivered(to = 0)`. This module maps the engine's events to those type names and field
+//! names. A field that an event does not have is missing, so every comparison with it is false.
 
 use super::Value;
 use super::scope::{Context, among};
@@ -10,7 +14,8 @@ use quorumscope_engine::trace::{DropReason, Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-/// The types of event; `event` is any, and `elected` a node that enters a round as its leader.
+/// The names of the types of event. `event` matches any event, and `elected` matches a node that
+/// enters a round as its leader.
 pub(super) const TYPES: [&str; 27] = [
     "event",
     "sent",
@@ -41,6 +46,7 @@ pub(super) const TYPES: [&str; 27] = [
     "erased",
 ];
 
+/// The names of the fields that events can have.
 const FIELDS: [&str; 24] = [
     "time_ms",
     "id",
@@ -68,6 +74,7 @@ const FIELDS: [&str; 24] = [
     "error_ms",
 ];
 
+/// Returns whether an event has the type with this name in [`TYPES`].
 fn is_of_type(event: &Event, name: &str) -> bool {
     let own = match &event.kind {
         EventKind::Sent { .. } => "sent",
@@ -106,7 +113,7 @@ fn is_of_type(event: &Event, name: &str) -> bool {
     name == own || name == "event"
 }
 
-/// The events of the called type that meet all conditions in the arguments.
+/// Returns the events of the called type that meet all conditions in the call's arguments.
 pub(super) fn select<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     let world = call.world()?;
     let all = finding::events(world).iter();
@@ -126,7 +133,8 @@ pub(super) fn select<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     Ok(Value::Events(call.run, events.into()))
 }
 
-/// Reads `field = value`. Where a field holds names, the value is one of them, without quotes.
+/// Reads an argument of the form `field = value`, or with another comparison. If the field holds
+/// names, the value is one of those names and needs no quotes.
 fn condition<'a>(
     call: &Context<'_, 'a>,
     argument: &Expression,
@@ -138,6 +146,8 @@ fn condition<'a>(
     let [name, value] = &**operands;
     let name = field_named(name.word().ok_or_else(malformed)?)?;
     let spec = call.world()?.scenario().spec;
+    // A user's program makes up its own kinds of message, so those cannot be checked against a
+    // list.
     let known: Option<Vec<&'static str>> = match (name, call.call.name.as_str()) {
         ("kind", _) if spec.is_programmable() => None,
         ("kind", _) => Some(spec.kinds.iter().map(|kind| kind.name).collect()),
@@ -160,7 +170,7 @@ pub(super) fn field_named(name: &str) -> Result<&'static str, String> {
     among(name, text!("field"), &FIELDS)
 }
 
-/// An event as a query that selects it.
+/// Describes an event in the form of a query that selects it.
 pub(super) fn described(world: &dyn World, event: &Event) -> String {
     let name = TYPES.iter().rfind(|name| is_of_type(event, name));
     let fields = FIELDS
@@ -177,7 +187,7 @@ pub(super) fn described(world: &dyn World, event: &Event) -> String {
     )
 }
 
-/// A field of each of some events.
+/// Returns a list with the value of the field `name` for each of the events.
 pub(super) fn values<'a>(
     world: &dyn World,
     events: &[&Event],
@@ -192,7 +202,8 @@ pub(super) fn values<'a>(
     ))
 }
 
-/// A field of an event; missing if events of its type have none of that name.
+/// Returns the field `name` of an event, or a missing value if events of its type have no such
+/// field.
 pub(super) fn field<'a>(world: &dyn World, event: &Event, name: &str) -> Value<'a> {
     let scenario = world.scenario();
     let kind = |kind: &u8| {
@@ -239,6 +250,7 @@ pub(super) fn field<'a>(world: &dyn World, event: &Event, name: &str) -> Value<'
     }
 }
 
+/// Returns a field of an event in which a node reports its progress, such as a vote or an answer.
 fn of_claim<'a>(world: &dyn World, event: &Event, claim: &Claim, name: &str) -> Value<'a> {
     match (name, claim) {
         ("name", Claim::Reached { stage, .. }) => {
@@ -283,6 +295,7 @@ fn of_claim<'a>(world: &dyn World, event: &Event, claim: &Claim, name: &str) -> 
     }
 }
 
+/// Returns a field of a client's operation. The latency is measured from the request to `event`.
 fn of_operation<'a>(world: &dyn World, event: &Event, op: &Op, name: &str) -> Value<'a> {
     match name {
         "read" => Value::Flag(op.read),

@@ -1,4 +1,8 @@
-//! The functions of queries that select events and compute with numbers.
+//! The general functions of queries, which pick from events and lists, and compute with numbers.
+//!
+//! [`ALL`] lists each function with its name and its number of arguments. A function receives its
+//! arguments unevaluated, through a [`Context`], so it can treat an argument as a name instead of a
+//! value.
 
 use super::scope::Context;
 use super::{Value, events};
@@ -9,14 +13,14 @@ use std::ops::RangeInclusive;
 /// A name that queries can call.
 pub(super) struct Function {
     pub(super) name: &'static str,
-    /// How many arguments it takes.
+    /// The allowed numbers of arguments.
     pub(super) arguments: RangeInclusive<usize>,
     pub(super) apply: Apply,
 }
 
 type Apply = for<'a> fn(&Context<'_, 'a>) -> Result<Value<'a>, String>;
 
-/// Any number of arguments.
+/// The upper bound for a function that takes any number of arguments.
 pub(super) const MANY: usize = usize::MAX;
 
 pub(super) const fn function(
@@ -31,6 +35,7 @@ pub(super) const fn function(
     }
 }
 
+/// All general functions.
 pub(super) const ALL: &[Function] = &[
     function("true", 0..=0, |_| Ok(Value::Flag(true))),
     function("false", 0..=0, |_| Ok(Value::Flag(false))),
@@ -95,7 +100,8 @@ pub(super) const ALL: &[Function] = &[
     }),
 ];
 
-/// One item of the first argument, whose index is computed from the number of items.
+/// Picks one item or event of the first argument. `index` computes the item's index from the number
+/// of items.
 fn pick<'a>(
     call: &Context<'_, 'a>,
     index: impl Fn(usize) -> Option<usize>,
@@ -112,7 +118,8 @@ fn pick<'a>(
     Ok(Value::Events(run, event.copied().into_iter().collect()))
 }
 
-/// The first event at which a field, multiplied by `sign`, is largest.
+/// Returns the first event with the largest value of a field, or with the smallest value if `sign`
+/// is negative.
 fn extreme<'a>(call: &Context<'_, 'a>, sign: f64) -> Result<Value<'a>, String> {
     let value = call.value(0)?;
     let (run, list) = value.events()?;
@@ -132,7 +139,8 @@ fn extreme<'a>(call: &Context<'_, 'a>, sign: f64) -> Result<Value<'a>, String> {
     ))
 }
 
-/// The first of some events with its chain of causes, or with the nearest few of them.
+/// Returns the first of the given events with its chain of causes, oldest first. An optional second
+/// argument limits the chain to that many nearest causes.
 fn causes<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     let value = call.value(0)?;
     let (run, list) = value.events()?;
@@ -149,7 +157,7 @@ fn causes<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     Ok(Value::Events(run, chain.into()))
 }
 
-/// The numbers in all arguments.
+/// Collects the numbers in all arguments, including the items of lists. Skips missing values.
 fn numbers(call: &Context<'_, '_>) -> Result<Vec<f64>, String> {
     let mut numbers = Vec::new();
     for index in 0..call.call.arguments.len() {

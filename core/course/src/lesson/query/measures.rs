@@ -1,4 +1,7 @@
-//! The names in queries that measure a whole run or read its scenario, for every system.
+//! The functions of queries that measure a whole run or read its scenario.
+//!
+//! These functions, such as `holds`, `messages` and `all_answered`, exist for every system. A
+//! system's own metrics are looked up in the registry instead.
 
 use super::Value;
 use super::functions::{Function, MANY, function};
@@ -14,6 +17,7 @@ use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_engine::{t, text};
 use quorumscope_export::report::without_outcome;
 
+/// All measures, each with its name and its allowed numbers of arguments.
 pub(super) const ALL: &[Function] = &[
     function("holds", 0..=MANY, |call| {
         let named = properties(call)?;
@@ -28,7 +32,8 @@ pub(super) const ALL: &[Function] = &[
         let world = call.world()?;
         let kinds: Vec<_> = world.kinds().iter().map(|kind| kind.name).collect();
         let count = call.call.arguments.len();
-        // A program may never send a type that the query names.
+        // A user's program may never send a type that the query names, so an unknown name is not an
+        // error.
         let named: Vec<&str> = if count > 0 && world.scenario().spec.is_programmable() {
             (0..count)
                 .map(|index| call.word(index))
@@ -121,12 +126,13 @@ pub(super) const ALL: &[Function] = &[
     }),
 ];
 
-/// All nodes of a run, clients included.
+/// Returns all nodes of a run, including the clients.
 fn nodes(world: &dyn World) -> impl Iterator<Item = NodeId> {
     (0..world.scenario().total_nodes()).map(NodeId)
 }
 
-/// The events that violate some properties; the last event for one that is judged at the end.
+/// Returns the events that violate the named properties. If a property fails without such an event,
+/// because it is judged at the end, returns the run's last event.
 fn violations<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     let named = properties(call)?;
     let world = call.world()?;
@@ -152,6 +158,8 @@ fn properties(call: &Context<'_, '_>) -> Result<Vec<&'static str>, String> {
     named_or_all(call, text!("property"), &known.collect::<Vec<_>>())
 }
 
+/// Resolves the call's arguments to some of the `known` names, or returns all of those names if
+/// there is no argument.
 fn named_or_all(
     call: &Context<'_, '_>,
     what: &str,
@@ -165,7 +173,8 @@ fn named_or_all(
     })
 }
 
-/// The fraction of a run in which at least `least` of some nodes were up despite random crashes.
+/// Returns the fraction of a run during which at least `least` of the `nodes` were up. Only random
+/// crashes count.
 fn uptime(world: &dyn World, least: usize, nodes: std::ops::RangeInclusive<u16>) -> f64 {
     let mut up = nodes.len();
     let mut since = 0;
@@ -190,7 +199,8 @@ fn uptime(world: &dyn World, least: usize, nodes: std::ops::RangeInclusive<u16>)
     total as f64 / world.now().0 as f64
 }
 
-/// The values at a dotted path of a document, in which `*` stands for every item of a list.
+/// Returns the values at a dotted path of a JSON document. In the path, `*` stands for every item
+/// of a list.
 fn at_path<'a>(document: &serde_json::Value, path: &str) -> Result<Value<'a>, String> {
     use serde_json::Value as Json;
     let mut found = vec![document];
@@ -205,7 +215,8 @@ fn at_path<'a>(document: &serde_json::Value, path: &str) -> Result<Value<'a>, St
                 _ => Vec::from_iter(value.get(key)),
             });
         found = inner.collect();
-        // What a list holds depends on the run; any other field must exist.
+        // The contents of a list depend on the run, so they may be missing. Any other field must
+        // exist.
         if found.is_empty() && !in_list {
             return Err(t!("there is no field {key}", key = quoted(&clipped(key))));
         }

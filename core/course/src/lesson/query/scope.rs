@@ -1,4 +1,11 @@
 //! Evaluates queries over the runs of a step and its named figures.
+//!
+//! A [`Scope`] walks a query's syntax tree. It resolves a name as a named figure, a function or
+//! measure, a type of event, or a metric of the run's system, in that order. A name refers to the
+//! first run, unless it is qualified, as in `other.messages`.
+//!
+//! The scope also records which runs and which events' times the queries have read, so that a step
+//! can point its evidence at the right run and instant.
 
 use super::syntax::{Call, Expression, Operator};
 use super::{Query, Value, events, functions, measures};
@@ -13,29 +20,29 @@ use std::cell::{Cell, RefCell};
 /// The maximum number of events that a step's queries may scan, since evaluation never yields.
 const MAX_VISITED: u64 = 100_000_000;
 
-/// What the names in a step's queries refer to.
+/// The runs and figures that the names in a step's queries refer to.
 pub(in crate::lesson) struct Scope<'a> {
     runs: Vec<(&'a str, &'a dyn World)>,
     figures: Vec<(&'a str, Value<'a>, RunSet)>,
     /// The runs that were read since [`Scope::tracking`] began.
     runs_read: Cell<RunSet>,
-    /// How many events its queries have gone through.
+    /// The number of events that the queries may have scanned so far.
     visited: Cell<u64>,
     /// The run and the time of each single event whose time a query has read.
     timed: RefCell<Vec<(usize, Time)>>,
 }
 
-/// Some of a step's runs, one bit for each.
+/// A set of a step's runs, with one bit for each run.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(in crate::lesson) struct RunSet(u32);
 
 impl RunSet {
-    /// Whether it has the run with this index.
+    /// Returns whether the set contains the run with this index.
     pub(in crate::lesson) const fn has(self, run: usize) -> bool {
         self.0 >> run & 1 == 1
     }
 
-    /// The index of its run, if it has exactly one.
+    /// Returns the index of the set's only run, or `None` unless there is exactly one.
     pub(in crate::lesson) fn only(self) -> Option<usize> {
         self.0
             .is_power_of_two()
@@ -51,7 +58,8 @@ pub(super) struct Context<'s, 'a> {
 }
 
 impl<'a> Scope<'a> {
-    /// Evaluates the named figures in order, so that each may use those before it.
+    /// Creates a scope. Evaluates the named figures in order, so that each may use the figures
+    /// before it.
     pub(in crate::lesson) fn new(
         runs: Vec<(&'a str, &'a dyn World)>,
         named: &'a [(String, Query)],
@@ -71,7 +79,7 @@ impl<'a> Scope<'a> {
         Ok(scope)
     }
 
-    /// Evaluates a query, and converts its value.
+    /// Evaluates a query with the first run as the default, and passes its value to `convert`.
     pub(in crate::lesson) fn read<T>(
         &self,
         query: &Query,
@@ -80,7 +88,8 @@ impl<'a> Scope<'a> {
         self.read_in(0, query, convert)
     }
 
-    /// Like `read`, but unqualified names refer to the run at index `run`.
+    /// Evaluates a query as [`Self::read`] does, but unqualified names refer to the run at index
+    /// `run`.
     pub(in crate::lesson) fn read_in<T>(
         &self,
         run: usize,
@@ -93,13 +102,13 @@ impl<'a> Scope<'a> {
             .map_err(|reason| query.refuse(reason))
     }
 
-    /// The result of `evaluate`, and the runs that its queries read.
+    /// Calls `evaluate`, and returns its result together with the runs that its queries read.
     pub(in crate::lesson) fn tracking<T>(&self, evaluate: impl FnOnce() -> T) -> (T, RunSet) {
         self.runs_read.take();
         (evaluate(), self.runs_read.take())
     }
 
-    /// The run and the time of each single event whose time was read since the last call.
+    /// Returns the run and the time of each single event whose time was read since the last call.
     pub(in crate::lesson) fn take_timed(&self) -> Vec<(usize, Time)> {
         self.timed.take()
     }
@@ -108,7 +117,7 @@ impl<'a> Scope<'a> {
         self.runs_read.update(|read| RunSet(read.0 | runs.0));
     }
 
-    /// The values that a query compares, for the message that says why it is false.
+    /// Returns the values that a query compares, for the message that says why the query is false.
     pub(in crate::lesson) fn operands(&self, query: &Query) -> Vec<String> {
         let operands = match &*query.expression {
             Expression::Binary(Operator::Compare(_), operands) => &operands[..],
@@ -121,7 +130,7 @@ impl<'a> Scope<'a> {
         values.map(|value| value.shown()).collect()
     }
 
-    /// The value of a query: a line for each event or item, up to a limit.
+    /// Evaluates a query, and returns a line for each event or item of its value, up to a limit.
     pub(in crate::lesson) fn describe(&self, query: &Query) -> Result<Vec<String>, SourceError> {
         const MOST: usize = 200;
         self.read(query, |value| {
@@ -132,7 +141,7 @@ impl<'a> Scope<'a> {
                         list.len(),
                         list.iter()
                             .take(MOST)
-                            .map(|it| events::described(world, it))
+                            .map(|event| events::described(world, event))
                             .collect(),
                     )
                 }
@@ -150,7 +159,7 @@ impl<'a> Scope<'a> {
         })
     }
 
-    /// Counts a pass over the events of a run against the limit.
+    /// Counts a pass over the events of a run, and fails once [`MAX_VISITED`] is exceeded.
     fn visit(&self, run: usize) -> Result<(), String> {
         let events = self.runs.get(run).map_or(0, |(_, world)| world.events());
         self.visited.set(self.visited.get() + events);
@@ -161,12 +170,14 @@ impl<'a> Scope<'a> {
         }
     }
 
+    /// Returns the run with this index, and records that it was read.
     pub(in crate::lesson) fn world(&self, run: usize) -> Result<&'a dyn World, String> {
         self.note_read(RunSet(1 << run));
         let world = self.runs.get(run).map(|(_, world)| *world);
         world.ok_or_else(|| t!("this query needs a run: add a run block to the step").into())
     }
 
+    /// Evaluates an expression, in which unqualified names refer to the run at index `run`.
     pub(super) fn evaluate(
         &self,
         expression: &Expression,
@@ -183,6 +194,8 @@ impl<'a> Scope<'a> {
                     .combine(*operator, &self.evaluate(right, run)?)
             }
             Expression::Member(owner, call) => {
+                // The part before the dot is either the name of a run, or an expression that gives
+                // events.
                 let named = |(name, _): &(&str, _)| owner.word() == Some(name);
                 if let Some(run) = self.runs.iter().position(named) {
                     return self.call(call, run);
@@ -205,6 +218,7 @@ impl<'a> Scope<'a> {
         }
     }
 
+    /// Resolves a name and evaluates it: as a figure, a function, a type of event or a metric.
     fn call(&self, call: &Call, run: usize) -> Result<Value<'a>, String> {
         self.visit(run)?;
         let name = call.name.as_str();
@@ -234,7 +248,12 @@ impl<'a> Scope<'a> {
             return Ok((metric.measure)(world).into());
         }
         let mut known: Vec<_> = metrics.iter().map(|metric| metric.name).collect();
-        known.extend(measures::ALL.iter().chain(functions::ALL).map(|it| it.name));
+        known.extend(
+            measures::ALL
+                .iter()
+                .chain(functions::ALL)
+                .map(|function| function.name),
+        );
         known.extend(events::TYPES);
         Err(if name.contains('-') {
             t!(
@@ -265,7 +284,7 @@ impl<'a> Context<'_, 'a> {
         self.scope.world(self.run)
     }
 
-    /// The value of an argument; missing if it is not given.
+    /// Evaluates the argument at `index`. The value is missing if the call has no such argument.
     pub(super) fn value(&self, index: usize) -> Result<Value<'a>, String> {
         let argument = self.call.arguments.get(index);
         argument.map_or(Ok(Value::Missing), |argument| {
@@ -277,7 +296,7 @@ impl<'a> Context<'_, 'a> {
         self.value(index)?.number()
     }
 
-    /// An argument that is a name or a quoted text, and is not evaluated.
+    /// Returns the argument at `index` as a name or a quoted text, without evaluating it.
     pub(super) fn word(&self, index: usize) -> Result<&str, String> {
         let word = self.call.arguments.get(index).and_then(Expression::word);
         word.ok_or_else(|| t!("a name is expected").into())

@@ -1,24 +1,29 @@
-//! Parses a query by precedence climbing.
+//! Parses the text of a query into an [`Expression`], by precedence climbing.
+//!
+//! From the loosest to the tightest, the operators are `or`, `and`, `not`, comparisons, sums,
+//! products, a minus sign, and the dot. There is no separate tokeniser: the parser consumes the
+//! text directly. Names are not resolved here, so parsing needs no system.
 
 use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::t;
 
-/// The maximum length of a query in bytes, and its maximum nesting.
+/// The maximum length of a query, in bytes.
 const MAX_BYTES: usize = 500;
 const MAX_DEPTH: usize = 32;
 
+/// The syntax tree of a query.
 #[derive(Debug)]
 pub(super) enum Expression {
     Number(f64),
     Text(String),
     Call(Call),
-    /// `run.call`, or `events.field`.
+    /// A call on a named run (`run.call`), or a field of some events (`events.field`).
     Member(Box<Expression>, Call),
     Not(Box<Expression>),
     Binary(Operator, Box<[Expression; 2]>),
 }
 
-/// A name, with arguments or without.
+/// A name, with any number of arguments.
 #[derive(Debug)]
 pub(super) struct Call {
     pub(super) name: String,
@@ -46,11 +51,13 @@ pub(super) enum Comparison {
     AtLeast,
 }
 
-/// The precedence of `not`, of comparisons and of a sign.
+/// The precedence of `not`, followed by those of comparisons and of a minus sign. A higher number
+/// binds more tightly.
 const NOT: u8 = 3;
 const COMPARISON: u8 = 4;
 const SIGN: u8 = 7;
-/// The operators with their precedence; of two that begin alike, the longer comes first.
+/// The binary operators with their precedence. If one spelling is a prefix of another, the longer
+/// spelling comes first.
 const OPERATORS: [(&str, Operator, u8); 13] = [
     ("or", Operator::Or, 1),
     ("and", Operator::And, 2),
@@ -68,7 +75,7 @@ const OPERATORS: [(&str, Operator, u8); 13] = [
 ];
 
 impl Expression {
-    /// Its text, if it is a bare name or a quoted text.
+    /// Returns the text of a bare name or a quoted text, and `None` for any other expression.
     pub(super) fn word(&self) -> Option<&str> {
         match self {
             Self::Text(text) => Some(text),
@@ -78,6 +85,7 @@ impl Expression {
     }
 }
 
+/// Parses a whole query. An error is a message for the lesson's author.
 pub(super) fn parse(text: &str) -> Result<Expression, String> {
     if text.len() > MAX_BYTES {
         return Err(t!("is longer than {most} bytes", most = MAX_BYTES));
@@ -95,7 +103,7 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    /// Reads operands and the operators between them that have at least this precedence.
+    /// Reads a sequence of operands, joined by operators whose precedence is at least `least`.
     fn expression(&mut self, least: u8, depth: usize) -> Result<Expression, String> {
         if depth > MAX_DEPTH {
             return Err(t!(
@@ -110,6 +118,7 @@ impl<'a> Parser<'a> {
             let Some((_, operator, rank)) = operators.find(|(sign, ..)| self.eat(sign)) else {
                 return Ok(left);
             };
+            // Reject two comparisons in a row, as in `a < b < c`.
             if std::mem::replace(&mut compared, *rank == COMPARISON) && compared {
                 return Err(t!("join two comparisons with \"and\"").into());
             }
@@ -118,6 +127,7 @@ impl<'a> Parser<'a> {
         }
     }
 
+    /// Reads a negation, a negative value, or a primary expression with any members after it.
     fn operand(&mut self, depth: usize) -> Result<Expression, String> {
         if self.eat("not") {
             return Ok(Expression::Not(Box::new(self.expression(NOT, depth)?)));
@@ -133,6 +143,7 @@ impl<'a> Parser<'a> {
         Ok(operand)
     }
 
+    /// Reads an expression in brackets, a quoted text, a number or a call.
     fn primary(&mut self, depth: usize) -> Result<Expression, String> {
         if self.eat("(") {
             let inner = self.expression(0, depth)?;
@@ -176,7 +187,8 @@ impl<'a> Parser<'a> {
         Ok(Call { name, arguments })
     }
 
-    /// The name that comes next, which may have hyphens within it; empty if none does.
+    /// Returns the next name without consuming it, or an empty text if no name comes next. A name
+    /// may contain hyphens, but cannot end with one.
     fn name(&mut self) -> &'a str {
         self.rest = self.rest.trim_start();
         if !self
@@ -191,7 +203,8 @@ impl<'a> Parser<'a> {
         self.rest[..end.unwrap_or(self.rest.len())].trim_end_matches('-')
     }
 
-    /// Skips a sign or a keyword if it comes next.
+    /// Skips `token` if it comes next, and returns whether it did. A keyword only matches a whole
+    /// name.
     fn eat(&mut self, token: &str) -> bool {
         let name = self.name();
         let rest = self

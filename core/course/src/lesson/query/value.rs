@@ -1,4 +1,8 @@
 //! The values of queries, and the operators on them.
+//!
+//! Queries are dynamically typed, and an operator fails with a message if it gets the wrong type. A
+//! value that a run simply lacks is not an error, but [`Value::Missing`]. Arithmetic passes a
+//! missing value on, and every comparison with it is false.
 
 use super::syntax::{Comparison, Operator};
 use crate::lesson::Figures;
@@ -49,7 +53,7 @@ impl<'a> Value<'a> {
         Self::Number(count as f64)
     }
 
-    /// Itself, or the first item of a list.
+    /// Returns the first item of a list, or the value itself if it is not a list.
     pub(in crate::lesson) fn single(&self) -> &Self {
         match self {
             Self::List(items) => items.first().map_or(&Self::Missing, Self::single),
@@ -66,7 +70,8 @@ impl<'a> Value<'a> {
         items.iter().filter(|item| !matches!(item, Self::Missing))
     }
 
-    /// Its truth as a condition: events are true if there is at least one.
+    /// Interprets the value as a condition. Events are true if there is at least one, and a missing
+    /// value is false.
     pub(in crate::lesson) fn truth(&self) -> Result<bool, String> {
         match self.single() {
             Self::Flag(flag) => Ok(*flag),
@@ -78,7 +83,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// Its number; `None` if it is missing.
+    /// Interprets the value as a number. Returns `None` if the value is missing.
     pub(in crate::lesson) fn number(&self) -> Result<Option<f64>, String> {
         match self.single() {
             Self::Number(number) => Ok(Some(*number)),
@@ -90,7 +95,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The index of its run, and its events.
+    /// Interprets the value as events, and returns them with the index of their run.
     pub(in crate::lesson) fn events(&self) -> Result<(usize, &[&'a Event]), String> {
         match self {
             Self::Events(run, events) => Ok((*run, events)),
@@ -98,7 +103,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The value as an error message shows it.
+    /// Formats the value for an error message.
     pub(in crate::lesson) fn shown(&self) -> String {
         match self.single() {
             Self::Flag(flag) => flag.to_string(),
@@ -112,6 +117,7 @@ impl<'a> Value<'a> {
         }
     }
 
+    /// Compares two texts, flags or numbers. The result is false if either value is missing.
     pub(super) fn compare(&self, how: Comparison, other: &Self) -> Result<bool, String> {
         let order = match (self.single(), other.single()) {
             (Self::Missing, _) | (_, Self::Missing) => None,
@@ -129,6 +135,7 @@ impl<'a> Value<'a> {
         }))
     }
 
+    /// Applies a binary operator. If both operands are events of one run, `or` gives their union.
     pub(super) fn combine(&self, operator: Operator, other: &Self) -> Result<Self, String> {
         let arithmetic = |apply: fn(f64, f64) -> f64| {
             let both = self.number()?.zip(other.number()?);
@@ -147,7 +154,8 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The events of both, if both are events of the same run.
+    /// Returns the events of both values in order, or `None` unless both are events of the same
+    /// run.
     fn union(&self, other: &Self) -> Option<Self> {
         let (run, one) = self.events().ok()?;
         let (same, other) = other.events().ok()?;

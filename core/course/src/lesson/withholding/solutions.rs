@@ -1,4 +1,8 @@
-//! Finds the solutions that stand outside a task block: in a section or a run of their own.
+//! Finds the solutions that stand outside a task block, so that the students' copy can omit them.
+//!
+//! An author may put a solution into a section of its own, under a heading, or into a run of an
+//! explanation. Sections and headings are recognised by their titles. If the remaining text needs
+//! an omitted run, the copy is refused.
 
 use crate::lesson::keywords::{ANSWERS, EXPLANATIONS, PRIVATE, SOLUTIONS};
 use crate::lesson::markdown::Block;
@@ -8,14 +12,14 @@ use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::t;
 use quorumscope_export::source::SourceError;
 
-/// A title in lower case, without the number and the punctuation around it.
+/// Returns a title in lower case, without the number and the punctuation around it.
 fn bare(title: &str) -> String {
     title
         .trim_matches(|sign: char| !sign.is_alphabetic())
         .to_lowercase()
 }
 
-/// Whether a title announces solutions, or addresses instructors.
+/// Returns whether a title announces solutions or addresses instructors.
 fn announces_key(title: &str) -> bool {
     let title = bare(title);
     let first_word = title.split(|sign: char| !sign.is_alphabetic()).next();
@@ -25,8 +29,8 @@ fn announces_key(title: &str) -> bool {
 }
 
 impl Lesson {
-    /// Whether a step has no task, and a title such as "Solutions". Neither the students' copy nor
-    /// a printed sheet of questions has such a step's text.
+    /// Returns whether a step has no task, and has a title such as "Solutions". The text of such a
+    /// step appears neither in the students' copy nor on a printed sheet of questions.
     #[must_use]
     pub fn is_solution_section(&self, step: &Step) -> bool {
         let follows_question = || {
@@ -36,15 +40,15 @@ impl Lesson {
                 .rfind(|other| other.at.line < step.at.line);
             previous.is_some_and(|previous| !matches!(previous.task, Task::Read))
         };
-        // An author who types one number sign too few makes a step of an explanation.
+        // An author who types one number sign too few turns an explanation into a step.
         let is_explanation = EXPLANATIONS.contains(&bare(&step.title).as_str());
         matches!(step.task, Task::Read)
             && (announces_key(&step.title) || is_explanation && follows_question())
     }
 }
 
-/// The step that replaces a section of solutions. Later steps may have their numbers as
-/// identifiers, so the copy must have as many steps as the original.
+/// Returns the Markdown of the step that replaces a section of solutions. Later steps may use their
+/// numbers as identifiers, so the copy must have as many steps as the original.
 pub(super) fn placeholder(lesson: &Lesson, step: &Step) -> String {
     let id = &step.name[lesson.id.len() + 1..];
     let title = t!("Withheld section");
@@ -52,8 +56,8 @@ pub(super) fn placeholder(lesson: &Lesson, step: &Step) -> String {
     format!("## {title} {{#{id} .no-run}}\n\n{text}\n\n")
 }
 
-/// The line from which students may not read a section: that of a question's explanation, or of a
-/// heading such as "Solution". It is `usize::MAX` if they may read everything.
+/// Returns the first line of a section that students may not read, or `usize::MAX` if they may read
+/// everything. That line begins a question's explanation, or has a heading such as "Solution".
 pub(super) fn first_line_of_key(section: &Section, task: &Task) -> usize {
     let is_asked = !matches!(task, Task::Read);
     let mut headings = section.blocks.iter().filter_map(|(at, block)| match block {
@@ -67,7 +71,7 @@ pub(super) fn first_line_of_key(section: &Section, task: &Task) -> usize {
     first.map_or(usize::MAX, |(line, _)| line)
 }
 
-/// Whether a text has a query such as `NAME.messages`.
+/// Returns whether a text has a query that reads the run `name`, such as `NAME.messages`.
 fn reads_run(text: &str, name: &str) -> bool {
     let is_in_word = |sign: char| sign.is_alphanumeric() || sign == '_';
     let prefix = format!("{name}.");
@@ -77,8 +81,9 @@ fn reads_run(text: &str, name: &str) -> bool {
         })
 }
 
-/// Refuses a step that cannot do without one of the `omitted` runs. `copy` is what students get
-/// of the step. Only the author can tell whether such a run gives the answer away.
+/// Fails if a step cannot do without one of the `omitted` runs. `copy` is the step's text in the
+/// students' copy. The run is not simply kept, because only the author can tell whether it gives
+/// the answer away.
 pub(super) fn refuse_needed_runs(
     step: &Step,
     copy: &str,

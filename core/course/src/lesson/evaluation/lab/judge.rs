@@ -1,4 +1,9 @@
-//! Decides whether a program passes one of a lab's fixed runs, and whether the runs prove anything.
+//! Decides whether a program passes one of a lab's fixed runs, and explains a failure to the
+//! learner.
+//!
+//! A run fails if a condition of the goal is false. Since a false condition says little to a
+//! learner, [`judge`] looks for a more helpful cause, such as a violated property or an unanswered
+//! request. [`Exercised`] tracks which properties the runs have actually checked.
 
 use crate::lesson::evaluation::scope;
 use crate::lesson::{Goal, Query, Step};
@@ -17,7 +22,7 @@ pub(super) struct Cause {
 }
 
 impl Cause {
-    /// A cause without clues.
+    /// Creates a cause without clues.
     pub(super) fn new(at: Time, description: String) -> Self {
         let mut diagnosis = Diagnosis::default();
         diagnosis.at = at;
@@ -28,11 +33,11 @@ impl Cause {
     }
 }
 
-/// Why the run at `index` fails; `None` if it passes.
+/// Returns why the run at `index` fails, or `None` if it passes.
 ///
-/// That run has ended, or was stopped at a violation of a property that the goal requires. Its
-/// events are recorded only if a query can read them. The other `worlds` have finished only if the
-/// goal names one of them.
+/// That run has either ended, or was stopped at a violation of a property that the goal requires.
+/// Its events are recorded only if a query can read them. The other `worlds` have finished only if
+/// the goal names one of them.
 pub(super) fn judge(
     step: &Step,
     goal: &Goal,
@@ -78,18 +83,20 @@ pub(super) fn judge(
         .or(Some(Cause::new(world.now(), description))))
 }
 
-/// A message type that a condition demands by `messages(TYPE) > 0`, and that the run lacks.
+/// Returns a message type that the condition demands with `messages(TYPE) > 0`, and that the run
+/// lacks.
 fn unsent_type<'a>(condition: &'a str, world: &dyn World) -> Option<&'a str> {
     let calls = condition.split("messages(").skip(1);
     let demands = calls
         .filter_map(|call| call.split_once(')'))
-        .filter(|it| it.1.starts_with(" > 0"));
+        .filter(|call| call.1.starts_with(" > 0"));
     demands
         .map(|demand| demand.0)
         .find(|name| world.kinds().iter().all(|kind| kind.name != *name))
 }
 
-/// A violation that the goal needs and the run lacks, and what has happened instead.
+/// If the goal needs a violation that the run lacks, returns a cause that says so and describes
+/// what happened instead.
 fn missing_violation(goal: &Goal, world: &dyn World) -> Option<Cause> {
     let mut needed = goal.conditions.iter().filter_map(Query::needed_violation);
     let missing = needed.find_map(|names| {
@@ -98,7 +105,7 @@ fn missing_violation(goal: &Goal, world: &dyn World) -> Option<Cause> {
         let named: Vec<_> = all
             .filter(|status| names.is_empty() || is_named(status.promise.name))
             .collect();
-        named.iter().all(|it| it.holds()).then_some(named)
+        named.iter().all(|status| status.holds()).then_some(named)
     })?;
     let (at, instead) = programmable::account(world).unwrap_or((world.now(), String::new()));
     let description = match missing[..] {
@@ -115,7 +122,7 @@ fn missing_violation(goal: &Goal, world: &dyn World) -> Option<Cause> {
     Some(Cause::new(at, description.trim_end().into()))
 }
 
-/// The properties that a lab's runs could check, and whether any run has.
+/// Tracks which properties the runs of a lab have checked, and which they have left unchecked.
 #[derive(Default)]
 pub(super) struct Exercised {
     /// What the search has covered.
@@ -126,7 +133,7 @@ pub(super) struct Exercised {
 }
 
 impl Exercised {
-    /// Notes a fixed run that has passed.
+    /// Records which properties were checked in a fixed run that has passed.
     pub(super) fn note(&mut self, world: &dyn World) {
         let scenario = world.scenario();
         for (index, status) in world.properties().iter().enumerate() {
@@ -146,25 +153,32 @@ impl Exercised {
         }
     }
 
-    /// The name of each property that no run has checked, and sentences that say so.
+    /// Returns the name of each property that no run has checked, with an explanation for the
+    /// learner.
     pub(super) fn unchecked(&self) -> impl Iterator<Item = (&'static str, &str)> {
-        let is_searched = |index| self.searched.checked.get(index).is_some_and(|it| *it > 0);
+        let is_searched = |index| {
+            self.searched
+                .checked
+                .get(index)
+                .is_some_and(|runs| *runs > 0)
+        };
         let all = self.unchecked.iter();
         all.filter(move |(index, name, _)| !self.checked.contains(name) && !is_searched(*index))
             .map(|(_, name, description)| (*name, description.trim_end()))
     }
 }
 
-/// A run's first violation.
+/// Returns the run's earliest violation of any property.
 pub(super) fn first_violation(world: &dyn World) -> Option<Cause> {
     first_violation_of(world, |_| true)
 }
 
+/// Returns the run's earliest violation among the properties whose names `is_chosen` accepts.
 fn first_violation_of(world: &dyn World, is_chosen: impl Fn(&str) -> bool) -> Option<Cause> {
     let properties = world.properties().iter().enumerate();
     let violated = properties
-        .filter(|(_, it)| is_chosen(it.promise.name))
-        .filter_map(|(index, it)| Some((index, it.promise, it.witnesses.first()?)));
+        .filter(|(_, status)| is_chosen(status.promise.name))
+        .filter_map(|(index, status)| Some((index, status.promise, status.witnesses.first()?)));
     let (index, property, witness) = violated.min_by_key(|(.., witness)| witness.at)?;
     let title = world.scenario().spec.property_title(property.name);
     let cause = Cause::new(witness.at, format!("{title}: {}", witness.says));

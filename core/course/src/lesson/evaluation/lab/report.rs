@@ -1,4 +1,7 @@
-//! The state of a lab's tests, as it passes from a worker to the page.
+//! The progress and result of a lab's tests, in a form that can pass from a Web Worker to the page.
+//!
+//! A [`Report`] travels as JSON. Only the parts of the outcome that do not refer to events are
+//! written.
 
 use crate::lesson::prose::Computed;
 use crate::lesson::{Exhibit, Figures, Outcome, Verdict};
@@ -8,20 +11,21 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::source::{Position, SourceError};
 use serde_json::{Value, json};
 
-/// How far the tests of a program are. Its texts are in the language of the thread that made it.
+/// The progress of a program's tests. The texts are in the language of the thread that made the
+/// report.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Report {
-    /// How many runs have finished, those of the search included.
+    /// The number of runs that have finished, including the runs of the search.
     pub finished_runs: usize,
-    /// The verdict, once it is known, or what is wrong with the lesson. It refers to no events.
+    /// The outcome once it is known, or an error in the lesson. The outcome refers to no events.
     pub result: Option<Result<Outcome, SourceError>>,
-    /// Whether nothing follows. Until then, a failing run may still become smaller.
+    /// Whether this is the last report. Until then, a failing run may still be shrunk further.
     pub is_final: bool,
 }
 
 impl Report {
-    /// The report of tests that cannot start.
+    /// Creates the final report for tests that cannot start.
     #[must_use]
     pub fn of_error(problem: Problem) -> Self {
         Self {
@@ -31,6 +35,7 @@ impl Report {
         }
     }
 
+    /// Converts the report to the JSON that [`Self::from_value`] reads.
     pub(super) fn to_value(&self) -> Value {
         let mut report = json!({ "finished_runs": self.finished_runs, "is_final": self.is_final });
         match &self.result {
@@ -41,7 +46,7 @@ impl Report {
         report
     }
 
-    /// Reads the result of a job.
+    /// Reads a report from the JSON result of a job.
     #[must_use]
     pub fn from_value(report: &Value) -> Self {
         let error = report["error"].as_str();
@@ -57,6 +62,7 @@ impl Report {
     }
 }
 
+/// Converts the parts of an outcome that a lab reports to JSON.
 fn write_outcome(outcome: &Outcome) -> Value {
     let figures = outcome
         .figures
@@ -70,9 +76,9 @@ fn write_outcome(outcome: &Outcome) -> Value {
         json!({ "label": exhibit.label, "run": exhibit.run, "value": exhibit.value, "unit": exhibit.unit,
             "number": exhibit.number })
     });
-    let missing = outcome.missing.iter().map(|it| {
-        let at = it.position.unwrap_or(Position::START);
-        json!([at.line, at.column, it.problem.to_string()])
+    let missing = outcome.missing.iter().map(|error| {
+        let at = error.position.unwrap_or(Position::START);
+        json!([at.line, at.column, error.problem.to_string()])
     });
     let clues = outcome.clues.iter().map(|(at, line)| json!([at.0, line]));
     let mut written = json!({ "failure": outcome.failure, "stop": outcome.stop.0,
@@ -87,11 +93,14 @@ fn write_outcome(outcome: &Outcome) -> Value {
     written
 }
 
+/// Reads what [`write_outcome`] wrote. Fails if the scenario of the failed run is invalid.
 fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
     let text = |value: &Value| value.as_str().map(String::from);
     let verdict = match (written.get("failed_run"), written.get("stars")) {
         (Some(run), _) => Some(Verdict::FailedTest(Box::new(Scenario::from_value(run)?))),
-        (_, stars) => stars.map(|it| Verdict::Reached(it.as_u64().map(|number| number as u8))),
+        (_, stars) => {
+            stars.map(|stars| Verdict::Reached(stars.as_u64().map(|number| number as u8)))
+        }
     };
     let figures = written["figures"].as_object().into_iter().flatten();
     let figures = figures.filter_map(|(query, value)| {
@@ -108,9 +117,9 @@ fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
         ..Exhibit::default()
     });
     let list = |name: &str| written[name].as_array().into_iter().flatten();
-    let missing = list("missing").map(|it| {
-        let [line, column] = [0, 1].map(|index| it[index].as_u64().unwrap_or(1) as usize);
-        Position::new(line, column).refuse(text(&it[2]).unwrap_or_default())
+    let missing = list("missing").map(|error| {
+        let [line, column] = [0, 1].map(|index| error[index].as_u64().unwrap_or(1) as usize);
+        Position::new(line, column).refuse(text(&error[2]).unwrap_or_default())
     });
     let clue = |value: &Value| Some((Time(value[0].as_u64()?), text(&value[1])?));
     Ok(Outcome {

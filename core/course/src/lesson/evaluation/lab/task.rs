@@ -1,6 +1,10 @@
-//! The tests of labs as [tasks](quorumscope_exploration::task), for Web Workers.
+//! Wraps the tests of labs as [tasks](quorumscope_exploration::task), so that Web Workers can run
+//! them.
 //!
-//! Both kinds run the tests of [`Evaluation::of_attempt`], and each job gives a [`Report`].
+//! There are two kinds of task. [`FEEDBACK`] serves a learner who watches the tests: it reports
+//! progress, and shrinks a failing run to a smaller one that still fails. [`VERDICTS`] only judges,
+//! but takes many programs. Both kinds run the tests of [`Evaluation::of_attempt`], and each job
+//! gives a [`Report`].
 
 pub use super::report::Report;
 
@@ -30,16 +34,16 @@ const MAX_SHRINKING_EVENTS: u64 = 300_000;
 /// How much longer a failing run is played, to tell a late update from a lost one.
 const OVERTIME: Span = Span::from_ms(10_000);
 
-/// A program for a lab.
+/// A learner's program, together with the lab that tests it.
 #[derive(Clone, Debug)]
 pub struct Program {
     step: Rc<Step>,
-    /// Any run with the program.
+    /// Any scenario that contains the program.
     attempt: Scenario,
 }
 
 impl Program {
-    /// The program of `attempt`, for the lab of this step.
+    /// Pairs the program of `attempt` with the lab in `step`.
     #[must_use]
     pub fn new(step: &Rc<Step>, attempt: &Scenario) -> Self {
         Self {
@@ -48,44 +52,48 @@ impl Program {
         }
     }
 
-    /// A text that is equal for equal programs with the same tests.
+    /// Returns a text that is equal for equal programs with the same tests.
     #[must_use]
     pub fn key(&self) -> String {
         let Step { name, runs, .. } = &*self.step;
         format!("{name} {} {}", runs.len(), self.attempt.canonical())
     }
 
-    /// About how many instances of the JavaScript engine its tests hold at a time.
+    /// Estimates how many instances of the JavaScript engine the program's tests hold at the same
+    /// time.
     #[must_use]
     pub fn engine_instances(&self) -> usize {
         let runs = self.step.scenarios().unwrap_or_default();
         let servers = || runs.iter().map(|run| usize::from(run.servers()));
-        let kept = servers().enumerate().filter(|it| is_read(&self.step, it.0));
-        kept.map(|it| it.1).sum::<usize>() + servers().max().unwrap_or(1)
+        let kept = servers()
+            .enumerate()
+            .filter(|run| is_read(&self.step, run.0));
+        kept.map(|run| run.1).sum::<usize>() + servers().max().unwrap_or(1)
     }
 }
 
 impl Evaluation {
-    /// The program that it tests, if it is an attempt at a lab.
+    /// Returns the program under test, if this evaluation is an attempt at a lab.
     #[must_use]
     pub fn program(&self) -> Option<Program> {
         let (step, attempt) = self.lab.as_ref()?.program();
         Some(Program::new(step, attempt))
     }
 
-    /// Takes its result from the report on [its program](Self::program).
+    /// Takes the evaluation's result from a report on [its program](Self::program).
     pub fn adopt(&mut self, report: &Report) {
         self.result.clone_from(&report.result);
     }
 }
 
-/// The document of either kind of task. Only the build that wrote it can read it.
+/// Writes the document that describes a task of either kind for these programs. Each step is stored
+/// only once. Only the build that wrote the document can read it.
 #[must_use]
 pub fn document(programs: &[Program]) -> Value {
     let mut steps: Vec<&Rc<Step>> = Vec::new();
     let mut listed = Vec::new();
     for Program { step, attempt } in programs {
-        let known = steps.iter().position(|it| Rc::ptr_eq(it, step));
+        let known = steps.iter().position(|other| Rc::ptr_eq(other, step));
         listed.push(json!([known.unwrap_or(steps.len()), attempt.canonical()]));
         steps.extend(known.is_none().then_some(step));
     }
@@ -123,6 +131,7 @@ pub fn read(kind: &str, document: &Value) -> Result<Task, Problem> {
     })
 }
 
+/// Returns a job that tests a program, and reports only the final result.
 fn verdict(program: &Program) -> Job {
     let mut tests = Tests::new(&program.step, &program.attempt);
     Box::new(move || {
@@ -139,6 +148,7 @@ fn verdict(program: &Program) -> Job {
     })
 }
 
+/// Returns a job that tests a program, and gives a report whenever there is progress.
 fn feedback(program: &Program) -> Job {
     let Ok(tests) = Tests::new(&program.step, &program.attempt) else {
         return verdict(program);
@@ -152,18 +162,19 @@ fn feedback(program: &Program) -> Job {
     Box::new(move || feedback.advance().then(|| feedback.report.to_value()))
 }
 
-/// The tests of a program whose author watches them.
+/// The tests of a program whose author is watching. A failure is reported at once, and then refined
+/// by shrinking the run.
 struct Feedback {
     tests: Tests,
-    /// The smallest failing run so far, and the work on a smaller one.
+    /// The smallest failing run so far, and the search for a smaller run.
     shrinking: Option<(Failure, Shrinking)>,
-    /// The smallest failing run, and the same with a later end.
+    /// The smallest failing run, and a replay of it that lasts longer by [`OVERTIME`].
     overtime: Option<(Failure, Box<dyn World>)>,
     report: Report,
 }
 
 impl Feedback {
-    /// Does one slice of work; true if a report is due.
+    /// Does one slice of work, and returns whether a report is due.
     fn advance(&mut self) -> bool {
         if self.report.is_final {
             return true;
@@ -182,17 +193,19 @@ impl Feedback {
         before != self.report.finished_runs || self.report.result.is_some()
     }
 
+    /// Advances the tests by one slice, and starts shrinking if a run fails.
     fn test(&mut self) -> Result<(), SourceError> {
         if self.tests.have_passed() {
             self.report.result = self.tests.advance()?.map(Ok);
         } else if let Some(failure) = self.tests.find_failure()? {
             self.report.result = Some(Ok(failure.outcome()));
-            self.shrinking = shrinking_of(&self.tests).map(|it| (failure, it));
+            self.shrinking = shrinking_of(&self.tests).map(|shrinking| (failure, shrinking));
         }
         Ok(())
     }
 
-    /// Continues the shrinking; true after each of its runs.
+    /// Continues shrinking the failing run. Returns `true` each time that the shrinking has
+    /// finished a run.
     fn shrink(&mut self) -> bool {
         let Some((failure, shrinking)) = &mut self.shrinking else {
             return false;
@@ -210,7 +223,7 @@ impl Feedback {
         if has_more && shrinking.events() < MAX_SHRINKING_EVENTS {
             return shrinking.events() > events;
         }
-        let failure = self.shrinking.take().map(|it| it.0);
+        let failure = self.shrinking.take().map(|pair| pair.0);
         self.overtime = failure
             .filter(|failure| failure.cause.diagnosis.may_be_late)
             .map(|failure| {
@@ -226,14 +239,16 @@ impl Feedback {
         true
     }
 
-    /// Continues the longer run, which becomes the failing one if the update arrives; true at its end.
+    /// Continues the extended run, and returns whether it has ended. If the missing update arrives
+    /// late, the extended run becomes the failing run.
     fn await_late_update(&mut self) -> bool {
         let Some((failure, world)) = &mut self.overtime else {
             return false;
         };
         self.report.is_final = run_slice(&mut **world) || world.events() > MAX_SHRINKING_EVENTS;
         if self.report.is_final
-            && let Some(cause) = first_violation(&**world).filter(|it| !it.diagnosis.may_be_late)
+            && let Some(cause) =
+                first_violation(&**world).filter(|cause| !cause.diagnosis.may_be_late)
         {
             (failure.scenario.until, failure.cause) = (world.scenario().until, cause);
             self.report.result = Some(Ok(failure.outcome()));
@@ -242,8 +257,10 @@ impl Feedback {
     }
 }
 
-/// What shrinks the run that has just failed. A fixed run keeps its nodes and workload, so that it
-/// stays the test that its label names; one that violates no property is left as it is.
+/// Starts shrinking the run that has just failed.
+///
+/// A fixed run keeps its nodes and workload, so that it remains the test that its label names.
+/// Returns `None` for a fixed run that violates no property.
 fn shrinking_of(tests: &Tests) -> Option<Shrinking> {
     if let Some((finding, _)) = &tests.found {
         return Some(Shrinking::start(&tests.search, finding).with_all_servers());
