@@ -1,4 +1,12 @@
-//! The built-in course: the files of `course/`, which `build.rs` compiles in.
+//! The built-in course: the Markdown files of `course/`, which `build.rs` compiles into the
+//! program.
+//!
+//! The files are embedded as English text, and are translated and parsed on each request. Besides
+//! the chapters, they include the course's index, the labs, the tour, the short route, and the
+//! retired goals.
+//!
+//! Links and result codes outlive the version that made them. A chapter therefore keeps its number
+//! for ever, and [`step`] still finds a step by the names that earlier versions used.
 
 use super::curriculum::{Bundle, Curriculum, Route, stem};
 use super::lesson::{Lesson, Step, translated};
@@ -8,16 +16,18 @@ use std::rc::Rc;
 
 /// Each file's identifier, name and text.
 const FILES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
-/// The course file, and the lesson that keeps the goals of earlier versions.
+/// The identifier of the course file. `RETIRED` identifies the lesson that keeps the goals of
+/// earlier versions.
 pub(crate) const INDEX: &str = "course";
 const RETIRED: &str = "retired";
-/// The course file of the short route.
+/// The identifier of the short route's course file.
 const ROUTE: &str = "route";
-/// The lesson for a first visit. It belongs to no course, and keeps no progress.
+/// The identifier of the lesson for a first visit. That lesson belongs to no course, and keeps no
+/// progress.
 pub const TOUR: &str = "tour";
 
-/// The chapters of version 0.3.0, with how many steps each had. Their result codes name the steps
-/// by number, so a number must never be given to another question.
+/// The chapters of version 0.3.0, each with its number of steps. The result codes of that version
+/// name steps by number, so a number must never be given to another question.
 const NUMBERED: [(&str, usize); 15] = [
     ("one-service", 5),
     ("nothing-shared", 5),
@@ -36,7 +46,8 @@ const NUMBERED: [(&str, usize); 15] = [
     ("challenges", 14),
 ];
 
-/// The later chapters, by number. Links name chapters by number, so a new one goes at the end.
+/// The chapters that were added after version 0.3.0, by number. Links name chapters by number, so a
+/// new chapter goes at the end.
 const LATER: &[&str] = &[
     "logical-clocks",
     "raft",
@@ -59,7 +70,8 @@ const LATER: &[&str] = &[
     "questions",
 ];
 
-/// The identifiers of all chapters, by number. It links none of their text.
+/// Returns the identifiers of all chapters, by number. Calling this does not link the chapters'
+/// text into the program.
 pub(crate) fn by_number() -> impl Iterator<Item = &'static str> {
     NUMBERED.iter().map(|(id, _)| id).chain(LATER).copied()
 }
@@ -69,41 +81,43 @@ fn file(id: &str) -> Option<&'static str> {
     file.map(|(.., text)| *text)
 }
 
-/// The chapter in the file with this name.
+/// Returns the chapter in the file with this name.
 fn chapter_in(name: &str) -> Option<Lesson> {
     let (id, ..) = FILES.iter().find(|(_, known, _)| *known == name)?;
     chapter(id)
 }
 
-/// The identifiers of all chapters, in alphabetical order.
+/// Returns the identifiers of all chapters, in alphabetical order.
 pub fn identifiers() -> impl Iterator<Item = &'static str> {
     let names = FILES.iter().map(|(id, ..)| *id);
     names.filter(|name| ![INDEX, RETIRED, ROUTE, TOUR].contains(name) && !labs::contains(name))
 }
 
-/// The English Markdown of the chapter or lab with this identifier.
+/// Returns the English Markdown of the chapter or lab with this identifier.
 #[must_use]
 pub fn source(id: &str) -> Option<&'static str> {
     file(id).filter(|_| ![INDEX, RETIRED, ROUTE, labs::ID].contains(&id))
 }
 
-/// A chapter's Markdown in the current language, under another identifier, for an author to adapt.
+/// Returns a chapter's Markdown in the current language and under a new identifier, for an author
+/// to adapt.
 #[must_use]
 pub fn copy(id: &str) -> Option<String> {
     let text = translated(source(id)?);
     Some(text.replacen(&format!("\nid: {id}\n"), &format!("\nid: my-{id}\n"), 1))
 }
 
-/// The chapter with this identifier or file name, in the current language.
+/// Returns the chapter with this identifier or file name, in the current language. Falls back to
+/// English if the translation does not parse.
 #[must_use]
 pub fn chapter(id: &str) -> Option<Lesson> {
-    let by_file = || source(FILES.iter().find(|it| stem(it.1) == stem(id))?.0);
+    let by_file = || source(FILES.iter().find(|file| stem(file.1) == stem(id))?.0);
     let english = source(id).or_else(by_file)?;
     let lesson = Lesson::parse(&translated(english)).or_else(|_| Lesson::parse(english));
     lesson.ok()
 }
 
-/// The whole course, in the current language.
+/// Returns the whole course, in the current language.
 ///
 /// # Panics
 /// If a built-in file is invalid, which the tests rule out.
@@ -112,7 +126,7 @@ pub fn course() -> Curriculum {
     curriculum(INDEX)
 }
 
-/// The labs or the tour if `name` is one of their identifiers, and otherwise the course.
+/// Returns the curriculum that contains `name`: the tour, the labs, or otherwise the course.
 #[must_use]
 pub fn course_with(name: &str) -> Curriculum {
     curriculum(match name {
@@ -122,15 +136,15 @@ pub fn course_with(name: &str) -> Curriculum {
     })
 }
 
-/// All chapters and then all labs, in the current language.
+/// Returns all chapters and then all labs, in the current language.
 pub fn lessons() -> impl Iterator<Item = Rc<Lesson>> {
     let entries = [INDEX, labs::ID]
         .into_iter()
-        .flat_map(|it| curriculum(it).lessons);
+        .flat_map(|name| curriculum(name).lessons);
     entries.map(|entry| entry.lesson)
 }
 
-/// The built-in course file with this identifier, and its lessons.
+/// Opens the built-in course file with this identifier, together with its lessons.
 pub(crate) fn curriculum(name: &str) -> Curriculum {
     let index = translated(file(name).unwrap_or_default());
     let mut course = Bundle::new("index.md", &index).open_with(&chapter_in);
@@ -149,8 +163,8 @@ pub(crate) fn curriculum(name: &str) -> Curriculum {
     course.unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Looks up a step by its name in saved progress: among current steps, then retired goals, then by
-/// its number.
+/// Looks up a step by its name in saved progress. Tries the current steps first, then the retired
+/// goals, and then the former numbering.
 #[must_use]
 pub fn step(name: &str) -> Option<Rc<Step>> {
     let find = |id: &str, name: &str| Lesson::parse(file(id)?).ok()?.step(name).cloned();
@@ -164,7 +178,8 @@ pub fn step(name: &str) -> Option<Rc<Step>> {
     find(chapter, name).or_else(retired).or_else(by_place)
 }
 
-/// Every name that [`step`] knows, with its step; `lessons` are all chapters and labs.
+/// Returns every name that [`step`] knows, with its step. `lessons` must hold all chapters and
+/// labs.
 pub(crate) fn named_steps(lessons: &[Rc<Lesson>]) -> BTreeMap<String, Rc<Step>> {
     let retired = file(RETIRED).and_then(|text| Lesson::parse(text).ok());
     let prefix = format!("{RETIRED}.");
@@ -186,12 +201,12 @@ pub(crate) fn named_steps(lessons: &[Rc<Lesson>]) -> BTreeMap<String, Rc<Step>> 
     steps
 }
 
-/// Whether version 0.3.0 had a step of this name.
+/// Returns whether version 0.3.0 had a step with this name.
 #[must_use]
 pub fn was_numbered(name: &str) -> bool {
     let (id, number) = name.split_once('.').unwrap_or_default();
     let had = |(chapter, steps): &(&str, usize)| {
-        *chapter == id && (1..=*steps).any(|it| number == it.to_string())
+        *chapter == id && (1..=*steps).any(|step| number == step.to_string())
     };
     NUMBERED.iter().any(had)
 }

@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// The identifiers of the outlines.
 pub const OUTLINES: [&str; 2] = [library::INDEX, labs::ID];
 
-/// The identifier of the outline that would list a lesson of this name.
+/// Returns the identifier of the outline that would list a lesson of this name.
 #[must_use]
 pub fn outline_for(name: &str) -> &'static str {
     match stem(name) {
@@ -24,13 +24,13 @@ pub fn outline_for(name: &str) -> &'static str {
     }
 }
 
-/// Whether a chapter or a lab has this identifier.
+/// Returns whether a chapter or a lab has this identifier.
 #[must_use]
 pub fn is_lesson(id: &str) -> bool {
-    labs::is_lesson(id) || library::by_number().any(|it| it == id)
+    labs::is_lesson(id) || library::by_number().any(|chapter| chapter == id)
 }
 
-/// Makes the file of an outline, the tour, a chapter or a lab, in the current language.
+/// Builds the file of an outline, the tour, a chapter or a lab, in the current language.
 #[must_use]
 pub fn write(id: &str) -> Option<Vec<u8>> {
     match OUTLINES.contains(&id) {
@@ -40,7 +40,8 @@ pub fn write(id: &str) -> Option<Vec<u8>> {
     }
 }
 
-/// The tour with the results of all its choices; `None` until its system is loaded.
+/// Returns the tour with the results of all its choices, or `None` if the tour's system is not
+/// loaded.
 fn tour() -> Option<Curriculum> {
     let mut tour = library::curriculum(TOUR);
     let steps = &mut Rc::make_mut(&mut tour.lessons[0].lesson).steps;
@@ -48,11 +49,13 @@ fn tour() -> Option<Curriculum> {
     Some(tour)
 }
 
+/// Builds the outline of the course or of the labs. The outline also records all other steps with
+/// personal seeds, for [`personal_step`].
 fn outline(id: &str) -> Option<Curriculum> {
     let both = OUTLINES.map(library::curriculum);
-    let entries = both.iter().flat_map(|it| &it.lessons);
+    let entries = both.iter().flat_map(|course| &course.lessons);
     let lessons: Vec<_> = entries.map(|entry| Rc::clone(&entry.lesson)).collect();
-    let mut outline = both.into_iter().find(|it| it.id == id)?;
+    let mut outline = both.into_iter().find(|course| course.id == id)?;
     outline.other_steps = library::named_steps(&lessons)
         .into_iter()
         .filter(|(name, step)| step.has_personal_seed() && outline.step(name).is_none())
@@ -64,20 +67,21 @@ fn outline(id: &str) -> Option<Curriculum> {
     Some(outline)
 }
 
-/// Reads the file of an outline; `None` if it is not one.
+/// Reads the file of an outline or of the tour. Returns `None` for any other file.
 #[must_use]
 pub fn read_outline(file: &[u8]) -> Option<Curriculum> {
     let outline: Curriculum = postcard::from_bytes(file).ok()?;
     (OUTLINES.contains(&&*outline.id) || outline.id == TOUR).then_some(outline)
 }
 
-/// Whether an entry still lacks its lesson's text and runs.
+/// Returns whether an entry still lacks its lesson's text and runs.
 #[must_use]
 pub const fn is_outline(entry: &Entry) -> bool {
     entry.is_outline
 }
 
-/// An outline's entry with the whole lesson from its file; `None` if that is another file.
+/// Returns an outline's entry with the whole lesson, which is read from `file`. Returns `None` if
+/// the file does not hold that lesson.
 #[must_use]
 pub fn complete(entry: &Entry, file: &[u8]) -> Option<Entry> {
     let lesson: Rc<Lesson> = postcard::from_bytes(file).ok()?;
@@ -86,11 +90,11 @@ pub fn complete(entry: &Entry, file: &[u8]) -> Option<Entry> {
     (whole.lesson.id == entry.lesson.id).then_some(whole)
 }
 
-/// The step that progress calls `name`, if it has a personal seed. An outline also knows those of
-/// the other outline and of earlier versions.
+/// Returns the step that progress calls `name`, if it has a personal seed. An outline also knows
+/// such steps of the other outline and of earlier versions.
 #[must_use]
 pub fn personal_step<'a>(curriculum: &'a Curriculum, name: &str) -> Option<&'a Rc<Step>> {
-    let other = || curriculum.other_steps.iter().find(|it| it.0 == name);
+    let other = || curriculum.other_steps.iter().find(|named| named.0 == name);
     let step = curriculum.step(name).or_else(|| Some(&other()?.1));
     step.filter(|step| step.has_personal_seed())
 }

@@ -1,4 +1,11 @@
-//! A learner's progress: answers and reached goals per step, and their JSON form.
+//! A learner's progress: the answers and the reached goals of each step, and their JSON form.
+//!
+//! A result code is this JSON in packed form. Only the first answer to a question is graded, while
+//! a goal may be attempted until it is reached.
+//!
+//! [`Progress`] also derives the learner's personal seeds. If a course keyword is set, each step's
+//! seed is a hash of the keyword, the learner's identity and the step's name. Marking can therefore
+//! recompute the seed from the code.
 
 use super::assignment::{Learner, folded_id};
 use super::lesson::{Accusation, Lesson, fingerprint};
@@ -13,7 +20,8 @@ use serde_json::{Map, Value, json};
 
 /// The maximum number of stored steps, which is more than the course has.
 const MOST: usize = 1000;
-/// The maximum lengths of a name and of a free-text answer, in characters.
+/// The maximum length of a name, in characters. `WORDS` is the maximum length of a free-text
+/// answer.
 const NAME: usize = 80;
 const WORDS: usize = 4000;
 
@@ -22,7 +30,8 @@ const WORDS: usize = 4000;
 pub struct Progress {
     /// The learner's self-chosen name; may be empty.
     pub who: String,
-    /// The course key; may be empty. If it is set, each learner's goals get their own seeds.
+    /// The course keyword, which may be empty. If it is set, each learner's goals get their own
+    /// seeds.
     pub course: String,
     /// The result of each step, by its identifier.
     pub steps: LiteMap<String, Record>,
@@ -36,18 +45,19 @@ pub struct Progress {
 pub struct Record {
     /// The index of the first answer given.
     pub first: Option<u8>,
-    /// Whether that answer was correct, or the goal was reached.
+    /// Whether the first answer was correct, or the goal was reached.
     pub right: bool,
     /// The number of attempts.
     pub tries: u32,
-    /// The link code of a run that reached the goal. For another task of an instructor's lesson, a
-    /// fingerprint of what was asked, which begins with `q`.
+    /// The link code of a run that reached the goal. For any other task of an instructor's lesson,
+    /// this holds a fingerprint of what was asked, which begins with `q`.
     pub run: Option<String>,
 }
 
 impl Progress {
-    /// This learner's seed for the runs of a step, if a course key is set. If the learner has a
-    /// student id, the seed ignores their name, letter case and the id's leading zeros.
+    /// Returns this learner's seed for the runs of a step, or `None` without a course keyword. If
+    /// the learner has a student id, the seed does not depend on their name, on letter case or on
+    /// the id's leading zeros.
     #[must_use]
     pub fn seed(&self, step: &str) -> Option<u64> {
         match Learner::parts(&self.who).1 {
@@ -60,12 +70,13 @@ impl Progress {
         }
     }
 
-    /// The seed that versions up to 0.6.0 give, which depends on the name as it is spelled.
+    /// Returns the seed that versions up to 0.6.0 gave, which depends on the exact spelling of the
+    /// name.
     pub(crate) fn seed_by_name(&self, step: &str) -> Option<u64> {
         seed(&self.course, &self.who, step)
     }
 
-    /// Whether a run's seed is this learner's personal one, in any version.
+    /// Returns whether `seed` is this learner's personal seed for the step, in any version.
     #[must_use]
     pub fn owns_seed(&self, step: &str, seed: u64) -> bool {
         [self.seed(step), self.seed_by_name(step)].contains(&Some(seed))
@@ -108,7 +119,7 @@ impl Progress {
         }
     }
 
-    /// Gives a record and its typed text another name.
+    /// Moves a record and its typed text to another name, replacing whatever was stored there.
     pub(crate) fn move_answer(&mut self, from: &str, to: &str) {
         let Some(record) = self.steps.remove(from) else {
             return;
@@ -120,21 +131,21 @@ impl Progress {
         };
     }
 
-    /// What was typed in the step with this name.
+    /// Returns what was typed in the step with this name.
     #[must_use]
     pub fn typed(&self, step: &str) -> Option<&str> {
         let by_chapter = || self.words.get(step.strip_suffix(".words")?);
         self.words.get(step).or_else(by_chapter).map(String::as_str)
     }
 
-    /// Whether the step with this name was answered, or its goal reached.
+    /// Returns whether the step with this name was answered, or its goal was reached.
     #[must_use]
     pub fn is_done(&self, step: &str) -> bool {
         let record = self.steps.get(step);
         record.is_some_and(|record| record.right || record.first.is_some())
     }
 
-    /// How many steps of a lesson are done.
+    /// Counts the steps of a lesson that are done.
     #[must_use]
     pub fn done_in(&self, lesson: &Lesson) -> usize {
         lesson
@@ -144,7 +155,7 @@ impl Progress {
             .count()
     }
 
-    /// How many steps were done that an earlier version of a lesson had, and this one has not.
+    /// Counts the steps that are done, but that only an earlier version of the lesson had.
     #[must_use]
     pub fn retired_in(&self, lesson: &Lesson) -> usize {
         let own = |name: &str| {
@@ -177,6 +188,7 @@ impl Progress {
         self.record_attempt(step, right, None);
     }
 
+    /// Returns the record of a step, and creates it if necessary.
     fn record(&mut self, name: &str) -> &mut Record {
         if !self.steps.contains_key(name) {
             self.steps.insert(name.into(), Record::default());
@@ -185,7 +197,7 @@ impl Progress {
         self.steps.get_mut(name).unwrap_or_else(|| unreachable!())
     }
 
-    /// Serializes the progress as JSON.
+    /// Serialises the progress as JSON.
     #[must_use]
     pub fn to_value(&self) -> Value {
         let steps = self.steps.iter();
@@ -223,13 +235,15 @@ impl Progress {
     }
 }
 
-/// A hash, truncated to the integers that every JSON parser preserves.
+/// Hashes a keyword, a learner and a step into a seed, or returns `None` without a keyword. The
+/// seed is truncated to the integers that every JSON parser preserves.
 fn seed(keyword: &str, who: &str, step: &str) -> Option<u64> {
     let hash = fnv::hash64(format!("{keyword}\n{who}\n{step}").bytes());
     (!keyword.is_empty()).then_some(hash & MAX_WHOLE as u64)
 }
 
-/// The entries of an object with arbitrary keys.
+/// Returns the entries of an optional object with arbitrary keys, of which there may be at most
+/// [`MOST`].
 fn entries(field: Option<Field<'_>>) -> Result<Vec<(String, Field<'_>)>, Problem> {
     let Some(field) = field else {
         return Ok(Vec::new());
@@ -284,7 +298,8 @@ impl Record {
         })
     }
 
-    /// Whether the step can be verified by replay, which predictions and selections cannot.
+    /// Returns whether the built-in step `name` can be verified by replay. Predictions and
+    /// selections cannot.
     #[must_use]
     pub fn is_checked(&self, name: &str) -> bool {
         library::step(name).is_some_and(|step| step.goal().is_some())

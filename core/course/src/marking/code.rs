@@ -1,5 +1,10 @@
 //! Submission codes: a learner's progress encoded as text, and its verification by replay.
 //!
+//! A learner's own record of right answers could be forged, so a [`Marker`] does not rely on it.
+//! For a goal, the code holds the learner's run, which the marker replays and judges again. For a
+//! question, the marker compares the stored answer with the key. Codes from earlier versions are
+//! judged leniently where the engine has changed since.
+//!
 //! A code proves only that its runs reach their goals: not who made them, when, or in how many
 //! attempts.
 
@@ -19,28 +24,29 @@ use std::rc::Rc;
 
 /// The prefix of a code in a URL.
 pub const MARK: &str = "#r=";
-/// The prefix of a code that is copied as text. Editors take a leading `#` for a heading.
+/// The prefix of a code that is copied as text. There is no `#`, because editors would take it for
+/// a heading.
 pub const TEXT_MARK: &str = "r=";
 
 /// The result of verifying a step by replaying its run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// The run reaches the goal, with its stars if the step is scored; or it confirms the answer.
+    /// The run reaches the goal, or confirms the answer. Holds the stars if the step is scored.
     Reproduced(Option<u8>),
-    /// The run reaches the goal, but not with this learner's seed: it is somebody else's.
+    /// The run reaches the goal, but with a seed that does not belong to this learner.
     OtherSeed,
     /// The run does not reach the goal, or refutes an answer that is claimed to be right.
     NotReproduced,
     /// The run does not reach the goal, and was made by another version of the engine.
     OtherVersion,
-    /// A prediction, or a goal without its run: it cannot be verified.
+    /// The result cannot be verified, because the step is a prediction or a goal without its run.
     Claimed,
     /// This course has no such step, or this machine cannot test its program.
     Unknown,
 }
 
 impl Finding {
-    /// Its name in tables.
+    /// Returns the finding's name in tables.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -77,7 +83,8 @@ pub fn encode_with_answers(progress: &Progress) -> String {
     }
 }
 
-/// Decodes a code, or a URL that ends with one; also returns the engine version that made it.
+/// Decodes a code, or a URL that ends with one. Returns the progress, and the version of the engine
+/// that made the code.
 ///
 /// # Errors
 /// Describes why the code is invalid.
@@ -96,8 +103,8 @@ pub fn check(progress: &Progress, name: &str, record: &Record, engine: &str) -> 
     Marker::default().check(progress, name, record, engine)
 }
 
-/// What the result of a replay depends on: the step's name, its number of runs, and the learner's
-/// run or program.
+/// The key under which a replay's result is cached: the step's name, its number of runs, and the
+/// learner's run or program.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ReplayKey(String, usize, String);
 
@@ -117,7 +124,7 @@ pub struct Marker {
     steps: BTreeMap<String, Option<Rc<Step>>>,
     /// The results of replays so far, so that equal runs and programs are replayed once.
     replays: BTreeMap<ReplayKey, Finding>,
-    /// The outcomes of questions by step and personal seed.
+    /// The answer keys that have been computed so far, by the step's name and the personal seed.
     keys: BTreeMap<(String, Option<u64>), Option<Outcome>>,
 }
 
@@ -135,7 +142,7 @@ impl Marker {
         }
     }
 
-    /// The step that result codes call `name`.
+    /// Returns the step that result codes call `name`.
     pub fn step(&mut self, name: &str) -> Option<Rc<Step>> {
         let known = self.steps.entry(name.into());
         known.or_insert_with(|| library::step(name)).clone()
@@ -159,8 +166,8 @@ impl Marker {
         self.check_step(&step, progress, name, record, engine)
     }
 
-    /// As [`Self::check`], for a caller that has the step. Unlike the lookup by name, this links
-    /// neither the built-in chapters nor the parsers.
+    /// Does the same as [`Self::check`], for a caller that already has the step. Unlike the lookup
+    /// by name, this links neither the built-in chapters nor the parsers into the program.
     pub(crate) fn check_step(
         &mut self,
         step: &Rc<Step>,
@@ -182,7 +189,7 @@ impl Marker {
         let (scenario, extras) = link::decode(run).ok().unzip();
         // A new code may hold a run that an earlier version saved.
         let saved_by = extras.and_then(|extra| extra.engine);
-        let is_older = saved_by.as_ref().is_some_and(|it| it != ENGINE);
+        let is_older = saved_by.as_ref().is_some_and(|version| version != ENGINE);
         let step = &as_handed_out(step, saved_by.as_deref());
         let mut replayed = scenario
             .as_ref()
@@ -207,8 +214,9 @@ impl Marker {
         }
     }
 
-    /// Grades an answer against the answer key, ignoring the self-reported result; `None` if
-    /// `progress` lacks the answer, or if [`Self::check`] grades it.
+    /// Grades an answer against the answer key, ignoring the result that the learner's record
+    /// claims. Returns `None` if `progress` lacks the answer, or if [`Self::check`] grades this
+    /// step.
     pub(crate) fn regrade(&mut self, progress: &Progress, name: &str) -> Option<bool> {
         let step = self.step(name).filter(|step| !step.withheld)?;
         let first = progress.steps.get(name)?.first.map(usize::from);
@@ -216,7 +224,7 @@ impl Marker {
             Task::Choice(_) => return Some(Some(step.correct_option(None)?) == first),
             Task::Number(_) | Task::Accusation(_) if step.varies => return None,
             Task::Number(_) | Task::Point(_) => progress.typed(name)?,
-            // Without the accused, a claim to be right counts for nothing.
+            // If the record does not say who was accused, its claim to be right counts for nothing.
             Task::Accusation(_) => progress.typed(name).unwrap_or_default(),
             _ => return None,
         };
@@ -229,12 +237,15 @@ impl Marker {
         if let Some(ruling) = &key.ruling {
             return Some(ruling.accepts(typed));
         }
-        // A selected message stands for two events.
-        let mut events = typed.splitn(2, ' ').filter_map(|it| it.parse::<u64>().ok());
-        Some(events.any(|event| key.right_selections().any(|it| it == event)))
+        // A selected message is stored as two events, and either may be the right one.
+        let mut events = typed
+            .splitn(2, ' ')
+            .filter_map(|word| word.parse::<u64>().ok());
+        Some(events.any(|event| key.right_selections().any(|selection| selection == event)))
     }
 
-    /// Whether a run reaches a step's goal; `None` if that cannot be judged.
+    /// Replays a run to find out whether it reaches a step's goal, or takes the result from the
+    /// cache. Returns `None` if the run cannot be judged.
     fn replay(&mut self, step: &Rc<Step>, run: &Scenario) -> Option<Finding> {
         let key = ReplayKey::of(step, run);
         if let Some(finding) = self.replays.get(&key) {
@@ -245,12 +256,13 @@ impl Marker {
         Some(finding)
     }
 
-    /// Keeps the result of a replay that was made elsewhere for [`Self::check`].
+    /// Caches the result of a replay that was made elsewhere, for use by [`Self::check`].
     pub(crate) fn record(&mut self, key: ReplayKey, finding: Finding) {
         self.replays.insert(key, finding);
     }
 
-    /// Has `drive` evaluate the program in a lab's record, and keeps the result for [`Self::check`].
+    /// Tests the program in a lab's record, and caches the result for [`Self::check`]. `drive` runs
+    /// the evaluation, and may yield.
     pub(crate) async fn test_program(
         &mut self,
         name: &str,
@@ -269,7 +281,7 @@ impl Marker {
     }
 }
 
-/// Whether a version is earlier than a release.
+/// Returns whether `version` is earlier than `release`, which is a major and a minor number.
 pub(crate) fn is_before(version: &str, release: [u32; 2]) -> bool {
     let numbers = version
         .split('.')
@@ -277,7 +289,8 @@ pub(crate) fn is_before(version: &str, release: [u32; 2]) -> bool {
     numbers.lt(release)
 }
 
-/// A goal that was reached while a silent node counted as correct keeps its mark.
+/// Replays a run under the fault model of earlier versions, in which a silent node counted as
+/// correct. A goal that was reached under that model keeps its mark.
 fn by_former_fault_model(step: &Rc<Step>, run: &Scenario) -> Option<Finding> {
     let former = run.clone().with_former_fault_model();
     Some(finding_of(
@@ -285,6 +298,8 @@ fn by_former_fault_model(step: &Rc<Step>, run: &Scenario) -> Option<Finding> {
     ))
 }
 
+/// Converts the result of an evaluation to a finding. A lack of memory gives `Unknown` instead of a
+/// failure.
 pub(crate) fn finding_of(result: &Result<Outcome, SourceError>) -> Finding {
     match result {
         Ok(Outcome {
@@ -309,14 +324,15 @@ fn check_answer(step: &Rc<Step>, progress: &Progress, record: &Record, engine: &
     let grade = |seed| {
         let outcome = outcome(step, seed)?;
         Some(match (&step.task, typed) {
-            (Task::Number(number), Some(typed)) => {
-                outcome.number.is_some_and(|it| number.accepts(typed, it))
-            }
+            (Task::Number(number), Some(typed)) => outcome
+                .number
+                .is_some_and(|answer| number.accepts(typed, answer)),
             (Task::Accusation(_), typed) => outcome.ruling?.accepts(typed.unwrap_or_default()),
             _ => outcome.option.is_some() && outcome.option == record.first.map(usize::from),
         })
     };
     let by_name = progress.seed_by_name(&step.name);
+    // Versions 0.4.0 to 0.6.0 derived the seed from the exact spelling of the name.
     let seed = match engine {
         "0.4.0" | "0.5.0" | "0.6.0" => by_name,
         _ => progress.seed(&step.name),

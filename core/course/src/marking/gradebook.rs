@@ -1,7 +1,12 @@
 //! Marks a class: points, totals and flags for each student (see `docs/guides/marking.md`).
 //!
 //! A [`Marking`] takes one submission at a time, so that its caller can show progress and load
-//! systems in between. What needs the whole class is decided in [`Marking::finish`].
+//! systems in between. It verifies each step of the submission's result code, and groups the
+//! submissions by student.
+//!
+//! Decisions that need the whole class are made in [`Marking::finish`]. That method picks each
+//! student's best code for each lesson, and flags copied work and doubtful identities. The
+//! resulting [`Gradebook`] can be written as CSV for a learning management system (LMS).
 
 mod best;
 mod columns;
@@ -48,12 +53,13 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Gradebook {
-    /// The lessons that [`Marking::select`] names. If it names none, these are the instructor's
-    /// lessons, or else the built-in ones, in which some student has a step.
+    /// The lessons that [`Marking::select`] names. If none were named, the lessons in which some
+    /// student has a step, taken from the instructor's own lessons or else from the built-in
+    /// course.
     pub chapters: Vec<Chapter>,
     /// The students, in the order in which they first appear.
     pub students: Vec<Student>,
-    /// Identical runs from several students that suggest copying; obvious solutions are left out.
+    /// Identical runs from several students that suggest copying. Obvious solutions are left out.
     pub shared_runs: Vec<SharedRun>,
     /// Whether a student with a step that was made by another version is imported.
     imports_other_versions: bool,
@@ -75,9 +81,9 @@ pub struct Gradebook {
 pub struct Chapter {
     /// The lesson's identifier.
     pub id: String,
-    /// Its title.
+    /// The lesson's title.
     pub title: String,
-    /// The number of its graded steps.
+    /// The number of graded steps in the lesson.
     pub possible: usize,
 }
 
@@ -89,7 +95,7 @@ pub struct Student {
     pub submission: Submission,
     /// The result of each step, from the best code for its lesson, ordered by step name.
     pub marks: Vec<Mark>,
-    /// What the instructor should look at.
+    /// The remarks that the instructor should look at.
     pub flags: Vec<Flag>,
     /// The submissions that count for the lessons in which `submission` is not the best.
     further: Vec<Submission>,
@@ -103,9 +109,9 @@ pub struct Student {
 pub struct Mark {
     /// The step's name in result codes.
     pub step: String,
-    /// What its replay showed.
+    /// The result of verifying the step by replay.
     pub finding: Finding,
-    /// Whether it earns its point; `None` if it is not graded, or cannot be.
+    /// Whether the step earns its point, or `None` if it is not graded or cannot be graded.
     pub right: Option<bool>,
     /// The number of attempts.
     pub tries: u32,
@@ -113,7 +119,7 @@ pub struct Mark {
     pub typed: String,
     /// The identifier of the step's lesson.
     lesson: String,
-    /// The index of its code among [`Student::submissions`].
+    /// The index in [`Student::submissions`] of the code that this mark comes from.
     source: usize,
 }
 
@@ -122,10 +128,10 @@ pub struct Mark {
 enum Identity {
     /// The identifier in the LMS.
     Id(String),
-    /// No identifier: the name in the LMS, if any, plus the whole result code, as names may
-    /// coincide.
+    /// A student without an identifier: the name in the LMS, if any, and the whole result code,
+    /// since names may coincide.
     Code(Option<String>, String),
-    /// Neither an identifier nor a result code: a unique index.
+    /// A submission with neither an identifier nor a result code, told apart by a unique index.
     Alone(usize),
 }
 
@@ -136,9 +142,9 @@ pub struct Marking {
     keyword: Option<String>,
     /// The instructor's own courses and lessons.
     curricula: Vec<Curriculum>,
-    /// The lessons that are marked; if there are none, all are.
+    /// The lessons that are marked. An empty list stands for all lessons.
     selected: Vec<Rc<Lesson>>,
-    /// Whether the instructor has named those lessons with [`Self::select`].
+    /// Whether the instructor has named the selected lessons with [`Self::select`].
     is_named: bool,
     /// The replays that were handed out to other threads.
     handed_out: BTreeSet<ReplayKey>,
@@ -148,10 +154,12 @@ pub struct Marking {
 }
 
 impl Marking {
-    /// Starts with the instructor's own lessons, if any, and the keyword that codes must have.
+    /// Starts marking with the instructor's own lessons, if any, and the keyword that codes must
+    /// have.
     ///
-    /// If there are such lessons, only they are marked, unless [`Self::select`] names others. A
-    /// lesson replaces an earlier one with its identifier: see [`DuplicateLesson`].
+    /// If the instructor has own lessons, only those are marked, unless [`Self::select`] names
+    /// others. A lesson replaces an earlier lesson with the same identifier: see
+    /// [`DuplicateLesson`].
     #[must_use]
     pub fn new(curricula: &[Curriculum], keyword: Option<&str>) -> Self {
         let mut marking = Self {
@@ -162,15 +170,17 @@ impl Marking {
         for curriculum in curricula {
             marking.marker.add(curriculum);
             for entry in &curriculum.lessons {
-                marking.selected.retain(|it| it.id != entry.lesson.id);
+                marking
+                    .selected
+                    .retain(|lesson| lesson.id != entry.lesson.id);
                 marking.selected.push(Rc::clone(&entry.lesson));
             }
         }
         marking
     }
 
-    /// Tests a submission's programs ahead of [`Self::add`], for callers that must stay responsive:
-    /// `drive` continues each evaluation and may yield.
+    /// Tests a submission's programs ahead of [`Self::add`], for callers that must stay responsive.
+    /// `drive` continues each evaluation, and may yield.
     pub async fn test_programs(
         &mut self,
         submission: &Submission,
@@ -179,7 +189,7 @@ impl Marking {
         let submission = self.fitted(submission);
         for (name, record) in progress_of(&submission)
             .into_iter()
-            .flat_map(|it| &it.steps)
+            .flat_map(|progress| &progress.steps)
         {
             if self.is_selected(name) {
                 self.marker.test_program(name, record, &mut drive).await;
@@ -204,7 +214,7 @@ impl Marking {
         self.enter(submission, marks, flags);
     }
 
-    /// Lists a submission without marking it, after an interruption. Its student gets no total.
+    /// Lists a submission without marking it, after an interruption. The student gets no total.
     pub fn skip(&mut self, submission: Submission) {
         match progress_of(&submission) {
             Some(_) => self.enter(submission, Vec::new(), vec![Flag::NotMarked]),
@@ -212,7 +222,7 @@ impl Marking {
         }
     }
 
-    /// Adds a submission to those of its student.
+    /// Files a marked submission under its student, and adds the student if they are new.
     fn enter(&mut self, mut submission: Submission, marks: Vec<Mark>, mut flags: Vec<Flag>) {
         let next = self.students.len();
         let owner = self.adopt_id(&mut submission);
@@ -239,8 +249,10 @@ impl Marking {
         });
     }
 
-    /// If the LMS gives no student id, takes the one in the result code. Returns the student who
-    /// already has that id under another name, if any: a mistyped id must not merge two students.
+    /// Takes the student's id from the result code, if the LMS gives none.
+    ///
+    /// Returns the label of a student who already has that id under another name, if any. A
+    /// mistyped id must not merge two students.
     fn adopt_id(&self, submission: &mut Submission) -> Option<String> {
         let learner = identity::of_bare_code(submission)?;
         let known = self.known.get(&Identity::Id(learner.id.to_lowercase()));
@@ -249,7 +261,8 @@ impl Marking {
         names::differ(owner.name(), &learner.name).then(|| owner.label())
     }
 
-    /// Selects the best code for each student and lesson, and flags copied work and conflicting ids.
+    /// Builds the gradebook. Selects the best code for each student and lesson, and flags copied
+    /// work and conflicting ids.
     #[must_use]
     pub fn finish(mut self) -> Gradebook {
         identity::review(&mut self.students, &mut self.marker);
@@ -288,9 +301,11 @@ impl Marking {
     }
 }
 
-/// Whether a step earns its point; `None` if it is not graded. A goal counts only if it replays.
+/// Returns whether a step earns its point, or `None` if it is not graded. A goal counts only if its
+/// replay succeeds.
 ///
-/// A question of an earlier version has no task any more, and counts as it was answered.
+/// `task` is `None` for a question of an earlier version that no longer exists. Such a question
+/// counts as it was recorded.
 #[must_use]
 pub fn grade(task: Option<&Task>, record: &Record, finding: Finding) -> Option<bool> {
     match (finding, task) {
@@ -303,7 +318,7 @@ pub fn grade(task: Option<&Task>, record: &Record, finding: Finding) -> Option<b
     }
 }
 
-/// Where a submission is: its file, and its row or line.
+/// Describes where a submission was found: its file, and its row or line.
 #[must_use]
 pub fn place(submission: &Submission) -> String {
     let from = submission.file.clone();
@@ -334,16 +349,17 @@ impl Chapter {
         }
     }
 
-    /// The cap on points in this chapter: the step count of its current or earlier version,
-    /// whichever is greater.
+    /// Returns the cap on points in this chapter: the number of steps in its current or its earlier
+    /// version, whichever is greater.
     fn limit(&self) -> usize {
-        let earlier = (1..).take_while(|it| library::was_numbered(&format!("{}.{it}", self.id)));
+        let earlier =
+            (1..).take_while(|number| library::was_numbered(&format!("{}.{number}", self.id)));
         self.possible.max(earlier.count())
     }
 }
 
 impl Mark {
-    /// The stars of a scored goal.
+    /// Returns the stars that the step earned, if it is a scored goal.
     #[must_use]
     pub const fn stars(&self) -> Option<u8> {
         match self.finding {
@@ -352,7 +368,7 @@ impl Mark {
         }
     }
 
-    /// Whether the replay contradicts the student's self-reported result.
+    /// Returns whether the replay contradicts the student's self-reported result.
     #[must_use]
     pub const fn is_refuted(&self) -> bool {
         matches!(self.finding, Finding::NotReproduced | Finding::OtherSeed)
@@ -360,43 +376,43 @@ impl Mark {
 }
 
 impl Student {
-    /// The submissions that count: the best one for each lesson, each listed once.
+    /// Returns the submissions that count: the best for each lesson, each listed once.
     pub fn submissions(&self) -> impl Iterator<Item = &Submission> {
         std::iter::once(&self.submission).chain(&self.further)
     }
 
-    /// The places of the submissions that count, as one text.
+    /// Returns the places of the submissions that count, joined into one text.
     #[must_use]
     pub fn places(&self) -> String {
         Vec::from_iter(self.submissions().map(place)).join(" & ")
     }
 
-    /// The submission that one of the student's marks comes from.
+    /// Returns the submission that one of the student's marks comes from.
     #[must_use]
     pub fn submission_for(&self, mark: &Mark) -> &Submission {
         let source = self.submissions().nth(mark.source);
         source.unwrap_or(&self.submission)
     }
 
-    /// The progress that one of the student's marks comes from.
+    /// Returns the progress that one of the student's marks comes from.
     #[must_use]
     pub fn progress_for(&self, mark: &Mark) -> Option<&Progress> {
         progress_of(self.submission_for(mark))
     }
 
-    /// The progress in [`Self::submission`], if it has a readable result code.
+    /// Returns the progress in [`Self::submission`], if that has a readable result code.
     #[must_use]
     pub const fn progress(&self) -> Option<&Progress> {
         progress_of(&self.submission)
     }
 
-    /// The student's id in the LMS, or else the id in their result code; may be empty.
+    /// Returns the student's id in the LMS, or else the id in their result code. May be empty.
     #[must_use]
     pub fn id(&self) -> &str {
         self.submission.id.as_deref().unwrap_or_default()
     }
 
-    /// The name in the code, or else that in the LMS; may be empty.
+    /// Returns the name in the result code, or else the name in the LMS. May be empty.
     #[must_use]
     pub fn who(&self) -> &str {
         let typed = self
@@ -409,14 +425,15 @@ impl Student {
         typed.or(self.submission.name.as_deref()).unwrap_or("")
     }
 
-    /// The name in the LMS, or else that in the code; may be empty.
+    /// Returns the name in the LMS, or else the name in the result code. May be empty.
     #[must_use]
     pub fn name(&self) -> &str {
         let listed = self.submission.name.as_deref();
         listed.unwrap_or_else(|| self.who()).trim()
     }
 
-    /// The name and identifier for a sentence; without either, the place of the submission.
+    /// Returns the student's name and identifier for use in a sentence. If both are missing,
+    /// returns the place of the submission.
     #[must_use]
     pub fn label(&self) -> String {
         match (self.name(), self.id()) {
@@ -426,14 +443,15 @@ impl Student {
         }
     }
 
-    /// Whether the student has a readable code, and marking was not interrupted before it.
+    /// Returns whether the student has a readable code, and marking was not interrupted before that
+    /// code.
     #[must_use]
     pub fn is_marked(&self) -> bool {
         self.progress().is_some() && !self.flags.contains(&Flag::NotMarked)
     }
 
-    /// The points in a chapter. There are none, rather than 0, if the student [is not
-    /// marked](Self::is_marked), or has handed in work for other chapters only.
+    /// Returns the student's points in a chapter. The result is `None` rather than 0 if the student
+    /// [is not marked](Self::is_marked), or has only handed in work for other chapters.
     #[must_use]
     pub fn points(&self, chapter: &Chapter) -> Option<usize> {
         let marks = self.marks_in(&chapter.id);
@@ -462,8 +480,8 @@ impl Student {
 }
 
 impl Gradebook {
-    /// A student's points in all chapters; `None` unless the student [is marked](Student::is_marked)
-    /// and it is known which chapters were set.
+    /// Returns a student's points in all chapters. The result is `None` unless the student [is
+    /// marked](Student::is_marked) and it is known which chapters were set.
     #[must_use]
     pub fn total(&self, student: &Student) -> Option<usize> {
         let points = self
@@ -473,7 +491,7 @@ impl Gradebook {
         (student.is_marked() && !self.is_mixed).then(|| points.sum())
     }
 
-    /// The number of graded steps in all chapters.
+    /// Returns the number of graded steps in all chapters.
     #[must_use]
     pub fn possible(&self) -> usize {
         self.chapters.iter().map(|chapter| chapter.possible).sum()

@@ -1,7 +1,13 @@
-//! Finds result codes in what a learning management system exports.
+//! Finds the result codes in the files that a learning management system (LMS) exports.
 //!
-//! A file is recognized by its contents. Archives and mail are opened, and every other format
-//! becomes rows of cells, in which the codes and their students are found.
+//! An instructor may supply almost anything: a CSV table, a workbook, a zip archive with one file
+//! for each student, or saved mail. [`read`] recognises each file by its contents. Archives and
+//! mail are unpacked recursively. Every other format is reduced to rows of cells, in which the
+//! codes and their students are found.
+//!
+//! The files come from students, so their size, number and nesting are limited. A file that cannot
+//! be read becomes a [`Submission`] that states the cause, and does not stop the other files from
+//! being read.
 
 use crate::gradebook::Lms;
 use crate::progress::Progress;
@@ -31,7 +37,7 @@ pub use record::{Ambiguity, Column};
 pub use roster::{ClassList, ListedStudent};
 pub(crate) use roster::{is_mangled, mangled_id};
 
-/// Finds the entries in the rows of a file.
+/// A function that finds the entries in the rows of a file, given the file's path.
 type Finder = fn(&str, &[table::TableRow]) -> Vec<Submission>;
 
 /// The maximum size of a text, a mail or a sheet, in megabytes.
@@ -45,13 +51,13 @@ const MAX_FILES: usize = 10_000;
 /// The maximum nesting depth of archives and mail attachments.
 const MAX_DEPTH: usize = 4;
 
-/// One student's hand-in, or one place where it is damaged or missing.
+/// The work that one student handed in, or a place where that work is damaged or missing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Submission {
-    /// Its file, with the path inside an archive if it is in one.
+    /// The path of the file, including its path inside any archive.
     pub file: String,
-    /// Its 1-based row or line, if the file has rows.
+    /// The 1-based row or line, if the file has rows.
     pub row: Option<usize>,
     /// The student's identifier in the LMS, if the file gives one.
     pub id: Option<String>,
@@ -61,7 +67,7 @@ pub struct Submission {
     pub columns: Vec<(String, String)>,
     /// What was handed in.
     pub content: Content,
-    /// Its row, if it is from a table of students.
+    /// The whole row, if the submission comes from a table of students.
     pub(crate) record: Option<Arc<record::TableRecord>>,
 }
 
@@ -71,7 +77,7 @@ pub struct Submission {
 pub enum Content {
     /// An intact result code: its progress, and the version of the engine that made it.
     Code(Progress, String),
-    /// A code that cannot be read, or a file that cannot; the text gives the cause.
+    /// A code or a file that cannot be read. Holds the cause.
     Unreadable(String),
     /// The student is listed, but without a code.
     Missing,
@@ -90,35 +96,42 @@ impl Submission {
         }
     }
 
-    /// The LMS whose bulk download contains this file, if the id in its path is internal to that
-    /// LMS.
+    /// Returns the LMS whose bulk download contains this file, if the id in the file's path is
+    /// internal to that LMS.
     pub(crate) fn download(&self) -> Option<Lms> {
         paths::by_lms(&self.file)?.1
     }
 
-    /// A whole file that cannot be read.
+    /// Creates the entry for a whole file that cannot be read.
     fn unreadable(file: &str, cause: String) -> Self {
         Self::new(file, None, Person::default(), Content::Unreadable(cause))
     }
 
-    /// What tells this student from others: the identifier, or else the name.
+    /// Returns what tells this student from the others: the identifier, or else the name.
     fn student(&self) -> Option<&String> {
         self.id.as_ref().or(self.name.as_ref())
     }
 }
 
-/// The submissions in a file, in order; none if it has neither codes nor students.
+/// Returns the submissions in a file, in order. The list is empty if the file has neither codes nor
+/// students.
 ///
-/// `file` is its path, which may name the student. A file that cannot be read, or that exceeds a
-/// limit, gives one [`Content::Unreadable`].
+/// `file` is the file's path, which may name the student. A file that cannot be read, or that
+/// exceeds a limit, gives one [`Content::Unreadable`].
 #[must_use]
 pub fn read(file: &str, bytes: &[u8]) -> Vec<Submission> {
     let mut all = FileReader::new(table::submissions).file(file, bytes);
-    // A student may have several rows or files, of which only one holds the code.
-    let handed_in = all.iter().filter(|it| it.content != Content::Missing);
+    // A student may have several rows or files, of which only one holds the code. List a student as
+    // missing at most once, and only if they handed in nothing.
+    let handed_in = all
+        .iter()
+        .filter(|submission| submission.content != Content::Missing);
     let mut listed: BTreeSet<String> = handed_in.filter_map(Submission::student).cloned().collect();
-    all.retain(|it| {
-        it.content != Content::Missing || it.student().is_some_and(|key| listed.insert(key.clone()))
+    all.retain(|submission| {
+        submission.content != Content::Missing
+            || submission
+                .student()
+                .is_some_and(|key| listed.insert(key.clone()))
     });
     all
 }
@@ -141,10 +154,12 @@ impl FileReader {
         }
     }
 
+    /// Reads a file, and attributes its submissions to the student that its path names, if any.
     fn file(&mut self, file: &str, bytes: &[u8]) -> Vec<Submission> {
         paths::attribute(file, self.contents(file, bytes))
     }
 
+    /// Recognises a file's format by its first bytes, and reads the submissions in it.
     fn contents(&mut self, file: &str, bytes: &[u8]) -> Vec<Submission> {
         self.depth += 1;
         let found = match bytes {
@@ -177,6 +192,8 @@ fn too_large() -> String {
     )
 }
 
+/// Finds the submissions in a decoded text, which may be HTML, JSON, a delimited table or plain
+/// lines.
 fn text(finder: Finder, file: &str, text: &str) -> Result<Vec<Submission>, String> {
     let mut text = source::with_line_feeds(text);
     let is_page = html::is_page(&text);

@@ -1,4 +1,8 @@
 //! Exports a learner's progress as Experience API statements (ADL, xAPI 1.0.3).
+//!
+//! Each attempted step becomes one statement with the verb "answered", which a learning record
+//! store can receive. A [`Reporter`] derives each statement's identifier from its content, so
+//! sending the same answer again creates no duplicate.
 
 use crate::assignment::Learner;
 use crate::lesson::{Figures, Lesson, Prose, Step, Task};
@@ -10,9 +14,9 @@ use uuid::{Builder, Uuid};
 
 const ANSWERED: &str = "http://adlnet.gov/expapi/verbs/answered";
 const INTERACTION: &str = "http://adlnet.gov/expapi/activities/cmi.interaction";
-/// What an activity's identifier begins with; the step's name follows.
+/// The prefix of an activity's identifier, which the step's name follows.
 const ACTIVITY: &str = "urn:quorumscope:step:";
-/// The characters of a step's name that are percent-encoded there.
+/// The characters of a step's name that are percent-encoded in an activity's identifier.
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_');
 /// The xAPI account `homePage` to use when the app has no web address (a reserved domain, RFC
 /// 2606).
@@ -28,8 +32,8 @@ pub struct Reporter {
 }
 
 impl Reporter {
-    /// `home` is the page's URL on the web, if it has one. `anonymous` is the account of a learner
-    /// who gave no name, and must differ between learners.
+    /// Creates a reporter. `home` is the page's URL on the web, if it has one. `anonymous` is the
+    /// account name for a learner who gave no name, and must differ between learners.
     #[must_use]
     pub fn new(home: Option<&str>, anonymous: &str) -> Self {
         Self {
@@ -38,8 +42,8 @@ impl Reporter {
         }
     }
 
-    /// The statement about the step of a lesson at this index, if it was attempted. `timestamp` is
-    /// the time of the answer in ISO 8601, if it is known.
+    /// Returns the statement about the lesson's step at `index`, if that step was attempted.
+    /// `timestamp` is the time of the answer in ISO 8601, if it is known.
     #[must_use]
     pub fn statement(
         &self,
@@ -51,13 +55,14 @@ impl Reporter {
         let mut statement = lesson_statement(progress, lesson, index, &self.site)?;
         let step = lesson.steps.get(index)?;
         let Learner { name, id } = Learner::of(&progress.who);
-        let account = [&id, &name].into_iter().find(|it| !it.is_empty());
+        let account = [&id, &name].into_iter().find(|field| !field.is_empty());
         statement["actor"]["account"]["name"] = json!(account.unwrap_or(&self.anonymous));
         if !name.is_empty() {
             statement["actor"]["name"] = name.into();
         }
         let activity = format!("{ACTIVITY}{}", utf8_percent_encode(&step.name, RESERVED));
-        // A question reports its first answer only, so a further try is no new statement.
+        // A question reports only its first answer, so a further try must not change the
+        // statement's identifier.
         let is_question = step.task.is_question();
         let record = progress.steps.get(&step.name).filter(|_| !is_question);
         let attempt = record.map(|record| (record.tries, &record.run));
@@ -71,14 +76,14 @@ impl Reporter {
     }
 }
 
-/// The name-based UUID of a text (RFC 4122, version 5).
+/// Returns the name-based UUID of a text (RFC 4122, version 5).
 fn uuid(name: &str) -> Uuid {
     let hash = Sha1::new().chain_update(Uuid::NAMESPACE_URL.as_bytes());
     let hash = hash.chain_update(name).finalize();
     Builder::from_sha1_bytes(std::array::from_fn(|index| hash[index])).into_uuid()
 }
 
-/// The folder of a page's URL, without the `v/1.2.3/` of a pinned version.
+/// Returns the folder of a page's URL, without the `v/1.2.3/` of a pinned version.
 fn site(home: &str) -> &str {
     let folder = match home.rsplit_once('/') {
         Some((_, file)) if file.ends_with(".html") => &home[..home.len() - file.len()],
@@ -94,7 +99,8 @@ fn site(home: &str) -> &str {
     }
 }
 
-/// The statement about the step of a lesson at this index, if it was attempted.
+/// Returns the statement about the lesson's step at `index`, if that step was attempted. The
+/// activity is identified by the step's address under `home`.
 #[must_use]
 pub fn lesson_statement(
     progress: &Progress,
@@ -107,6 +113,8 @@ pub fn lesson_statement(
     Some(about(progress, record, lesson, step, index, home))
 }
 
+/// Builds the statement for a step's record, with the type of interaction and the response that
+/// suit its task.
 fn about(
     progress: &Progress,
     record: &Record,

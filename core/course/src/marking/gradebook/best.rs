@@ -7,7 +7,8 @@ use super::{Chapter, Flag, Student, flag, place};
 use crate::intake::Content;
 use std::collections::BTreeSet;
 
-/// The submissions of a class that count. Each has only the marks of the lessons that it is best in.
+/// The submissions of a class that count. Each keeps only the marks of the lessons in which it is
+/// its student's best.
 #[derive(Default)]
 pub(super) struct BestSubmissions {
     pub(super) codes: Vec<Student>,
@@ -16,7 +17,7 @@ pub(super) struct BestSubmissions {
 }
 
 impl BestSubmissions {
-    /// `class` has all marked submissions of each student.
+    /// Selects the submissions that count. `class` holds all marked submissions of each student.
     pub(super) fn select(class: Vec<Vec<Student>>, chapters: &[Chapter]) -> Self {
         let mut best = Self::default();
         for (owner, submissions) in class.into_iter().enumerate() {
@@ -26,7 +27,7 @@ impl BestSubmissions {
         best
     }
 
-    /// Joins the codes of each student.
+    /// Merges the codes of each student into one entry of the gradebook.
     pub(super) fn into_students(self) -> Vec<Student> {
         let mut students: Vec<Student> = Vec::new();
         for (code, owner) in self.codes.into_iter().zip(self.owners) {
@@ -39,7 +40,7 @@ impl BestSubmissions {
     }
 }
 
-/// The submissions of one student that count; at least one.
+/// Returns the submissions of one student that count. There is always at least one.
 fn counted(submissions: &[Student], chapters: &[Chapter]) -> Vec<Student> {
     let lessons = chapters.iter().map(|chapter| Some(chapter.id.as_str()));
     let mut best: Vec<(usize, Student)> = Vec::new();
@@ -62,6 +63,8 @@ fn counted(submissions: &[Student], chapters: &[Chapter]) -> Vec<Student> {
     if best.is_empty() {
         best.extend(best_of(submissions.iter().cloned().enumerate().collect()));
     }
+    // The first code also carries the flags of unreadable submissions, and all of the student's
+    // worksheet rows.
     if let Some((_, first)) = best.first_mut() {
         for code in submissions {
             if matches!(code.submission.content, Content::Unreadable(_)) {
@@ -74,8 +77,9 @@ fn counted(submissions: &[Student], chapters: &[Chapter]) -> Vec<Student> {
     best.into_iter().map(|(_, code)| code).collect()
 }
 
-/// A code with only the marks and flags of one lesson; `None` if it has no step there. Without a
-/// `lesson`, it keeps the unknown steps that belong to none of the `chapters`.
+/// Returns a copy of a code with only the marks and flags of one lesson, or `None` if the code has
+/// no step there. If `lesson` is `None`, keeps the unknown steps that belong to none of the
+/// `chapters`.
 fn part(code: &Student, lesson: Option<&str>, chapters: &[Chapter]) -> Option<Student> {
     let marks = code.marks.iter().filter(|mark| match lesson {
         Some(lesson) => mark.lesson == lesson,
@@ -92,8 +96,8 @@ fn part(code: &Student, lesson: Option<&str>, chapters: &[Chapter]) -> Option<St
     Some(part)
 }
 
-/// The candidate with the most points, with its index. Among equals, one that this version can
-/// judge is preferred, and then the last.
+/// Returns the candidate with the most points, with its index. A tie goes to a code that this
+/// version can judge, and then to the last code. The winner is flagged if there were several codes.
 fn best_of(mut candidates: Vec<(usize, Student)>) -> Option<(usize, Student)> {
     let codes = Vec::from_iter(
         candidates
@@ -136,7 +140,7 @@ fn add_flags(student: &mut Student, flags: Vec<Flag>) {
     }
 }
 
-/// Adds the marks and flags of another lesson.
+/// Adds the marks and flags of `other`, which belong to another lesson, to `student`.
 fn absorb(student: &mut Student, other: Student) {
     student.marks.extend(other.marks);
     student
@@ -145,7 +149,7 @@ fn absorb(student: &mut Student, other: Student) {
     add_flags(student, other.flags);
 }
 
-/// Adds a further code, which is the best in other lessons.
+/// Adds a further code to `student`. That code is the student's best in other lessons.
 fn join(student: &mut Student, mut code: Student) {
     student.further.push(code.submission.clone());
     for mark in &mut code.marks {
@@ -158,7 +162,7 @@ fn join(student: &mut Student, mut code: Student) {
             columns.push((heading.clone(), value.clone()));
         }
     }
-    // The flag would deny the work in the student's first code.
+    // The flag `OtherWork` would wrongly deny the work in the student's first code.
     code.flags.retain(|flag| *flag != Flag::OtherWork);
     absorb(student, code);
 }

@@ -1,4 +1,10 @@
-//! Finds codes, runs and programs that several students handed in, and tells copies from coincidences.
+//! Finds the codes, runs and programs that several students handed in, and tells copies from
+//! coincidences.
+//!
+//! Equal runs are not always copied. A goal may have only one sensible solution, and a program may
+//! barely differ from the lab's starter. Such runs are not flagged. A shared run with one student's
+//! personal seed is flagged, however many students have it. Programs are compared by their tokens,
+//! so changing comments or white space does not hide a copy.
 
 use super::{Flag, Student, flag, tokens};
 use crate::code::Marker;
@@ -8,20 +14,21 @@ use quorumscope_engine::scenario::code::Code;
 use quorumscope_export::link;
 use std::collections::BTreeMap;
 
-/// A shared run counts as an obvious solution, not as copied, if at least this many students and at
-/// least one in [`COMMON_SHARE`] submitted it.
+/// A shared run counts as an obvious solution rather than a copy if at least this many students
+/// submitted it, and at least one student in [`COMMON_SHARE`].
 const COMMON_COUNT: usize = 5;
 const COMMON_SHARE: usize = 10;
-/// Honest students often agree on this many tokens beyond a lab's starter: about three lines.
+/// The number of tokens beyond a lab's starter on which honest students often agree. This is about
+/// three lines.
 const OBVIOUS_TOKENS: usize = 40;
 
 /// A run that several students handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct SharedRun {
-    /// The name of its step.
+    /// The name of the step that the run solves.
     pub step: String,
-    /// The indices of those students in the gradebook.
+    /// The indices of the students in the gradebook.
     pub students: Vec<usize>,
 }
 
@@ -30,7 +37,7 @@ pub(super) fn flag_codes(students: &mut [Student]) {
     let mut codes: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     let mut names: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, student) in students.iter().enumerate() {
-        // Codes without a name are equal whenever the answers are.
+        // Codes without a name are equal whenever the answers are, so they prove nothing.
         if let Some(code) = student
             .progress()
             .filter(|progress| !progress.who.trim().is_empty())
@@ -52,6 +59,7 @@ pub(super) fn flag_codes(students: &mut [Student]) {
 
 /// Flags students with identical runs, and returns those runs. Obvious solutions are not flagged.
 pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<SharedRun> {
+    // Group the students by step, and then by their run or program.
     let mut steps: BTreeMap<String, BTreeMap<String, Vec<usize>>> = BTreeMap::new();
     for (index, student) in students.iter().enumerate() {
         for mark in &student.marks {
@@ -92,17 +100,17 @@ pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<Sh
     shared
 }
 
-/// Whether the identical run of `members` suggests copying. `class` is the number of students who
-/// submitted any run for the step.
+/// Returns whether the identical run of `members` suggests copying. `class` is the number of
+/// students who submitted any run for the step.
 ///
-/// `name` is the step's name in codes, which differs from that of a retired step.
+/// `name` is the step's name in codes, which differs from `step.name` for a retired step.
 fn is_suspect(step: &Step, name: &str, members: &[&Student], class: usize) -> bool {
     let Some(run) = run_of(members[0], name) else {
         return false;
     };
     let who = bare_name(members[0]);
     if who.is_some() && members.iter().all(|member| bare_name(member) == who) {
-        // These are most likely an earlier and a later code of one student.
+        // Codes with the same name are most likely an earlier and a later code of one student.
         return false;
     }
     if step.is_lab() {
@@ -115,7 +123,8 @@ fn is_suspect(step: &Step, name: &str, members: &[&Student], class: usize) -> bo
     has_personal_seed || !(is_common || is_forced(step, &run))
 }
 
-/// Whether a run adds no action to the given one, or is the lesson's own solution.
+/// Returns whether a run leaves no room for choice: it adds no action to the given run, or it is
+/// the lesson's own solution.
 fn is_forced(step: &Step, run: &Scenario) -> bool {
     let given = step.runs.first().and_then(|given| given.scenario().ok());
     // Ignore the actions' node ids, which change with the cluster size.
@@ -136,7 +145,7 @@ fn is_forced(step: &Step, run: &Scenario) -> bool {
         || step.solution().ok().flatten().is_some_and(is_run)
 }
 
-/// Whether a program has hardly any tokens that the lab's starter lacks.
+/// Returns whether a program has hardly any tokens that the lab's starter lacks.
 fn is_nearly_starter(step: &Step, run: &Scenario) -> bool {
     let given = step.runs.first().and_then(|given| given.scenario().ok());
     let mut surplus: BTreeMap<String, usize> = BTreeMap::new();
@@ -150,7 +159,8 @@ fn is_nearly_starter(step: &Step, run: &Scenario) -> bool {
     surplus.values().sum::<usize>() <= OBVIOUS_TOKENS
 }
 
-/// The tokens of each file of a run's program that has any, whatever the files are called.
+/// Returns the tokens of each non-empty file of a run's program. The files are sorted by their
+/// tokens, so their names do not matter.
 fn program(run: &Scenario) -> Vec<Vec<String>> {
     let code = run.code();
     let files = code.iter().flat_map(Code::files);
@@ -161,18 +171,21 @@ fn program(run: &Scenario) -> Vec<Vec<String>> {
             .map(Into::into)
             .collect()
     };
-    let mut files: Vec<_> = files.map(split).filter(|it| !it.is_empty()).collect();
+    let mut files: Vec<_> = files
+        .map(split)
+        .filter(|tokens| !tokens.is_empty())
+        .collect();
     files.sort();
     files
 }
 
-/// A student's run for a step, without the titles and names that do not change it.
+/// Returns a student's run for a step, without the titles and names that do not affect it.
 fn run_of(student: &Student, step: &str) -> Option<Scenario> {
     let run = student.progress()?.steps.get(step)?.run.as_ref()?;
     Some(link::decode(run).ok()?.0.unannotated())
 }
 
-/// The name of a student who has a code, but no identifier.
+/// Returns the name of a student who has a code but no identifier.
 fn bare_name(student: &Student) -> Option<&str> {
     let is_bare = student.progress().is_some() && student.id().is_empty();
     Some(student.name()).filter(|name| is_bare && !name.is_empty())

@@ -1,10 +1,13 @@
-//! The flags of a gradebook: what an instructor should look at before giving a mark.
+//! The flags of a gradebook, which tell an instructor what to look at before giving a mark.
+//!
+//! Each [`Flag`] is shown as a short phrase in the current language. A flag about a single step
+//! holds the step's name as its first field.
 
 use crate::code::Finding;
 use quorumscope_engine::t;
 use std::fmt::{self, Display};
 
-/// The most names or places that a flag lists.
+/// The maximum number of names or places that a flag lists.
 const LISTED: usize = 3;
 
 /// A remark on a student's submission. A flag by itself takes no point away.
@@ -15,56 +18,65 @@ pub enum Flag {
     NoCode,
     /// A submission cannot be read. Holds its location (file and row) and the reason.
     Unreadable(String, String),
-    /// One code was handed in at all these places, and counts once.
+    /// The same code was handed in several times, and counts once. Holds the places where it was
+    /// found.
     Repeated(String),
     /// The student submitted differing result codes. Holds their count and the graded one's
     /// location.
     SeveralCodes(usize, String),
     /// The instructor has a keyword, and the code has none.
     NoKeyword,
-    /// The code has this keyword, and not the instructor's.
+    /// The code has a keyword other than the instructor's. Holds the code's keyword.
     OtherKeyword(String),
-    /// These other students handed in the same code, with the same name in it.
+    /// Other students handed in the same code, with the same name in it. Holds a list of those
+    /// students.
     SameCode(String),
     /// Another code has the same name, and no identifier tells whether it is the same student's.
     SameName,
-    /// In this step, these other students handed in the same run.
+    /// Other students handed in the same run. Holds the step and a list of those students.
     SameRun(String, String),
-    /// This goal step is reported as solved, but has no run to replay.
+    /// A goal is reported as solved, but has no run to replay. Holds the step.
     NoRun(String),
-    /// The typed number is missing for this question, whose answer differs between students.
+    /// The typed number is missing for a question whose answer differs between students. Holds the
+    /// step.
     NoNumber(String),
-    /// The code has the identifier of this other student.
+    /// The code has the identifier of another student. Holds that student's label.
     OtherId(String),
-    /// This step earns no point because of this finding.
+    /// A step earns no point. Holds the step, and the finding that is the reason.
     Unconfirmed(String, Finding),
-    /// The result code contains this name and id, and neither matches its row in the LMS export.
+    /// Neither the name nor the id in the code matches its row in the LMS export. Holds the code's
+    /// name and id.
     OtherAuthor(String),
-    /// The code calls its answer to this question right, but the lesson's key does not.
+    /// The code claims that an answer is right, but the lesson's key disagrees. Holds the step.
     Regraded(String),
-    /// The code has this id, which is not that of its row, although most codes have theirs.
+    /// The id in the code differs from the id in its row, although most codes agree with their
+    /// rows. Holds the code's id.
     UnlistedId(String),
-    /// The codes of these other students have the same id, and so the same variant.
+    /// The codes of other students have the same id, and therefore the same variant. Holds a list
+    /// of those students.
     SharedId(String),
-    /// In this lab, these other students handed in the same program, but for comments and white
-    /// space.
+    /// Other students handed in the same program, apart from comments and white space. Holds the
+    /// lab's step and a list of those students.
     SameProgram(String, String),
-    /// The code has steps, but none of a lesson that is marked.
+    /// The code has steps, but none in a lesson that is marked.
     OtherWork,
     /// Marking was interrupted before this code.
     NotMarked,
-    /// The lesson gave this step another question, another run or other options when it was answered.
+    /// A step had another question, another run or other options when it was answered. Holds the
+    /// step.
     LessonChanged(String),
-    /// This step earns its point on the word of the code, which has no answer to grade by the key.
+    /// A step earns its point only on the code's own claim, because the code has no answer that the
+    /// key can grade. Holds the step.
     SelfReported(String),
-    /// The student has work in some of the lessons that are marked, but none in these.
+    /// The student has work in only some of the marked lessons. Holds a list of the lessons without
+    /// work.
     NoWork(String),
     /// The grading worksheet says that the student has not submitted the code yet.
     Draft,
 }
 
 impl Flag {
-    /// The step that it is about; `None` if it is about the whole submission.
+    /// Returns the step that the flag is about, or `None` if it is about the whole submission.
     #[must_use]
     pub fn step(&self) -> Option<&str> {
         match self {
@@ -116,7 +128,7 @@ impl Display for Flag {
     }
 }
 
-/// The first few of `count` names or places, and how many more there are.
+/// Lists the first few of `count` names or places, and says how many more there are.
 pub(super) fn list(items: impl Iterator<Item = String>, count: usize) -> String {
     let some = items.take(LISTED).collect::<Vec<_>>().join(" & ");
     match count.saturating_sub(LISTED) {

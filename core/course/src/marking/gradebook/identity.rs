@@ -1,6 +1,12 @@
-//! Compares the name and identifier in a code with those that the LMS gives.
+//! Compares the name and identifier in each code with those that the LMS gives for its row.
 //!
-//! A mismatch is only flagged. Points are withheld if a code is another listed student's.
+//! A student types their own name and id into the page, and the id decides their personal seeds. A
+//! mismatch with the LMS is often harmless: it may be a typing error, or the LMS may use another
+//! kind of id. So a mismatch is normally only flagged. Points are withheld only if the code
+//! evidently belongs to another listed student.
+//!
+//! To tell these cases apart, [`Class`] indexes the ids of the whole class, and learns which column
+//! of the LMS agrees with most codes.
 
 use super::imports::has_internal_id;
 use super::{Flag, Student, flag, names, progress_of};
@@ -9,8 +15,8 @@ use crate::code::{Finding, Marker};
 use crate::intake::Submission;
 use std::collections::BTreeMap;
 
-/// The name and id in a result code; `None` if the code has no id, or if the LMS gives an id or a
-/// different name.
+/// Returns the name and id in a result code. Returns `None` if the code has no id, or if the LMS
+/// gives an id or a different name.
 pub(super) fn of_bare_code(submission: &Submission) -> Option<Learner> {
     let learner = Learner::of(&progress_of(submission)?.who);
     let listed = submission.name.as_deref().unwrap_or_default();
@@ -18,9 +24,9 @@ pub(super) fn of_bare_code(submission: &Submission) -> Option<Learner> {
     (is_bare && !learner.id.is_empty()).then_some(learner)
 }
 
-/// One submission, with the identity in its code.
+/// A submission, with the identity in its code and the ids that the LMS lists for it.
 struct SubmissionRow<'a> {
-    /// The index of its student in the class.
+    /// The index of the submission's student in the class.
     index: usize,
     student: &'a Student,
     typed: Learner,
@@ -50,7 +56,8 @@ impl<'a> SubmissionRow<'a> {
         }
     }
 
-    /// Whether the id in the code is this listed one, or the user name in this mail address.
+    /// Returns whether the id in the code equals `listed`, or is the user name in that mail
+    /// address.
     fn has(&self, listed: &str) -> bool {
         !self.id.is_empty() && (self.id == listed || listed.split('@').next() == Some(&self.id))
     }
@@ -63,18 +70,22 @@ impl<'a> SubmissionRow<'a> {
         self.student.submission.name.as_deref().unwrap_or_default()
     }
 
-    /// Whether the name in the code may be that of its row.
+    /// Returns whether the name in the code resembles the name in its row.
     fn has_own_name(&self) -> bool {
         names::resemble(self.listed_name(), &self.typed.name)
     }
 
-    /// Whether the code has another student's name, and not that of its row.
+    /// Returns whether the code has the name of the student in `other`, and not the name in its own
+    /// row.
     fn has_name_of(&self, other: &Self) -> bool {
         names::agree(&self.typed.name, other.student.name()) && !self.has_own_name()
     }
 
-    /// Whether the name in a code with another id is not that of its row either. Without names:
-    /// whether the row has an id of the same form, since another kind of id proves nothing.
+    /// Returns whether a code with a mismatched id seems to come from somebody else, because its
+    /// name does not match either.
+    ///
+    /// If a name is missing, returns whether the row has an id of the same form, since another kind
+    /// of id proves nothing.
     fn has_other_author(&self) -> bool {
         let shape = |id: &str| id.replace(|sign: char| sign.is_ascii_digit(), "0");
         if self.listed_name().is_empty() || self.typed.name.is_empty() {
@@ -88,11 +99,12 @@ impl<'a> SubmissionRow<'a> {
 /// All submissions, indexed by their ids.
 #[derive(Default)]
 struct Class<'a> {
-    /// The rows that list an id, each with the heading of its column.
+    /// For each id, the rows that list it, each with the heading of the column.
     listing: BTreeMap<&'a str, Vec<(&'a SubmissionRow<'a>, &'a str)>>,
-    /// The rows whose own codes have an id beside their listed name.
+    /// For each id, the rows whose own codes have that id together with their listed name.
     bearing: BTreeMap<&'a str, Vec<&'a SubmissionRow<'a>>>,
-    /// For each column: how many codes have the id in it, and how many have any id.
+    /// For each column, the number of codes whose id matches that column, and the number of codes
+    /// with any id.
     agreement: BTreeMap<&'a str, (usize, usize)>,
 }
 
@@ -113,17 +125,17 @@ impl<'a> Class<'a> {
         class
     }
 
-    /// Whether most codes have the id that is in this column of their row.
+    /// Returns whether most codes have the id that is in this column of their row.
     fn is_id_column(&self, kind: &str) -> bool {
         let counts = self.agreement.get(kind);
         counts.is_some_and(|(agreeing, all)| agreeing * 2 > *all)
     }
 
-    /// The other student whose id a code has.
+    /// Finds the other student whose id the code in `row` has.
     ///
-    /// The LMS may number students in another way than the codes do, so an equal number alone
-    /// proves nothing. It counts if the other student's own code has it too, if the code also has
-    /// that student's name, or if most codes agree with their rows in this kind of id. Where the
+    /// The LMS may number students differently from the codes, so an equal number alone proves
+    /// nothing. The number counts in three cases: the other student's own code has it too, the code
+    /// also has that student's name, or most codes agree with their rows in this kind of id. If the
     /// LMS does not list the id, the other student's own code must have both the id and the name.
     fn owner(&self, row: &SubmissionRow<'_>) -> Option<&'a SubmissionRow<'a>> {
         let listing = self.listing.get(&*row.id).into_iter().flatten();
@@ -137,13 +149,14 @@ impl<'a> Class<'a> {
         owners.find(|owner| owner.index != row.index).copied()
     }
 
-    /// The flag for a code whose id is not that of its row, and whether the code is another's.
+    /// Returns the flag for a code whose id does not match its row, and whether the code belongs to
+    /// another student.
     fn judge(&self, row: &SubmissionRow<'_>) -> Option<(Flag, bool)> {
         if row.id.is_empty() || row.has_own_id() {
             return None;
         }
         if let Some(owner) = self.owner(row) {
-            // Beside any other name, the id may just be mistyped.
+            // If the code has any other name than the owner's, the id may just be mistyped.
             let is_foreign = row.typed.name.is_empty() || row.has_name_of(owner);
             return Some((Flag::OtherId(owner.student.label()), is_foreign));
         }
@@ -156,12 +169,14 @@ impl<'a> Class<'a> {
     }
 }
 
-/// Flags each code whose identity is not that of its row, and withholds the personal points of one
-/// that is another listed student's. `students` has all submissions of each student.
+/// Flags each code whose identity does not match its row. If the code belongs to another listed
+/// student, also withholds its personal points. `students` holds all submissions of each student.
 pub(super) fn review(students: &mut [Vec<Student>], marker: &mut Marker) {
     let rows = students.iter().enumerate();
-    let rows =
-        rows.flat_map(|(index, all)| all.iter().map(move |it| SubmissionRow::new(index, it)));
+    let rows = rows.flat_map(|(index, all)| {
+        all.iter()
+            .map(move |student| SubmissionRow::new(index, student))
+    });
     let rows: Vec<SubmissionRow<'_>> = rows.collect();
     let class = Class::new(&rows);
     let verdicts: Vec<_> = rows.iter().map(|row| class.judge(row)).collect();
@@ -188,8 +203,10 @@ fn withhold(student: &mut Student, marker: &mut Marker) {
     }
 }
 
-/// Flags students whose codes have one id, and so one variant, except the id's only listed owner.
-/// `authors` tells whose code each entry is, since a student may have one for each lesson.
+/// Flags the students whose codes have the same id, and therefore the same variant. A student who
+/// is the id's only listed owner is not flagged.
+///
+/// `authors` gives the student of each entry, since a student may have one code for each lesson.
 pub(super) fn flag_shared_ids(students: &mut [Student], authors: &[usize]) {
     let mut groups: BTreeMap<String, Vec<(usize, bool)>> = BTreeMap::new();
     for (index, student) in students.iter().enumerate() {

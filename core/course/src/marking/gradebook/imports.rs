@@ -1,4 +1,9 @@
-//! Selects the students for an LMS grade import, and writes Brightspace's format.
+//! Decides which students get a row in the file that an LMS imports, and explains who is left out.
+//!
+//! An import overwrites grades, and an empty cell can erase an earlier mark. A student therefore
+//! gets a row only if they have points and the format can identify them.
+//! [`Gradebook::import_notes`] tells the instructor about everyone else. This module also writes
+//! the rows of Brightspace's format.
 
 use super::lms_words::{END_OF_LINE, ORG_DEFINED_ID, USERNAME};
 use super::sheets::{column, joined};
@@ -6,13 +11,13 @@ use super::{Flag, Gradebook, Lms, Student, flag};
 use quorumscope_engine::t;
 
 impl Gradebook {
-    /// Whether [`Lms::MoodleWorksheet`] has a worksheet to fill in.
+    /// Returns whether [`Lms::MoodleWorksheet`] has a worksheet to fill in.
     #[must_use]
     pub fn has_worksheet(&self) -> bool {
         self.worksheet().is_some()
     }
 
-    /// What the instructor should know before importing [`Self::students_csv`], in sentences.
+    /// Returns sentences that the instructor should read before importing [`Self::students_csv`].
     #[must_use]
     pub fn import_notes(&self, lms: Lms) -> Vec<String> {
         let mut notes = Vec::new();
@@ -47,7 +52,7 @@ impl Gradebook {
         }
         notes.extend(self.review_notes());
         let fits = self.fits(lms);
-        if let Some(some) = self.names(|it| self.has_points(it) && !fits(it)) {
+        if let Some(some) = self.names(|student| self.has_points(student) && !fits(student)) {
             notes.push(t!(
                 "Left out of the gradebook, because this import needs another kind of id: {some}.",
                 some
@@ -69,23 +74,27 @@ impl Gradebook {
         notes
     }
 
-    /// Whether some step was made by another version, and is not reproduced by this one.
+    /// Returns whether some step was made by another version, and is not reproduced by this
+    /// version.
     #[must_use]
     pub fn has_other_versions(&self) -> bool {
         self.students.iter().any(Student::has_other_version)
     }
 
-    /// Imports students with such a step, which earns no point. By default they get no row, because
-    /// the step may have passed when they handed it in.
+    /// Includes the students with a step that was made by another version and is not reproduced.
+    /// That step earns no point. By default such students get no row, because the step may have
+    /// passed when they handed it in.
     pub const fn import_other_versions(&mut self) {
         self.imports_other_versions = true;
     }
 
+    /// Returns whether a student gets no row because one of their steps was made by another
+    /// version.
     fn is_held_back(&self, student: &Student) -> bool {
         !self.imports_other_versions && student.has_other_version()
     }
 
-    /// The notes on low marks that are not the student's failure.
+    /// Returns the notes on low marks that may not be the student's fault.
     fn review_notes(&self) -> impl Iterator<Item = String> {
         let versions = self.names(Student::has_other_version).map(|some| if self.imports_other_versions {
             t!(
@@ -99,11 +108,11 @@ impl Gradebook {
             )
         });
         let is_changed = |flag: &Flag| matches!(flag, Flag::LessonChanged(_));
-        let edits = self.names(|it| it.flags.iter().any(is_changed)).map(|some| {
+        let edits = self.names(|student| student.flags.iter().any(is_changed)).map(|some| {
 t!("The lesson has changed since these students answered. Mark them with the earlier file, or have them answer again: {some}.", some)
 });
-        let other_work =
-            self.names(|it| self.has_points(it) && it.flags.contains(&Flag::OtherWork));
+        let other_work = self
+            .names(|student| self.has_points(student) && student.flags.contains(&Flag::OtherWork));
         let other_work = other_work.map(|some| {
             t!(
                 "No points, because the code has no step of what is marked: {some}.",
@@ -113,7 +122,7 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         versions.into_iter().chain(edits).chain(other_work)
     }
 
-    /// The students who get a row.
+    /// Returns the students who get a row in this format.
     #[must_use]
     pub fn imported(&self, lms: Lms) -> Vec<&Student> {
         let students = self.students.iter();
@@ -124,6 +133,7 @@ t!("The lesson has changed since these students answered. Mark them with the ear
             .collect()
     }
 
+    /// Returns the heading and the rows of an import into Brightspace.
     pub(super) fn brightspace_rows(&self) -> Vec<Vec<String>> {
         let mut head = vec![ORG_DEFINED_ID[0].to_owned(), USERNAME.into()];
         head.extend(self.lesson_headings(Lms::Brightspace));
@@ -137,6 +147,7 @@ t!("The lesson has changed since these students answered. Mark them with the ear
                     .collect(),
             );
         }
+        // Drop either column of identifiers if it is empty for every student.
         for unused in [1, 0] {
             if rows.len() > 1 && rows[1..].iter().all(|row| row[unused].is_empty()) {
                 for row in &mut rows {
@@ -147,14 +158,14 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         rows
     }
 
-    /// Whether the student gets a score. A submission with only unknown steps gets none, rather
-    /// than zero.
+    /// Returns whether the student gets a score. A submission with only unknown steps gets no
+    /// score, rather than zero.
     pub(super) fn has_points(&self, student: &Student) -> bool {
         let is_known = student.marks.is_empty() || !student.has_only_unknown_steps();
         student.is_marked() && is_known && !self.is_held_back(student)
     }
 
-    /// Tells whether an import can identify a student.
+    /// Returns a test of whether this format can identify a student.
     fn fits(&self, lms: Lms) -> impl Fn(&Student) -> bool {
         let headings = self.worksheet().map(|(row, _)| &row.layout.headings);
         move |student| match lms {
@@ -167,28 +178,29 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         }
     }
 
+    /// Lists the first few students that `wanted` accepts, or returns `None` if there are none.
     pub(super) fn names(&self, wanted: impl Fn(&Student) -> bool) -> Option<String> {
         let all: Vec<_> = self
             .students
             .iter()
             .filter(|student| wanted(student))
             .collect();
-        (!all.is_empty()).then(|| flag::list(all.iter().map(|it| it.label()), all.len()))
+        (!all.is_empty()).then(|| flag::list(all.iter().map(|student| student.label()), all.len()))
     }
 }
 
-/// Whether the identifier is a number that only one LMS gives a meaning to.
+/// Returns whether the student's identifier is a number that has a meaning only within one LMS.
 pub(super) fn has_internal_id(student: &Student) -> bool {
     student.submission.download().is_some()
 }
 
-/// A student's flags, for an import that has no column for them.
+/// Describes a student's flags in a sentence, for an import that has no column for them.
 fn flags_in_words(student: &Student) -> Option<String> {
     let flags = joined(student.flags.iter());
     (!flags.is_empty()).then(|| format!("{}: {flags}.", student.label()))
 }
 
-/// The student number and the user name.
+/// Returns the student number and the user name, either of which may be empty.
 fn brightspace_ids(student: &Student) -> [&str; 2] {
     let login = column(student, &["username"]).unwrap_or_default();
     let is_number = |id: &&str| *id != login && !id.contains('@') && !has_internal_id(student);

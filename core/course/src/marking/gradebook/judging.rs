@@ -1,4 +1,9 @@
-//! The marks and flags of one result code.
+//! Computes the marks and flags of one result code.
+//!
+//! For each step of the code, the marker replays the student's run or grades the answer against the
+//! key. Most of the logic here handles answers that cannot be judged fairly, because the lesson was
+//! edited or the code comes from another version. Such a step is flagged and left ungraded, rather
+//! than marked as wrong.
 
 use super::{Flag, Mark, Marking, grade, keywords};
 use crate::code::{Finding, is_before};
@@ -9,12 +14,14 @@ use crate::progress::{Progress, Record};
 use quorumscope_export::link::ENGINE;
 use std::borrow::Cow;
 
-/// Since this release, a built-in question whose answer changes gets a new identifier.
+/// The first release in which a built-in question gets a new identifier whenever its answer
+/// changes.
 const FIXED_KEYS: [u32; 2] = [0, 21];
 
 impl Marking {
-    /// The submission with one answer for each step: that which fits the lesson, or else any. A
-    /// draft loses its code, because the student may still change it.
+    /// Returns the submission with one answer for each step. That is the answer whose fingerprint
+    /// fits the lesson, or else any answer. A draft loses its code, because the student may still
+    /// change it.
     pub(super) fn fitted<'a>(&mut self, submission: &'a Submission) -> Cow<'a, Submission> {
         let mut fitted = Cow::Borrowed(submission);
         if submission.is_draft() {
@@ -28,7 +35,8 @@ impl Marking {
                 continue;
             };
             if let Some(step) = self.marker.step(name) {
-                // A step that cannot run has no fingerprint, and its replay reports that.
+                // A step that cannot run has no fingerprint. The error is ignored here, because the
+                // step's replay reports it.
                 let _ = fingerprint::fit(&step, progress);
             }
             for other in fingerprint::kept_apart(progress, name) {
@@ -42,11 +50,14 @@ impl Marking {
         fitted
     }
 
+    /// Marks every listed step of a code. `engine` is the version that made the code.
     pub(super) fn mark(&mut self, progress: &Progress, engine: &str) -> (Vec<Mark>, Vec<Flag>) {
         let mut flags = Vec::new();
         let mut held = progress.clone();
         let typed = progress.course.trim();
-        // The right keyword in another letter case stays as typed, because the seeds come from it.
+        // Check the code against the seeds of the instructor's keyword. A keyword that differs only
+        // in letter case stays as it was typed, because the student's seeds came from that
+        // spelling.
         let differs = |keyword: &&String| keyword.to_lowercase() != typed.to_lowercase();
         if let Some(keyword) = self.keyword.as_ref().filter(differs) {
             held.course.clone_from(keyword);
@@ -85,13 +96,15 @@ impl Marking {
         (marks, flags)
     }
 
-    /// Whether a name such as `raft.1` only repeats a step that the code has under its own name.
+    /// Returns whether a numbered name such as `raft.1` only repeats a step that the code also has
+    /// under its own name.
     fn is_second_name(&mut self, progress: &Progress, name: &str) -> bool {
         let step = self.marker.step(name).filter(|step| step.name != name);
         step.is_some_and(|step| !library::was_numbered(name) && progress.is_done(&step.name))
     }
 
-    /// A step's finding, and whether it earns its point; adds its flags.
+    /// Returns a step's final finding, and whether the step earns its point. Adds any flags about
+    /// the step to `flags`.
     fn judge(
         &mut self,
         progress: &Progress,
@@ -103,8 +116,8 @@ impl Marking {
     ) -> (Finding, Option<bool>) {
         let step = self.marker.step(name);
         let task = step.as_ref().map(|step| &step.task);
-        // Under a number of the course of version 0.3.0, another question may stand now. Any other
-        // number has always meant the step at that place.
+        // A step number of version 0.3.0 may belong to another question now, so the key does not
+        // apply to it. Any other number has always meant the step at that place.
         let has_key = step
             .as_ref()
             .is_some_and(|step| step.name == name || !library::was_numbered(name));
@@ -136,8 +149,9 @@ impl Marking {
             _ => Some(Flag::Unconfirmed(name.into(), finding)),
         });
         let claimed = grade(task, record, finding).filter(|_| !lacks_number);
-        // A code has the version that encoded it, and may hold answers from before the page recorded
-        // them in full. Such an answer cannot be told from a made-up claim, so it counts with a flag.
+        // A code records only the version that encoded it, and may hold answers from before the
+        // page stored them in full. Such an answer cannot be told from a made-up claim, so it
+        // counts with a flag.
         if by_key.is_none() && finding == Finding::Claimed && claimed == Some(true) {
             flags.push(Flag::SelfReported(name.into()));
         }
@@ -145,7 +159,8 @@ impl Marking {
     }
 }
 
-/// Whether a step has been edited since it was answered. A run that still reaches its goal counts.
+/// Returns whether a step has been edited since it was answered. A run that still reaches its goal
+/// is not outdated.
 fn is_outdated(step: &Step, progress: &Progress, finding: Finding) -> bool {
     let is_reached =
         step.goal().is_some() && matches!(finding, Finding::Reproduced(_) | Finding::OtherSeed);

@@ -1,9 +1,13 @@
-//! Compares the keywords of a class with the instructor's, or with each other.
+//! Checks the course keywords in a class's codes.
+//!
+//! The keyword decides the students' personal seeds, so a code with another keyword answers other
+//! questions. If the instructor gives a keyword, the codes are compared with it. Otherwise they are
+//! compared with the keyword that most of the class used.
 
 use super::{Chapter, Flag, Student};
 use std::collections::BTreeMap;
 
-/// The flag of a code with this keyword, which is not the assignment's.
+/// Returns the flag for a code whose keyword, `typed`, is not the assignment's.
 pub(super) fn flag(typed: &str) -> Flag {
     match typed.trim() {
         "" => Flag::NoKeyword,
@@ -11,7 +15,8 @@ pub(super) fn flag(typed: &str) -> Flag {
     }
 }
 
-/// Whether the instructor's keyword is in none of the codes of the class, or of one of its lessons.
+/// Returns whether the instructor's keyword is missing from all codes of the class, or from all
+/// codes of one lesson. A single code is not enough to decide that.
 pub(super) fn is_lacking(codes: &[Student], chapters: &[Chapter]) -> bool {
     let is_other = |flag: &Flag| matches!(flag, Flag::NoKeyword | Flag::OtherKeyword(_));
     let lessons = chapters.iter().map(|chapter| Some(chapter.id.as_str()));
@@ -22,12 +27,12 @@ pub(super) fn is_lacking(codes: &[Student], chapters: &[Chapter]) -> bool {
     })
 }
 
-/// Flags each code whose keyword is neither that of most codes, nor that of most codes for its
-/// lesson. Each week may have a keyword of its own.
+/// Flags each code whose keyword is used neither by most codes, nor by most codes for its lesson.
+/// The second test is needed because each week may have its own keyword.
 pub(super) fn flag_differing(codes: &mut [Student]) {
     let folded = |code: &Student| Some(code.progress()?.course.trim().to_lowercase());
     let lesson_of = |code: &Student| Some(code.marks.first()?.lesson.clone());
-    // The counts without a lesson are those of all codes.
+    // Count the keywords for each lesson. The key `None` holds the counts over all codes.
     let mut counts: BTreeMap<Option<String>, BTreeMap<String, usize>> = BTreeMap::new();
     for code in codes.iter() {
         for lesson in lesson_of(code).map(Some).into_iter().chain([None]) {

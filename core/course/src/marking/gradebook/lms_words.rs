@@ -11,11 +11,12 @@ pub(super) const CANVAS: [(&str, &[&str]); 5] = [
     ("Section", &["section"]),
 ];
 
-/// Headings by which Canvas's classic and new quizzes are known, also without SIS ids.
+/// The headings that identify the exports of Canvas's classic and new quizzes, even without SIS
+/// ids.
 pub(super) const CANVAS_SECTION_IDS: [&str; 2] = ["section_id", "sectionids"];
 /// The first cell of the row from which Canvas takes the maximum of each assignment.
 pub(super) const POINTS_POSSIBLE: &str = "Points Possible";
-/// The cell of that row that marks a column without grades.
+/// The cell that marks a column without grades, in the row of maximums.
 pub(super) const READ_ONLY: &str = "(read only)";
 
 /// The spellings of Brightspace's column of student numbers. An import needs the first.

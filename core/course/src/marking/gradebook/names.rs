@@ -1,7 +1,11 @@
-//! Compares a name that a student typed with one that an LMS lists, or writes into a path.
+//! Compares a name that a student typed with a name that an LMS lists, or writes into a path.
 //!
-//! Moodle removes `'`, `` ` ``, `&` and a few other signs from a name, and turns `_` into a space.
-//! Canvas puts the surname first, in lower case, and keeps only letters and digits.
+//! The same name can be spelled very differently. Moodle removes `'`, ``
+//! ` ``, `&` and a few other signs from a name, and turns `_` into a space. Canvas puts the surname
+//! first, in lower case, and keeps only letters and digits.
+//!
+//! Both names are therefore reduced to lower-case words without accents. They match if the words of
+//! one can be found in the other, in any order.
 
 /// Apostrophes, and the signs that are typed for one. Unicode counts some of them as letters.
 const APOSTROPHES: &str = "'`´‘’‛′＇ʹʻʼʽʾʿꞌ";
@@ -36,22 +40,25 @@ const ACCENTED: [(&str, &str); 23] = [
 /// Only this many characters of a name are compared.
 const MAX_LENGTH: usize = 120;
 
-/// Whether one name has all the words of the other, in any order and with any accents and signs.
+/// Returns whether one name has all the words of the other, ignoring order, accents and
+/// punctuation.
 pub(super) fn agree(one: &str, other: &str) -> bool {
     compare(one, other, false)
 }
 
-/// As [`agree`], but a word may be cut short, as an initial or "Alex" is.
+/// Returns whether two names [`agree`], but also accepts a word that is cut short, such as an
+/// initial or "Alex".
 pub(super) fn resemble(one: &str, other: &str) -> bool {
     compare(one, other, false) || compare(one, other, true)
 }
 
-/// Whether both names are given, and do not [`agree`].
+/// Returns whether both names are given, and do not [`agree`].
 pub(super) fn differ(one: &str, other: &str) -> bool {
     let is_given = |name: &str| name.contains(char::is_alphanumeric);
     is_given(one) && is_given(other) && !agree(one, other)
 }
 
+/// Matches two names in both directions, and with both spellings of umlauts.
 fn compare(one: &str, other: &str, may_be_short: bool) -> bool {
     [false, true].into_iter().any(|with_e| {
         let [one, other] = [one, other].map(|name| words(name, with_e));
@@ -59,7 +66,8 @@ fn compare(one: &str, other: &str, may_be_short: bool) -> bool {
     })
 }
 
-/// The words of a name in plain lower case, without apostrophes. `with_e` writes ü as ue.
+/// Splits a name into lower-case words without accents or apostrophes. If `with_e` is set, ü
+/// becomes ue instead of u.
 fn words(name: &str, with_e: bool) -> Vec<String> {
     let mut plain = String::new();
     for sign in name.chars().take(MAX_LENGTH).flat_map(char::to_lowercase) {
@@ -80,9 +88,11 @@ fn words(name: &str, with_e: bool) -> Vec<String> {
         .collect()
 }
 
-/// Whether all `words` have a place of their own in the `full` name, or some of them fill it.
+/// Returns whether each of `words` has a place of its own in the `full` name, or some of them cover
+/// that name completely.
 ///
-/// A word may span several of `full`. If that is a single word, it may be a whole name run together.
+/// A word may span several words of `full`. If `full` is a single word, it may be a whole name run
+/// together. With `may_be_short`, a word need only match the start of a word.
 fn fit(words: &[String], full: &[String], may_be_short: bool) -> bool {
     let text = full.concat();
     let mut edges = vec![0];

@@ -1,18 +1,23 @@
-//! The students' programs as files, for an instructor to read.
+//! Exports the students' programs as files, for an instructor to read.
+//!
+//! The paths are built from names that students chose, so each part is reduced to safe characters
+//! and made unique.
 
 use super::selection::is_in;
 use super::{Gradebook, Student, progress_of};
 use quorumscope_export::link;
 use std::collections::BTreeSet;
 
-/// The most bytes of a folder's or file's name, before a number and an extension.
+/// The maximum length of a folder's or file's name in bytes, before a number and an extension are
+/// added.
 const MAX_NAME_BYTES: usize = 80;
 
 impl Gradebook {
-    /// The files of every program in the marked lessons, as pairs of path and text.
+    /// Returns the files of every program in the marked lessons, as pairs of path and text.
     ///
-    /// A path is `STEP/STUDENT/FILE`, where `FILE` may have folders. It is valid on every system,
-    /// also where letter case is ignored, and ends in `.js`, `.mjs`, `.cjs` or `.json`.
+    /// A path has the form `STEP/STUDENT/FILE`, where `FILE` may include folders. Each path is
+    /// valid on every operating system, even where letter case is ignored, and ends in `.js`,
+    /// `.mjs`, `.cjs` or `.json`.
     #[must_use]
     pub fn programs(&self) -> Vec<(String, String)> {
         let mut files = Vec::new();
@@ -34,8 +39,8 @@ impl Gradebook {
         files
     }
 
-    /// The runs that count in the marked lessons, by step. A student whom an interruption has left
-    /// without marks still has the runs of one code.
+    /// Returns a student's runs that count in the marked lessons, each with its step. If an
+    /// interruption left the student without marks, returns the runs of one code.
     fn runs_of<'a>(&self, student: &'a Student) -> Vec<(&'a String, &'a String)> {
         let mut runs = Vec::new();
         for (source, submission) in student.submissions().enumerate() {
@@ -60,10 +65,11 @@ impl Gradebook {
     }
 }
 
-/// The safe path of a program's file, and its extension. Unlike a file, a folder has no dot.
+/// Returns the safe path of a program's file, and its extension separately. Dots are removed from
+/// the names of folders.
 fn safe_path(name: &str) -> (String, &'static str) {
     let mut known = [".js", ".mjs", ".cjs", ".json"].into_iter();
-    let split = known.find_map(|it| Some((name.strip_suffix(it)?, it)));
+    let split = known.find_map(|extension| Some((name.strip_suffix(extension)?, extension)));
     let (path, extension) = split.unwrap_or((name, ".js"));
     let mut parts = path.split('/');
     let stem = safe(parts.next_back().unwrap_or_default());
@@ -78,7 +84,8 @@ fn owner(student: &Student) -> String {
     }
 }
 
-/// A name of letters, digits and a few signs, which is neither hidden nor a device on Windows.
+/// Reduces a name to letters, digits and a few signs. The result is neither a hidden file nor the
+/// name of a device on Windows.
 fn safe(name: &str) -> String {
     let mut safe = String::new();
     for sign in name.chars() {
@@ -98,7 +105,8 @@ fn safe(name: &str) -> String {
     }
 }
 
-/// A path that is not `taken` yet, with a number if necessary.
+/// Returns a path that is not `taken` yet, adding a number if necessary, and records it. Paths are
+/// compared without regard to case.
 fn unique(taken: &mut BTreeSet<String>, path: &str, extension: &str) -> String {
     let mut unique = format!("{path}{extension}");
     let mut number = 1;

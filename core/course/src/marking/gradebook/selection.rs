@@ -1,4 +1,8 @@
-//! The lessons that were set, which alone are marked and counted.
+//! Decides which lessons were set, since only those are marked and counted.
+//!
+//! A result code holds all of a student's progress, which may include earlier weeks. The instructor
+//! can name the lessons with [`Marking::select`]. Otherwise the lessons are inferred from the
+//! instructor's files and from the students' work.
 
 use super::{Marking, Student};
 use crate::curriculum::Curriculum;
@@ -26,17 +30,17 @@ impl Display for UnknownLesson {
 impl std::error::Error for UnknownLesson {}
 
 impl Marking {
-    /// The instructor's own courses and lessons.
+    /// Returns the instructor's own courses and lessons.
     #[must_use]
     pub fn curricula(&self) -> &[Curriculum] {
         &self.curricula
     }
 
-    /// Marks only the lessons in a list of names that commas or spaces separate. Call it before
-    /// [`Self::add`]. An empty list changes nothing.
+    /// Restricts marking to the lessons in `names`, which are separated by commas or spaces. Call
+    /// this before [`Self::add`]. An empty list changes nothing.
     ///
-    /// A name is the identifier or number of a lesson, as in a link, or the identifier of a
-    /// course, such as `course` or `labs`. The instructor's own come first.
+    /// A name is the identifier or number of a lesson, as in a link, or the identifier of a course,
+    /// such as `course` or `labs`. The instructor's own lessons take precedence.
     ///
     /// # Errors
     /// Returns the first name that is unknown, and changes nothing.
@@ -45,10 +49,10 @@ impl Marking {
         let mut selected: Vec<Rc<Lesson>> = Vec::new();
         for name in names.filter(|name| !name.is_empty()) {
             let mut own = self.curricula.iter().rev();
-            let found = own.find_map(|it| named(it, name));
+            let found = own.find_map(|curriculum| named(curriculum, name));
             let found = found.or_else(|| built_in(&name.to_lowercase()));
             for lesson in found.ok_or_else(|| UnknownLesson(name.into()))? {
-                if selected.iter().all(|it| it.id != lesson.id) {
+                if selected.iter().all(|other| other.id != lesson.id) {
                     selected.push(lesson);
                 }
             }
@@ -60,14 +64,15 @@ impl Marking {
         Ok(())
     }
 
-    /// Whether a step belongs to a lesson that was set. If none is named, all do.
+    /// Returns whether a step belongs to a lesson that was set. If no lesson is selected, every
+    /// step does.
     pub(super) fn is_selected(&self, step: &str) -> bool {
         let id = self.lesson_of(step);
         self.selected.is_empty() || self.selected.iter().any(|lesson| lesson.id == id)
     }
 
-    /// The identifier of a step's lesson. An instructor's identifiers may have dots, so that
-    /// `week.2.quiz` may be a step of `week` or of `week.2`.
+    /// Returns the identifier of a step's lesson. An instructor's identifiers may contain dots, so
+    /// `week.2.quiz` could be a step of `week` or of `week.2`.
     pub(super) fn lesson_of<'a>(&'a self, step: &'a str) -> &'a str {
         let own = self.curricula.iter().flat_map(|course| &course.lessons);
         let own = own
@@ -79,8 +84,8 @@ impl Marking {
         }
     }
 
-    /// The lessons that get a column. A lesson that the instructor has not named, and in which no
-    /// student has a step, was not set.
+    /// Returns the lessons that get a column. A lesson counts as not set if the instructor has not
+    /// named it and no student has a step in it.
     pub(super) fn lessons_set(&self) -> Vec<Rc<Lesson>> {
         let codes = self.students.iter().flatten().filter_map(Student::progress);
         let steps = codes.flat_map(|code| &code.steps);
@@ -101,19 +106,20 @@ impl Marking {
         lessons
     }
 
-    /// Whether a step gets a row. An unknown one does, because its lesson's file may be missing.
+    /// Returns whether a step gets a row. An unknown step does, because its lesson's file may be
+    /// missing.
     pub(super) fn is_listed(&mut self, step: &str) -> bool {
         self.is_selected(step) || self.marker.step(step).is_none() && !library::was_numbered(step)
     }
 }
 
-/// Whether a step's name begins with this identifier of a lesson.
+/// Returns whether a step's name begins with this lesson's identifier and a dot.
 pub(super) fn is_in(step: &str, lesson: &str) -> bool {
     let rest = step.strip_prefix(lesson);
     rest.is_some_and(|rest| rest.starts_with('.'))
 }
 
-/// The built-in lessons that a name stands for.
+/// Returns the built-in lessons that a name stands for, or `None` if the name is unknown.
 fn built_in(name: &str) -> Option<Vec<Rc<Lesson>>> {
     let ids = match (name, name.parse::<usize>()) {
         (library::INDEX, _) => library::by_number().map(String::from).collect(),
@@ -126,7 +132,8 @@ fn built_in(name: &str) -> Option<Vec<Rc<Lesson>>> {
         .collect()
 }
 
-/// The lessons of a curriculum that a name stands for. A single lesson has no number.
+/// Returns the lessons of a curriculum that a name stands for. The lesson of a single-lesson
+/// curriculum cannot be named by a number.
 fn named(curriculum: &Curriculum, name: &str) -> Option<Vec<Rc<Lesson>>> {
     let all = curriculum
         .lessons

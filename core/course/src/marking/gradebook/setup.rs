@@ -1,4 +1,8 @@
-//! The mistakes in the inputs of a marking that would make a whole gradebook wrong.
+//! Detects mistakes in the inputs of a marking that would make the whole gradebook wrong.
+//!
+//! Examples are marking with the students' copy of a lesson, a misspelt keyword, or ids that a
+//! spreadsheet has reformatted. Unlike a flag, such a mistake means that no gradebook may be
+//! written.
 
 use super::{Flag, Gradebook, Lms, flag, place};
 use crate::assignment::Learner;
@@ -20,7 +24,8 @@ pub struct LessonFile<'a> {
     pub curriculum: &'a Curriculum,
 }
 
-/// Two different lessons with one identifier, whose answers a result code does not tell apart.
+/// The error for two different lessons with the same identifier. A result code cannot tell their
+/// answers apart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DuplicateLesson {
     id: String,
@@ -28,7 +33,8 @@ pub struct DuplicateLesson {
 }
 
 impl DuplicateLesson {
-    /// The first such pair among the files. A lesson that is given twice, unchanged, is no pair.
+    /// Returns the first such pair of lessons among the files. The same lesson given twice,
+    /// unchanged, is not an error.
     pub fn find<'a>(files: impl IntoIterator<Item = LessonFile<'a>>) -> Option<Self> {
         let mut known = BTreeMap::new();
         for file in files {
@@ -66,19 +72,21 @@ impl Display for DuplicateLesson {
 impl std::error::Error for DuplicateLesson {}
 
 impl Gradebook {
-    /// Whether a lesson was given as the students' copy, whose questions cannot be graded.
+    /// Returns whether a lesson was given as the students' copy, whose questions cannot be graded.
     #[must_use]
     pub const fn lacks_key(&self) -> bool {
         self.keyless.is_some()
     }
 
-    /// Whether the instructor must name the chapters that were set.
+    /// Returns whether the codes have work in several chapters, so that the instructor must name
+    /// those that were set.
     #[must_use]
     pub const fn is_mixed(&self) -> bool {
         self.is_mixed
     }
 
-    /// Why the rows would be wrong in every format, so that no gradebook may be written.
+    /// Returns the reasons why the rows would be wrong in every format. If there is any, no
+    /// gradebook may be written.
     #[must_use]
     pub fn setup_warnings(&self) -> Vec<String> {
         let mut warnings = Vec::from_iter(self.keyless.as_ref().map(|some| {
@@ -105,14 +113,15 @@ impl Gradebook {
         warnings
     }
 
-    /// Why no gradebook may be written in this format, apart from [`Self::setup_warnings`].
+    /// Returns why no gradebook may be written in this format, apart from the
+    /// [`Self::setup_warnings`].
     #[must_use]
     pub fn format_error(&self, lms: Lms) -> Option<String> {
         self.worksheet_error()
             .filter(|_| lms == Lms::MoodleWorksheet)
     }
 
-    /// Whether the codes have steps, but none in a lesson that is marked.
+    /// Returns whether the codes have steps, but none in a lesson that is marked.
     fn has_only_other_work(&self) -> bool {
         let mut has_steps = false;
         for student in &self.students {
@@ -129,8 +138,8 @@ impl Gradebook {
         has_steps
     }
 
-    /// The complaint about ids that a spreadsheet has formatted as numbers. An import cannot match
-    /// them, and rounding may have given several students the same one.
+    /// Returns a complaint if a spreadsheet has formatted the ids as numbers. An import cannot
+    /// match such ids, and rounding may have given several students the same id.
     fn mangled_ids(&self) -> Option<String> {
         let mut first = None;
         for student in self
@@ -138,7 +147,8 @@ impl Gradebook {
             .iter()
             .filter(|student| is_mangled(student.id()))
         {
-            // Some institutions write their ids with dots, and then the students type them so.
+            // Some institutions really write their ids with dots. The students then type them that
+            // way too.
             let typed = student.progress().map(|code| Learner::of(&code.who).id);
             if typed.as_deref() == Some(student.id()) {
                 return None;

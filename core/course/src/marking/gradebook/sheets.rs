@@ -1,4 +1,9 @@
-//! A gradebook as CSV: one row for each step, or one for each student to import into an LMS.
+//! Writes a gradebook as CSV.
+//!
+//! There are two layouts. One has a row for each step, for the instructor to review. The other has
+//! a row for each student, to import into a learning management system (LMS). Each [`Lms`]
+//! identifies students by different columns, so the import reuses the columns of the file that the
+//! submissions came from.
 
 use super::imports::has_internal_id;
 use super::lms_words::{CANVAS, CANVAS_SECTION_IDS, ORG_DEFINED_ID, POINTS_POSSIBLE, READ_ONLY};
@@ -11,13 +16,14 @@ use quorumscope_export::inert;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Lms {
-    /// Moodle, or any other that lets the instructor map columns: they stay as they were exported.
+    /// Moodle, or any other system that lets the instructor map columns. The columns stay as they
+    /// were exported.
     Moodle,
     /// Canvas, which demands its own five columns first.
     Canvas,
     /// Brightspace, which takes only identifiers and columns of grades.
     Brightspace,
-    /// The grading worksheet of a Moodle assignment that the codes were read from, filled in.
+    /// The Moodle grading worksheet that the codes were read from, with the grades filled in.
     MoodleWorksheet,
 }
 
@@ -30,7 +36,7 @@ impl Lms {
         Self::MoodleWorksheet,
     ];
 
-    /// Its name on the command line.
+    /// Returns the format's name on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -41,15 +47,15 @@ impl Lms {
         }
     }
 
-    /// The import format with this command-line name.
+    /// Returns the import format with this command-line name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|it| it.name() == name)
+        Self::ALL.iter().copied().find(|lms| lms.name() == name)
     }
 }
 
 impl Gradebook {
-    /// The system that the submissions came from, as far as their columns and paths show.
+    /// Guesses the system that the submissions came from, by their columns and paths.
     #[must_use]
     pub fn lms(&self) -> Lms {
         let has = |headings| {
@@ -73,7 +79,7 @@ impl Gradebook {
         }
     }
 
-    /// CSV with a row for each step of each student, and one for a student without any.
+    /// Writes CSV with a row for each step of each student. A student without steps gets one row.
     #[must_use]
     pub fn steps_csv(&self) -> String {
         let head = "who,step,result,stars,right,tries,id,flags,typed,file";
@@ -97,8 +103,8 @@ impl Gradebook {
         write(&rows)
     }
 
-    /// CSV with a row for each student: identity, points by chapter, and, where the format has room
-    /// for them, the total and the flags.
+    /// Writes CSV with a row for each student. A row has the student's identity and points by
+    /// chapter, and also the total and the flags if the format has room for them.
     ///
     /// A student without points has no row: see [`Self::import_notes`].
     #[must_use]
@@ -126,8 +132,8 @@ impl Gradebook {
         write(&rows)
     }
 
-    /// The row from which Canvas takes the maximum of a new assignment. It also marks the column of
-    /// flags as one that holds no grades.
+    /// Returns the row from which Canvas takes the maximum of a new assignment. The row also marks
+    /// the column of flags as holding no grades.
     fn canvas_maximums(&self) -> Vec<String> {
         let mut row = vec![POINTS_POSSIBLE.to_owned()];
         row.resize(CANVAS.len(), String::new());
@@ -140,7 +146,7 @@ impl Gradebook {
         row
     }
 
-    /// The points by chapter.
+    /// Returns a cell with the student's points for each chapter.
     pub(super) fn point_cells(&self, student: &Student) -> impl Iterator<Item = String> {
         let chapters = self.chapters.iter();
         chapters.map(|chapter| number(student.points(chapter)))
@@ -148,8 +154,8 @@ impl Gradebook {
 }
 
 impl Student {
-    /// One row per mark: step, result, stars, correctness and attempts. A student without marks
-    /// gets one row with the reason.
+    /// Returns a row for each mark, with the step, result, stars, correctness and number of
+    /// attempts. A student without marks gets one row that gives the reason.
     #[must_use]
     pub fn rows(&self) -> Vec<(Option<&Mark>, [String; 5])> {
         if self.marks.is_empty() {
@@ -162,7 +168,9 @@ impl Student {
             return vec![(None, ["", result, "", "", ""].map(String::from))];
         }
         let cells = |mark: &Mark| {
-            let right = mark.right.map_or("", |it| if it { "yes" } else { "no" });
+            let right = mark
+                .right
+                .map_or("", |is_right| if is_right { "yes" } else { "no" });
             [
                 mark.step.clone(),
                 mark.finding.name().into(),
@@ -178,7 +186,8 @@ impl Student {
     }
 }
 
-/// The head and the rows of the LMS's own columns, with an id and a name where those lack them.
+/// Returns the heading and the rows of the identifying columns that the LMS exported. Adds columns
+/// for an id and a name if some student needs them.
 fn exported_columns(students: &[&Student]) -> Vec<Vec<String>> {
     let mut head: Vec<&str> = Vec::new();
     for (heading, _) in students
@@ -216,7 +225,7 @@ fn exported_columns(students: &[&Student]) -> Vec<Vec<String>> {
     rows
 }
 
-/// The head and the rows of Canvas's columns.
+/// Returns the heading and the rows of the five columns that Canvas demands.
 fn canvas_columns(students: &[&Student]) -> Vec<Vec<String>> {
     let mut rows = vec![CANVAS.map(|(heading, _)| heading.to_owned()).to_vec()];
     for student in students {
@@ -224,7 +233,8 @@ fn canvas_columns(students: &[&Student]) -> Vec<Vec<String>> {
         let [listed, id, sis_id, login, section] = cells;
         let id = id.or_else(|| is_canvas_download(student).then(|| student.id().into()));
         let section = section.or_else(|| Some(cell(student, &["section", "sectionnames"])?.into()));
-        // An identifier of unknown origin could be another student's number within Canvas.
+        // An identifier of unknown origin could be another student's number within Canvas, so it
+        // goes into the SIS column.
         let is_unknown = id.is_none() && !has_internal_id(student);
         let sis_id = sis_id.or_else(|| is_unknown.then(|| student.id().into()));
         let listed = listed.or_else(|| Some(name(student)));
@@ -238,7 +248,7 @@ fn is_canvas_download(student: &Student) -> bool {
     student.submission.download() == Some(Lms::Canvas)
 }
 
-/// A student's name, or whatever else tells whose row it is.
+/// Returns a student's name, or else a label that tells whose row it is.
 fn name(student: &Student) -> String {
     match student.name() {
         "" => student.label(),
@@ -246,14 +256,15 @@ fn name(student: &Student) -> String {
     }
 }
 
-/// The student's value in the first column that has one of these headings.
+/// Returns the student's value in the first identifying column that has one of these headings.
 pub(super) fn column<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a str> {
     let mut columns = student.submission.columns.iter();
-    let found = columns.find(|(heading, _)| headings.iter().any(|it| same(it, heading)));
+    let found = columns.find(|(heading, _)| headings.iter().any(|wanted| same(wanted, heading)));
     found.map(|(_, value)| value.as_str())
 }
 
-/// As [`column()`], among all columns of the student's row, also those that identify nobody.
+/// Returns a value as [`column()`] does, but searches all columns of the student's row, not only
+/// those that identify the student.
 fn cell<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a str> {
     let record = student.submission.record.as_deref()?;
     Some(record.cell(headings.iter().find_map(|heading| record.find(heading))?))
@@ -271,10 +282,12 @@ pub(super) fn joined<'a>(flags: impl Iterator<Item = &'a Flag>) -> String {
     flags.map(Flag::to_string).collect::<Vec<_>>().join(" | ")
 }
 
+/// Writes rows of equal length as CSV with CRLF line ends.
 pub(crate) fn write(rows: &[Vec<String>]) -> String {
     let mut writer = WriterBuilder::new()
         .terminator(Terminator::CRLF)
-        // The writer quotes every cell that contains the comment sign.
+        // Declare `;` as the comment sign, because the writer then quotes every cell that contains
+        // it.
         .comment(Some(b';'))
         .from_writer(Vec::new());
     for row in rows {

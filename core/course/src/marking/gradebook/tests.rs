@@ -1,8 +1,8 @@
-//! Tests of what depends on the identifiers and columns of an LMS.
+//! Tests the parts of the gradebook that depend on the identifiers and columns of an LMS.
 
 use super::*;
 
-/// A code with this many right answers in a chapter of the course.
+/// Returns a result code with this many right answers in a chapter of the course.
 fn code(who: &str, right: usize) -> Content {
     let mut progress = Progress {
         who: who.into(),
@@ -23,7 +23,7 @@ fn code(who: &str, right: usize) -> Content {
     Content::Code(progress, String::new())
 }
 
-/// The gradebook of a table whose first two columns are the name and the identifier.
+/// Marks a table whose first two columns are the name and the identifier.
 fn marked(head: &[&str], rows: Vec<(&[&str], Content)>) -> Gradebook {
     let mut marking = Marking::default();
     for (row, (cells, content)) in (2..).zip(rows) {

@@ -1,7 +1,8 @@
-//! Splits JavaScript into tokens, to compare programs without their comments and white space.
+//! Splits JavaScript into tokens, so that programs can be compared without their comments and white
+//! space.
 //!
-//! It accepts any text. Whether `/` begins a regular expression is judged by the tokens before it,
-//! without a parser. A wrong guess affects only a flag.
+//! The tokeniser accepts any text. Whether a `/` begins a regular expression is guessed from the
+//! tokens before it, without a parser. A wrong guess can only affect a flag in the gradebook.
 
 /// The keywords that an expression may follow.
 const BEFORE_EXPRESSION: &[&str] = &[
@@ -21,11 +22,11 @@ const BEFORE_EXPRESSION: &[&str] = &[
     "yield",
 ];
 
-/// The tokens of a program. A string, a regular expression and each text part of a template
-/// literal are one token; so is every sign of an operator.
+/// Splits a program into tokens. A string, a regular expression and each text part of a template
+/// literal are one token each. Every character of an operator is a token of its own.
 pub(super) fn tokenize(mut text: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
-    // For each open brace: whether it is the `${` of a template literal.
+    // For each open brace, record whether it is the `${` of a template literal.
     let mut braces = Vec::new();
     loop {
         text = without_comments(text);
@@ -38,7 +39,7 @@ pub(super) fn tokenize(mut text: &str) -> Vec<&str> {
             braces.extend(is_open.then_some(true));
             length
         } else if is_in_word(first) {
-            text.find(|it| !is_in_word(it)).unwrap_or(text.len())
+            text.find(|sign| !is_in_word(sign)).unwrap_or(text.len())
         } else if matches!(first, '"' | '\'') || first == '/' && expects_value(&tokens) {
             delimited(text, first)
         } else {
@@ -51,7 +52,7 @@ pub(super) fn tokenize(mut text: &str) -> Vec<&str> {
     }
 }
 
-/// The text from its first token on.
+/// Skips the white space and the comments at the start of a text.
 fn without_comments(mut text: &str) -> &str {
     loop {
         text = text.trim_start_matches(|sign: char| sign.is_whitespace() || sign == '\u{feff}');
@@ -70,7 +71,7 @@ fn is_in_word(sign: char) -> bool {
     sign.is_alphanumeric() || matches!(sign, '_' | '$')
 }
 
-/// Whether an expression may begin after these tokens, so that `/` is no division.
+/// Returns whether an expression may begin after these tokens, so that a `/` is not a division.
 fn expects_value(tokens: &[&str]) -> bool {
     match tokens {
         [.., "+", "+"] | [.., "-", "-"] | [.., ")" | "]"] => false,
@@ -80,7 +81,8 @@ fn expects_value(tokens: &[&str]) -> bool {
     }
 }
 
-/// The length of the string or regular expression that `delimiter` begins; at most its line.
+/// Returns the length of the string or regular expression that `delimiter` opens. An unclosed one
+/// ends with its line.
 fn delimited(text: &str, delimiter: char) -> usize {
     let mut signs = text.char_indices().skip(1);
     let mut is_in_class = false;
@@ -96,7 +98,8 @@ fn delimited(text: &str, delimiter: char) -> usize {
     text.len()
 }
 
-/// The length of a template literal up to its end or next `${`, and whether it is the latter.
+/// Returns the length of a template literal up to its end or its next `${`, and whether it stopped
+/// at a `${`.
 fn template(text: &str) -> (usize, bool) {
     let mut signs = text.char_indices().skip(1);
     while let Some((at, sign)) = signs.next() {

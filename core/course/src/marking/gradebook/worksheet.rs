@@ -1,4 +1,9 @@
-//! Fills in Moodle's grading worksheet. A grade that it already has changes only on request.
+//! Fills in Moodle's grading worksheet.
+//!
+//! A worksheet is a table that Moodle exports for one assignment, and that the instructor uploads
+//! again with grades. This module scales each student's points to the assignment's maximum grade. A
+//! grade that the worksheet already has is changed only on request, because the instructor may have
+//! set it by hand.
 
 mod values;
 
@@ -9,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use values::{Decimal, portable_date};
 
 impl Gradebook {
-    /// Whether a worksheet already has a grade for a student who has points.
+    /// Returns whether a worksheet already has a grade for a student who has points.
     #[must_use]
     pub fn has_existing_grades(&self) -> bool {
         let mut students = self.students.iter();
@@ -22,16 +27,18 @@ impl Gradebook {
         self.replaces_grades = true;
     }
 
+    /// Returns whether the student's existing grade is left as it is.
     pub(super) fn keeps_grade(&self, student: &Student) -> bool {
         !self.replaces_grades && existing_grade(student).is_some()
     }
 
-    /// The first row of any worksheet, whose headings the result gets.
+    /// Returns the first row of any worksheet, with the positions of its columns. The output uses
+    /// that row's headings.
     pub(super) fn worksheet(&self) -> Option<(&TableRecord, Worksheet)> {
         self.students.iter().flat_map(rows).next()
     }
 
-    /// Why the worksheets cannot be filled in.
+    /// Returns why the worksheets cannot be filled in, or `None` if they can.
     pub(super) fn worksheet_error(&self) -> Option<String> {
         if self.has_several_assignments {
             return Some(t!("The grading worksheets belong to different assignments. Mark one worksheet at a time, or choose another form of the gradebook.").into());
@@ -52,8 +59,9 @@ impl Gradebook {
         })
     }
 
-    /// The worksheet up to its maximum grade, and the grade's date. Feedback is left out, because
-    /// its upload would replace what has been written since.
+    /// Returns the filled-in worksheet, with the columns up to the maximum grade and the grade's
+    /// date. The feedback is left out, because uploading it would replace what has been written
+    /// since.
     pub(super) fn worksheet_rows(&self) -> Vec<Vec<String>> {
         let Some((first, sheet)) = self.worksheet() else {
             return Vec::new();
@@ -89,7 +97,7 @@ impl Gradebook {
         table
     }
 
-    /// Names every student who has both a grade in the worksheet and points.
+    /// Returns notes that name every student who has both points and a grade in the worksheet.
     pub(super) fn worksheet_notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
         let mut unchanged = Vec::new();
@@ -127,41 +135,42 @@ impl Gradebook {
         notes
     }
 
-    /// The student's share of the worksheet's maximum grade.
+    /// Scales the student's points to the worksheet's maximum grade.
     fn grade(&self, student: &Student) -> Option<Decimal> {
         let (row, sheet) = rows(student).next().filter(|_| self.has_points(student))?;
         let points = self.total(student)? as u64;
         let possible = self.possible().max(1) as u64;
         let maximum = Decimal::read(row.cell(sheet.maximum))?;
         Some(Decimal {
-            // An earlier version of a chapter may have had more steps, and Moodle skips a grade
-            // above the maximum.
+            // Cap the points. An earlier version of a chapter may have had more steps, and Moodle
+            // skips a grade above the maximum.
             hundredths: (points.min(possible) * maximum.hundredths + possible / 2) / possible,
             ..maximum
         })
     }
 }
 
+/// Returns the student's rows in all worksheets, each with the positions of its columns.
 fn rows(student: &Student) -> impl Iterator<Item = (&TableRecord, Worksheet)> {
     let rows = student.worksheet_rows.iter();
     rows.filter_map(|row| Some((&**row, row.layout.worksheet?)))
 }
 
-/// When a row's grade was last changed; empty if it never was.
+/// Returns the date on which a row's grade was last changed, or an empty text if it never was.
 fn date(row: &TableRecord, sheet: Worksheet) -> String {
     let date = row.cell(sheet.modified);
     portable_date(date).unwrap_or_else(|| date.into())
 }
 
-/// The student's latest grade in any worksheet, whether it is a number or not.
+/// Returns the student's latest grade in any worksheet, whether or not it is a number.
 fn existing_grade(student: &Student) -> Option<&str> {
     let graded = rows(student).filter(|(row, sheet)| !row.cell(sheet.grade).is_empty());
     let (row, sheet) = graded.max_by_key(|(row, sheet)| date(row, *sheet))?;
     Some(row.cell(sheet.grade))
 }
 
-/// Whether the worksheets are not just downloads of one assignment at different times. `class` has
-/// all marked submissions of each student.
+/// Returns whether the worksheets belong to different assignments, rather than being downloads of
+/// one assignment at different times. `class` holds all marked submissions of each student.
 ///
 /// A worksheet does not name its assignment. But each assignment numbers its participants anew, and
 /// has its own maximum grade and its own lessons.

@@ -12,7 +12,7 @@ pub(super) struct Archive<'a> {
     pub(super) reader: &'a mut FileReader,
 }
 
-/// The submissions in a zip archive or a zip-based office document.
+/// Returns the submissions in a zip archive or a zip-based office document.
 pub(super) fn read(
     reader: &mut FileReader,
     file: &str,
@@ -25,7 +25,7 @@ pub(super) fn read(
     office::read(&mut archive, file).unwrap_or_else(|| archive.files(file))
 }
 
-/// Whether the operating system or an editor put this file into a folder.
+/// Returns whether an operating system or an editor created this file, rather than a student.
 fn is_litter(path: &str) -> bool {
     path.split(['/', '\\']).any(|part| {
         let hidden = part.starts_with('.') && part != "." && part != "..";
@@ -38,12 +38,12 @@ impl Archive<'_> {
         self.zip.index_for_name(name).is_some()
     }
 
-    /// The contents of a file that must be in the archive.
+    /// Unpacks the file with this name, and fails if the archive lacks it.
     pub(super) fn named(&mut self, name: &str) -> Result<Vec<u8>, String> {
         self.unpack(self.zip.index_for_name(name).ok_or_else(office::damaged)?)
     }
 
-    /// The submissions in all files, in the order of their names.
+    /// Returns the submissions in all files of the archive, in the order of the files' names.
     fn files(&mut self, file: &str) -> Result<Vec<Submission>, String> {
         let left = self.reader.files_left.checked_sub(self.zip.len());
         self.reader.files_left = left.ok_or_else(|| {
@@ -70,6 +70,8 @@ impl Archive<'_> {
         Ok(found)
     }
 
+    /// Unpacks the file at `index`, and counts its size against the limit. An error is a message
+    /// for the instructor.
     fn unpack(&mut self, index: usize) -> Result<Vec<u8>, String> {
         let damaged =
             || t!("the file is damaged in its archive: download the archive again").to_owned();

@@ -1,4 +1,7 @@
-//! Splits a text into rows and cells, at the separator that it seems to use.
+//! Splits a text into rows and cells, at the separator that the text seems to use.
+//!
+//! Exports use tabs, semicolons, commas or bars. Each separator is tried on the first rows, and the
+//! winner is the one that reveals the most known headings, codes and student ids.
 
 use super::headings::Header;
 use super::table::TableRow;
@@ -9,7 +12,8 @@ const SEPARATORS: [u8; 4] = *b"\t;,|";
 /// The number of rows from which the separator is chosen.
 const SAMPLE: usize = 200;
 
-/// The rows of a text with LF line ends. If it is no table, each line is a row of one cell.
+/// Splits a text with LF line ends into rows. If the text is not a table, each line becomes a row
+/// of one cell.
 pub(super) fn rows(text: &str) -> Vec<TableRow> {
     let scored = SEPARATORS.map(|separator| (score(&split(text, separator, SAMPLE)), separator));
     match scored.into_iter().rev().max_by_key(|(score, _)| *score) {
@@ -32,7 +36,8 @@ fn score(rows: &[TableRow]) -> (usize, usize) {
     (known.unwrap_or(0), telling.count())
 }
 
-/// The first `most` rows. A quotation mark that is never closed affects only its own line.
+/// Splits off the first `most` rows at `separator`. A quotation mark that is never closed affects
+/// only its own line.
 fn split(text: &str, separator: u8, most: usize) -> Vec<TableRow> {
     let mut builder = ReaderBuilder::new();
     builder.has_headers(false).flexible(true);
@@ -50,9 +55,14 @@ fn split(text: &str, separator: u8, most: usize) -> Vec<TableRow> {
         let mut raw = read.trim_start_matches('\n');
         let empty_lines = read.len() - raw.len();
         let is_closed = |cell: &str| raw.contains(&format!("\"{}\"", cell.replace('"', "\"\"")));
-        if record.iter().all(|it| !it.contains('\n') || is_closed(it)) {
+        if record
+            .iter()
+            .all(|cell| !cell.contains('\n') || is_closed(cell))
+        {
             rows.push(TableRow::new(line + empty_lines, &record));
         } else {
+            // An unclosed quotation mark has swallowed the following lines. Split only its own
+            // line, and restart the reader after that line.
             raw = raw.split_inclusive('\n').next().unwrap_or(raw);
             let cells = raw.trim_end().split(char::from(separator));
             let cells = cells.map(|cell| cell.trim_matches('"'));

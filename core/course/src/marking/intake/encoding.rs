@@ -1,4 +1,7 @@
-//! Finds the submissions in the bytes of a text, without guessing its encoding.
+//! Finds the submissions in the bytes of a text file, without guessing the file's encoding.
+//!
+//! A wrong guess would silently garble students' names. A file that is not UTF-8 is therefore read
+//! only if its encoding is known, or if the encoding makes no difference to the result.
 
 use super::{Content, Finder, Submission, html, text};
 use mail_parser::Charset;
@@ -8,6 +11,7 @@ use quorumscope_export::source;
 /// The number of bytes at the start of a page in which its declaration of a charset is looked for.
 const HEAD_BYTES: usize = 4096;
 
+/// Decodes a text file and finds its submissions. An error is a message for the instructor.
 pub(super) fn read(finder: Finder, file: &str, bytes: &[u8]) -> Result<Vec<Submission>, String> {
     if str::from_utf8(bytes).is_err() && !bytes.contains(&0) {
         if let Some(page) = as_declared(bytes) {
@@ -27,7 +31,8 @@ pub(super) fn read(finder: Finder, file: &str, bytes: &[u8]) -> Result<Vec<Submi
     }
 }
 
-/// The text of an HTML page that declares its charset, and is valid in it.
+/// Decodes an HTML page in the charset that it declares. Returns `None` if the page declares none,
+/// or is not valid in that charset.
 fn as_declared(bytes: &[u8]) -> Option<String> {
     let head = String::from_utf8_lossy(&bytes[..bytes.len().min(HEAD_BYTES)]);
     let label = html::declared_charset(&head)?;
@@ -35,7 +40,8 @@ fn as_declared(bytes: &[u8]) -> Option<String> {
     (!page.contains(char::REPLACEMENT_CHARACTER)).then(|| page.into_owned())
 }
 
-/// The intact codes of a text, if its encoding does not matter for them or for their students.
+/// Returns the intact codes of a text, if its encoding matters neither for them nor for their
+/// students.
 ///
 /// A code is ASCII, so a greeting with an umlaut does it no harm. Each other byte is read as one
 /// capital letter, which shows up in the result if it is part of a name. A table does not qualify,

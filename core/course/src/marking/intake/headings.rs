@@ -1,13 +1,20 @@
-//! Recognizes the columns that identify a student, by their headings in common exports.
+//! Recognises the columns that identify a student, by their headings in common exports.
+//!
+//! The headings are known in English, German, Spanish and French. They are compared in a folded
+//! form, without case, accents or punctuation. A [`Header`] records which columns hold identifiers
+//! and names, and reads the student from each row below it. This module also recognises Moodle's
+//! grading worksheet, and the summary rows that exports add.
 
 use super::id_column::Decision;
 use super::person::Person;
 use super::record::Worksheet;
 use super::table::TableRow;
 
+/// What an identifying column holds.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum ColumnKind {
-    /// The institution's number. Identifiers are listed in the order in which they are preferred.
+    /// The institution's number for the student. The kinds of identifier are listed in order of
+    /// preference.
     StudentNumber,
     Login,
     /// The number within the LMS.
@@ -79,7 +86,7 @@ const FORMS: [&str; 2] = [
     "completiontime fertigstellungszeit horadefinalizacion heuredefin",
 ];
 
-/// The letters and digits of a short text, in lower case and without accents.
+/// Reduces the start of a text to its letters and digits, in lower case and without accents.
 fn folded(text: &str) -> String {
     let plain = |c| match c {
         'á' | 'ä' => 'a',
@@ -97,12 +104,12 @@ fn is_among(list: &str, folded: &str) -> bool {
     list.split(' ').any(|word| word == folded)
 }
 
-/// Whether a cell labels a row of averages or totals.
+/// Returns whether a cell labels a row of averages or totals.
 pub(super) fn is_summary(cell: &str) -> bool {
     is_among(SUMMARIES, &folded(cell))
 }
 
-/// Whether a cell is empty, or has what exports write in place of a value.
+/// Returns whether a cell is empty, or has a word that exports write in place of a value.
 pub(super) fn is_blank(cell: &str) -> bool {
     ["", "-", "anonymous", "anonym", "anónimo", "anonyme"].contains(&&*cell.to_lowercase())
 }
@@ -111,17 +118,19 @@ pub(super) fn is_blank(cell: &str) -> bool {
 /// unchanged.
 pub(super) fn without_hash(id: &str) -> &str {
     let bare = id.strip_prefix('#');
-    bare.filter(|it| !it.contains(['/', '!', '?']))
+    bare.filter(|bare| !bare.contains(['/', '!', '?']))
         .unwrap_or(id)
 }
 
+/// Returns the index of the first cell that is one of the folded `headings`.
 fn position(cells: &[String], headings: &str) -> Option<usize> {
     cells
         .iter()
         .position(|cell| is_among(headings, &folded(cell)))
 }
 
-/// The columns of Moodle's grading worksheet, if these are its headings.
+/// Returns the positions of the columns of Moodle's grading worksheet, if these cells are its
+/// headings.
 pub(super) fn worksheet(cells: &[String]) -> Option<Worksheet> {
     let modified = "lastmodifiedgrade zuletztgeandertbewertung ultimamodificacioncalificacion \
         dernieremodificationnote";
@@ -137,7 +146,7 @@ pub(super) fn worksheet(cells: &[String]) -> Option<Worksheet> {
     })
 }
 
-/// Whether a worksheet's status, such as `Draft (not submitted) - Graded`, is that of a draft.
+/// Returns whether a worksheet's status, such as `Draft (not submitted) - Graded`, marks a draft.
 pub(super) fn is_draft(status: &str) -> bool {
     let first_word = status.split_whitespace().next().unwrap_or_default();
     is_among("draft entwurf borrador brouillon", &folded(first_word))
@@ -147,7 +156,8 @@ pub(super) fn is_draft(status: &str) -> bool {
 pub(super) struct Header(Vec<(usize, ColumnKind, String)>);
 
 impl Header {
-    /// Parses these cells as a header row; `None` if they are not one.
+    /// Parses these cells as a header row. Returns `None` unless at least two cells are filled and
+    /// one is a known heading.
     pub(super) fn of(cells: &[String]) -> Option<Self> {
         cells.iter().filter(|cell| !cell.is_empty()).nth(1)?;
         let column = |(index, cell): (usize, &String)| {
@@ -156,14 +166,18 @@ impl Header {
             Some((index, *kind, cell.clone()))
         };
         let mut columns: Vec<_> = cells.iter().enumerate().filter_map(column).collect();
-        if !columns.is_empty() && FORMS.iter().all(|it| position(cells, it).is_some()) {
+        if !columns.is_empty()
+            && FORMS
+                .iter()
+                .all(|headings| position(cells, headings).is_some())
+        {
             let serial = position(cells, "id");
             columns.retain(|(index, ..)| Some(*index) != serial);
         }
         (!columns.is_empty()).then_some(Self(columns))
     }
 
-    /// The number of identifying columns.
+    /// Returns the number of identifying columns.
     pub(super) const fn known(&self) -> usize {
         self.0.len()
     }
@@ -172,7 +186,7 @@ impl Header {
         self.0.iter().any(|(_, kind, _)| *kind <= ColumnKind::Mail)
     }
 
-    /// The columns of each kind of identifier, the preferred kind first.
+    /// Returns the columns of each kind of identifier, with the preferred kind first.
     pub(super) fn id_columns(&self) -> [Vec<usize>; 4] {
         IDS.map(|wanted| {
             let columns = self.0.iter().filter(|(_, kind, _)| *kind == wanted);
@@ -180,7 +194,7 @@ impl Header {
         })
     }
 
-    /// Whether a column is headed `ID`, which does not say what it identifies.
+    /// Returns whether a column is headed just `ID`, which does not say what it identifies.
     pub(super) fn is_plain_id(&self, column: usize) -> bool {
         let mut columns = self.0.iter();
         columns.any(|(index, _, heading)| *index == column && folded(heading) == "id")
@@ -197,11 +211,11 @@ impl Header {
         }
     }
 
-    /// The student in a row below this header.
+    /// Reads the student from a row below this header.
     pub(super) fn person(&self, cells: &[String]) -> Person {
         let cell = |index: usize| {
             let cell = cells.get(index).filter(|cell| !is_blank(cell));
-            cell.map_or("", |it| without_hash(it)).to_owned()
+            cell.map_or("", |id| without_hash(id)).to_owned()
         };
         let value = |wanted: ColumnKind| {
             let columns = self.0.iter().filter(|(_, kind, _)| *kind == wanted);

@@ -1,16 +1,19 @@
-//! Reduces HTML to its text: a line for each paragraph or table row, and tabs between cells.
+//! Reduces HTML to its text, with a line for each paragraph or table row, and tabs between cells.
+//!
+//! This is a lenient scanner, not a full HTML parser. A result code may be hidden in a link's
+//! address, so such an address is added to the text after the link.
 
 use html_escape::decode_html_entities;
 
 /// The elements that begin and end a line.
 const BLOCKS: &str = "p br div li tr table pre blockquote h1 h2 h3 h4 h5 h6 hr body title caption";
 
-/// Whether a text begins as HTML does.
+/// Returns whether a text begins with an HTML tag.
 pub(super) fn is_page(text: &str) -> bool {
     tag(text.trim_start()).is_some()
 }
 
-/// The charset that a `meta` element names, in either of its forms, if the text is a page.
+/// Returns the charset that a page's `meta` element names, in either of its forms.
 pub(super) fn declared_charset(head: &str) -> Option<String> {
     let head = is_page(head).then(|| head.to_ascii_lowercase())?;
     head.split("<meta").skip(1).find_map(|rest| {
@@ -21,19 +24,20 @@ pub(super) fn declared_charset(head: &str) -> Option<String> {
     })
 }
 
-/// The text of a page.
+/// Returns the text of a whole page.
 pub(super) fn text(html: &str) -> String {
     convert(html, false)
 }
 
-/// The text of a cell or line that may have tags; its line breaks remain.
+/// Returns the text of a cell or line that may contain tags, and keeps its line breaks.
 pub(super) fn fragment(html: &str) -> String {
     convert(html, true)
 }
 
-/// The tag at the start of a text: its name in lower case, with `/` if it closes, and its length.
+/// Reads the tag at the start of a text. Returns the tag's name in lower case, with a leading `/`
+/// if it is a closing tag, and the tag's length.
 ///
-/// A link or a mail address in angle brackets is no tag.
+/// A link or a mail address in angle brackets is not a tag.
 fn tag(text: &str) -> Option<(String, usize)> {
     let rest = text.strip_prefix('<')?;
     if rest.starts_with("!--") {
@@ -52,11 +56,17 @@ fn tag(text: &str) -> Option<(String, usize)> {
 /// Extracts the URLs with a result code or scenario from a tag's attributes, such as `href`.
 fn links(tag: &str) -> String {
     let parts = tag.split(['"', '\'', ' ', '>']);
-    let has_code = |part: &&str| ["#r=", "#s=", "%23r"].iter().any(|it| part.contains(it));
+    let has_code = |part: &&str| {
+        ["#r=", "#s=", "%23r"]
+            .iter()
+            .any(|marker| part.contains(marker))
+    };
     let links = parts.filter(has_code);
     links.flat_map(|link| [" (", link, ") "]).collect()
 }
 
+/// Converts HTML to text. If `keeps_lines` is set, line breaks in the source are kept outside table
+/// cells.
 fn convert(mut rest: &str, mut keeps_lines: bool) -> String {
     let mut out = String::new();
     let mut link = String::new();

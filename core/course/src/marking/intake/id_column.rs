@@ -1,4 +1,10 @@
-//! Decides from a table's values which column identifies its students.
+//! Decides which column of a table identifies its students.
+//!
+//! A known heading settles the question if there is one. Otherwise the choice depends on the
+//! values: a column of identifiers looks like ids, differs between students, and holds neither
+//! dates nor row numbers. The strongest evidence is a column that agrees with the ids inside the
+//! result codes. If the choice remains unclear, the [`Decision`] lists candidates for the
+//! instructor.
 
 use super::headings::Header;
 use super::person::{self, Person};
@@ -6,7 +12,7 @@ use super::table::TableRow;
 use crate::assignment::Learner;
 use std::collections::BTreeSet;
 
-/// Identifiers are looked for in this many columns.
+/// The number of columns that are searched for identifiers.
 const MAX_COLUMNS: usize = 64;
 
 /// Which column holds the student ids. All fields are column indices.
@@ -15,11 +21,11 @@ pub(super) struct Decision {
     pub(super) used: Option<usize>,
     /// The columns that must not be taken for identifiers.
     pub(super) ignored: Vec<usize>,
-    /// The columns among which the instructor should choose; empty if the choice is clear.
+    /// The columns among which the instructor should choose. Empty if the choice is clear.
     pub(super) candidates: Vec<usize>,
 }
 
-/// The rows below the header, if there is one.
+/// The rows of a table, without its header.
 pub(super) struct Body<'a> {
     pub(super) rows: &'a [TableRow],
     /// The multi-cell rows that contain a result code, each with the student named in that code.
@@ -27,12 +33,14 @@ pub(super) struct Body<'a> {
 }
 
 impl Body<'_> {
+    /// Chooses the column of identifiers by its heading, or else by the form of its values.
     pub(super) fn decide(&self, header: Option<&Header>) -> Decision {
         let headed = header.and_then(|header| self.by_heading(header));
         headed.unwrap_or_else(|| self.by_shape(header.is_some()))
     }
 
-    /// The decision among the columns with known headings; `None` if they are all empty.
+    /// Chooses among the columns with known headings. Returns `None` if those columns are all
+    /// empty.
     fn by_heading(&self, header: &Header) -> Option<Decision> {
         let mut decision = Decision::default();
         for mut columns in header.id_columns() {
@@ -41,6 +49,7 @@ impl Body<'_> {
             let Some(&first) = columns.first() else {
                 continue;
             };
+            // A column headed just `ID` may only number the rows.
             if header.is_plain_id(first) && self.is_serial(first) && !self.is_in_codes(first) {
                 decision.ignored.push(first);
                 decision.candidates.push(first);
@@ -53,15 +62,18 @@ impl Body<'_> {
             decision.used = Some(first);
             break;
         }
-        Some(decision).filter(|it| *it != Decision::default())
+        Some(decision).filter(|decision| *decision != Decision::default())
     }
 
+    /// Chooses a column by the form of its values, when no heading names an identifier.
     fn by_shape(&self, has_header: bool) -> Decision {
         let has_ids = |number: &usize| self.is_usual(|row, _| person::is_id(row.cell(*number)));
         let has_mail = |number: &usize| self.values(*number).any(|value| value.contains('@'));
         let (mails, numbers): (Vec<_>, Vec<_>) =
             (0..MAX_COLUMNS).filter(has_ids).partition(has_mail);
-        let serials: Vec<_> = (0..MAX_COLUMNS).filter(|it| self.is_serial(*it)).collect();
+        let serials: Vec<_> = (0..MAX_COLUMNS)
+            .filter(|column| self.is_serial(*column))
+            .collect();
         let students = self.students();
         let is_plausible = |number: &usize| {
             !serials.contains(number)
@@ -70,7 +82,7 @@ impl Body<'_> {
         };
         // Below an unknown heading, a number may as well be a score.
         let mut plausible = numbers.clone();
-        plausible.retain(|it| !has_header && is_plausible(it));
+        plausible.retain(|column| !has_header && is_plausible(column));
         if plausible.is_empty() {
             plausible.extend(mails.iter().copied().filter(is_plausible));
         }
@@ -96,17 +108,19 @@ impl Body<'_> {
         }
     }
 
+    /// Returns the cells of a column that are not blank, in the rows that have a code.
     fn values(&self, column: usize) -> impl Iterator<Item = &str> {
         let cells = self.with_code.iter().map(move |(row, _)| row.cell(column));
         cells.filter(|cell| !super::headings::is_blank(cell))
     }
 
+    /// Counts the different values in a column. Each blank cell counts as a value of its own.
     fn distinct(&self, column: usize) -> usize {
         let blank = self.with_code.len() - self.values(column).count();
         blank + self.values(column).collect::<BTreeSet<_>>().len()
     }
 
-    /// The number of different names in the rows, or else in their codes.
+    /// Counts the different students by the names in the rows, or else in their codes.
     fn students(&self) -> usize {
         let names = self.with_code.iter().map(|(row, learner)| {
             let listed = Person::in_cells(&row.cells).name;
@@ -116,16 +130,18 @@ impl Body<'_> {
         names.len()
     }
 
+    /// Returns whether a condition holds for more than half of the rows that have a code.
     fn is_usual(&self, holds: impl Fn(&TableRow, &Learner) -> bool) -> bool {
         let rows = self.with_code.iter();
         2 * rows.filter(|(row, learner)| holds(row, learner)).count() > self.with_code.len()
     }
 
-    /// Whether most codes hold the identifier that their row has in this column.
+    /// Returns whether most codes hold the identifier that their row has in this column.
     fn is_in_codes(&self, column: usize) -> bool {
         self.is_usual(|row, learner| !learner.id.is_empty() && same(row.cell(column), &learner.id))
     }
 
+    /// Returns whether two columns have different values in some row where both are filled.
     fn differ(&self, one: usize, other: usize) -> bool {
         self.with_code.iter().any(|(row, _)| {
             let cells = [row.cell(one), row.cell(other)];
@@ -133,8 +149,8 @@ impl Body<'_> {
         })
     }
 
-    /// Whether a column holds row numbers, allowing for reordering and for up to half the rows
-    /// being deleted.
+    /// Returns whether a column holds row numbers, allowing for reordering and for up to half the
+    /// rows being deleted.
     fn is_serial(&self, column: usize) -> bool {
         let cells = self.rows.iter().map(|row| row.cell(column));
         let numbers: Vec<u64> = cells.filter_map(|cell| cell.parse().ok()).collect();
@@ -147,7 +163,8 @@ impl Body<'_> {
     }
 }
 
-/// Whether two identifiers are equal; spreadsheets drop leading zeros.
+/// Returns whether two identifiers are equal. Leading zeros are ignored, because spreadsheets drop
+/// them.
 fn same(one: &str, other: &str) -> bool {
     let [one, other] = [one, other].map(|id| id.trim_start_matches('0'));
     one.eq_ignore_ascii_case(other)

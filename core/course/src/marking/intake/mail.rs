@@ -1,4 +1,8 @@
-//! Reads saved mail: its text and attachments, with the sender as the student.
+//! Finds the submissions in saved mail, which is a single message or a mailbox.
+//!
+//! The text and the attachments of each message are read like any other file. A message with one
+//! student's work is attributed to its sender. A message with several codes is a collection, and is
+//! not attributed.
 
 use super::person::{self, Person};
 use super::{Content, FileReader, Submission};
@@ -10,7 +14,7 @@ use std::borrow::Cow;
 /// The maximum number of MIME parts in one mail.
 const MAX_PARTS: usize = 2_000;
 
-/// Whether a file is a mail or a mailbox, by its name or by MIME headers at its start.
+/// Returns whether a file is a mail or a mailbox, judging by its name and the headers at its start.
 pub(super) fn is_mail(file: &str, bytes: &[u8]) -> bool {
     let start = String::from_utf8_lossy(&bytes[..bytes.len().min(1 << 15)]).to_ascii_lowercase();
     let head: Vec<&str> = start.lines().take_while(|line| !line.is_empty()).collect();
@@ -19,6 +23,7 @@ pub(super) fn is_mail(file: &str, bytes: &[u8]) -> bool {
     has("from:") && (named || has("mime-version:") || has("content-type:"))
 }
 
+/// Returns the submissions in a message, or in each message of a mailbox.
 pub(super) fn read(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Submission> {
     if !bytes.starts_with(b"From ") {
         return message(reader, file, bytes);
@@ -29,7 +34,8 @@ pub(super) fn read(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Sub
         .collect()
 }
 
-/// An attachment's bytes: in UTF-8 if it names its charset, and else as they were sent.
+/// Returns an attachment's bytes. They are converted to UTF-8 if the attachment names its charset,
+/// and are otherwise as they were sent.
 fn contents(part: &MessagePart<'_>) -> Vec<u8> {
     let has_charset = part
         .content_type()
@@ -40,11 +46,12 @@ fn contents(part: &MessagePart<'_>) -> Vec<u8> {
     }
 }
 
-/// Whether an attachment is a picture, a signature (RFC 8551, RFC 3156), a key or a business card.
+/// Returns whether an attachment is a picture, a signature (RFC 8551, RFC 3156), a key or a
+/// business card.
 fn is_decoration(part: &MessagePart<'_>) -> bool {
-    part.content_type().is_some_and(|it| {
-        let subtype = it.subtype().unwrap_or_default();
-        it.ctype() == "image"
+    part.content_type().is_some_and(|content_type| {
+        let subtype = content_type.subtype().unwrap_or_default();
+        content_type.ctype() == "image"
             || ["-signature", "pgp-keys", "vcard"]
                 .iter()
                 .any(|end| subtype.ends_with(end))
@@ -55,7 +62,8 @@ const fn is_code(found: &Submission) -> bool {
     matches!(found.content, Content::Code(..))
 }
 
-/// The submissions in the plain text, or in the HTML alternative if only that has a code.
+/// Returns the submissions in a mail's plain text, or in its HTML alternative if only that has a
+/// code.
 fn body(reader: &mut FileReader, file: &str, mail: &Message<'_>) -> Vec<Submission> {
     let mut read = |texts: &[_]| -> Vec<Submission> {
         let texts = texts.iter().map(|text: &Cow<'_, str>| text.as_bytes());
@@ -70,11 +78,14 @@ fn body(reader: &mut FileReader, file: &str, mail: &Message<'_>) -> Vec<Submissi
             found = in_html;
         }
     }
-    // The lines of a decoded body are not those of the file.
-    found.iter_mut().for_each(|it| it.row = None);
+    // The lines of a decoded body do not match the lines of the file, so report no line.
+    found
+        .iter_mut()
+        .for_each(|submission| submission.row = None);
     found
 }
 
+/// Returns the submissions in the body and the attachments of one message.
 fn message(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Submission> {
     let Some(mail) = MessageParser::default().max_parts(MAX_PARTS).parse(bytes) else {
         let cause = t!("the mail is damaged: save it again").to_owned();
@@ -94,12 +105,14 @@ fn message(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Submission>
     let mut unreadable = Vec::new();
     for part in mail.attachments().filter(|part| !is_decoration(part)) {
         let name = part.attachment_name().unwrap_or("attachment");
-        for it in reader.contents(&format!("{file}/{name:.200}"), &contents(&part)) {
-            match it.content {
-                Content::Unreadable(_) if it.row.is_none() && it.student().is_none() => {
-                    unreadable.push(it);
+        for submission in reader.contents(&format!("{file}/{name:.200}"), &contents(&part)) {
+            match submission.content {
+                Content::Unreadable(_)
+                    if submission.row.is_none() && submission.student().is_none() =>
+                {
+                    unreadable.push(submission);
                 }
-                _ => found.push(it),
+                _ => found.push(submission),
             }
         }
     }

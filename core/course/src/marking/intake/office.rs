@@ -1,4 +1,7 @@
-//! Reads the text of workbooks and documents: xlsx, docx, ods and odt.
+//! Reads the text of workbooks and documents in the formats xlsx, docx, ods and odt.
+//!
+//! Each format is a zip archive of XML parts. A sheet becomes rows of cells, and a text document
+//! becomes plain text. The submodule `excel` reads xlsx, and this module reads the other three.
 
 use super::archive::Archive;
 use super::table::TableRow;
@@ -22,7 +25,7 @@ const MAX_COLUMNS: usize = 16_384;
 
 type OfficeSubmissions = Result<Vec<Submission>, String>;
 
-/// The submissions in an archive, if it is an office document.
+/// Returns the submissions in an office document, or `None` if the archive is not such a document.
 pub(super) fn read(archive: &mut Archive<'_>, file: &str) -> Option<OfficeSubmissions> {
     if archive.has(WORKBOOK) {
         Some(excel::workbook(archive, file))
@@ -39,6 +42,7 @@ pub(super) fn damaged() -> String {
     t!("the workbook or document is damaged: save it again, as CSV or text").to_owned()
 }
 
+/// Unpacks and decodes one XML part of the document.
 fn part(archive: &mut Archive<'_>, name: &str) -> Result<String, String> {
     match archive.named(name)? {
         bytes if bytes.len() > MAX_TEXT_MB << 20 => Err(too_large()),
@@ -46,7 +50,8 @@ fn part(archive: &mut Archive<'_>, name: &str) -> Result<String, String> {
     }
 }
 
-/// The targets of a part's relationships: its links, and the other parts that it uses.
+/// Returns the targets of a part's relationships, which are its links and the other parts that it
+/// uses.
 fn relationships(archive: &mut Archive<'_>, of: &str) -> Result<Links, String> {
     let (folder, name) = of.rsplit_once('/').unwrap_or_default();
     let name = format!("{folder}/_rels/{name}.rels");
@@ -73,7 +78,8 @@ fn links_with_codes(archive: &mut Archive<'_>, of: &str) -> Result<Links, String
     Ok(links)
 }
 
-/// The size of a file's cells so far. A cell can repeat a long text, or skip many columns.
+/// The size of the cells that have been read from a file so far. A small file can expand greatly,
+/// since a cell can repeat a long text or skip many columns.
 #[derive(Default)]
 struct Size(usize);
 
@@ -95,7 +101,8 @@ impl Size {
     }
 }
 
-/// A sheet's name in reports: `file/sheet` if the file has several sheets, otherwise `file`.
+/// Returns a sheet's name in reports: `file/sheet` if the file has several sheets, and otherwise
+/// `file`.
 fn label(file: &str, sheet: Node<'_, '_>, sheets: usize) -> String {
     match attribute(sheet, "name").filter(|_| sheets > 1) {
         Some(name) => format!("{file}/{name:.100}"),
@@ -124,6 +131,8 @@ fn document(archive: &mut Archive<'_>, file: &str, name: &str) -> OfficeSubmissi
     Ok(found)
 }
 
+/// Reads the rows of an OpenDocument sheet. A repeated cell is copied, but a repeated row is read
+/// only once.
 fn open_rows(sheet: Node<'_, '_>, size: &mut Size) -> Result<Vec<TableRow>, String> {
     let times = |node, name| {
         let stated = attribute(node, name).and_then(|times| times.parse().ok());

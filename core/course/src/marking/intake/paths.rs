@@ -1,4 +1,8 @@
 //! Finds the student in the path of a download that has a folder or a file for each student.
+//!
+//! Canvas, Brightspace, Moodle and Blackboard each name the files of a bulk download in their own
+//! way, and each pattern has a parser here. A last parser handles files that an instructor has
+//! named by hand.
 
 use super::Submission;
 use super::person::{self, Person, is_date};
@@ -28,7 +32,9 @@ pub(super) fn by_lms(path: &str) -> Option<(Person, Option<Lms>)> {
             (moodle(part), Some(Lms::Moodle)),
             (blackboard(part), None),
         ];
-        forms.into_iter().find_map(|(it, lms)| Some((it?, lms)))
+        forms
+            .into_iter()
+            .find_map(|(person, lms)| Some((person?, lms)))
     })
 }
 
@@ -44,14 +50,14 @@ fn person(id: &str, name: Option<&str>) -> Person {
     }
 }
 
-/// `Ada Brook_5501_assignsubmission_onlinetext`
+/// Parses a name from Moodle, such as `Ada Brook_5501_assignsubmission_onlinetext`.
 fn moodle(part: &str) -> Option<Person> {
     let lower = part.to_ascii_lowercase();
     let (name, id) = part[..lower.find("_assignsubmission_")?].rsplit_once('_')?;
     is_number(id).then(|| person(id, Some(name)))
 }
 
-/// `Week 4_abrook_attempt_2026-10-12-09-14-00.txt`
+/// Parses a name from Blackboard, such as `Week 4_abrook_attempt_2026-10-12-09-14-00.txt`.
 fn blackboard(part: &str) -> Option<Person> {
     let lower = part.to_ascii_lowercase();
     let mut marks = ["_attempt_20", "_versuch_20", "_intento_20"].into_iter();
@@ -59,19 +65,20 @@ fn blackboard(part: &str) -> Option<Person> {
     Some(person(login, None))
 }
 
-/// `31245-88102 - Ada Brook - Oct 8, 2026 805 AM`
+/// Parses a name from Brightspace, such as `31245-88102 - Ada Brook - Oct 8, 2026 805 AM`.
 fn brightspace(part: &str) -> Option<Person> {
     let mut fields = part.split(" - ");
     let (id, assignment) = fields.next()?.split_once('-')?;
     let name = fields.next()?;
     let date = fields.next()?;
-    // A folder such as `2026-27 - Systems - Autumn 2026` has no time of day.
+    // Require a time of day, to rule out a folder such as `2026-27 - Systems - Autumn 2026`.
     let has_time = date.contains("20") && date.bytes().filter(u8::is_ascii_digit).count() >= 8;
     let is_year = id.len() == 4 && id.starts_with("20") && assignment.len() <= 4;
     (is_number(id) && is_number(assignment) && has_time && !is_year).then(|| person(id, Some(name)))
 }
 
-/// `brookada_900_text.html`, or `brookada_LATE_900_123456_code.txt`
+/// Parses a name from Canvas, such as `brookada_900_text.html` or
+/// `brookada_LATE_900_123456_code.txt`.
 fn canvas(file: &str) -> Option<Person> {
     let mut words = file.split('_').filter(|word| *word != "LATE");
     let name = words.next()?;
@@ -85,7 +92,8 @@ fn canvas(file: &str) -> Option<Person> {
     (is_student && (is_typed || is_upload && !is_date(id))).then(|| person(id, Some(name)))
 }
 
-/// `s100231.txt`, `Ada Brook_s100231.txt` or `s100231/code.txt`; `parts` begins with the file.
+/// Parses a path that was named by hand, such as `s100231.txt`, `Ada Brook_s100231.txt` or
+/// `s100231/code.txt`. `parts` holds the path's components, beginning with the file's name.
 fn by_hand(parts: &[&str]) -> Option<Person> {
     let stem = parts[0].rsplit_once('.').map_or(parts[0], |(stem, _)| stem);
     let is_plain = PLAIN_NAMES
@@ -93,9 +101,9 @@ fn by_hand(parts: &[&str]) -> Option<Person> {
         .any(|part| part == stem.to_lowercase());
     let label = if is_plain { *parts.get(1)? } else { stem };
     let words: Vec<&str> = label.split([' ', '_']).collect();
-    // A year or a date is no student number.
+    // A year or a date is not a student number.
     let is_time = |word: &&str| {
         is_date(word) || (1..5).contains(&word.bytes().filter(u8::is_ascii_digit).count())
     };
-    Some(Person::in_words(&words)).filter(|it| it.is_known() && !words.iter().any(is_time))
+    Some(Person::in_words(&words)).filter(|person| person.is_known() && !words.iter().any(is_time))
 }

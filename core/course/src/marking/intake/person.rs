@@ -1,4 +1,8 @@
-//! A student's identity, and heuristics that recognize ids and names in unlabelled text.
+//! A student's identity, and heuristics that recognise ids and names in unlabelled text.
+//!
+//! When a file has no headings, only the form of a word tells what it is. An id is a short word
+//! with several digits, or a mail address. A name is a few words that begin and end with a
+//! capitalised word.
 
 use super::{Content, Submission, scan};
 
@@ -15,7 +19,7 @@ impl Person {
         self.id.is_some() || self.name.is_some()
     }
 
-    /// The student in a row of a table without a header.
+    /// Guesses the student in a row of a table without a header.
     pub(super) fn in_cells(cells: &[String]) -> Self {
         let mut names = cells.iter().filter(|cell| is_name(cell));
         let name = names.next().map(|first| match names.next() {
@@ -31,7 +35,8 @@ impl Person {
         }
     }
 
-    /// Parses words that consist only of a student id, a full name, or both.
+    /// Parses words that consist only of a student id, a full name, or both. Any other words give
+    /// an unknown person.
     pub(super) fn in_words(words: &[&str]) -> Self {
         let (ids, rest): (Vec<&str>, Vec<&str>) = words.iter().partition(|word| is_id(word));
         let name = rest.join(" ");
@@ -49,7 +54,7 @@ impl Person {
         }
     }
 
-    /// The student whose identifier or name stands before a code in its line.
+    /// Returns the student whose identifier or name stands before a code in its line.
     pub(super) fn before_code(line: &str) -> Self {
         let words = line.split([' ', '\t', ',', ';', '|', ':']);
         let words = words.map(|word| word.trim_matches(['"', '>', '<', '(', ')', '-']));
@@ -58,8 +63,8 @@ impl Person {
         Self::in_words(&words.filter(|word| !word.is_empty()).collect::<Vec<_>>())
     }
 
-    /// Attributes all submissions in a file to this student; yields `Content::Missing` if there are
-    /// none.
+    /// Attributes all submissions in a file to this student. If there are none, returns one entry
+    /// with `Content::Missing`.
     pub(super) fn owns(&self, file: &str, found: Vec<Submission>) -> Vec<Submission> {
         let own = |submission: Submission| {
             Submission::new(
@@ -70,7 +75,9 @@ impl Person {
             )
         };
         let found = found.into_iter().map(own);
-        let mut found: Vec<_> = found.filter(|it| it.content != Content::Missing).collect();
+        let mut found: Vec<_> = found
+            .filter(|submission| submission.content != Content::Missing)
+            .collect();
         found.dedup_by(|a, b| a.content == b.content);
         if found.is_empty() {
             found.push(Submission::new(file, None, self.clone(), Content::Missing));
@@ -79,14 +86,15 @@ impl Person {
     }
 }
 
-/// Whether a file holds one hand-in, possibly repeated, and does not identify its student.
+/// Returns whether a file holds a single submission, possibly repeated, and does not identify its
+/// student.
 pub(super) fn is_one_without_id(found: &[Submission]) -> bool {
     let same =
         |submission: &Submission| submission.id.is_none() && submission.content == found[0].content;
     !found.is_empty() && found.iter().all(same) && found[0].content != Content::Missing
 }
 
-/// Whether a text looks like a student number, a login with digits, or a mail address.
+/// Returns whether a text looks like a student number, a login with digits, or a mail address.
 pub(super) fn is_id(text: &str) -> bool {
     if let Some((user, host)) = text.split_once('@') {
         let odd = |c: char| c.is_whitespace() || ",;|#".contains(c);
@@ -96,7 +104,7 @@ pub(super) fn is_id(text: &str) -> bool {
     digits >= 3 && text.len() <= 16 && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
-/// Whether a word looks like `20261012`, `20261012T0805` or `12Oct2026`.
+/// Returns whether a word looks like a date, such as `20261012`, `20261012T0805` or `12Oct2026`.
 pub(super) fn is_date(text: &str) -> bool {
     const MONTHS: &str = "jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec";
     let digits = text.replace(['T', 'Z'], "");
@@ -113,7 +121,7 @@ pub(super) fn is_date(text: &str) -> bool {
                 .any(|part| part.eq_ignore_ascii_case(month))
 }
 
-/// Whether a text looks like a person's name, or a part of one.
+/// Returns whether a text looks like a person's name, or a part of one.
 pub(super) fn is_name(text: &str) -> bool {
     const NO_NAMES: [&str; 12] = [
         "code", "codes", "código", "result", "results", "link", "hi", "hello", "hallo", "hola",

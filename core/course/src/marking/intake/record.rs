@@ -1,4 +1,10 @@
-//! The row that a submission came from, and the instructor's choice of its identifying column.
+//! Remembers the table row that a submission came from, so that the instructor can choose which
+//! column identifies the students.
+//!
+//! Each submission from a table keeps a [`TableRecord`], and all rows of the table share one
+//! [`Layout`]. If the choice of the id column was unclear, [`Ambiguity::find`] reports the
+//! candidates. [`Submission::identify_by`] then applies the instructor's choice without reading the
+//! file again.
 
 use super::id_column::Decision;
 use super::{Submission, headings};
@@ -9,7 +15,7 @@ use std::sync::Arc;
 /// A table's headings and the roles of its columns, shared by all its rows.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Layout {
-    /// Empty if there is no header.
+    /// The cells of the header row, or an empty list if there is no header.
     pub(crate) headings: Vec<String>,
     pub(crate) worksheet: Option<Worksheet>,
     pub(super) decision: Decision,
@@ -33,7 +39,7 @@ pub(crate) struct TableRecord {
 }
 
 impl TableRecord {
-    /// The value in a column; empty in place of a placeholder such as `-`.
+    /// Returns the value in a column. A placeholder such as `-` is returned as an empty text.
     pub(crate) fn cell(&self, column: usize) -> &str {
         let cell = self
             .cells
@@ -42,14 +48,14 @@ impl TableRecord {
         cell.map_or("", String::as_str)
     }
 
-    /// The index of the column with this 1-based number or this heading.
+    /// Returns the index of the column with this 1-based number or this heading.
     pub(crate) fn find(&self, column: &str) -> Option<usize> {
         let wanted = column.trim().to_lowercase();
         let headings = &self.layout.headings;
         let index = wanted
             .parse::<usize>()
             .ok()
-            .and_then(|it| it.checked_sub(1));
+            .and_then(|number| number.checked_sub(1));
         let index = index.filter(|index| *index < self.cells.len().max(headings.len()));
         index.or_else(|| {
             headings
@@ -58,6 +64,8 @@ impl TableRecord {
         })
     }
 
+    /// Describes a column for the instructor: by its heading if that is unambiguous, and otherwise
+    /// by its number.
     fn column(&self, index: usize) -> Column {
         let headings = &self.layout.headings;
         let number = (index + 1).to_string();
@@ -115,14 +123,14 @@ impl Ambiguity {
             let Decision {
                 used, candidates, ..
             } = &record.layout.decision;
-            let is_chosen = chosen.is_some_and(|it| record.find(it).is_some());
+            let is_chosen = chosen.is_some_and(|column| record.find(column).is_some());
             (!is_chosen && !candidates.is_empty()).then(|| Self {
                 file: file.clone(),
                 candidates: candidates
                     .iter()
                     .map(|candidate| record.column(*candidate))
                     .collect(),
-                used: used.map(|it| record.column(it)),
+                used: used.map(|index| record.column(index)),
             })
         };
         tables.into_iter().filter_map(ambiguity).collect()
@@ -134,35 +142,37 @@ impl Display for Ambiguity {
         let all: Vec<_> = self.candidates.iter().map(Column::to_string).collect();
         let from = self.file.clone();
         let some = all.join(", ");
-        f.write_str(&match self.used.as_ref().map(|it| it.name.clone()) {
-            None => t!(
-                "{from}: no column is used as the id. Possible: {some}.",
-                from,
-                some
-            ),
-            Some(_) if all.len() == 1 => t!(
-                "{from}: {some} is used as the id, but different names share a value in it.",
-                from,
-                some
-            ),
-            Some(by) => t!(
-                "{from}: several columns may hold the id: {some}. Column {by} is used.",
-                from,
-                some,
-                by
-            ),
-        })
+        f.write_str(
+            &match self.used.as_ref().map(|column| column.name.clone()) {
+                None => t!(
+                    "{from}: no column is used as the id. Possible: {some}.",
+                    from,
+                    some
+                ),
+                Some(_) if all.len() == 1 => t!(
+                    "{from}: {some} is used as the id, but different names share a value in it.",
+                    from,
+                    some
+                ),
+                Some(by) => t!(
+                    "{from}: several columns may hold the id: {some}. Column {by} is used.",
+                    from,
+                    some,
+                    by
+                ),
+            },
+        )
     }
 }
 
 impl Submission {
-    /// The submission's row, if it comes from a grading worksheet.
+    /// Returns the submission's row, if it comes from a grading worksheet.
     pub(crate) fn worksheet_row(&self) -> Option<&Arc<TableRecord>> {
         let row = self.record.as_ref();
         row.filter(|row| row.layout.worksheet.is_some())
     }
 
-    /// Whether a grading worksheet says that the student has not submitted it yet.
+    /// Returns whether a grading worksheet says that the student has not submitted this work yet.
     pub(crate) fn is_draft(&self) -> bool {
         self.record.as_ref().is_some_and(|row| {
             let status = row.layout.worksheet.and_then(|sheet| sheet.status);
@@ -170,8 +180,8 @@ impl Submission {
         })
     }
 
-    /// The identifier that the student has in every week. A worksheet's `Participant 5` is valid in
-    /// one assignment only, so the mail address is preferred to it.
+    /// Returns an identifier that stays the same for the student in every week. A worksheet's
+    /// `Participant 5` is valid in one assignment only, so the mail address is preferred to it.
     pub(crate) fn lasting_id(&self) -> Option<&str> {
         let id = self.id.as_deref()?;
         let is_participant = self.record.as_ref().is_some_and(|row| {
@@ -188,7 +198,8 @@ impl Submission {
 
     /// Takes the student's identifier from the column with this heading or 1-based number.
     ///
-    /// Returns false, and changes nothing, if the submission is not from a table with such a column.
+    /// Returns `false`, and changes nothing, if the submission is not from a table with such a
+    /// column.
     pub fn identify_by(&mut self, column: &str) -> bool {
         let record = self.record.as_deref();
         let Some((record, index)) = record.and_then(|record| Some((record, record.find(column)?)))
@@ -210,7 +221,7 @@ impl Submission {
                 .filter_map(|rival| layout.headings.get(*rival))
                 .collect();
             self.columns
-                .retain(|(it, _)| it != heading && !rivals.contains(&it));
+                .retain(|(other, _)| other != heading && !rivals.contains(&other));
             if has_columns {
                 self.columns.push((heading.clone(), id.into()));
             }

@@ -1,4 +1,9 @@
-//! Reads a class list: an export of an LMS, or a plain list of names or identifiers.
+//! Reads a class list, from which each student gets a personal link.
+//!
+//! The list may be an export of an LMS, or a plain list of names or identifiers. This module reuses
+//! the file readers for submissions, with its own way of finding students in the rows. A known
+//! header is used if there is one. Otherwise each row is split into ids and names by their form. A
+//! row that names no student is reported as skipped.
 
 use super::headings::{self, Header};
 use super::person::{self, Person};
@@ -26,7 +31,7 @@ pub struct ClassList {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ListedStudent {
-    /// The name and the identifier; one of them may be empty.
+    /// The student's name and identifier, one of which may be empty.
     pub learner: Learner,
     /// The mail address; may be empty.
     pub mail: String,
@@ -95,14 +100,15 @@ impl ClassList {
     }
 }
 
-/// Whether an entry is a plain class-list row, as opposed to a submission, of which a student may
-/// have several.
+/// Returns whether an entry is a plain row of a class list, as opposed to a submission, of which a
+/// student may have several.
 fn is_row(entry: &Submission) -> bool {
     entry.content == Content::Missing && entry.row.is_some()
 }
 
+/// Returns the student that the file gives for an entry, or else the student in the entry's code.
 fn learner(entry: &Submission) -> Learner {
-    let [name, id] = [&entry.name, &entry.id].map(|it| it.as_deref().unwrap_or_default());
+    let [name, id] = [&entry.name, &entry.id].map(|field| field.as_deref().unwrap_or_default());
     match &entry.content {
         Content::Code(code, _) if name.is_empty() && id.is_empty() => {
             let (name, id) = Learner::parts(&code.who);
@@ -112,7 +118,8 @@ fn learner(entry: &Submission) -> Learner {
     }
 }
 
-/// Whether a spreadsheet has formatted an identifier as a number, or replaced it by an error.
+/// Returns whether a spreadsheet has formatted an identifier as a number, or replaced it by an
+/// error.
 pub(crate) fn is_mangled(id: &str) -> bool {
     let is_number = id.replace(',', "").parse::<f64>().is_ok();
     let is_error = id.starts_with('#') && (id.ends_with(['!', '?']) || id == "#N/A");
@@ -121,7 +128,7 @@ pub(crate) fn is_mangled(id: &str) -> bool {
     is_error || is_number && (has_sign || has_decimals) || is_grouped(id)
 }
 
-/// Whether a text is a number with thousands separators, such as `100.231`.
+/// Returns whether a text is a number with thousands separators, such as `100.231`.
 fn is_grouped(text: &str) -> bool {
     let groups = Vec::from_iter(text.split(['.', ' ', '\u{a0}', '\u{202f}', '\'', '’']));
     groups.len() > 1
@@ -131,7 +138,8 @@ fn is_grouped(text: &str) -> bool {
         && groups.concat().bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// The error about the identifier `some` at the place `from`, which a spreadsheet has changed.
+/// Returns the error message for an identifier that a spreadsheet has changed. `some` is the
+/// identifier, and `from` is its place.
 pub(crate) fn mangled_id(from: &str, some: &str) -> String {
     t!(
         "{from}: a spreadsheet has changed the id into {some}: export the list again, with the ids as text",
@@ -145,21 +153,28 @@ fn is_mail(text: &str) -> bool {
 }
 
 fn mail(entry: &Submission) -> String {
-    let mut values = entry.columns.iter().map(|(_, it)| it).chain(&entry.id);
+    let mut values = entry
+        .columns
+        .iter()
+        .map(|(_, value)| value)
+        .chain(&entry.id);
     values
         .find(|value| is_mail(value))
         .cloned()
         .unwrap_or_default()
 }
 
-/// An entry for each row that may list a student; it is without a person if none is recognized.
+/// Returns an entry for each row that may list a student. An entry has no person if none is
+/// recognised. Rows with result codes are read as submissions instead.
 fn entries(file: &str, rows: &[TableRow]) -> Vec<Submission> {
     let handed_in = table::submissions(file, rows);
-    if (handed_in.iter()).any(|it| matches!(it.content, Content::Code(..))) {
+    if (handed_in.iter()).any(|submission| matches!(submission.content, Content::Code(..))) {
         return handed_in;
     }
     let is_entry = |row: &&TableRow| {
-        let mut cells = row.filled().filter(|it| it.contains(char::is_alphanumeric));
+        let mut cells = row
+            .filled()
+            .filter(|cell| cell.contains(char::is_alphanumeric));
         cells.next().is_some_and(|cell| !headings::is_summary(cell))
     };
     let rows: Vec<&TableRow> = rows.iter().filter(is_entry).collect();
@@ -168,11 +183,13 @@ fn entries(file: &str, rows: &[TableRow]) -> Vec<Submission> {
     people.into_iter().map(entry).collect()
 }
 
-/// The person in each row below the header, with the row's number; `None` without a header.
+/// Returns the person in each row below the header, with the row's number. Returns `None` if there
+/// is no header.
 fn below_header(rows: &[&TableRow]) -> Option<Vec<(usize, Person)>> {
     let is_single = |row: &TableRow| row.filled().count() == 1;
     let is_column = rows.iter().all(|row| is_single(row));
     let header = |(index, row): (usize, &&TableRow)| {
+        // A header needs two filled cells, so pad the rows of a single-column list.
         let padding = is_column.then(|| "-".to_owned());
         let cells: Vec<String> = row
             .cells
@@ -180,9 +197,9 @@ fn below_header(rows: &[&TableRow]) -> Option<Vec<(usize, Person)>> {
             .map(|cell| unquoted(cell))
             .chain(padding)
             .collect();
-        // A role such as "Student" beside an identifier is no heading.
+        // A role such as "Student" beside an identifier is not a heading.
         let is_data = cells.iter().any(|cell| person::is_id(cell));
-        let header = Header::of(&cells).filter(|it| it.known() > 1 || !is_data)?;
+        let header = Header::of(&cells).filter(|header| header.known() > 1 || !is_data)?;
         Some((index, header))
     };
     let headers = rows.iter().enumerate().rev().filter_map(header);
@@ -210,7 +227,7 @@ fn below_header(rows: &[&TableRow]) -> Option<Vec<(usize, Person)>> {
     Some(
         below
             .map(person)
-            .filter(|(_, it)| !is_summary(it))
+            .filter(|(_, student)| !is_summary(student))
             .collect(),
     )
 }
@@ -224,7 +241,8 @@ fn unquoted(cell: &str) -> String {
     inner.unwrap_or(cell).trim().into()
 }
 
-/// The person in each row of a list without a header.
+/// Returns the person in each row of a list without a header. Leading rows that differ in form from
+/// most rows are taken for titles.
 fn by_shape(rows: &[&TableRow]) -> Vec<(usize, Person)> {
     let rows: Vec<_> = rows
         .iter()
@@ -233,12 +251,12 @@ fn by_shape(rows: &[&TableRow]) -> Vec<(usize, Person)> {
     let is_usual = |has: &dyn Fn(&RowContents) -> bool| {
         rows.iter().filter(|(_, parts)| has(parts)).count() * 2 > rows.len()
     };
-    let is_split = is_usual(&|it| it.texts.first().is_some_and(|text| !text.contains(' ')));
-    let has_ids = is_usual(&|it| !it.ids.is_empty());
-    let is_table = is_usual(&|it| it.cells > 1);
+    let is_split = is_usual(&|row| row.texts.first().is_some_and(|text| !text.contains(' ')));
+    let has_ids = is_usual(&|row| !row.ids.is_empty());
+    let is_table = is_usual(&|row| row.cells > 1);
     let is_title =
         |parts: &RowContents| has_ids && parts.ids.is_empty() || is_table && parts.cells == 1;
-    let titles = rows.iter().take_while(|(_, it)| is_title(it)).count();
+    let titles = rows.iter().take_while(|(_, row)| is_title(row)).count();
     let person = |(index, (number, parts)): (usize, &(usize, RowContents))| {
         let person = parts.person(is_split).filter(|_| index >= titles);
         (*number, person.unwrap_or_default())
@@ -246,12 +264,12 @@ fn by_shape(rows: &[&TableRow]) -> Vec<(usize, Person)> {
     rows.iter().enumerate().map(person).collect()
 }
 
-/// What a row without a header holds.
+/// The ids and the other text in a row without a header.
 #[derive(Default)]
 struct RowContents {
     cells: usize,
     ids: Vec<String>,
-    /// The text of each cell without its ids; cells with no such text are skipped.
+    /// The text of each cell without its ids. Cells with no such text are skipped.
     texts: Vec<String>,
 }
 
@@ -261,7 +279,7 @@ impl RowContents {
             cells: row.filled().count(),
             ..Self::default()
         };
-        for cell in row.filled().flat_map(|it| it.split([';', '\t', '|'])) {
+        for cell in row.filled().flat_map(|cell| cell.split([';', '\t', '|'])) {
             let cell = cell.replace(',', ", ").replace('"', " ");
             let words: Vec<&str> = cell.split_whitespace().collect();
             let is_alone = parts.cells == 1 && words.len() == 1;
@@ -282,10 +300,10 @@ impl RowContents {
         parts
     }
 
-    /// The student in this row; `None` if it looks like a sentence or lists several students. With
-    /// `is_split`, the name spans two cells.
+    /// Returns the student in this row, or `None` if the row looks like a sentence or lists several
+    /// students. If `is_split` is set, the name spans two cells.
     fn person(&self, is_split: bool) -> Option<Person> {
-        let (mails, ids): (Vec<_>, Vec<_>) = self.ids.iter().partition(|it| is_mail(it));
+        let (mails, ids): (Vec<_>, Vec<_>) = self.ids.iter().partition(|id| is_mail(id));
         let name = self.texts.iter().take(1 + usize::from(is_split));
         let name = name.cloned().collect::<Vec<_>>().join(" ");
         let is_name = name.split(' ').count() < 7

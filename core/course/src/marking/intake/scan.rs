@@ -1,7 +1,11 @@
-//! Finds result codes in running text, and says why one cannot be read.
+//! Finds result codes in running text, and explains why a damaged code cannot be read.
 //!
-//! A code may be broken over lines and followed by other words, so its end cannot be seen.
-//! Its compressed data says where it ends.
+//! A code has the form `r=1.DATA`, where the digit is the format's version. The search starts at
+//! each dot, and looks backwards for the digit and the prefix.
+//!
+//! A code may be broken over lines and followed by other words, so its end cannot be seen. The
+//! following pieces of text are therefore joined and decompressed, and the compressed data itself
+//! says where it ends.
 
 use super::Content;
 use crate::code;
@@ -12,17 +16,18 @@ use quorumscope_export::link::{self, MAX_CODE};
 use serde::de::IgnoredAny;
 use std::ops::Range;
 
-/// This many consecutive base64url characters are taken for encoded data, not for a word.
+/// The number of consecutive base64url characters from which a text is taken for encoded data
+/// rather than a word.
 const LONGER_THAN_A_WORD: usize = 20;
 
 /// The prefix before a result code's version digit, such as `#r=` in `#r=1.…`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum CodePrefix {
-    /// `#r=`
+    /// `#r=`, which begins a result code in a link.
     Link,
-    /// `r=`, which a formula may have too.
+    /// `r=`, which begins a result code that was copied as text, but may also occur in a formula.
     Plain,
-    /// `#s=`
+    /// `#s=`, which begins a link to a run rather than a result code.
     Run,
 }
 
@@ -36,29 +41,29 @@ impl CodePrefix {
     }
 }
 
-/// A code in a text.
+/// A code that was found in a text.
 pub(super) struct FoundCode {
     /// The code's byte range in the text, starting at the dot after its version digit.
     pub(super) span: Range<usize>,
     /// The code's base64url payload, without line breaks.
     pub(super) data: String,
     pub(super) content: Content,
-    /// Whether it is a link to a run, which may stand beside a result code.
+    /// Whether this is a link to a run, which may stand beside a result code.
     pub(super) is_run: bool,
 }
 
-/// Every code in a text, intact or not.
+/// Returns every code in a text, whether it is intact or not.
 pub(super) fn codes(text: &str) -> Vec<FoundCode> {
     let dots = text.match_indices('.');
     dots.filter_map(|(dot, _)| at(text, dot)).collect()
 }
 
-/// Whether a text is one word that looks like a code, or like a link with one.
+/// Returns whether a text is a single word that looks like a code, or like a link with a code.
 pub(super) fn is_code_like(text: &str) -> bool {
     let bare = text.starts_with("1.") && text.len() > 2 * LONGER_THAN_A_WORD;
     let marked = ["r=1.", "R=1.", "#R="]
         .iter()
-        .any(|it| text.starts_with(it));
+        .any(|prefix| text.starts_with(prefix));
     (bare || marked || text.contains(code::MARK)) && !text.contains([' ', '\t', ',', ';', '|'])
 }
 
@@ -75,7 +80,7 @@ fn opening(before: &str) -> Option<(char, Option<CodePrefix>)> {
     Some((digit, marks.find(|mark| near.ends_with(mark.text()))))
 }
 
-/// Whether what follows `r=1.` is meant as a code, unlike in `r=1.5ms` or `ver=1.beta`.
+/// Returns whether the `word` after `r=1.` is meant as a code, unlike in `r=1.5ms` or `ver=1.beta`.
 fn is_plain_code(before: &str, word: &str) -> bool {
     let is_apart = !before
         .chars()
@@ -85,7 +90,8 @@ fn is_plain_code(before: &str, word: &str) -> bool {
     is_apart && letters > 3 || letters > 2 * LONGER_THAN_A_WORD
 }
 
-/// Whether a text is too long to have letters of only one case by chance, and is not hexadecimal.
+/// Returns whether encoded data seems to have been converted to one letter case. The data must be
+/// too long for that to be chance, and must not be hexadecimal.
 fn has_lost_case(data: &str) -> bool {
     let has = |case: fn(&u8) -> bool| data.as_bytes().iter().any(case);
     data.len() > 2 * LONGER_THAN_A_WORD
@@ -93,7 +99,8 @@ fn has_lost_case(data: &str) -> bool {
         && has(|byte| !byte.is_ascii_hexdigit())
 }
 
-/// The code whose first digit stands before the dot at `dot`.
+/// Reads the code whose version digit stands just before the dot at offset `dot`. Returns `None` if
+/// the text there is not meant as a code.
 fn at(text: &str, dot: usize) -> Option<FoundCode> {
     let (digit, mark) = opening(&text[..dot])?;
     let pieces = pieces(text, dot + 1);
@@ -121,7 +128,8 @@ fn at(text: &str, dot: usize) -> Option<FoundCode> {
             return Some(found(count, data, Content::Code(progress, engine)));
         }
     }
-    // The mark alone, as in "it begins with #r=1.", is no attempt at a code.
+    // Nothing decodes, so report a damaged code only if one was evidently meant. The prefix alone,
+    // as in "it begins with #r=1.", is not an attempt at a code.
     let attempted = pieces[0].start == dot + 1 || pieces[0].len() >= LONGER_THAN_A_WORD;
     let word = &text[pieces[0].clone()];
     let is_evident = match mark {
@@ -149,6 +157,7 @@ fn wrapped(text: &str, pieces: &[Range<usize>]) -> usize {
     count + usize::from(count > 1 && pieces.get(count).is_some_and(is_last_line))
 }
 
+/// Explains to the instructor why a code cannot be read, and what to do about it.
 fn cause(digit: char, mark: Option<CodePrefix>, data: &str) -> String {
     if mark == Some(CodePrefix::Run) {
         return t!("this is a link to a run, not a result code: ask for the result code")
@@ -178,7 +187,7 @@ fn cause(digit: char, mark: Option<CodePrefix>, data: &str) -> String {
         }
         Err(_) if cut && intact_so_far => t!(
             "the code is cut short after {count} characters: ask for it again, in full",
-            count = mark.map_or(0, |it| it.text().len()) + head.len() + data.len()
+            count = mark.map_or(0, |prefix| prefix.text().len()) + head.len() + data.len()
         ),
         Err(_) => t!("the code is damaged: some of its characters were changed or lost").to_owned(),
     }

@@ -1,4 +1,9 @@
-//! Finds the submissions in rows of cells: each code with its student, and students without one.
+//! Finds the submissions in rows of cells: each code with its student, and each student without a
+//! code.
+//!
+//! Every file format ends up here as a list of [`TableRow`]s. The rows are first searched for
+//! codes. The best header above the first code, and the values below it, then decide which columns
+//! identify the students. Without a header, the student is guessed from the form of the cells.
 
 use super::headings::{self, Header};
 use super::id_column::Body;
@@ -10,9 +15,9 @@ use crate::assignment::Learner;
 use percent_encoding::percent_decode_str;
 use std::sync::Arc;
 
-/// Stands between the cells of a row, so that no code continues in the next cell.
+/// The separator that joins the cells of a row, so that no code continues in the next cell.
 const BETWEEN_CELLS: &str = "|";
-/// The characters that editors put into a long word where it may be broken.
+/// The invisible characters that editors put into a long word where it may be broken.
 const INVISIBLE: [char; 4] = ['\u{ad}', '\u{200b}', '\u{2060}', '\u{feff}'];
 
 /// A row of a table, or a line of a text.
@@ -36,7 +41,7 @@ impl TableRow {
         self.cells.get(column).map_or("", String::as_str)
     }
 
-    /// This row without the identifiers in these columns.
+    /// Returns a copy of this row without the identifiers in these columns.
     fn without(&self, columns: &[usize]) -> Self {
         let cells = self.cells.iter().enumerate();
         let cells = cells.map(|(index, cell)| {
@@ -49,7 +54,7 @@ impl TableRow {
         Self::new(self.number, cells)
     }
 
-    /// Its text without markup and escapes.
+    /// Returns the row's cells as one text, without markup and escapes.
     fn text(&self) -> String {
         let plain = |cell: &String| {
             let mut text = if cell.contains(['<', '&']) {
@@ -57,7 +62,8 @@ impl TableRow {
             } else {
                 cell.clone()
             };
-            // A mail filter encodes a link once more when it wraps it in its own.
+            // Decode twice, because a mail filter encodes a link once more when it wraps the link
+            // in its own.
             for _ in 0..2 {
                 text = percent_decode_str(&text).decode_utf8_lossy().into();
             }
@@ -77,8 +83,8 @@ impl TableRow {
         }
     }
 
-    /// The student in this row according to `header`; `None` for a note, a total or a repeated
-    /// header.
+    /// Returns the student in this row according to `header`, or `None` for a note, a total or a
+    /// repeated header.
     fn listed(&self, header: &Header, headings: &Self) -> Option<Person> {
         let first = self.filled().next()?;
         let alone = person::is_id(first)
@@ -94,25 +100,26 @@ impl TableRow {
 #[derive(Default)]
 struct RowCodes {
     found: Vec<FoundCode>,
-    /// Whether a code from an earlier row continues in this one.
+    /// Whether a code from an earlier row continues in this row.
     continued: bool,
 }
 
 impl RowCodes {
-    /// What was handed in. A link and its text, which may be shortened, count once.
+    /// Returns what was handed in. A link and its text, which may be shortened, count once.
     fn contents(&self) -> Vec<Content> {
-        let intact = self.found.iter().filter(|it| is_intact(it));
-        let mut intact: Vec<&String> = intact.map(|it| &it.data).collect();
+        let intact = self.found.iter().filter(|code| is_intact(code));
+        let mut intact: Vec<&String> = intact.map(|code| &code.data).collect();
         intact.sort_unstable();
-        let shortened = |it: &FoundCode| {
-            let next = intact.get(intact.partition_point(|whole| **whole < it.data));
-            next.is_some_and(|whole| whole.starts_with(&it.data))
+        let shortened = |code: &FoundCode| {
+            let next = intact.get(intact.partition_point(|whole| **whole < code.data));
+            next.is_some_and(|whole| whole.starts_with(&code.data))
         };
         let has_intact = !intact.is_empty();
-        let counts =
-            |it: &&FoundCode| is_intact(it) || !(has_intact && (it.is_run || shortened(it)));
+        let counts = |code: &&FoundCode| {
+            is_intact(code) || !(has_intact && (code.is_run || shortened(code)))
+        };
         let found = self.found.iter().filter(counts);
-        let mut contents: Vec<Content> = found.map(|it| it.content.clone()).collect();
+        let mut contents: Vec<Content> = found.map(|code| code.content.clone()).collect();
         contents.dedup();
         contents
     }
@@ -122,7 +129,8 @@ const fn is_intact(found: &FoundCode) -> bool {
     matches!(found.content, Content::Code(..))
 }
 
-/// The codes of each row. All rows are searched as one text, because a code may span several.
+/// Returns the codes of each row. All rows are searched as one text, because a code may span
+/// several rows.
 fn codes(rows: &[TableRow]) -> Vec<RowCodes> {
     let mut text = String::new();
     let mut starts = Vec::new();
@@ -144,7 +152,8 @@ fn codes(rows: &[TableRow]) -> Vec<RowCodes> {
     all
 }
 
-/// The row with the most known headings above the first intact code, and its index.
+/// Finds the header: the row with the most known headings above the first intact code. Returns it
+/// with its index.
 fn header(rows: &[TableRow], codes: &[RowCodes]) -> Option<(usize, Header)> {
     let above = codes
         .iter()
@@ -154,7 +163,7 @@ fn header(rows: &[TableRow], codes: &[RowCodes]) -> Option<(usize, Header)> {
     headers.max_by_key(|(_, header)| header.known())
 }
 
-/// The layout of a table, whose header is corrected by what the rows below it hold.
+/// Works out a table's layout, and corrects `header` by what the rows below it hold.
 fn layout(rows: &[TableRow], codes: &[RowCodes], header: &mut Option<(usize, Header)>) -> Layout {
     let skipped = header.as_ref().map_or(0, |(index, _)| index + 1);
     let below = rows.iter().zip(codes).skip(skipped);
@@ -176,12 +185,12 @@ fn layout(rows: &[TableRow], codes: &[RowCodes], header: &mut Option<(usize, Hea
         header.apply(&decision, &rows[*index]);
         headings.clone_from(&rows[*index].cells);
     } else if let Some((first, _)) = body.with_code.first() {
-        // A header in another language still lets the instructor name a column.
+        // Keep a header in an unknown language, because it still lets the instructor name a column.
         let mut above = rows.iter().take_while(|row| row.number < first.number);
         let width = first.filled().count();
-        let head = above.find(|it| it.filled().count() >= width);
+        let head = above.find(|row| row.filled().count() >= width);
         let head = head.filter(|head| !head.filled().any(|cell| person::is_id(cell)));
-        headings.extend(head.into_iter().flat_map(|it| it.cells.clone()));
+        headings.extend(head.into_iter().flat_map(|row| row.cells.clone()));
     }
     Layout {
         worksheet: headings::worksheet(&headings),
@@ -190,14 +199,17 @@ fn layout(rows: &[TableRow], codes: &[RowCodes], header: &mut Option<(usize, Hea
     }
 }
 
-/// The submissions in the rows of a file.
+/// Returns the submissions in the rows of a file.
 pub(super) fn submissions(file: &str, rows: &[TableRow]) -> Vec<Submission> {
     let codes = codes(rows);
     let mut header = header(rows, &codes);
     let layout = Arc::new(layout(rows, &codes, &mut header));
     let ignored = &layout.decision.ignored;
     // Without a header, the rows with a code show in which column the identifiers are.
-    let mut with_code = rows.iter().zip(&codes).filter(|it| !it.1.found.is_empty());
+    let mut with_code = rows
+        .iter()
+        .zip(&codes)
+        .filter(|pair| !pair.1.found.is_empty());
     let id_column = with_code.find_map(|(row, _)| {
         let id = row.without(ignored).person_by_shape().id?;
         row.cells.iter().position(|cell| *cell == id)

@@ -1,4 +1,5 @@
-//! The numbers and dates of a grading worksheet, which Moodle writes in its user's language.
+//! Reads and writes the numbers and dates of a grading worksheet, which Moodle formats in its
+//! user's language.
 
 use std::fmt::{self, Display};
 
@@ -30,7 +31,8 @@ pub(super) struct Decimal {
 }
 
 impl Decimal {
-    /// Reads a number such as `3,50` or `1,000.00`; `None` if it is none, or is ambiguous.
+    /// Reads a number such as `3,50` or `1,000.00`. Returns `None` if the text is not a number, or
+    /// is ambiguous.
     pub(super) fn read(text: &str) -> Option<Self> {
         if Self::is_ambiguous(text) {
             return None;
@@ -49,7 +51,8 @@ impl Decimal {
         Some(Self { hundredths, sign })
     }
 
-    /// Whether a number's only sign may be a decimal sign or a thousands separator, as in `1,000`.
+    /// Returns whether a number's only separator could be either a decimal sign or a thousands
+    /// separator, as in `1,000`.
     pub(super) fn is_ambiguous(text: &str) -> bool {
         text.split_once(DECIMAL_SIGNS).is_some_and(|(whole, rest)| {
             let may_be_group = (1..=3).contains(&whole.len()) && !whole.starts_with('0');

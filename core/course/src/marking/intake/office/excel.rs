@@ -1,4 +1,8 @@
 //! Reads the sheets of an xlsx workbook.
+//!
+//! A cell does not hold its text directly. It may refer to a string that all sheets share, or hold
+//! a number whose meaning depends on the cell's style. The [`Workbook`] loads those shared tables
+//! first, and then turns each sheet into rows of text.
 
 use super::number_format::NumberFormat;
 use super::text::{Links, link, text};
@@ -13,7 +17,7 @@ use std::collections::BTreeMap;
 const STRINGS: &str = "xl/sharedStrings.xml";
 const STYLES: &str = "xl/styles.xml";
 
-/// What the sheets of a workbook share.
+/// The data that all sheets of a workbook share.
 #[derive(Default)]
 struct Workbook {
     strings: Vec<String>,
@@ -22,6 +26,7 @@ struct Workbook {
     size: Size,
 }
 
+/// Returns the submissions in all sheets. A sheet that cannot be read gives one unreadable entry.
 pub(super) fn workbook(archive: &mut Archive<'_>, file: &str) -> OfficeSubmissions {
     let mut book = Workbook::default();
     if archive.has(STRINGS) {
@@ -55,7 +60,7 @@ pub(super) fn workbook(archive: &mut Archive<'_>, file: &str) -> OfficeSubmissio
     Ok(found)
 }
 
-/// The index of the column in a reference such as `AB12`.
+/// Returns the index of the column in a reference such as `AB12`.
 fn column(reference: &str) -> usize {
     let letters = reference.bytes().take_while(u8::is_ascii_uppercase).take(3);
     let number = letters.fold(0, |sum, letter| 26 * sum + usize::from(letter - b'A') + 1);
@@ -63,6 +68,8 @@ fn column(reference: &str) -> usize {
 }
 
 impl Workbook {
+    /// Reads the rows of the sheet in the part `name`. The target of a link that holds a code is
+    /// appended to its cell.
     fn rows(&mut self, archive: &mut Archive<'_>, name: &str) -> Result<Vec<TableRow>, String> {
         let xml = part(archive, name)?;
         let targets = links_with_codes(archive, name)?;
@@ -83,7 +90,10 @@ impl Workbook {
                 let own = cell
                     .children()
                     .chain(reference.and_then(|reference| links.remove(reference)));
-                value.extend(own.map(|it| link(it, &targets)).find(|it| !it.is_empty()));
+                value.extend(
+                    own.map(|node| link(node, &targets))
+                        .find(|target| !target.is_empty()),
+                );
                 self.size
                     .put(&mut cells, reference.map_or(place, column), &value)?;
             }
@@ -92,6 +102,7 @@ impl Workbook {
         Ok(rows)
     }
 
+    /// Returns a cell's text, after looking up a shared string or applying a number format.
     fn value(&self, cell: Node<'_, '_>) -> Result<String, String> {
         let stored = text(cell, &Links::new())?;
         let index = |text: &str| text.trim().parse::<usize>().ok();

@@ -1,4 +1,7 @@
-//! The number formats of an Excel workbook that change what a number means: dates and leading zeros.
+//! Applies the number formats of an Excel workbook that change what a number means.
+//!
+//! Excel stores a date as a count of days, and a student number such as `00123` as 123 with a
+//! format that pads it. All other formats are ignored.
 
 use super::xml::{attribute, elements};
 use mail_parser::DateTime;
@@ -7,7 +10,7 @@ use std::collections::BTreeMap;
 
 /// The day number of 1 January 1970.
 const UNIX_EPOCH: f64 = 25_569.0;
-/// How many days later a workbook with `date1904` starts counting.
+/// The number of days by which a workbook with `date1904` starts counting later.
 const OFFSET_OF_1904: f64 = 1_462.0;
 /// The day number after the year 9999.
 const END_OF_CALENDAR: f64 = 2_958_466.0;
@@ -23,7 +26,7 @@ pub(super) enum NumberFormat {
 }
 
 impl NumberFormat {
-    /// The format of each cell style in `styles.xml`.
+    /// Returns the format of each cell style in `styles.xml`.
     pub(super) fn of_styles(styles: Node<'_, '_>) -> Vec<Self> {
         let id = |node| attribute(node, "numFmtId")?.parse::<u32>().ok();
         let list = |list, item| {
@@ -32,7 +35,9 @@ impl NumberFormat {
                 .flat_map(move |element| elements(element, item))
         };
         let custom: BTreeMap<u32, Self> = list("numFmts", "numFmt")
-            .filter_map(|it| Some((id(it)?, Self::parse(attribute(it, "formatCode")?))))
+            .filter_map(|element| {
+                Some((id(element)?, Self::parse(attribute(element, "formatCode")?)))
+            })
             .collect();
         // The built-in formats are those of ECMA-376, part 1, section 18.8.30.
         let format = |id| match (custom.get(&id), id) {
@@ -41,18 +46,20 @@ impl NumberFormat {
             (None, _) => Self::General,
         };
         list("cellXfs", "xf")
-            .map(|it| format(id(it).unwrap_or(0)))
+            .map(|style| format(id(style).unwrap_or(0)))
             .collect()
     }
 
+    /// Classifies a custom format code by the symbols of its first section, ignoring literal text
+    /// and anything in brackets.
     fn parse(code: &str) -> Self {
         let mut symbols = String::new();
         let mut rest = code.chars();
         while let Some(next) = rest.next() {
             match next {
                 ';' => break,
-                '"' => _ = rest.find(|it| *it == '"'),
-                '[' => _ = rest.find(|it| *it == ']'),
+                '"' => _ = rest.find(|sign| *sign == '"'),
+                '[' => _ = rest.find(|sign| *sign == ']'),
                 '\\' | '_' | '*' => _ = rest.next(),
                 _ => symbols.push(next.to_ascii_lowercase()),
             }
@@ -66,7 +73,8 @@ impl NumberFormat {
         }
     }
 
-    /// A stored number as text. A date is written as in ISO 8601, whatever its format.
+    /// Formats a stored number as text. A date is always written as in ISO 8601, whatever its
+    /// format.
     pub(super) fn apply(self, stored: &str, date1904: bool) -> String {
         let stored = stored.trim().trim_end_matches(".0");
         match (self, stored.parse::<f64>()) {

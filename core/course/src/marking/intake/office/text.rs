@@ -8,16 +8,20 @@ use std::collections::BTreeMap;
 /// Link targets by Office Open XML relationship id.
 pub(super) type Links = BTreeMap<String, String>;
 
-/// Phonetic guides, deleted text, formulas, comments and paragraph properties.
+/// The elements whose text is skipped: phonetic guides, deleted text, formulas, comments and
+/// paragraph properties.
 const HIDDEN: [&str; 6] = ["rPh", "del", "tracked-changes", "f", "annotation", "pPr"];
 
-/// The text below a node: a line for each paragraph or table row, and tabs between cells.
+/// Returns the text below a node, with a line for each paragraph or table row, and tabs between
+/// cells.
 pub(super) fn text(node: Node<'_, '_>, links: &Links) -> Result<String, String> {
     let mut text = String::new();
     append(&mut text, node, links, false)?;
     Ok(text.replace("_x000D_", "").replace("_x005F_", "_"))
 }
 
+/// Appends the text of a node and its descendants to `out`. Inside a table row, a line break
+/// becomes a space.
 fn append(out: &mut String, node: Node<'_, '_>, links: &Links, in_row: bool) -> Result<(), String> {
     let name = node.tag_name().name();
     let is_row = matches!(name, "tr" | "table-row");
@@ -40,11 +44,16 @@ fn append(out: &mut String, node: Node<'_, '_>, links: &Links, in_row: bool) -> 
     Ok(())
 }
 
+/// Returns whether a link's target holds a result code or a scenario.
 pub(super) fn has_code(target: &str) -> bool {
-    target.starts_with("r=") || ["#r=", "#s=", "%23r"].iter().any(|it| target.contains(it))
+    target.starts_with("r=")
+        || ["#r=", "#s=", "%23r"]
+            .iter()
+            .any(|marker| target.contains(marker))
 }
 
-/// The target of a link or a `HYPERLINK` formula, in parentheses; empty unless it holds a code.
+/// Returns the target of a link or of a `HYPERLINK` formula, in parentheses. The result is empty
+/// unless the target holds a code.
 pub(super) fn link(node: Node<'_, '_>, links: &Links) -> String {
     let target = match node.tag_name().name() {
         "a" => attribute(node, "href"),

@@ -1,4 +1,7 @@
 //! Parses and searches the XML of office documents in linear time.
+//!
+//! A document may come from a student, so a quick scan checks its nesting and its number of
+//! attributes before the parser sees it.
 
 use super::damaged;
 use roxmltree::{Document, Node};
@@ -9,19 +12,23 @@ const MAX_DEPTH: usize = 128;
 /// and namespaces pairwise.
 const MAX_ATTRIBUTES: usize = 400;
 
+/// Parses a document. A document that is invalid or exceeds a limit is reported as damaged.
 pub(super) fn parse(xml: &str) -> Result<Document<'_>, String> {
     check_limits(xml).ok_or_else(damaged)?;
     Document::parse(xml).map_err(|_| damaged())
 }
 
-/// `None` if a document exceeds a limit, or ends inside a tag.
+/// Scans a document's tags, and returns `None` if it exceeds a limit or ends inside a tag.
 fn check_limits(mut rest: &str) -> Option<()> {
     const SKIPPED: [(&str, &str); 3] = [("!--", "-->"), ("![CDATA[", "]]>"), ("?", "?>")];
     // For each open element, the attribute count of that element and its ancestors.
     let mut open: Vec<usize> = Vec::new();
     while let Some((_, tag)) = rest.split_once('<') {
         rest = tag;
-        if let Some((start, end)) = SKIPPED.iter().find(|it| tag.starts_with(it.0)) {
+        if let Some((start, end)) = SKIPPED
+            .iter()
+            .find(|delimiters| tag.starts_with(delimiters.0))
+        {
             rest = tag[start.len()..].split_once(end)?.1;
             continue;
         }
@@ -45,7 +52,7 @@ fn check_limits(mut rest: &str) -> Option<()> {
     Some(())
 }
 
-/// The outermost elements with this name below a node, in any namespace.
+/// Returns the outermost elements with this name below a node, in any namespace.
 pub(super) fn elements<'a, 'x>(node: Node<'a, 'x>, name: &str) -> Vec<Node<'a, 'x>> {
     let mut found = Vec::new();
     let mut pending = vec![node];
@@ -59,6 +66,7 @@ pub(super) fn elements<'a, 'x>(node: Node<'a, 'x>, name: &str) -> Vec<Node<'a, '
     found
 }
 
+/// Returns the value of the attribute with this name, in any namespace.
 pub(super) fn attribute<'a>(node: Node<'a, '_>, name: &str) -> Option<&'a str> {
     let found = node.attributes().find(|attribute| attribute.name() == name);
     found.map(|attribute| attribute.value())
