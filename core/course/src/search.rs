@@ -1,7 +1,10 @@
-//! The lookup by name of glossary terms, systems, presets, chapters and settings.
+//! Looks up glossary terms, systems, presets, chapters and settings by name.
 //!
-//! It matches English and the current language, and tolerates synonyms, plurals and typos. Presets
-//! and settings are those of the systems that are registered. The page ranks whole sentences instead.
+//! The lookup matches English and the current language, and tolerates synonyms, plurals and typos.
+//! Each result is graded by a [`Match`]. Presets and settings are only found for the systems that
+//! are registered.
+//!
+//! The page's search box accepts whole sentences, and uses the ranking in [`sentence`] instead.
 
 mod bm25;
 pub mod companions;
@@ -23,7 +26,7 @@ use quorumscope_systems::{self as systems, Listed};
 use std::borrow::Borrow;
 use std::cmp::Reverse;
 
-/// Characters of a query beyond this many are ignored.
+/// The maximum length of a query, in characters. The rest is ignored.
 pub const MAX_QUERY: usize = 100;
 /// Stop words, which are ignored in queries and names.
 const FILLERS: [&str; 14] = [
@@ -48,20 +51,20 @@ pub enum SearchEntry {
 /// How well an entry matches, from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Match {
-    /// Its description contains the query's words.
+    /// The entry's description contains the query's words.
     Mention,
-    /// One of its names contains the words with a typo, or is part of the query.
+    /// A name of the entry contains the query's words with a typo, or is part of the query.
     Similar,
-    /// One of its names contains the words.
+    /// A name of the entry contains the query's words.
     Partial,
-    /// One of its names equals the query except for a typo.
+    /// A name of the entry equals the query except for a typo.
     Typo,
-    /// One of its names equals the query.
+    /// A name of the entry equals the query.
     Exact,
 }
 
 impl SearchEntry {
-    /// Its English title and description.
+    /// Returns the entry's English title and description.
     #[must_use]
     pub fn texts(self) -> (&'static str, &'static str) {
         match self {
@@ -110,7 +113,8 @@ impl Indexed {
         }
     }
 
-    /// The best match, and the difference in word count between the matching name and the query.
+    /// Rates the entry against a query. Returns the best match, and the difference in word count
+    /// between the matching name and the query.
     fn rate(&self, query: &Phrase) -> Option<(Match, Reverse<usize>)> {
         let by_name = self.names.iter().filter_map(|name| {
             let difference = name.words.len().abs_diff(query.words.len());
@@ -124,7 +128,8 @@ impl Indexed {
     }
 }
 
-/// Everything that matches, best first; of equal matches terms come first, and settings last.
+/// Returns all entries that match, best first. Among equal matches, terms come first and settings
+/// last.
 #[must_use]
 pub fn find(query: &str) -> Vec<(SearchEntry, Match)> {
     find_in(entries().map(Indexed::new), query)
@@ -138,7 +143,8 @@ fn find_in(
     if query.words.is_empty() {
         return Vec::new();
     }
-    let rated = index.filter_map(|it| Some((it.borrow().entry, it.borrow().rate(&query)?)));
+    let rated =
+        index.filter_map(|indexed| Some((indexed.borrow().entry, indexed.borrow().rate(&query)?)));
     let mut found: Vec<_> = rated.collect();
     found.sort_by_key(|(entry, (grade, length))| {
         Reverse((*grade, matches!(entry, SearchEntry::Term(_)), *length))
@@ -147,6 +153,7 @@ fn find_in(
     graded.collect()
 }
 
+/// Returns everything that the lookup can find.
 fn entries() -> impl Iterator<Item = SearchEntry> {
     let presets = systems::LISTED.iter().flat_map(|system| {
         let presets = registry::system(system.name).presets().iter();
@@ -169,7 +176,7 @@ fn entries() -> impl Iterator<Item = SearchEntry> {
 /// The significant words of a name or query.
 struct Phrase {
     words: Vec<String>,
-    /// Joined, "map reduce" is "MapReduce".
+    /// The words without spaces, so that "map reduce" matches "MapReduce".
     joined: String,
 }
 
@@ -182,6 +189,7 @@ impl Phrase {
     }
 }
 
+/// Grades how well a query matches one name, or returns `None` if it does not match.
 fn of_name(query: &Phrase, name: &Phrase) -> Option<Match> {
     let asked = &query.joined;
     let whole = &name.joined;
@@ -198,19 +206,20 @@ fn of_name(query: &Phrase, name: &Phrase) -> Option<Match> {
     } else if is_typo(whole, asked) {
         Some(Match::Typo)
     } else {
-        // "Gossip protocol" asks for "Gossip".
+        // A name may also be part of the query: "Gossip protocol" asks for "Gossip".
         let within = !name.is_empty() && name.iter().all(|own| query.contains(own));
         let similar = within || each(|own, word| begins(own, word) || is_typo(own, word));
         similar.then_some(Match::Similar)
     }
 }
 
-/// Whether `word` equals `own` or, unless it is short, is a prefix of it.
+/// Returns whether `word` equals `own`, or is a prefix of it with more than three letters.
 fn begins(own: &str, word: &str) -> bool {
     own == word || word.len() > 3 && own.starts_with(word)
 }
 
-/// Allows one edit in a word of five letters or more, two from ten; a transposition counts as one.
+/// Returns whether `word` could be a misspelling of `own`. One edit is allowed from five letters
+/// on, and two from ten. A transposition counts as one edit.
 fn is_typo(own: &str, word: &str) -> bool {
     let allowed = (word.len() / 5).min(2);
     own.len().abs_diff(word.len()) <= allowed && strsim::osa_distance(own, word) <= allowed

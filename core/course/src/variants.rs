@@ -1,4 +1,9 @@
-//! A variant of a lesson for each student of a class: the personal links and the answer key.
+//! Gives each student of a class their own variant of a lesson, and builds the instructor's table
+//! of links and answers.
+//!
+//! A student's personal link carries the course keyword and the student's identity, which together
+//! decide their seeds. [`Variants`] evaluates each question with those seeds to find the student's
+//! right answers. A question without personal seeds is evaluated only once.
 
 use super::assignment::{KEYWORD, Learner};
 use super::curriculum::Entry;
@@ -13,10 +18,10 @@ use quorumscope_export::source::SourceError;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The most correct events that the key describes for one question.
+/// The maximum number of correct events that the key describes for one question.
 const MAX_EVENTS: usize = 3;
 
-/// A link with a parameter added to its query, unless the value is empty.
+/// Returns `link` with a parameter added to its query. An empty value adds nothing.
 ///
 /// All punctuation is encoded, because mail programs take it for the end of a link.
 #[must_use]
@@ -47,12 +52,13 @@ pub struct Variants {
 }
 
 impl Variants {
-    /// Starts with the link that opens the lessons; the key covers the questions of `keyed`.
+    /// Starts an empty table. `link` opens the lessons, and the answer key covers the questions of
+    /// `keyed`.
     #[must_use]
     pub fn new(link: &str, keyword: &str, keyed: &[Entry]) -> Self {
         let steps = keyed.iter().flat_map(|entry| &entry.lesson.steps);
         let has_answer =
-            |it: &&Rc<Step>| it.task.is_question() || matches!(it.task, Task::Point(_));
+            |step: &&Rc<Step>| step.task.is_question() || matches!(step.task, Task::Point(_));
         Self {
             link: link.into(),
             keyword: keyword.trim().into(),
@@ -61,13 +67,14 @@ impl Variants {
         }
     }
 
-    /// A student's personal link.
+    /// Returns a student's personal link.
     #[must_use]
     pub fn link(&self, learner: &Learner) -> String {
         learner.add_to_link(&with_parameter(&self.link, KEYWORD, &self.keyword))
     }
 
-    /// Adds a student and computes their answers. Returns each step that has none, with the cause.
+    /// Adds a student and computes their answers. Returns each step that has no answer, with the
+    /// cause.
     pub fn add(&mut self, student: ListedStudent) -> Vec<(String, SourceError)> {
         let progress = Progress {
             who: student.learner.who(),
@@ -93,10 +100,14 @@ impl Variants {
         failures
     }
 
-    /// CSV with a row for each student: id, name, mail address if any has one, link and answers.
+    /// Writes CSV with a row for each student: the id, the name, the mail address if any student
+    /// has one, the link and the answers.
     #[must_use]
     pub fn csv(&self) -> String {
-        let has_mail = self.rows.iter().any(|(it, _)| !it.mail.is_empty());
+        let has_mail = self
+            .rows
+            .iter()
+            .any(|(student, _)| !student.mail.is_empty());
         let start = |id: &str, name: &str, mail: &str, link: &str| -> Vec<String> {
             let cells = [Some(id), Some(name), has_mail.then_some(mail), Some(link)];
             cells.into_iter().flatten().map(String::from).collect()
@@ -105,7 +116,7 @@ impl Variants {
         for KeyColumn { step, .. } in &self.questions {
             head.push(step.name.clone());
             if matches!(step.task, Task::Number(_)) {
-                head.extend(["tolerance", "unit"].map(|it| format!("{} {it}", step.name)));
+                head.extend(["tolerance", "unit"].map(|column| format!("{} {column}", step.name)));
             }
         }
         let mut rows = vec![head];
@@ -118,7 +129,7 @@ impl Variants {
     }
 }
 
-/// A column of the answer key, with all that its students have in common.
+/// A column of the answer key: one question, with the work that all students share.
 #[derive(Clone, Debug)]
 struct KeyColumn {
     step: Rc<Step>,
@@ -138,7 +149,7 @@ impl KeyColumn {
         }
     }
 
-    /// The right answer for the student with this seed.
+    /// Returns the right answer for the student with this seed, and caches it.
     fn answer_for(&mut self, seed: Option<u64>) -> Result<String, SourceError> {
         let seed = seed.filter(|_| self.step.has_personal_seed());
         let compute = || {
@@ -149,7 +160,7 @@ impl KeyColumn {
     }
 }
 
-/// The right answer to a question in the runs of these scenarios.
+/// Evaluates a question with these scenarios, and returns its right answer as text.
 fn answer(step: &Rc<Step>, scenarios: &[Scenario]) -> Result<String, SourceError> {
     let mut runs = Evaluation::new(step, scenarios);
     let mut outcome = runs.finish()?;
@@ -176,9 +187,11 @@ fn answer(step: &Rc<Step>, scenarios: &[Scenario]) -> Result<String, SourceError
     answer.ok_or_else(|| outcome.missing.pop().unwrap_or_else(none))
 }
 
-/// A number with up to two decimals, or as many more as it takes to be accepted.
+/// Formats a number with up to two decimals, or with as many more as the question needs to accept
+/// it.
 ///
-/// Three are avoided, because a spreadsheet may take them for a group of thousands.
+/// Exactly three decimals are avoided, because a spreadsheet may take them for a group of
+/// thousands.
 fn written(number: &Number, value: f64) -> String {
     let rounded = |decimals: usize| {
         let text = format!("{value:.decimals$}");

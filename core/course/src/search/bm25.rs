@@ -1,16 +1,22 @@
-//! BM25F over a title and three kinds of text (Robertson and Zaragoza, *The Probabilistic Relevance
-//! Framework: BM25 and Beyond*, 2009).
+//! An inverted index that scores words by BM25F (Robertson and Zaragoza, *The Probabilistic
+//! Relevance Framework: BM25 and Beyond*, 2009).
+//!
+//! Each document has four fields: a title, a description, keywords and prose. A stem's occurrences
+//! are weighted by their field and discounted by the field's length. [`Index::word`] then tells how
+//! rare a word of the query is, and how well it fits each document. The caller combines those
+//! numbers into a ranking.
 
 use super::is_typo;
 use std::collections::BTreeMap;
 
-/// How soon more occurrences of a word stop counting.
+/// The saturation parameter, which sets how soon further occurrences of a word stop counting.
 const K1: f32 = 1.2;
-/// For a title, a description, keywords and prose: the weight, and how much a field that is long for
-/// its kind is discounted. A keyword is no worse for having others beside it.
+/// The weight and the length discount of a title, a description, keywords and prose. The discount
+/// applies to a field that is long for its kind. Keywords have none, because a keyword is no worse
+/// for having others beside it.
 const FIELDS: [(f32, f32); 4] = [(3.0, 0.6), (1.0, 0.6), (1.2, 0.0), (0.5, 0.6)];
-/// The weight of a stem that only begins with the one asked for, differs from it by a typo, or is
-/// the field's term for it.
+/// The weight of an inexact match: a stem that only begins with the stem in the query, differs from
+/// it by a typo, or is the technical term for it.
 const INEXACT: f32 = 0.8;
 
 /// An inverted index.
@@ -20,15 +26,16 @@ pub(super) struct Index {
     count: usize,
 }
 
-/// How one word of a query fits the documents.
+/// The statistics of one word of a query.
 pub(super) struct Word {
-    /// Its inverse document frequency.
+    /// The word's inverse document frequency.
     pub(super) rarity: f32,
-    /// Its saturated frequency, by document.
+    /// The word's saturated frequency in each document, between 0 and 1.
     pub(super) fits: Vec<f32>,
 }
 
 impl Index {
+    /// Indexes documents, each of which is given as the stems of its four fields.
     pub(super) fn new(documents: &[[&[String]; FIELDS.len()]]) -> Self {
         let count = documents.len();
         let mean: [f32; FIELDS.len()] = std::array::from_fn(|field| {
@@ -57,11 +64,13 @@ impl Index {
         self.postings.contains_key(stem)
     }
 
-    /// Looks up a word by its stems in several languages, and by those of the `terms` that it stands
-    /// for. Only an unknown one can be a typo.
+    /// Looks up a word by its stems in several languages, and by the stems of the `terms` that it
+    /// stands for. Only an unknown word is treated as a possible typo. Returns `None` if no
+    /// document matches.
     pub(super) fn word(&self, stems: &[String], terms: &[&String]) -> Option<Word> {
         let is_known = !terms.is_empty() || stems.iter().any(|stem| self.has(stem));
-        // The stemmer leaves "fails" and "failure" two letters apart.
+        // Accept a slightly longer stem even for a known word, since the stemmer leaves "fails" and
+        // "failure" two letters apart.
         let is_similar = |own: &str, stem: &str| {
             if is_known {
                 stem.len() > 3 && own.len() <= stem.len() + 2 && own.starts_with(stem)

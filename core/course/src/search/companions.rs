@@ -2,7 +2,7 @@
 
 use quorumscope_engine::text;
 
-/// A part of the site that search can lead to. A site may lack either of them.
+/// A part of the site that the search can lead to. A site may lack either part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Companion {
     /// The gallery, which has a figure of every preset.
@@ -14,7 +14,7 @@ pub enum Companion {
 impl Companion {
     pub(super) const ALL: [Self; 2] = [Self::Figures, Self::Manual];
 
-    /// The English title.
+    /// Returns the English title.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -23,7 +23,7 @@ impl Companion {
         }
     }
 
-    /// The English description.
+    /// Returns the English description.
     #[must_use]
     pub const fn description(self) -> &'static str {
         match self {
@@ -34,7 +34,7 @@ impl Companion {
         }
     }
 
-    /// The other names that people search for, separated by commas.
+    /// Returns the other names that people search for, separated by commas.
     pub(super) const fn synonyms(self) -> &'static str {
         match self {
             Self::Figures => text!("gallery, figures, pictures, illustrations"),

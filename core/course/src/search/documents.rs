@@ -1,4 +1,11 @@
-//! What the ranking knows of everything that can be found: its names, its text and its systems.
+//! Builds the documents that the sentence search ranks.
+//!
+//! Everything that can be found becomes a [`SearchDocument`]: terms, systems, presets, settings,
+//! chapters, steps, common questions, sections of the primer and the site's other pages. A document
+//! holds the stems of its names and its text, and the systems that it is about.
+//!
+//! A document may also borrow names. For example, a preset takes the names of the glossary terms
+//! that it shows, so that a search for a term finds its example too.
 
 use super::companions::Companion;
 use super::primer::{self, PrimerSection};
@@ -17,23 +24,25 @@ use quorumscope_systems::{LISTED, Listed};
 /// The stems of a name, in order.
 pub(super) type Name = Vec<String>;
 
+/// A possible result of the search, with the stems by which it can be found.
 pub(super) struct SearchDocument {
     pub(super) hit: Hit,
     pub(super) names: Vec<Name>,
-    /// The names of a term that have one stem, each with its stop words, such as "up" in "scale up".
+    /// The names of a term that have only one stem, each with its stop words, such as "up" in
+    /// "scale up".
     short_names: Vec<(Name, Vec<String>)>,
-    /// The distinct stems of those names.
+    /// The distinct stems of the document's own names.
     title: Vec<String>,
-    /// A description, or the prose of a section.
+    /// The stems of a description, or of a section's prose.
     text: Vec<String>,
-    /// Other words by which it is asked for.
+    /// The stems of other words by which people ask for the document.
     keywords: Vec<String>,
     /// A term's definition or a section's prose with the stop words, as [`wording`] writes them.
     pub(super) wording: String,
-    /// The systems that it is about.
+    /// The systems that the document is about.
     pub(super) systems: Vec<&'static str>,
-    /// Whether it is a preset that introduces a topic: a demo, a figure of the primer, or the first
-    /// of its system.
+    /// Whether the document is a preset that introduces a topic: a demo, a figure of the primer, or
+    /// the first preset of its system.
     pub(super) is_simplest: bool,
 }
 
@@ -41,7 +50,8 @@ pub(super) struct SearchDocument {
 pub(super) struct SystemNames(Vec<(&'static str, Vec<Name>)>);
 
 impl SystemNames {
-    /// The parts of each title, and what the glossary also calls them.
+    /// Collects each system's names: the parts of its title, and the glossary's synonyms for those
+    /// parts.
     pub(super) fn new(analyzer: &Analyzer) -> Self {
         let glossary = Vec::from_iter(terms().map(|term| analyzer.in_both(term.names())));
         Self(Vec::from_iter(LISTED.iter().map(|system| {
@@ -57,7 +67,7 @@ impl SystemNames {
         })))
     }
 
-    /// The systems that have a name for which `occurs` holds.
+    /// Returns the systems that have a name for which `occurs` holds.
     pub(super) fn named(&self, occurs: impl Fn(&Name) -> bool) -> Vec<&'static str> {
         self.0
             .iter()
@@ -65,7 +75,8 @@ impl SystemNames {
             .collect()
     }
 
-    /// Whether a stem is the last word of a name, as "clock" is of "Logical clocks".
+    /// Returns whether a stem is the last word of a system's name, as "clock" is in "Logical
+    /// clocks".
     pub(super) fn has_noun(&self, stem: &String) -> bool {
         let mut names = self.0.iter().flat_map(|(_, names)| names);
         names.any(|name| name.last() == Some(stem))
@@ -76,6 +87,7 @@ impl SystemNames {
         own.flat_map(|(_, names)| names)
     }
 
+    /// Returns the systems whose names occur in a sequence of stems.
     fn mentioned_in(&self, stems: &[String]) -> Vec<&'static str> {
         self.named(|name| stems.windows(name.len()).any(|part| part == name))
     }
@@ -99,7 +111,7 @@ impl SearchDocument {
         }
     }
 
-    /// Its title, description, keywords and prose.
+    /// Returns the four fields for the index: title, description, keywords and prose.
     pub(super) fn fields(&self) -> [&[String]; 4] {
         match self.hit {
             Hit::Primer(_) => [&self.title, &[], &self.keywords, &self.text],
@@ -107,7 +119,8 @@ impl SearchDocument {
         }
     }
 
-    /// Lets it answer to the names of what it shows, which count for less than its title.
+    /// Adds the names of what the document shows. Their stems become keywords, which count for less
+    /// than the title.
     fn borrow_names<'a>(&mut self, names: impl IntoIterator<Item = &'a Name>) {
         for name in names {
             for stem in name {
@@ -119,7 +132,8 @@ impl SearchDocument {
         }
     }
 
-    /// Whether a query with the stems of a name and these stop words has all of that name.
+    /// Returns whether a query that has the stems of `name` also has the stop words that belong to
+    /// that name. `given` holds the query's stop words.
     pub(super) fn is_whole(&self, name: &Name, given: &[String]) -> bool {
         let mut spellings = self
             .short_names
@@ -130,6 +144,7 @@ impl SearchDocument {
             || spellings.any(|(_, needed)| needed.iter().all(|word| given.contains(word)))
     }
 
+    /// Builds the document of a term, a system, a preset, a setting or a chapter.
     fn of_entry(entry: SearchEntry, analyzer: &Analyzer, systems: &SystemNames) -> Self {
         let (title, description) = entry.texts();
         let (names, heading, system): (_, _, Option<&Listed>) = match entry {
@@ -161,7 +176,8 @@ impl SearchDocument {
                 }
             }
         }
-        // Under its heading, a preset that "crashes" a node is also about a "failure".
+        // If a preset's title shares a stem with its heading in the gallery, it takes the whole
+        // heading. A preset that "crashes" a node is then also about a "failure".
         let heading = analyzer.in_both([heading]).concat();
         if heading.iter().any(|stem| document.title.contains(stem)) {
             document.title.extend(heading);
@@ -201,14 +217,14 @@ pub(super) fn wording(words: &[String]) -> String {
     format!(" {} ", words.join(" "))
 }
 
-/// The system that has the preset with this name.
+/// Returns the system that has the preset with this name.
 fn owner(preset: &'static str) -> Option<&'static Listed> {
     LISTED
         .iter()
         .find(|system| system.presets.contains(&preset))
 }
 
-/// The terms among these documents, with their names.
+/// Returns the glossary terms among these documents, with their names.
 fn glossary(documents: &[SearchDocument]) -> Vec<(&'static Term, Vec<Name>)> {
     let terms = documents.iter().filter_map(|document| match document.hit {
         Hit::Related(SearchEntry::Term(term)) => Some((term, document.names.clone())),
@@ -217,7 +233,8 @@ fn glossary(documents: &[SearchDocument]) -> Vec<(&'static Term, Vec<Name>)> {
     terms.collect()
 }
 
-/// Gives each preset the names of the terms, the system and the topic that it shows most simply.
+/// Gives each preset the names of the terms, the system and the topic of which it is the simplest
+/// example.
 fn name_presets(documents: &mut [SearchDocument], analyzer: &Analyzer, systems: &SystemNames) {
     let glossary = glossary(documents);
     let figures = Vec::from_iter(primer::sections().filter_map(PrimerSection::preset));
@@ -250,8 +267,8 @@ fn name_presets(documents: &mut [SearchDocument], analyzer: &Analyzer, systems: 
     }
 }
 
-/// The primer and its sections. The page has translations of their headings only, so a section also
-/// takes the names that the glossary has for its terms.
+/// Builds the documents of the primer and its sections. The page has translations of their headings
+/// only, so a section also takes the names that the glossary has for its terms.
 fn of_primer(
     entries: &[SearchDocument],
     analyzer: &Analyzer,
@@ -278,7 +295,8 @@ fn of_primer(
             term.is_shown_in(section) || all.iter().any(|name| names.contains(name))
         });
         let synonyms = Vec::from_iter(own.flat_map(|(_, all)| all));
-        // The question on which a section ends is answered by the next.
+        // If a section ends with a question, the next section answers it. So move the question
+        // there.
         let mut sentences = Vec::from_iter(section.sentences());
         let asks = sentences.pop_if(|last| last.ends_with('?'));
         sentences.extend(std::mem::replace(&mut asked, asks));
@@ -294,8 +312,8 @@ fn of_primer(
     all
 }
 
-/// All documents. The page has only the titles of the course's steps, so a step's text is the title of
-/// its chapter.
+/// Builds all documents. The page has only the titles of the course's steps, so the title of a
+/// step's chapter serves as the step's text.
 pub(super) fn all(
     analyzer: &Analyzer,
     systems: &SystemNames,
@@ -331,6 +349,7 @@ pub(super) fn all(
         }
         let about = systems.mentioned_in(&around);
         for (index, step) in entry.lesson.steps.iter().enumerate() {
+            // Skip a step whose title is a common question, which already has a document.
             if QUESTIONS
                 .iter()
                 .all(|question| t(question.text) != step.title)

@@ -1,4 +1,7 @@
-//! The sections of `primer/index.md`.
+//! The sections of the primer, `primer/index.md`, for the search and the glossary.
+//!
+//! The primer's Markdown is compiled into the program, and is read again on each call. A
+//! [`PrimerSection`] holds only its heading and the place where its content starts.
 
 mod block;
 
@@ -6,25 +9,25 @@ pub use block::PrimerLine;
 
 const SOURCE: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), env!("PRIMER_PATH")));
 
-/// A section of the primer, or its opening. Its texts are English.
+/// A section of the primer, or the primer's opening. The texts are in English.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PrimerSection {
-    /// Its heading. That of the opening is the primer's title.
+    /// The section's heading. For the opening, this is the primer's title.
     pub heading: &'static str,
-    /// The identifier of its heading in the page; empty for the opening.
+    /// The identifier of the heading in the primer's page. Empty for the opening.
     pub anchor: &'static str,
-    /// The index of its first block after the heading.
+    /// The index of the first block after the heading.
     start: usize,
 }
 
 impl PrimerSection {
-    /// What stands below its heading.
+    /// Returns the blocks below the section's heading.
     pub fn blocks(self) -> impl Iterator<Item = PrimerLine<'static>> {
         let below = blocks().skip(self.start);
         below.take_while(|block| !matches!(block, PrimerLine::Part(_) | PrimerLine::Idea { .. }))
     }
 
-    /// The links of its figures.
+    /// Returns the links of the section's figures.
     pub fn figures(self) -> impl Iterator<Item = &'static str> {
         self.blocks().filter_map(|block| match block {
             PrimerLine::Figure { link } => Some(link),
@@ -39,14 +42,14 @@ impl PrimerSection {
         })
     }
 
-    /// The sentences of its paragraphs, without the addresses of links.
+    /// Returns the sentences of the section's paragraphs, without the addresses of links.
     pub(super) fn sentences(self) -> impl Iterator<Item = &'static str> {
         self.paragraphs()
             .flat_map(|paragraph| paragraph.split_inclusive(". "))
             .flat_map(without_addresses)
     }
 
-    /// Its short title in the primer's contents.
+    /// Returns the section's short title in the primer's table of contents.
     pub(super) fn label(self) -> Option<&'static str> {
         opening().blocks().find_map(|block| match block {
             PrimerLine::ListedIdea { name, anchor } if anchor == self.anchor => Some(name),
@@ -54,13 +57,13 @@ impl PrimerSection {
         })
     }
 
-    /// The terms that it introduces, which are bold.
+    /// Returns the terms that the section introduces, which are set in bold.
     pub(super) fn terms(self) -> impl Iterator<Item = &'static str> {
         self.paragraphs()
             .flat_map(|paragraph| paragraph.split("**").skip(1).step_by(2))
     }
 
-    /// The preset of its figure.
+    /// Returns the preset of the section's first figure.
     pub(super) fn preset(self) -> Option<&'static str> {
         let (_, rest) = self.figures().next()?.split_once("preset=")?;
         rest.split('&').next()
@@ -74,12 +77,13 @@ fn without_addresses(text: &str) -> impl Iterator<Item = &str> {
     first.into_iter().chain(after_links)
 }
 
-/// The blocks of the whole primer. A line with a mistake fails the build of the primer's page.
+/// Returns the blocks of the whole primer. A line with a mistake is skipped here, since it already
+/// fails the build of the primer's page.
 fn blocks() -> impl Iterator<Item = PrimerLine<'static>> {
     block::read(SOURCE).filter_map(|(_, block)| block.ok())
 }
 
-/// The opening, which stands for the whole primer.
+/// Returns the opening, which stands for the whole primer.
 #[must_use]
 pub fn opening() -> PrimerSection {
     PrimerSection {
@@ -92,7 +96,7 @@ pub fn opening() -> PrimerSection {
     }
 }
 
-/// The sections, in order.
+/// Returns the sections in order, without the opening.
 pub fn sections() -> impl Iterator<Item = PrimerSection> {
     (1..)
         .zip(blocks())

@@ -1,5 +1,12 @@
-//! The search for a word or a sentence: one ranking of terms, systems, presets, settings, chapters,
-//! steps, common questions, sections of the primer, the manual and the gallery of figures, by BM25F.
+//! The page's search, which accepts a word or a whole sentence.
+//!
+//! A single ranking covers terms, systems, presets, settings, chapters, steps, common questions,
+//! sections of the primer, the manual and the gallery of figures.
+//!
+//! The query is reduced to stems, and each document is scored by BM25F. The score is then
+//! multiplied by factors, which favour a document that the query names, that is about the right
+//! system, or that explains rather than only shows. Finally a few rules reorder the first results,
+//! so that they include both a definition and an example.
 
 use super::bm25::{Index, Word};
 use super::companions::Companion;
@@ -16,49 +23,55 @@ use quorumscope_engine::text::language::t;
 use std::cell::RefCell;
 use std::cmp::Reverse;
 
-/// What scores less than this share of the best is left out, as is all beyond this number.
+/// Sets the lowest score that is listed, as a share of the best score. At most `MAX_HITS` results
+/// are listed.
 const MIN_SHARE: f32 = 0.2;
 const MAX_HITS: usize = 60;
 
-/// How well the name of a system fits a document that is about it, but lacks that name.
+/// The least fit of a system's name to a document that is about that system, even if the document
+/// lacks the name.
 const IMPLIED: f32 = 0.6;
 
-/// Everything is about this, so it says nothing beside other words.
+/// The subject of every document. Beside other words in a query, it is ignored.
 const SUBJECT: &str = text!("Distributed system");
 
-/// What shows an answer may take the second place from a result that scores up to this many times
-/// as much.
+/// A result that shows an answer may take the second place from a result that scores up to this
+/// many times as much.
 const MAX_LEAD: f32 = 3.0;
 
-/// The weight of a noun that names a topic, such as "clock", against the words that ask about it.
-/// The whole name of a system has its own factor instead.
+/// The weight of a noun that names a topic, such as "clock", relative to the words that ask about
+/// it. The whole name of a system has its own factor instead.
 const TOPIC_NOUN: f32 = 2.0;
-/// That of "algorithm" and "n", which are part of names but fit most systems.
+/// The weight of "algorithm" and "n", which are part of names but fit most systems.
 const GENERIC_NOUN: f32 = 0.25;
 
-/// An answer is in sight if it is among this many results.
+/// The number of first results that count as being in sight.
 const IN_SIGHT: usize = 3;
 
 /// The factors on a document's score.
 mod factor {
-    /// The query is its name.
+    /// The query is a name of the document.
     pub(super) const NAME: f32 = 4.0;
-    /// The query contains one of its names of several words.
+    /// The query contains a name of the document that has several words.
     pub(super) const PHRASE: f32 = 1.25;
-    /// The query names a system, and it is about that one.
+    /// The query names a system, and the document is about that system.
     pub(super) const SYSTEM: f32 = 1.5;
-    /// The query names no system, and the document is about the one on the screen.
+    /// The query names no system, and the document is about the system on the screen.
     pub(super) const ON_SCREEN: f32 = 1.3;
-    /// A definition or a section of the primer has the query word for word.
+    /// A definition or a section of the primer contains the query word for word.
     pub(super) const QUOTED: f32 = 3.0;
-    /// A definition, a section of the primer or an answer explains more than a run, and a setting less.
-    /// This factor exceeds the product of [`ON_SCREEN`] and [`INTRODUCES`], the most that a run gets
-    /// for a query that is not its name.
+    /// The document is a definition, a section of the primer or an answer, which explains more than
+    /// a run. A setting explains less, and gets `SETTING`.
+    ///
+    /// This factor exceeds the product of [`ON_SCREEN`] and [`INTRODUCES`], which is the most that
+    /// a run gets for a query that is not its name.
     pub(super) const EXPLAINS: f32 = 1.6;
     pub(super) const SETTING: f32 = 0.6;
-    /// The simplest run of a topic precedes the variants, as does a section that the query names.
+    /// The document is the simplest run of a topic, or a section that the query names. Either
+    /// should precede the variants.
     pub(super) const INTRODUCES: f32 = 1.2;
-    /// In place of those, if the query is its name: the definition leads, and the simplest run follows.
+    /// Replaces [`EXPLAINS`] for a term if the query is the term's name. `TOPIC` likewise replaces
+    /// [`INTRODUCES`] for a run, so the definition leads and the simplest run follows.
     pub(super) const DEFINES: f32 = 2.4;
     pub(super) const TOPIC: f32 = 1.8;
 }
@@ -69,11 +82,11 @@ mod factor {
 pub enum Hit {
     /// An entry that matches the whole query.
     Entry(SearchEntry, Match),
-    /// An entry that matches only some of its words.
+    /// An entry that matches only some of the query's words.
     Related(SearchEntry),
     /// A common question.
     Question(&'static Question),
-    /// A step of the course, by the indices of its chapter and of itself.
+    /// A step of the course, by the index of its chapter and its index in that chapter.
     Step(usize, usize),
     /// A section of the primer, or its opening.
     Primer(PrimerSection),
@@ -82,7 +95,8 @@ pub enum Hit {
 }
 
 impl Hit {
-    /// Whether it shows one answer, and does not only define a word or lead to a whole subject.
+    /// Returns whether this result shows a specific answer, rather than defining a word or leading
+    /// to a whole subject.
     const fn shows(self) -> bool {
         match self {
             Self::Entry(entry, _) | Self::Related(entry) => {
@@ -94,14 +108,15 @@ impl Hit {
     }
 }
 
-/// Everything that an English query finds, best first. Steps are found only if the `course` is given.
+/// Returns the results for an English query, best first. Steps are found only if the `course` is
+/// given.
 #[must_use]
 pub fn find(query: &str, course: Option<&Curriculum>) -> Vec<Hit> {
     find_in("en", query, course, None)
 }
 
-/// Like [`find`], for a page in the language with this code. Results about the system `on_screen` are
-/// preferred, unless the query names a system itself.
+/// Searches as [`find`] does, for a page in the language with this code. Results about the system
+/// `on_screen` are preferred, unless the query itself names a system.
 #[must_use]
 pub fn find_in(
     language: &str,
@@ -112,7 +127,8 @@ pub fn find_in(
     thread_local! {
         static LATEST: RefCell<Option<(String, Catalogue)>> = const { RefCell::new(None) };
     }
-    // Systems, translations and the course arrive while the user types.
+    // Systems, translations and the course arrive while the user types, so rebuild the cached index
+    // whenever this summary of the contents changes.
     let translated: usize = entries().map(|entry| t(entry.texts().1).len()).sum();
     let contents = format!(
         "{language} {translated} {}",
@@ -126,6 +142,7 @@ pub fn find_in(
     })
 }
 
+/// All documents with their index, for one language.
 struct Catalogue {
     analyzer: Analyzer,
     systems: SystemNames,
@@ -133,15 +150,17 @@ struct Catalogue {
     index: Index,
 }
 
+/// A query that has been reduced to stems and looked up in the index.
 struct SearchQuery {
     /// For each word, its stems in English and in the page's language.
     stems: Vec<[String; 2]>,
-    /// Its distinct words that some document has.
+    /// The query's distinct words that occur in some document.
     words: Vec<Word>,
     stop_words: Vec<String>,
-    /// The systems that it names.
+    /// The systems that the query names.
     systems: Vec<&'static str>,
-    /// The query from its first significant word on, with the stop words, if that has several words.
+    /// The query from its first significant word on, including stop words, if that part has several
+    /// words.
     wording: Option<String>,
 }
 
@@ -150,7 +169,7 @@ impl SearchQuery {
         !name.is_empty() && self.position(name).is_some()
     }
 
-    /// The index of the word with which a name begins. The name must not be empty.
+    /// Returns the index of the query's word at which a name begins. The name must not be empty.
     fn position(&self, name: &Name) -> Option<usize> {
         self.stems.windows(name.len()).position(|part| {
             part.iter()
@@ -159,7 +178,8 @@ impl SearchQuery {
         })
     }
 
-    /// The score of a document, and the share of the query that it has.
+    /// Returns the score of the document at `index`, and the share of the query that it contains,
+    /// with each word weighted by its rarity.
     fn score(
         &self,
         index: usize,
@@ -207,7 +227,7 @@ impl SearchQuery {
         (sum(&|fit| fit) * coverage.sqrt() * factors, coverage)
     }
 
-    /// The factor for the systems that a document is about.
+    /// Returns the factor for the systems that a document is about.
     fn system_factor(&self, document: &SearchDocument, on_screen: Option<&str>) -> f32 {
         let is_about = |system: &str| document.systems.contains(&system);
         if self.systems.iter().copied().any(is_about) {
@@ -236,7 +256,8 @@ impl Catalogue {
         }
     }
 
-    /// The words of a query. An unknown one may be a term written as one word, as "failstop" is.
+    /// Returns the significant words of a query. An unknown word may be a term that was written as
+    /// one word, such as "failstop", and is then split.
     fn words(&self, text: &str) -> Vec<String> {
         let analyzer = &self.analyzer;
         let letters = |name: &str| normal(&name.replace(|sign: char| !sign.is_alphanumeric(), ""));
@@ -254,14 +275,15 @@ impl Catalogue {
         all
     }
 
-    /// Whether a stem is part of some document's name. A text that only mentions "WordCount" must not
-    /// hide the documents about a "word count".
+    /// Returns whether a stem is part of some document's name. A text that only mentions
+    /// "WordCount" must not hide the documents about a "word count".
     fn is_in_a_name(&self, stem: &String) -> bool {
         let mut names = self.documents.iter().flat_map(|document| &document.names);
         self.index.has(stem) && names.any(|name| name.contains(stem))
     }
 
-    /// The part of a query that a text may quote: "wait for all" of "why not wait for all".
+    /// Returns the part of a query that a text may contain word for word, such as "wait for all" in
+    /// "why not wait for all".
     fn wording(&self, text: &str) -> Option<String> {
         let all = words::normalized_words(text);
         let start = all
@@ -271,6 +293,7 @@ impl Catalogue {
         (quoted.len() > 1).then(|| documents::wording(quoted))
     }
 
+    /// Reduces a query to stems, finds the systems that it names, and weights its words.
     fn parse(&self, text: &str) -> SearchQuery {
         let analyzer = &self.analyzer;
         let stems = |word: &str| [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(word));
@@ -283,7 +306,7 @@ impl Catalogue {
         };
         let mut rest = &self.words(text)[..];
         while let [first, ..] = rest {
-            // "Map reduce" is "MapReduce".
+            // Join two words if they form a name, so that "map reduce" finds "MapReduce".
             let joined = rest
                 .get(..2)
                 .map(|pair| stems(&pair.concat()))
@@ -309,7 +332,8 @@ impl Catalogue {
             else {
                 continue;
             };
-            // What is about a system need not repeat its name, so the other words decide.
+            // A document about a system need not repeat the system's name. Give it most of the
+            // credit for that name, so that the other words decide.
             let named = self
                 .systems
                 .named(|name| query.contains(name) && stems.iter().any(|stem| name.contains(stem)));
@@ -328,6 +352,7 @@ impl Catalogue {
         query
     }
 
+    /// Ranks all documents for a query, and then adjusts the order of the first results.
     fn find(&self, text: &str, on_screen: Option<&str>) -> Vec<Hit> {
         let query = self.parse(text);
         let phrase = Phrase::new(text);
@@ -354,7 +379,8 @@ impl Catalogue {
             ),
             other => (score, other),
         }));
-        // Different names can share their stems, and Enter must open the one that was typed.
+        // Different names can share their stems. Move an exact match to the top, because Enter must
+        // open the name that was typed.
         if let Some(exact) = hits.iter().position(|(_, hit)| match hit {
             Hit::Question(question) => Phrase::new(t(question.text)).joined == phrase.joined,
             _ => matches!(hit, Hit::Entry(SearchEntry::Term(_), Match::Exact)),
@@ -373,8 +399,8 @@ impl Catalogue {
     }
 }
 
-/// Keeps the best result that has all words of the query in sight, where explanations of only some of
-/// the words would displace it. Each result comes with its score and its share of the query.
+/// Moves the best result that has all words of the query into sight, if explanations of only some
+/// of the words have displaced it. Each result comes with its score and its share of the query.
 fn bring_complete_match_into_sight(found: &mut [((f32, f32), Hit)]) {
     let complete = found.iter().position(|((_, coverage), _)| *coverage >= 1.0);
     let score = |place: usize| found[place].0.0;
@@ -385,7 +411,7 @@ fn bring_complete_match_into_sight(found: &mut [((f32, f32), Hit)]) {
     }
 }
 
-/// Lets the primer's section about the best result follow it closely, if that is a term.
+/// If the best result is a term, moves the primer's section about that term into sight.
 fn bring_section_into_sight(hits: &mut [Hit]) {
     let Some(&(Hit::Entry(SearchEntry::Term(term), _) | Hit::Related(SearchEntry::Term(term)))) =
         hits.first()
@@ -398,14 +424,16 @@ fn bring_section_into_sight(hits: &mut [Hit]) {
     }
 }
 
-/// Whether a common question, a section of the primer or a companion page is among the first results.
+/// Returns whether a common question, a section of the primer or a companion page is among the
+/// first results.
 #[must_use]
 pub fn has_answer(hits: &[Hit]) -> bool {
     let mut first = hits.iter().take(IN_SIGHT);
     first.any(|hit| matches!(hit, Hit::Question(_) | Hit::Primer(_) | Hit::Companion(_)))
 }
 
-/// Says how closely an entry matches, which the page tells if the first result is a weak one.
+/// Grades how closely an entry matches, so that the page can say when the first result is a weak
+/// one. `has_whole_sentence` means that the entry has every word of a query of several words.
 fn graded(entry: SearchEntry, phrase: &Phrase, has_whole_sentence: bool) -> Hit {
     match Indexed::new(entry).rate(phrase) {
         Some((grade, _)) if grade >= Match::Partial || !has_whole_sentence => {

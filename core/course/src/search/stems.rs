@@ -1,4 +1,9 @@
 //! Reduces a text to the stems of the words that bear on its topic.
+//!
+//! The [`Analyzer`] splits a text into words, drops the stop words, and stems the rest with
+//! Snowball. A user may type English or the page's language, so the analyser has a stemmer for
+//! each. The word lists below are translated like any other text, which gives each language its own
+//! lists.
 
 use super::words;
 use frostem::Algorithm;
@@ -14,13 +19,14 @@ const STOP_WORDS: &str = text!(
     would you"
 );
 
-/// The words that only frame a question, likewise.
+/// The words that only frame a question. A translation lists those of its language.
 const QUESTION_WORDS: &str = text!(
     "between come difference exactly explain explained go goes happen mean meaning require \
     understand understanding versus vs work"
 );
 
-/// Groups of a word that the texts use, and everyday words for it; likewise.
+/// Groups of synonyms, separated by commas. Each group has a word that the texts use, followed by
+/// everyday words for it. A translation lists the groups of its language.
 const EVERYDAY_WORDS: &str = text!(
     "crash die dead down offline, outage offline, restart back reboot, message packet, \
     drop discard, node machine computer, core multicore, operating OS, traitor liar malicious, \
@@ -38,24 +44,26 @@ impl Stemmer {
         match self.0 {
             // Snowball knows neither British spelling nor plurals such as "RPCs".
             Algorithm::English => snowball.stem(&words::normal(word)).into_owned(),
-            // Its rules match whole suffixes with their accents, such as "-adores" and "-ió".
+            // The other languages' rules match whole suffixes with their accents, such as "-adores"
+            // and "-ió", so remove the accents only after stemming.
             _ => words::folded(&snowball.stem(word)),
         }
     }
 }
 
+/// Turns texts into stems, in English and in the page's language.
 pub(super) struct Analyzer {
     pub(super) english: Stemmer,
-    /// That of the page's language.
+    /// The stemmer of the page's language.
     pub(super) own: Stemmer,
-    /// In ascending order.
+    /// The stop words of both languages, sorted for binary search.
     stop_words: Vec<String>,
     /// The stems of each group of [`EVERYDAY_WORDS`].
     everyday: Vec<Vec<String>>,
 }
 
 impl Analyzer {
-    /// That for English and for the language with this code.
+    /// Creates an analyser for English and for the language with this code.
     pub(super) fn new(language: &str) -> Self {
         let own = match language {
             "de" => Algorithm::German,
@@ -83,7 +91,8 @@ impl Analyzer {
         analyzer
     }
 
-    /// The stems of what the texts say for an everyday word with these stems: "crash" for "dies".
+    /// Returns the stems that the texts use in place of an everyday word with these stems, such as
+    /// "crash" for "dies".
     pub(super) fn terms_for(&self, stems: &[String]) -> Vec<&String> {
         let groups = self.everyday.iter().filter_map(|group| group.split_first());
         groups
@@ -92,7 +101,8 @@ impl Analyzer {
             .collect()
     }
 
-    /// The lower-case words of a text without its stop words. "3f + 1" is one word, not "f + 1".
+    /// Returns the lower-case words of a text, without its stop words. "3f + 1" is kept as one
+    /// word, so that it does not match "f + 1".
     pub(super) fn words(&self, text: &str) -> Vec<String> {
         let is_count =
             |word: &str| ["f", "m", "t"].contains(&word.trim_start_matches(char::is_numeric));
@@ -104,7 +114,7 @@ impl Analyzer {
                 _ => all.push(word),
             }
         }
-        // Of single letters, only those of a quorum formula are words.
+        // Drop single letters, except those of a quorum formula.
         all.retain(|word| {
             (word.len() > 1 || "fnrw0123456789".contains(word))
                 && !self.is_stop_word(&words::normal(word))
@@ -116,7 +126,7 @@ impl Analyzer {
         self.stop_words.binary_search(word).is_ok()
     }
 
-    /// The stop words that a text has.
+    /// Returns the stop words that occur in a text.
     pub(super) fn stop_words_in(&self, text: &str) -> Vec<String> {
         let mut all = words::normalized_words(text);
         all.retain(|word| self.is_stop_word(word));
@@ -130,7 +140,7 @@ impl Analyzer {
             .collect()
     }
 
-    /// The stems of each English text, and those of its translation if it has one.
+    /// Returns the stems of each English text, and the stems of its translation if it has one.
     pub(super) fn in_both<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> Vec<Vec<String>> {
         let mut all = Vec::new();
         for english in texts {

@@ -1,4 +1,4 @@
-//! The search, as a student would use it.
+//! Tests the lookup by name with queries that a student might type.
 
 use super::*;
 use crate::glossary::terms;
@@ -6,7 +6,7 @@ use quorumscope_engine::text::language::{catalogue, load_catalogue};
 use quorumscope_systems::presets;
 use std::sync::LazyLock;
 
-/// Like [`find`] in English, with one index for all queries.
+/// Searches in English as [`find`] does, but reuses one index for all queries.
 fn find_english(query: &str) -> Vec<(SearchEntry, Match)> {
     static INDEX: LazyLock<Vec<Indexed>> = LazyLock::new(|| entries().map(Indexed::new).collect());
     find_in(INDEX.iter(), query)

@@ -1,8 +1,9 @@
-//! Search tokenizer: splits text into words, normalizing letter case, accents and plurals.
+//! The search's tokeniser, which splits text into words and normalises letter case, accents and
+//! plurals.
 
 use std::ops::Range;
 
-/// The normalized words of a text, each with its byte range.
+/// Returns the normalised words of a text, each with its byte range.
 pub(crate) fn placed(text: &str) -> Vec<(Range<usize>, String)> {
     let mut words = Vec::new();
     let mut start = 0;
@@ -16,12 +17,12 @@ pub(crate) fn placed(text: &str) -> Vec<(Range<usize>, String)> {
     words
 }
 
-/// The normalized words of a text.
+/// Returns the normalised words of a text.
 pub(crate) fn normalized_words(text: &str) -> Vec<String> {
     placed(text).into_iter().map(|(_, word)| word).collect()
 }
 
-/// Lower case without accents.
+/// Converts a word to lower case, and removes the accents of German and Spanish.
 pub(super) fn folded(word: &str) -> String {
     let letters = word.chars().flat_map(char::to_lowercase);
     let plain = letters.map(|letter| match letter {
@@ -36,7 +37,8 @@ pub(super) fn folded(word: &str) -> String {
     plain.collect()
 }
 
-/// Lower case without accents, American spelling, and without a regular plural ending.
+/// Normalises a word: lower case without accents, "iza" for the British "isa", and no regular
+/// plural ending.
 pub(super) fn normal(word: &str) -> String {
     let word = folded(word).replace("isa", "iza");
     let singular = [

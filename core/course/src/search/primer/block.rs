@@ -1,33 +1,33 @@
-//! Reads the primer's Markdown. Each line is one block.
+//! Reads the primer's Markdown, which is a small subset in which each line is one block.
 //!
-//! `xtask` includes this file by its path, so it uses only the standard library.
+//! `xtask` includes this file by its path, so the file uses only the standard library.
 
-/// A line of the primer. Its texts are Markdown.
+/// A line of the primer. The texts are Markdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PrimerLine<'a> {
-    /// `# Title`
+    /// The primer's title, written as `# Title`.
     Title(&'a str),
-    /// `## Part`
+    /// The heading of a part, written as `## Part`.
     Part(&'a str),
-    /// `### Heading {#anchor}`
+    /// The heading of a section about one idea, written as `### Heading {#anchor}`.
     Idea {
         /// The heading's text.
         heading: &'a str,
-        /// Its identifier in the page.
+        /// The heading's identifier in the page.
         anchor: &'a str,
     },
-    /// `- Part`, in the contents.
+    /// A part in the table of contents, written as `- Part`.
     ListedPart(&'a str),
-    /// `  - [Name](#anchor)`, in the contents.
+    /// An idea in the table of contents, written as an indented `- [Name](#anchor)`.
     ListedIdea {
         /// The idea's short title.
         name: &'a str,
-        /// The identifier of its heading.
+        /// The identifier of the idea's heading.
         anchor: &'a str,
     },
-    /// `![](../?preset=NAME&figure=SETTING)`
+    /// An embedded simulation, written as `![](../?preset=NAME&figure=SETTING)`.
     Figure {
-        /// The address of its run.
+        /// The address of the figure's run.
         link: &'a str,
     },
     /// A line that is nothing but a link, to a step of the course.
@@ -41,7 +41,8 @@ pub enum PrimerLine<'a> {
     Paragraph(&'a str),
 }
 
-/// The number of each line that is not blank, with its block or its mistake.
+/// Parses each line that is not blank. Yields the line's number, with its block or a description of
+/// its mistake.
 pub(super) fn read(
     source: &str,
 ) -> impl Iterator<Item = (usize, Result<PrimerLine<'_>, &'static str>)> {
@@ -81,7 +82,7 @@ fn block(line: &str) -> Result<PrimerLine<'_>, &'static str> {
     })
 }
 
-/// The label and the target of a text that is one link.
+/// Returns the label and the target of a text that consists of exactly one link.
 fn whole_link(text: &str) -> Option<(&str, &str)> {
     let inside = text.strip_prefix('[')?.strip_suffix(')')?;
     let (label, target) = inside.split_once("](")?;

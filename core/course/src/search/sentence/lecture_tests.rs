@@ -1,11 +1,12 @@
-//! The ranking, as a lecturer would use it. The questions in `lecture_questions.tsv` are model-made.
+//! Tests the ranking with questions that a lecturer might ask. The questions in
+//! `lecture_questions.tsv` were written by a language model.
 
 use super::*;
 use crate::library;
 
 const QUESTIONS: &str = include_str!("lecture_questions.tsv");
 
-/// The name of a result in the file of questions.
+/// Returns the name that the file of questions uses for a result.
 fn item(hit: Hit) -> String {
     match hit {
         Hit::Entry(entry, _) | Hit::Related(entry) => match entry {
@@ -26,7 +27,8 @@ fn found(query: &str, system: &str, course: Option<&Curriculum>) -> Vec<String> 
     hits.into_iter().map(item).collect()
 }
 
-/// The questions of a set that have no right item among the first three results.
+/// Returns the questions of a set that have no right item among the first three results. `size` is
+/// the expected number of questions.
 fn misses(set: &str, size: usize) -> Vec<&'static str> {
     let course = library::course();
     let rows = QUESTIONS.lines().filter(|line| line.starts_with(set));

@@ -1,4 +1,4 @@
-//! The ranking, as a student would use it.
+//! Tests the ranking with queries that a student might type.
 
 use super::*;
 use crate::glossary::questions::{Answer, QUESTIONS};
@@ -18,7 +18,7 @@ fn each_question_finds_itself_and_the_chapter_lists_those_that_a_step_answers() 
     let mut listed = 0;
     for question in QUESTIONS {
         assert!(
-            matches!(first(question.text), Hit::Question(it) if it == question),
+            matches!(first(question.text), Hit::Question(found) if found == question),
             "{question:?}"
         );
         if let Answer::Step(id, number) = question.answer {
@@ -52,7 +52,7 @@ fn a_question_is_found_in_other_words_and_a_name_stays_first() {
         ("revision", Answer::Route),
     ] {
         assert!(
-            matches!(first(query), Hit::Question(it) if it.answer == answer),
+            matches!(first(query), Hit::Question(found) if found.answer == answer),
             "{query}"
         );
     }
@@ -77,7 +77,7 @@ fn a_step_is_found_by_its_title() {
     assert!(
         hits.iter()
             .take(2)
-            .any(|it| matches!(*it, Hit::Step(chapter, step) if (chapter, step) == wanted))
+            .any(|hit| matches!(*hit, Hit::Step(chapter, step) if (chapter, step) == wanted))
     );
 }
 
@@ -187,7 +187,7 @@ fn a_part_of_a_name_does_not_count_as_that_name() {
     assert!(lead("scaling") < 2.0 && lead("what is scaling up") > 2.0);
 }
 
-/// The presets that a query finds, each with its place among all results.
+/// Returns the presets that a query finds, each with its place among all results.
 fn runs(query: &str) -> Vec<(usize, &'static str)> {
     let hits = find(query, None).into_iter().enumerate();
     let runs = hits.filter_map(|(place, hit)| match hit {
@@ -259,7 +259,7 @@ fn each_section_of_the_primer_is_found_by_its_heading_and_its_terms() {
             "{}",
             section.heading
         );
-        // A definition, a run and a namesake of either may come first.
+        // A definition, a run, and another result with the same name as either may all rank higher.
         let terms = section.terms().chain([section.label().unwrap()]);
         let terms = terms.map(|term| (term, 4));
         for (query, last) in terms.chain([(section.heading, 1)]) {
@@ -297,7 +297,7 @@ fn a_section_is_found_by_its_prose_but_not_by_its_addresses() {
 
 #[test]
 fn the_terms_of_each_section_are_defined_first_and_have_that_section_in_sight() {
-    /// The primer defines these, but its figures do not show them.
+    /// The terms that the primer defines, but that its figures do not show.
     const UNSHOWN: [&str; 4] = ["site", "heterogeneous-computing", "idempotence", "liveness"];
     let course = library::course();
     let mut misses = Vec::new();
