@@ -1,5 +1,7 @@
-//! Lists the Markdown files of the built-in course for `library`, in the order of their
-//! identifiers, tells the search where the primer is, and compiles the glossary.
+//! The build script that embeds the course's content.
+//!
+//! The script compiles the glossary, and tells the search where the primer is. It also lists the
+//! Markdown files of the built-in course for the module `library`, sorted by their identifiers.
 
 #![expect(
     clippy::disallowed_methods,
@@ -11,8 +13,10 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// The relative path of a folder of the repository. The package has a symbolic link to it, which
-/// `cargo package` follows; a checkout without symbolic links has only the folder itself.
+/// Returns the path from the package to the repository's folder `name`.
+///
+/// The package has a symbolic link to the folder, called `link`, which `cargo package` follows. A
+/// checkout without symbolic links has only the folder itself.
 fn linked(package: &Path, link: &str, name: &str) -> Result<String, String> {
     let paths = [link.to_owned(), format!("../../{name}")];
     let found = paths.into_iter().find(|path| package.join(path).is_dir());
