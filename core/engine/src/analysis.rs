@@ -1,6 +1,7 @@
-//! What can be read from one run of any system: verdicts, causality, logical time and size.
+//! Analyses that apply to a run of any system, such as verdicts, causality, logical time and size.
 //!
-//! It reads a [`World`](crate::world::World) and never changes a trace.
+//! Each analysis only reads a [`World`](crate::world::World) or its events, so it never changes the
+//! run's trace.
 
 pub mod budget;
 pub mod causality;

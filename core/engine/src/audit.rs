@@ -1,9 +1,12 @@
-//! The audit: which nodes are suspected, known to be faulty, or proved faulty.
+//! Determines which nodes are suspected, known to be faulty, or proved faulty.
 //!
-//! With the setting `audit`, a run keeps each server's transcript: the statements that it sent or
-//! received. An [`Audit`] finds offences in the transcripts that it is given, and is told nothing
-//! else about who is Byzantine. A system declares its statements and offences as its
-//! [`Accountability`].
+//! With the setting `audit`, a run keeps a *transcript* for each server, which holds the statements
+//! that the server sent or received. A *statement* is something that a node has said, such as a
+//! vote. An *offence* is a combination of one node's statements that no correct node makes, such as
+//! two conflicting votes.
+//!
+//! An [`Audit`] finds offences in the transcripts that it is given, and is told nothing else about
+//! who is Byzantine. Each system declares its statements and offences in an [`Accountability`].
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/reference/audit.md`.
 
@@ -36,10 +39,10 @@ use crate::world::World;
 use std::any::Any;
 use std::fmt;
 
-/// The most servers that can be audited.
+/// The maximum number of servers that can be audited.
 pub const MAX_SERVERS: u16 = 64;
 
-/// The setting that turns the audit on. A system that lists it calls [`check`].
+/// The setting that turns the audit on. A system that offers this setting must call [`check`].
 pub const SETTING: Parameter = Parameter::setting(
     "audit",
     "Audit",
@@ -49,7 +52,7 @@ pub const SETTING: Parameter = Parameter::setting(
     DefaultValue::Flag(false),
 );
 
-/// Whether a system has the setting.
+/// Returns whether a system offers the `audit` setting.
 #[must_use]
 pub fn is_offered(spec: &Spec) -> bool {
     spec.parameters
@@ -57,16 +60,16 @@ pub fn is_offered(spec: &Spec) -> bool {
         .any(|parameter| parameter.name == SETTING.name)
 }
 
-/// Whether the setting is on.
+/// Returns whether the `audit` setting is on.
 #[must_use]
 pub fn is_on(settings: &Args) -> bool {
     settings.flag(SETTING.name)
 }
 
-/// Rejects an audit of too many servers.
+/// Checks that the audit, if it is on, can handle the number of servers.
 ///
 /// # Errors
-/// Names the limit.
+/// Returns an error that names the limit if there are more than [`MAX_SERVERS`] servers.
 pub fn check(settings: &Args, membership: &Membership) -> Result<(), ValidationError> {
     if !is_on(settings) || membership.servers() <= MAX_SERVERS {
         return Ok(());
@@ -79,7 +82,8 @@ pub fn check(settings: &Args, membership: &Membership) -> Result<(), ValidationE
     Err(ValidationError::new(SETTING.name, message))
 }
 
-/// The same scenario with the audit, for a system that [offers](is_offered) it.
+/// Returns a copy of the scenario with the audit turned on. The system must [offer](is_offered) the
+/// audit.
 ///
 /// # Errors
 /// See [`check`].
@@ -93,7 +97,7 @@ pub fn enabled(scenario: &Scenario) -> Result<Scenario, ValidationError> {
     })
 }
 
-/// The audit of a run so far; `None` without the setting.
+/// Returns the audit of the run so far, or `None` if the `audit` setting is off.
 #[must_use]
 pub fn run_audit(world: &dyn World) -> Option<Audit<'_>> {
     let (recorder, correct) = world.recorder()?;
@@ -101,18 +105,21 @@ pub fn run_audit(world: &dyn World) -> Option<Audit<'_>> {
     Some(Audit::new(transcripts, world.scenario(), correct))
 }
 
-/// When something happened.
+/// A point in a run, given as both a time and an event.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Instant {
     pub(crate) at: Time,
     pub(crate) event: EventId,
 }
 
-/// What the simulation tells the audit. Behind this trait, the page downloads the auditor only
-/// when a run needs it. A message in flight is identified by the number of its body.
+/// The interface through which the simulation reports to the audit.
+///
+/// Hiding the auditor behind this trait lets the page download it only when a run needs it. The
+/// `body` parameters identify a message in flight by the number of its body.
 pub(crate) trait Recorder: Any {
     fn boxed(&self) -> Box<dyn Recorder>;
 
+    /// Records the statements in a message that `sender` has sent.
     fn sent(
         &mut self,
         scenario: &Scenario,
@@ -122,22 +129,24 @@ pub(crate) trait Recorder: Any {
         when: Instant,
     );
 
-    /// The body is a garbled message, which is nobody's statement [1].
+    /// Notes that a message was garbled, so that it is no longer anyone's statement [1].
     fn garbled(&mut self, body: u32);
 
+    /// Adds the statements in a delivered message to the recipient's transcript.
     fn delivered(&mut self, body: u32, from: NodeId, to: NodeId, when: Instant);
 
-    /// A Byzantine node's false message of this kind has been delivered. No finding depends on
-    /// this: it only lets the audit say which lies it has not examined.
+    /// Notes that a Byzantine node's false message of this kind has been delivered. No finding
+    /// depends on this. It only lets the audit say which lies it has not examined.
     fn forged(&mut self, kind: u8);
 
-    /// A node has reported a fact, perhaps whom it [`Suspects`] or a [`Statement`] of its own.
+    /// Records a fact that a node has reported, if it is a [`Suspects`] or the node's own
+    /// [`Statement`].
     fn informed(&mut self, scenario: &Scenario, node: NodeId, fact: &dyn Any, when: Instant);
 
-    /// Gives the checkers of the audit's properties their facts.
+    /// Passes the audit's findings to the checkers of the audit's properties.
     fn brief(&self, monitor: &mut Monitor, scenario: &Scenario, correct: Servers);
 
-    /// The report's field `accountability`.
+    /// Builds the `accountability` field of the run's report.
     fn report(&self, scenario: &Scenario, correct: Servers) -> serde_json::Value;
 }
 

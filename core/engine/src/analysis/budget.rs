@@ -1,14 +1,20 @@
-//! The memory budget of a run, so that a caller can stop it before memory runs out.
+//! Limits the memory of a run, so that a caller can stop the run before memory runs out.
+//!
+//! The engine does not count allocations itself. The caller gives a [`Budget`] a function that
+//! reports the current heap usage, and asks the budget whether there is room to continue.
 
 use crate::trace::Event;
 use crate::world::World;
 
-/// The default, unless the device reports little memory. WebAssembly memory fragments and never
-/// shrinks, and growing buffers are copied: this leaves room for both in a gigabyte.
+/// The default limit, which applies unless the device reports little memory.
+///
+/// WebAssembly memory fragments and never shrinks, and a buffer is copied when it grows. This limit
+/// leaves room for both effects within one gigabyte.
 const DEFAULT_BYTES: usize = 384 << 20;
 /// The fraction of a small device's memory that may be used.
 const DEVICE_FRACTION: f64 = 1.0 / 8.0;
-/// An event takes about 100 bytes, so a full event log takes about a quarter of the budget.
+/// The share of the budget for each logged event. An event takes about 100 bytes, so a full event
+/// log uses about a quarter of the budget.
 const BYTES_PER_EVENT: usize = 384;
 
 /// The approximate size of a message in flight: envelope, payload and queue entry.
@@ -23,7 +29,8 @@ pub struct Budget {
 }
 
 impl Budget {
-    /// The default budget; `allocated` returns how many bytes are currently allocated.
+    /// Creates a budget with the default limit. `allocated` must return how many bytes are
+    /// currently allocated.
     #[must_use]
     pub const fn new(allocated: fn() -> usize) -> Self {
         Self {
@@ -32,7 +39,8 @@ impl Budget {
         }
     }
 
-    /// The budget for a device with this many gigabytes of memory, if that is known.
+    /// Returns this budget with a limit that suits a device with the given memory. The limit never
+    /// exceeds the default, which also applies if the memory is unknown.
     #[must_use]
     pub fn on_device(self, gigabytes: Option<f64>) -> Self {
         let part =
@@ -40,51 +48,53 @@ impl Budget {
         self.of(part.unwrap_or(DEFAULT_BYTES).min(DEFAULT_BYTES))
     }
 
-    /// The budget with a limit of `bytes`.
+    /// Returns this budget with a limit of `bytes`.
     #[must_use]
     pub const fn of(self, bytes: usize) -> Self {
         Self { bytes, ..self }
     }
 
-    /// The limit in bytes.
+    /// Returns the limit in bytes.
     #[must_use]
     pub const fn bytes(&self) -> usize {
         self.bytes
     }
 
-    /// Whether the budget is exhausted.
+    /// Returns whether the budget is exhausted.
     #[must_use]
     pub fn is_spent(&self) -> bool {
         !self.has(0)
     }
 
-    /// Whether `bytes` more can be allocated.
+    /// Returns whether another `bytes` bytes can be allocated within the limit.
     #[must_use]
     pub fn has(&self, bytes: usize) -> bool {
         (self.allocated)().saturating_add(bytes) < self.bytes
     }
 
-    /// Whether a run can continue. Its messages in flight must fit a second time, because seeking
-    /// copies them and growing buffers are reallocated.
+    /// Returns whether there is enough memory for the run to continue.
+    ///
+    /// There must be room for a second copy of the messages in flight, because seeking copies them
+    /// and growing buffers are reallocated.
     #[must_use]
     pub fn has_room_for(&self, world: &dyn World) -> bool {
         self.has(in_flight_bytes(world))
     }
 
-    /// How many events a run may keep in its event log.
+    /// Returns how many events a run may keep in its event log.
     #[must_use]
     pub const fn events(&self) -> usize {
         self.bytes / BYTES_PER_EVENT
     }
 }
 
-/// The approximate memory use of the messages in flight, in bytes.
+/// Returns the approximate memory use of the messages in flight, in bytes.
 #[must_use]
 pub fn in_flight_bytes(world: &dyn World) -> usize {
     world.in_flight_count() * BYTES_PER_MESSAGE
 }
 
-/// A lower bound on the memory that a run's history takes without recorded events, in bytes.
+/// Returns a lower bound on the size of a run's history in bytes, not counting recorded events.
 #[must_use]
 pub fn history_bytes(world: &dyn World) -> u64 {
     fn bytes<T>(lists: &[Vec<T>]) -> usize {
@@ -95,7 +105,7 @@ pub fn history_bytes(world: &dyn World) -> u64 {
     (by_node + size_of_val(world.worked()) + size_of_val(world.history())) as u64
 }
 
-/// Like [`history_bytes`], with all events recorded.
+/// Returns [`history_bytes`] plus the size that the run's events would have if all were recorded.
 #[must_use]
 pub fn recorded_bytes(world: &dyn World) -> u64 {
     history_bytes(world) + world.events() * size_of::<Event>() as u64

@@ -1,26 +1,31 @@
-//! The happened-before relation: the causal past and future of an event, in any system.
+//! Computes the causal past and future of an event, using the happened-before relation.
 //!
-//! An event happened before another if it came earlier at the same node, or sent the message that
-//! the other receives, or by transitivity (Lamport, Time, clocks, and the ordering of events in a
-//! distributed system, CACM 1978). All other events are concurrent.
+//! An event happened before another if it came earlier at the same node, if it sent the message
+//! that the other receives, or if a chain of such steps connects the two (Lamport, Time, clocks,
+//! and the ordering of events in a distributed system, CACM 1978). All other pairs of events are
+//! concurrent.
+//!
+//! The events of one node are totally ordered, so a [`Cone`] needs to store only two boundaries per
+//! node: the last event of the past and the first event of the future.
 
 use crate::base::time::Time;
 use crate::model::protocol::NodeId;
 use crate::trace::{Event, EventId, EventKind, event_index};
 
-/// At most this many events are scanned in each direction.
+/// The maximum number of events that [`cone`] scans in each direction.
 const MAX_SCANNED_EVENTS: usize = 40_000;
 
-/// The causal past and future of an event, per node.
+/// The causal past and future of one event, stored as a boundary on each node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cone {
-    /// Per node, the last event that happened before it, with its time.
+    /// For each node, the ID and time of its last event in the causal past.
     pub past: Vec<Option<(EventId, Time)>>,
-    /// Per node, the first event that it happened before, with its time.
+    /// For each node, the ID and time of its first event in the causal future.
     pub future: Vec<Option<(EventId, Time)>>,
 }
 
-/// Whether an event occurs at a node; events that only an observer sees have no causal order.
+/// Returns whether an event occurs at a node. Events that only an observer sees, such as a dropped
+/// message, have no place in the causal order.
 const fn at_node(what: &EventKind) -> bool {
     !matches!(
         what,
@@ -31,8 +36,9 @@ const fn at_node(what: &EventKind) -> bool {
     )
 }
 
-/// The causal cone of an event in a run of `nodes` nodes; `None` if the event is not in `events` or
-/// does not occur at a node.
+/// Computes the causal cone of the event `id` in a run with `nodes` nodes.
+///
+/// Returns `None` if the event is not in `events`, or does not occur at a node.
 #[must_use]
 pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
     let at = event_index(events, id);
@@ -46,6 +52,7 @@ pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
     };
     *cone.past.get_mut(event.node.index())? = own;
     cone.future[event.node.index()] = own;
+    // Scan backwards. A delivery in the causal past adds the matching send to the past.
     for event in events[..=at].iter().rev().take(MAX_SCANNED_EVENTS) {
         let known = cone.past[event.node.index()];
         if known.is_some_and(|(last, _)| event.id <= last)
@@ -57,6 +64,8 @@ pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
             cone.past[sender.index()] = cone.past[sender.index()].max(sent);
         }
     }
+    // Scan forwards. A node enters the causal future when it first receives a message that was sent
+    // from within that future.
     for event in events[at + 1..].iter().take(MAX_SCANNED_EVENTS) {
         let slot = event.node.index();
         if cone.future[slot].is_some() {
@@ -73,7 +82,7 @@ pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
     Some(cone)
 }
 
-/// The sender of the message, if the event is a delivery.
+/// Returns the sender of the message, if the event is a delivery.
 const fn sender(event: &Event) -> Option<NodeId> {
     match &event.kind {
         EventKind::Delivered(transit) => Some(transit.from),
@@ -82,7 +91,8 @@ const fn sender(event: &Event) -> Option<NodeId> {
 }
 
 impl Cone {
-    /// 1 if `event` is in the causal past, 2 if it is in the causal future, and otherwise 0.
+    /// Returns 1 if `event` is in the causal past, 2 if it is in the causal future, and 0
+    /// otherwise.
     #[must_use]
     pub fn side(&self, event: &Event) -> u8 {
         let node = event.node.index();

@@ -1,4 +1,8 @@
-//! The cuts that a system records in a run, and the messages that cross them.
+//! Finds the cuts that a system records in a run, and the messages that cross them.
+//!
+//! A cut, such as a distributed snapshot, divides each node's events into those before and those
+//! after the point where the node recorded its state. A cut is consistent unless some message is
+//! sent after the cut and received before it.
 
 use crate::base::time::Time;
 use crate::model::protocol::{Claim, NodeId};
@@ -10,22 +14,24 @@ use litemap::LiteMap;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Cut {
-    /// Its number, such as the identifier of a snapshot.
+    /// The number that identifies the cut, such as the ID of a snapshot.
     pub number: u64,
-    /// The event and its time, by node; `None` if the node has not recorded within these events.
+    /// For each node, the ID and time of the event at which it recorded its state, or `None` if
+    /// that event is not among those examined.
     pub points: Vec<Option<(EventId, Time)>>,
 }
 
 /// How a message crosses a cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Crossing {
-    /// It is sent before the cut and received after it, so it is part of a channel's state.
+    /// The message is sent before the cut and received after it, so it is part of a channel's
+    /// state.
     Forward,
-    /// It is sent after the cut and received before it, so the cut is inconsistent.
+    /// The message is sent after the cut and received before it, so the cut is inconsistent.
     Backward,
 }
 
-/// The cuts among some consecutive events.
+/// The cuts found in a sequence of consecutive events.
 #[derive(Clone, Debug, Default)]
 pub struct Cuts {
     /// The first few cuts, in the order in which they begin.
@@ -34,11 +40,11 @@ pub struct Cuts {
     crossings: LiteMap<MessageId, Crossing>,
 }
 
-/// More cuts than this could not be told apart in one picture.
+/// The maximum number of cuts to keep. A reader could not tell more apart in one picture.
 const MAX_CUTS: usize = 6;
 
 impl Cuts {
-    /// Finds the cuts; there are none in a system that records none.
+    /// Finds the cuts in `events`. The result is empty if the system does not record cuts.
     #[must_use]
     pub fn of(events: &[Event], scenario: &Scenario) -> Self {
         let mut cuts = Self::default();
@@ -63,6 +69,8 @@ impl Cuts {
                 let is_known =
                     |cut: &&Cut| is_from_start || cut.points[event.node.index()].is_some();
                 let all = cuts.all.iter().filter(is_known).filter_map(crosses);
+                // A message can cross several cuts. Prefer a backward crossing, which shows an
+                // inconsistency.
                 let crossing = all.max_by_key(|how| *how == Crossing::Backward);
                 (cuts.crossings).extend(crossing.map(|how| (transit.message, how)));
             }
@@ -70,18 +78,22 @@ impl Cuts {
         cuts
     }
 
-    /// How a delivered message crosses a cut, if it does.
+    /// Returns the direction in which a delivered message crosses a cut, if it crosses any.
     #[must_use]
     pub fn crossing(&self, message: MessageId) -> Option<Crossing> {
         self.crossings.get(&message).copied()
     }
 
-    /// Whether some message crosses a cut in this direction.
+    /// Returns whether any message crosses a cut in the given direction.
     #[must_use]
     pub fn has(&self, crossing: Crossing) -> bool {
-        self.crossings.values().any(|it| *it == crossing)
+        self.crossings
+            .values()
+            .any(|direction| *direction == crossing)
     }
 
+    /// Records `event` as its node's point in the cut `number`, and starts that cut if there is
+    /// room.
     fn add(&mut self, number: u64, event: &Event, nodes: usize) {
         if self.all.len() < MAX_CUTS && self.all.iter().all(|cut| cut.number != number) {
             let points = vec![None; nodes];
@@ -94,12 +106,13 @@ impl Cuts {
 }
 
 impl Cut {
-    /// The nodes that have recorded, with the times.
+    /// Returns each node that has recorded its state, with the time at which it did so.
     pub fn corners(&self) -> impl Iterator<Item = (NodeId, Time)> {
         let all = (0..).map(NodeId).zip(&self.points);
         all.filter_map(|(node, point)| Some((node, point.as_ref()?.1)))
     }
 
+    /// Returns how a message crosses this cut, given its sender and its send and receive events.
     fn crossing(&self, from: NodeId, sent: EventId, received: &Event) -> Option<Crossing> {
         let (sender, _) = self.points[from.index()]?;
         let recipient = self.points[received.node.index()];

@@ -1,9 +1,12 @@
-//! Run size estimation: predicts the number of events and of messages in flight before a run.
+//! Estimates the size of a run before it starts: its events and its peak of messages in flight.
 //!
-//! The estimate is extrapolated from small trial runs. The cost of an operation is at most
-//! quadratic in a role's node count, so three small counts determine it. The script is ignored: the
-//! estimate is for a fault-free run. It can be far too high, so a caller that refuses runs uses
-//! [`beyond`].
+//! The estimate comes from short trial runs with one client, which measure the cost of an
+//! operation. That cost is at most quadratic in a role's node count, so trials with three small
+//! counts are enough to extrapolate to a large cluster.
+//!
+//! The script is ignored, so the estimate is for a fault-free run. [`forecast`] can be far too
+//! high. A caller that refuses large runs should use [`beyond`], which checks the estimate against
+//! the beginning of the real run.
 
 use crate::base::time::{Span, Time};
 use crate::model::parameter::{self, Value};
@@ -22,17 +25,17 @@ pub struct Forecast {
     pub in_flight: u64,
 }
 
-/// The node counts that trial runs substitute for a role with more nodes. Each is 3f + 1, so a
-/// quorum is about the same fraction of each.
+/// The node counts that trial runs use in place of a larger count. Each has the form 3f + 1, so
+/// that a quorum is about the same fraction of the nodes in every trial.
 const TRIAL_SIZES: [u16; 3] = [10, 19, 31];
-/// The number of operations in a trial run, after the first.
+/// The number of operations that a trial run measures, not counting the first.
 const OPERATIONS: usize = 10;
 /// The step limit per operation: four times what the largest trial needs without faults.
 const MAX_STEPS_PER_OPERATION: u32 = 8_000;
 /// A trial run also stops at this many messages in flight, which is enough for an estimate.
 const MAX_IN_FLIGHT: usize = 100_000;
 
-/// The number of events for which [`beyond`] follows the run itself.
+/// The number of events after which the pilot run stops. See [`by_pilot`].
 const PILOT_EVENTS: u64 = 250_000;
 /// [`beyond`] reports an estimate only if it exceeds the limit by this factor.
 const MARGIN: u64 = 2;
@@ -40,15 +43,16 @@ const MARGIN: u64 = 2;
 /// A quantity that only grows during a run, such as its number of events.
 pub type Measure = fn(&dyn World) -> u64;
 
-/// What one operation costs, on average.
+/// The average cost of one operation.
 #[derive(Clone, Copy, Debug, Default)]
 struct OperationCost {
     events: i128,
     in_flight: i128,
-    /// The time between the starts of consecutive operations; in microseconds, like `latency`.
+    /// The time between the starts of consecutive operations. Like `latency`, it is in
+    /// microseconds.
     period: i128,
     latency: i128,
-    /// Whether the trial runs completed too few operations to measure it.
+    /// Whether the cost is only a guess, because the trial runs completed too few operations.
     guessed: bool,
 }
 
@@ -56,7 +60,7 @@ struct OperationCost {
 #[must_use]
 pub fn forecast(scenario: &Scenario) -> Forecast {
     if scenario.spec.is_programmable() {
-        // A trial run of a program can take long: assume one round trip to each server.
+        // A trial run of a user's program can be slow, so assume one round trip to each server.
         let servers = u64::from(scenario.servers());
         return Forecast {
             events: requests(scenario) * servers * 4,
@@ -66,11 +70,12 @@ pub fn forecast(scenario: &Scenario) -> Forecast {
     total(scenario, cost(scenario, World::events))
 }
 
-/// The estimate of a quantity at the end of a run, if it is well above `limit`.
+/// Estimates `measure` at the end of the run, and returns the estimate if it is well above `limit`.
 ///
-/// It errs towards `None`. Only the time before the first script action counts, since a fault may
-/// end all activity. Trial runs have one client, and so miss batching, overload and warm caches;
-/// the beginning of the run itself shows these, and the lower of both estimates is taken.
+/// This function errs towards `None`. Only the time before the first script action counts, since a
+/// fault may end all activity. Trial runs have a single client, so they miss the effects of
+/// batching, overload and warm caches. A pilot run of the real scenario shows those effects, and
+/// the lower of the two estimates is used.
 #[must_use]
 pub fn beyond(scenario: &Scenario, measure: Measure, limit: u64) -> Option<u64> {
     let actions = scenario.script.iter().map(|action| action.at);
@@ -91,14 +96,15 @@ pub fn beyond(scenario: &Scenario, measure: Measure, limit: u64) -> Option<u64> 
     Some(by_trials.min(by_pilot(&fault_free, measure))).filter(too_much)
 }
 
-/// The number of requests in a scenario's workload, over all clients.
+/// Returns the number of requests in a scenario's workload, summed over all clients.
 #[must_use]
 pub fn requests(scenario: &Scenario) -> u64 {
     let each = scenario.workload.number(REQUESTS.name).unwrap_or(0);
     each.unsigned_abs() * u64::from(scenario.clients())
 }
 
-/// Extrapolates from the beginning of a run, to its time limit or its last request.
+/// Runs the beginning of the scenario as a pilot, and extrapolates `measure` to the time limit or
+/// to the last request, whichever gives less.
 fn by_pilot(scenario: &Scenario, measure: Measure) -> u64 {
     let mut world = open(scenario);
     while world.stats().events() < PILOT_EVENTS {
@@ -117,12 +123,14 @@ fn by_pilot(scenario: &Scenario, measure: Measure) -> u64 {
     u64::try_from(estimate).unwrap_or(u64::MAX)
 }
 
-/// The size of a run whose operations have this cost.
+/// Returns the size of a run in which each operation has the given cost.
 fn total(scenario: &Scenario, cost: OperationCost) -> Forecast {
     let whole = i128::from(scenario.until.0);
     let number = |name| scenario.workload.number(name).unwrap_or(0);
     let clients = i128::from(scenario.clients()) * i128::from(scenario.concurrency());
     let asked = i128::from(requests(scenario));
+    // A closed-loop client waits for each response, so the period of an operation limits its
+    // throughput. Otherwise the arrival rate decides how many operations there are.
     let (operations, at_once) = match scenario.workload.name(ARRIVALS.name) {
         None | Some("closed") => (clients * (whole / cost.period.max(1) + 1), clients),
         _ => {
@@ -138,7 +146,8 @@ fn total(scenario: &Scenario, cost: OperationCost) -> Forecast {
     }
 }
 
-/// What an operation costs in this scenario.
+/// Measures the cost of an operation in this scenario. If the largest server role is too large for
+/// a trial run, the cost is extrapolated from smaller clusters.
 fn cost(scenario: &Scenario, measure: Measure) -> OperationCost {
     let membership = scenario.membership;
     let largest = (0..membership.roles().len())
@@ -160,7 +169,8 @@ fn cost(scenario: &Scenario, measure: Measure) -> OperationCost {
     }
 }
 
-/// Quadratic (Lagrange) extrapolation from the values at the [`TRIAL_SIZES`] to `at`.
+/// Extrapolates the values `found` at the [`TRIAL_SIZES`] to the node count `at`, using the
+/// quadratic Lagrange polynomial.
 fn extrapolate(found: [i128; 3], at: i128) -> i128 {
     let [a, b, c] = TRIAL_SIZES.map(i128::from);
     let [x, y, z] = found;
@@ -174,7 +184,7 @@ fn extrapolate(found: [i128; 3], at: i128) -> i128 {
     (sum / over).max(0)
 }
 
-/// Runs a few operations of one client with these servers.
+/// Runs a few operations of one client against the given servers, and returns their average cost.
 fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> OperationCost {
     let client = usize::from(membership.servers());
     let mut world = open(&single_client(scenario, membership));
@@ -188,6 +198,7 @@ fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> O
             .iter()
             .filter(|asked| ended(asked).is_some())
             .count();
+        // Keep the measure up to the end of the first operation, which the average leaves out.
         if done == 0 {
             first = measure(world.as_ref());
         }
@@ -230,7 +241,7 @@ fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> O
     }
 }
 
-/// The requests that a client has issued.
+/// Returns the requests that a client has issued.
 fn requests_of(world: &dyn World, client: usize) -> &[RequestRecord] {
     world
         .event_log()
@@ -239,14 +250,14 @@ fn requests_of(world: &dyn World, client: usize) -> &[RequestRecord] {
         .map_or(&[], Vec::as_slice)
 }
 
-/// When an operation completed or failed.
+/// Returns when a request was answered or failed, or `None` if it is still open.
 fn ended(asked: &RequestRecord) -> Option<Time> {
     let answered = asked.response.map(|(at, _)| at);
     let failed = asked.failed.map(|(at, _)| at);
     answered.or(failed)
 }
 
-/// The scenario with these servers, one closed-loop client, and no faults.
+/// Returns a copy of the scenario with the given servers, one closed-loop client and no faults.
 fn single_client(scenario: &Scenario, mut membership: Membership) -> Scenario {
     for (index, role) in membership.roles().iter().enumerate() {
         if !role.serves {

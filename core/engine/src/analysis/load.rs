@@ -1,4 +1,4 @@
-//! The throughput of a run, and the load of the servers' processors and uplinks.
+//! Measures the throughput of a run, and the load on the servers' processors and uplinks.
 
 use crate::base::sorted::ascending;
 use crate::base::time::{Span, Time};
@@ -8,12 +8,13 @@ use crate::text::template::{Fields, say};
 use crate::trace::meter::Meter;
 use crate::world::{Device, Usage, World, issued_requests};
 
-/// A queue with this much work is reported as overload.
+/// The amount of queued work at which a server counts as overloaded.
 const LONG_BACKLOG: Span = Span::from_ms(1000);
 
-/// A meter that has followed the requests so far.
+/// Returns a [`Meter`] that has been fed the start and end of every request up to the present.
 pub(crate) fn meter(world: &dyn World) -> Meter {
-    // The two lowest bits of an entry, in their order within an instant.
+    // Each entry packs a time and a two-bit kind into one integer. The kinds are numbered so that,
+    // within an instant, responses and failures sort before new requests.
     const RESPONSE: u64 = 0;
     const FAILURE: u64 = 1;
     const REQUEST: u64 = 2;
@@ -25,7 +26,7 @@ pub(crate) fn meter(world: &dyn World) -> Meter {
                 .response
                 .map(|response| response.0.0 << 2 | RESPONSE),
         );
-        entries.extend(request.failed.map(|it| it.0.0 << 2 | FAILURE));
+        entries.extend(request.failed.map(|failure| failure.0.0 << 2 | FAILURE));
     }
     let mut meter = Meter::default();
     let now = world.now();
@@ -39,46 +40,47 @@ pub(crate) fn meter(world: &dyn World) -> Meter {
     meter
 }
 
-/// Whether the steady period is long enough to be measured.
+/// Returns whether the run's steady period is long enough to be measured.
 #[must_use]
 pub fn has_steady_period(world: &dyn World) -> bool {
     meter(world).is_steady()
 }
 
-/// Responses per second in the measured period, unless that has no length.
+/// Returns the responses per second in the measured period, or `None` if that period is empty.
 #[must_use]
 pub fn throughput(world: &dyn World) -> Option<f64> {
     let meter = meter(world);
     let (from, to) = meter.period();
-    let (end, responses) = to.map_or((world.now(), 0), |it| {
-        (it.at, it.responses - from.responses)
+    let (end, responses) = to.map_or((world.now(), 0), |reading| {
+        (reading.at, reading.responses - from.responses)
     });
     (end > from.at).then(|| responses as f64 * 1000.0 / end.since(from.at).ms())
 }
 
-/// Each server's usage of a device, the last server first.
+/// Returns each server's usage of a device, starting with the last server.
 fn usages(world: &dyn World, device: Device) -> impl Iterator<Item = (NodeId, Usage)> {
     let servers = (0..world.scenario().servers()).rev().map(NodeId);
     servers.filter_map(move |node| Some((node, world.usage(node, device)?)))
 }
 
-/// The first server with the highest utilization of a device, unless that device costs nothing.
+/// Returns the server with the highest utilization of a device, preferring the first in a tie.
+/// Returns `None` if using the device costs nothing in this run.
 #[must_use]
 pub fn busiest(world: &dyn World, device: Device) -> Option<(NodeId, Usage)> {
     usages(world, device).max_by(|one, other| one.1.utilization.total_cmp(&other.1.utilization))
 }
 
-/// The longest queue, if a server is now far behind.
+/// Returns the device and the server with the longest backlog, if that backlog counts as overload.
 #[must_use]
 pub fn overloaded(world: &dyn World) -> Option<(Device, (NodeId, Usage))> {
     let all = Device::ALL
         .into_iter()
         .flat_map(|device| usages(world, device).map(move |usage| (device, usage)));
-    all.max_by_key(|(_, it)| it.1.backlog)
-        .filter(|(_, it)| it.1.backlog >= LONG_BACKLOG)
+    all.max_by_key(|(_, server)| server.1.backlog)
+        .filter(|(_, server)| server.1.backlog >= LONG_BACKLOG)
 }
 
-/// A sentence about the longest queue, if a server is now far behind.
+/// Describes the longest backlog in a sentence, if a server is currently overloaded.
 #[must_use]
 pub fn overload(world: &dyn World) -> Option<String> {
     let (device, (node, usage)) = overloaded(world)?;

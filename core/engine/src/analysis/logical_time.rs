@@ -1,9 +1,11 @@
-//! Lamport timestamps and vector clocks, computed from the trace of any run.
+//! Computes Lamport timestamps and vector clocks from the trace of any run.
 //!
-//! Sends, receives and local events, such as timer expiries, are counted. An event's timestamp is
-//! one more than the maximum of its node's previous timestamp and, for a receive, that of the send
-//! (Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978). The
-//! nodes themselves do not see these timestamps.
+//! Sends, receives and local events, such as timer expiries, get a timestamp. An event's timestamp
+//! is one more than its node's previous timestamp or, for a receive, than the timestamp of the send
+//! if that is greater (Lamport, Time, clocks, and the ordering of events in a distributed system,
+//! CACM 1978).
+//!
+//! The timestamps are an observer's annotation, and the nodes themselves never see them.
 
 pub mod timeline;
 
@@ -17,7 +19,7 @@ use crate::trace::{Event, EventId, EventKind, event_index};
 /// Timestamping stops after this many events.
 const MAX_EVENTS: usize = 1_000_000;
 
-/// Vector clocks are stored too for runs with at most this many nodes.
+/// The largest number of nodes for which vector clocks are stored.
 const VECTOR_NODES: usize = 6;
 /// Vector clocks are stored only for this many events from the start of the run.
 const MAX_VECTORS: usize = 50_000;
@@ -25,13 +27,13 @@ const MAX_VECTORS: usize = 50_000;
 /// An event of a node with its Lamport timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LamportTimestamp {
-    /// The event.
+    /// The ID of the event.
     pub event: EventId,
-    /// Its simulated time.
+    /// The simulated time of the event.
     pub at: Time,
-    /// Its Lamport timestamp.
+    /// The Lamport timestamp of the event.
     pub number: u32,
-    /// Whether it is a local event that has sent no message so far.
+    /// Whether the event is a local event that has sent no message so far.
     is_local: bool,
 }
 
@@ -39,14 +41,15 @@ pub struct LamportTimestamp {
 #[derive(Clone, Debug, Default)]
 pub struct LogicalTime {
     by_node: Vec<Vec<LamportTimestamp>>,
-    /// Per node, the vector clocks of its first events.
+    /// For each node, the vector clocks of its first events.
     vectors: Vec<Vec<[u32; VECTOR_NODES]>>,
     /// The next event to process.
     next: EventId,
     count: usize,
     /// Whether events were missed, which would make later timestamps wrong.
     has_gap: bool,
-    /// The latest event that the script placed at a node. Its sends are part of the same event.
+    /// The latest event that the script placed at a node. The messages that it sends get no
+    /// timestamps of their own.
     scripted: Option<EventId>,
 }
 
@@ -65,6 +68,7 @@ impl LogicalTime {
         }
     }
 
+    /// Gives `event` the next timestamp of its node, if it is a send, a receive or a local event.
     fn add(&mut self, event: &Event) {
         let own = self.by_node[event.node.index()].last().copied();
         let last = own.map_or(0, |stamp| stamp.number);
@@ -120,8 +124,10 @@ impl LogicalTime {
         self.vectors[node].push(vector);
     }
 
-    /// The stored vector clock of an event, or of its node's latest event before it. This needs no
-    /// search of the causal past, but is `None` with many nodes or late in a long run.
+    /// Returns the stored vector clock of an event, or of its node's latest event before it.
+    ///
+    /// Unlike [`Self::vector`], this needs no search of the causal past. However, it returns `None`
+    /// if the run has many nodes, or if the event comes late in a long run.
     #[must_use]
     pub fn kept_vector(&self, node: NodeId, event: EventId) -> Option<&[u32]> {
         let last = self.count_through(node, event).checked_sub(1)?;
@@ -129,13 +135,13 @@ impl LogicalTime {
         vector.get(..self.by_node.len())
     }
 
-    /// Whether all timestamps from the start of the run are known.
+    /// Returns whether all timestamps since the start of the run are known.
     #[must_use]
     pub const fn is_complete(&self) -> bool {
         !self.has_gap && self.count <= MAX_EVENTS
     }
 
-    /// The timestamps of a node between two instants, inclusive.
+    /// Returns the timestamps of a node between two instants, inclusive.
     #[must_use]
     pub fn within(&self, node: NodeId, from: Time, to: Time) -> &[LamportTimestamp] {
         let all = self
@@ -147,7 +153,7 @@ impl LogicalTime {
         &all[first..after.max(first)]
     }
 
-    /// The Lamport timestamp of an event, or of its node's latest event before it.
+    /// Returns the Lamport timestamp of an event, or of its node's latest event before it.
     #[must_use]
     pub fn number(&self, node: NodeId, event: EventId) -> Option<u32> {
         let known = self.count_through(node, event);
@@ -157,7 +163,7 @@ impl LogicalTime {
         stamp.map(|stamp| stamp.number)
     }
 
-    /// The vector clock of the event with this causal cone.
+    /// Computes the vector clock of an event from the event's causal cone.
     #[must_use]
     pub fn vector(&self, cone: &Cone) -> Vec<usize> {
         let past = (0..).map(NodeId).zip(&cone.past);
@@ -166,7 +172,7 @@ impl LogicalTime {
         known.collect()
     }
 
-    /// How many timestamped events a node has up to and including `event`.
+    /// Returns how many timestamped events a node has, up to and including `event`.
     fn count_through(&self, node: NodeId, event: EventId) -> usize {
         let all = self
             .by_node
@@ -176,7 +182,7 @@ impl LogicalTime {
     }
 }
 
-/// The name that the script gives to a timestamped event, if any.
+/// Returns the name that the script gives to a timestamped event, if any.
 #[must_use]
 pub fn name_of(
     stamp: &LamportTimestamp,
@@ -186,6 +192,7 @@ pub fn name_of(
     let own = event_log.event(stamp.event)?;
     let received = matches!(own.kind, EventKind::Delivered(_));
     let cause = |event: &Event| event_log.event(event.cause);
+    // Follow the causes back: from a delivery to its send, and from a send to the scripted event.
     let mut event = if received { cause(own)? } else { own };
     if matches!(event.kind, EventKind::Sent { .. }) {
         event = cause(event)?;
@@ -202,7 +209,7 @@ pub fn name_of(
     }
 }
 
-/// A vector clock in the usual notation: `[2,0,1]`.
+/// Formats a vector clock in the usual notation, such as `[2,0,1]`.
 #[must_use]
 pub fn format_vector(vector: &[usize]) -> String {
     let parts: Vec<String> = vector.iter().map(ToString::to_string).collect();

@@ -1,4 +1,8 @@
-//! Warnings about script actions that did nothing.
+//! Explains why a script action had no effect, so that the user can be warned.
+//!
+//! The simulation notes such actions in the event log. This module turns those notes into
+//! sentences, and adds the cases that the scenario alone reveals, such as an action after the end
+//! of the run.
 
 use crate::base::table::lookup;
 use crate::fault::{FaultInjection, names};
@@ -9,10 +13,12 @@ use crate::t;
 use crate::trace::event_log::ActionWarning;
 use crate::world::World;
 
-/// The actions without effect, by their index in the script, each with the reason as a sentence.
+/// Returns the script index of each action that had no effect, with a sentence that gives the
+/// reason.
 ///
-/// It covers as much of the run as has been computed. That a fault affected no message is known
-/// when the fault or the run ends, and that a Byzantine node never deviated when the run ends.
+/// The result covers only the part of the run that has been computed. A fault that affected no
+/// message is reported once the fault or the run ends. A Byzantine node that never deviated is
+/// reported once the run ends.
 #[must_use]
 pub fn warnings(world: &dyn World) -> Vec<(u32, String)> {
     let script = (0..).zip(&world.scenario().script);
@@ -20,7 +26,7 @@ pub fn warnings(world: &dyn World) -> Vec<(u32, String)> {
     reasons.collect()
 }
 
-/// Why the action at an index of the script had no effect, if it had none.
+/// Returns why the action at `index` in the script had no effect, or `None` if there is no warning.
 #[must_use]
 pub fn warning(world: &dyn World, index: u32) -> Option<String> {
     reason(world, index, world.scenario().script.get(index as usize)?)
@@ -73,7 +79,8 @@ fn reason(world: &dyn World, index: u32, action: &FaultInjection) -> Option<Stri
     Some(why.into())
 }
 
-/// What the behaviour of a `corrupt` action needs in order to act, if its system says so.
+/// Returns what the behaviour of a `corrupt` action needs before it can act, if the system declares
+/// that.
 #[must_use]
 pub fn need(system: &str, action: &FaultInjection) -> Option<&'static str> {
     let needs = registry::system(system).behaviour_needs();

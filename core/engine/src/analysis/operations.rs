@@ -1,8 +1,9 @@
-//! Display names of operations: `put x = 7`, `get x`, `request m3`, `request 3 of C5` or
-//! `job 1 of C5`.
+//! Gives operations their display names, such as `put x = 7`, `get x`, `request m3`,
+//! `request 3 of C5` or `job 1 of C5`.
 //!
-//! Reports, traces, witnesses and node details identify an operation as `c5#3`. [`Operations`]
-//! replaces such identifiers in any text, using the verb and the key that the run issued.
+//! Reports, traces, witnesses and node details refer to an operation by an identifier such as
+//! `c5#3`, which means the third request of client 5. [`Operations`] replaces these identifiers in
+//! any text, using the verb and the key with which the run issued the operation.
 
 use crate::check::consistency::{has_siblings, value_of};
 use crate::check::property::Witness;
@@ -23,13 +24,13 @@ pub use crate::model::key_value::key_name;
 /// The long or short form of an operation's name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
-    /// In a sentence: `put x = 7`, `request m3`, `request 3 of C5`.
+    /// The form for a sentence: `put x = 7`, `request m3`, `request 3 of C5`.
     Full,
-    /// In a cell or a batch: `x = 7`, `m3`, `C5 req. 3`.
+    /// The form for a table cell or a batch: `x = 7`, `m3`, `C5 req. 3`.
     Compact,
 }
 
-/// Names the operations of one run. It is cheap to create and allocates nothing itself.
+/// Names the operations of one run. This type only borrows its data, so it is cheap to create.
 #[derive(Clone, Copy, Debug)]
 pub struct Operations<'a> {
     scenario: &'a Scenario,
@@ -39,7 +40,8 @@ pub struct Operations<'a> {
 }
 
 impl<'a> Operations<'a> {
-    /// Without the run, verbs and keys are unknown, and every operation is named by its number.
+    /// Creates the names for a scenario. If `run` is `None`, verbs and keys are unknown, and every
+    /// operation is named by its number.
     #[must_use]
     pub const fn new(scenario: &'a Scenario, run: Option<&'a EventLog>) -> Self {
         Self {
@@ -50,26 +52,26 @@ impl<'a> Operations<'a> {
         }
     }
 
-    /// The operations of a world's run.
+    /// Creates the names for the operations of a run.
     #[must_use]
     pub fn of(world: &'a dyn World) -> Self {
         Self::new(world.scenario(), Some(world.event_log()))
     }
 
-    /// The name of an operation in a sentence.
+    /// Returns the name of an operation, for use in a sentence.
     #[must_use]
     pub fn name(&self, op: Op) -> String {
         self.named(op, Form::Full)
     }
 
-    /// The first request that a message is about, if it is about one.
+    /// Returns the first request that a message is about, if any.
     #[must_use]
     pub fn carried(&self, transit: &Transit) -> Option<Op> {
         let label = transit.label;
         let about = self.spec.kinds.get(usize::from(transit.kind))?.about;
         let client = [transit.from, transit.to]
             .into_iter()
-            .find(|it| self.membership.role(*it).issues_requests);
+            .find(|node| self.membership.role(*node).issues_requests);
         match (about, client) {
             (About::Request, Some(client)) => Some(Op::plain(client, label.sequence as u32, false)),
             (About::Request | About::Number, _) => self.run?.value(label.digest)?.first().copied(),
@@ -77,21 +79,25 @@ impl<'a> Operations<'a> {
         }
     }
 
-    /// The value that a write stores: the one that the script gave it, or else its number.
+    /// Returns the value that a write stores: the value from the script, or else the write's
+    /// number.
     #[must_use]
     pub fn written(&self, client: NodeId, number: u32) -> WrittenValue {
         let numbered = || WrittenValue::Number(self.value(client, number).cast_signed());
         self.scripted(client, number).unwrap_or_else(numbered)
     }
 
-    /// The value that the script gave to a write, if it gave one.
+    /// Returns the value that the script gave to a write, if any.
     #[must_use]
     pub fn scripted(&self, client: NodeId, number: u32) -> Option<WrittenValue> {
         self.run?.written.get(&(client, number)).copied()
     }
 
-    /// The number of a write, which is its value unless the script gives one. Writes are numbered
-    /// from 1, taking the clients in turn and skipping the script's values.
+    /// Returns the run-wide number of a client's write, which is also its value unless the script
+    /// gives one.
+    ///
+    /// Writes are numbered from 1, taking the clients in turn and skipping the values that the
+    /// script uses.
     #[must_use]
     pub fn value(&self, client: NodeId, number: u32) -> u64 {
         let asking = || {
@@ -107,13 +113,13 @@ impl<'a> Operations<'a> {
         (reserved.iter()).fold(turn, |value, taken| value + u64::from(*taken <= value))
     }
 
-    /// The value of a key that was never written.
+    /// Returns the translated text for the value of a key that was never written.
     #[must_use]
     pub fn initial_value(&self) -> &'static str {
         t(self.spec.sentences.initial_value)
     }
 
-    /// What a read of a key returned, as `x = 7`; `None` for any other operation.
+    /// Formats the result of a read, such as `x = 7`. Returns `None` unless `op` reads a key.
     #[must_use]
     pub fn result(&self, op: Op, result: u64) -> Option<String> {
         let key = key_name(self.keyed(op).filter(|op| op.read)?.key);
@@ -125,7 +131,8 @@ impl<'a> Operations<'a> {
         })
     }
 
-    /// The value of the write that a result identifies. A Byzantine node can invent a result.
+    /// Returns the value of the write that `result` identifies. A Byzantine node can invent a
+    /// result, which is shown as "forged" if it names a node that does not exist.
     #[must_use]
     pub fn stored(&self, result: u64) -> String {
         let write = value_of(result);
@@ -148,9 +155,10 @@ impl<'a> Operations<'a> {
         self.replace(text, |_| Form::Compact)
     }
 
-    /// The description of a violation, with display names. If it also mentions an operation outside
-    /// `witness.values`, the writes in that list are values which the operation observed, and are
-    /// shown as `x = 7`.
+    /// Returns the description of a violation, with display names in place of identifiers.
+    ///
+    /// If the description mentions an operation outside `witness.values`, then the writes in that
+    /// list are values that the operation observed. They are shown in the short form, `x = 7`.
     #[must_use]
     pub fn witness(&self, witness: &Witness) -> String {
         let listed = |op: Op| witness.values.contains(&op.to_string());
@@ -183,13 +191,14 @@ impl<'a> Operations<'a> {
         })
     }
 
-    /// The operation as the run issued it, if it reads or writes a key.
+    /// Returns the operation as the run issued it, or `None` unless it reads or writes a key.
     fn keyed(&self, op: Op) -> Option<Op> {
         let asked = self.run?.requests.get(op.client.index())?;
         let issued = asked.get((op.number as usize).checked_sub(1)?)?.op;
         (issued.number == op.number && self.scenario.stores_keys()).then_some(issued)
     }
 
+    /// Returns the display name of an operation in the given form.
     fn named(&self, op: Op, form: Form) -> String {
         let variant = match op.variant {
             0 => String::new(),
@@ -228,6 +237,8 @@ impl<'a> Operations<'a> {
         }
     }
 
+    /// Replaces each identifier in `text` with its display name, in the form that `form` chooses.
+    /// Identifiers that are joined by commas are shown as one batch.
     fn replace(&self, text: &str, form: impl Fn(Op) -> Form) -> String {
         if !text.contains('#') {
             return text.into();
@@ -251,7 +262,7 @@ impl<'a> Operations<'a> {
                 1 => self.named(op, form(op)),
                 _ => self.batch(&batch),
             };
-            // An identifier at the start of a sentence has a capital.
+            // An identifier that starts a sentence is capitalized, so its replacement must be too.
             resolved.push_str(&if letter == 'C' { capital(&name) } else { name });
         }
         resolved
@@ -265,7 +276,8 @@ impl<'a> Operations<'a> {
         format!("[{}]", names.join(", "))
     }
 
-    /// The identifier at the start of a text, and the text after it.
+    /// Parses the identifier at the start of `text`, and returns the operation and the remaining
+    /// text.
     pub(crate) fn parse<'t>(&self, text: &'t str) -> Option<(Op, &'t str)> {
         let (client, rest) = digits(text.strip_prefix(['c', 'C'])?)?;
         let (number, rest) = digits(rest.strip_prefix('#')?)?;
@@ -282,14 +294,15 @@ impl<'a> Operations<'a> {
     }
 }
 
-/// The number at the start of a text, and the text after it.
+/// Parses the number at the start of `text`, and returns it with the remaining text.
 fn digits(text: &str) -> Option<(u32, &str)> {
     let length = text.bytes().take_while(u8::is_ascii_digit).count();
     let (number, rest) = text.split_at(length);
     Some((number.parse().ok()?, rest))
 }
 
-/// A fact of an omission as a value in a sentence, with the names that it has in this run.
+/// Converts a detail of an omission into an argument for a sentence template, using this run's
+/// names for operations and keys.
 #[must_use]
 pub fn fact_value(world: &dyn World, fact: OmissionDetail<'_>) -> Arg {
     let names = Operations::of(world);

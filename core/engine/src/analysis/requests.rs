@@ -1,4 +1,8 @@
-//! The count of requests: how many were asked for, and how they have ended.
+//! Counts the requests of a run: how many the workload asks for, and how they have ended.
+//!
+//! Workloads come in two kinds. A small workload is expected to finish, so a request that a client
+//! never got to issue counts as unfinished work. A large workload is a *steady load*, which the
+//! time limit is expected to cut off, so its remaining requests do not count.
 
 use crate::base::time::{Span, Time};
 use crate::check::condition::NodeCondition;
@@ -9,48 +13,49 @@ use crate::primitives::membership::NodeFilter;
 use crate::trace::event_log::RequestRecord;
 use crate::world::{World, issued_requests};
 
-/// With this many requests for each client, a workload is a steady load, and need not finish.
+/// The number of requests per client at which a workload counts as a steady load.
 const STEADY_LOAD: usize = 100;
 
-/// Under a steady load, a request counts as waiting after this long.
+/// How long a request of a steady load must have been open to count as waiting at the end of the
+/// run.
 const OVERDUE: Span = Span::from_ms(2_000);
 
-/// The requests of a run so far.
+/// A summary of the requests of a run, up to the present.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Requests {
-    /// Those issued, and those that are [`unissued`].
+    /// The number of requests that have been issued, plus those that are still [`unissued`].
     pub asked: usize,
-    /// Those that are [`unissued`].
+    /// The number of requests that are still [`unissued`].
     pub unsent: usize,
-    /// Those with a response.
+    /// The number of requests that have received a response.
     pub answered: usize,
-    /// Those without an answer, with or without a fallback response.
+    /// The number of requests that have failed, with or without a fallback response.
     pub failed: usize,
-    /// Those of the failed ones that got a fallback response.
+    /// The number of failed requests that received a fallback response.
     pub degraded: usize,
-    /// When the first one failed.
+    /// When the first request failed.
     pub first_failure: Option<Time>,
     /// When the last response arrived.
     pub last_response: Option<Time>,
-    /// The latency of the slowest answered one, when it was issued, and its client.
+    /// The latency, issue time and client of the slowest answered request.
     pub slowest: Option<(Span, Time, NodeId)>,
 }
 
 impl Requests {
-    /// Those that were issued, and so could fail.
+    /// Returns the number of requests that have been issued, and so could have failed.
     #[must_use]
     pub const fn sent(&self) -> usize {
         self.asked - self.unsent
     }
 
-    /// Those that were issued, and have not ended.
+    /// Returns the number of requests that have been issued but have not ended.
     #[must_use]
     pub const fn open(&self) -> usize {
         self.sent() - self.answered - self.failed
     }
 
-    /// Reads it from a run's present state.
+    /// Counts the requests of a run at its present instant.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
         let mut all = Self::default();
@@ -64,7 +69,9 @@ impl Requests {
                 all.last_response = all.last_response.max(Some(at));
                 let latency = (at.since(request.at), request.at, request.op.client);
                 all.slowest = all.slowest.max(Some(latency));
-            } else if let Some((at, is_fallback)) = request.failed.filter(|it| it.0 <= now) {
+            } else if let Some((at, is_fallback)) =
+                request.failed.filter(|failure| failure.0 <= now)
+            {
                 all.failed += 1;
                 all.degraded += usize::from(is_fallback);
                 all.first_failure = Some(at.min(all.first_failure.unwrap_or(at)));
@@ -78,7 +85,7 @@ fn per_client(world: &dyn World) -> usize {
     world.scenario().workload.number(REQUESTS.name).unwrap_or(0) as usize
 }
 
-/// How many requests a client is to make in all, as far as the workload tells at present.
+/// Returns how many requests a client will make in total, as far as is known at present.
 #[must_use]
 pub fn planned(world: &dyn World, client: NodeId) -> usize {
     let mut script = world.scenario().script.iter();
@@ -89,21 +96,23 @@ pub fn planned(world: &dyn World, client: NodeId) -> usize {
     }
 }
 
-/// The same for all clients together.
+/// Returns the sum of [`planned`] over all clients.
 #[must_use]
 pub(crate) fn all_planned(world: &dyn World) -> usize {
     let clients = world.scenario().membership.matching(NodeFilter::Requesting);
     clients.fold(0, |sum, client| sum.saturating_add(planned(world, client)))
 }
 
-/// Whether the workload is a steady load.
+/// Returns whether the workload is a steady load, which is not expected to finish.
 #[must_use]
 pub fn is_steady(world: &dyn World) -> bool {
     per_client(world) >= STEADY_LOAD
 }
 
-/// The open requests for which a client waits. The time limit cuts a steady load off in the middle
-/// of some requests, so there only those count that are overdue.
+/// Returns the open requests for which a running client is waiting.
+///
+/// The time limit cuts a steady load off in the middle of some requests. At that point, only
+/// overdue requests count.
 pub(crate) fn waiting(world: &dyn World) -> impl Iterator<Item = &RequestRecord> {
     let now = world.now();
     let is_cut_off = is_steady(world) && now >= world.scenario().until;
@@ -115,15 +124,17 @@ pub(crate) fn waiting(world: &dyn World) -> impl Iterator<Item = &RequestRecord>
     })
 }
 
-/// The clients with a request that is [`waiting`].
+/// Returns the clients that have a [`waiting`] request.
 pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
     let mut clients = Vec::from_iter(waiting(world).map(|request| request.op.client));
     clients.dedup();
     clients
 }
 
-/// Whether an honest client is down with a request open. Like the [`unissued`] ones, such a request
-/// does not count under a steady load, unless no client is left to keep the load up.
+/// Returns whether an honest client is down while one of its requests is open.
+///
+/// Like [`unissued`] requests, such a request does not count under a steady load, unless no client
+/// is left to keep the load up.
 pub(crate) fn are_abandoned(world: &dyn World) -> bool {
     let mut clients = world.scenario().membership.matching(NodeFilter::Requesting);
     if is_steady(world) && clients.any(|client| world.node_status(client).up) {
@@ -134,7 +145,7 @@ pub(crate) fn are_abandoned(world: &dyn World) -> bool {
         .any(|client| client.honest && !client.up)
 }
 
-/// Whether the workload or the script has work that is still to come.
+/// Returns whether the workload or the script has work that is still to come.
 pub(super) fn are_more_planned(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let mut clients = scenario.membership.matching(NodeFilter::Requesting);
@@ -146,11 +157,13 @@ pub(super) fn are_more_planned(world: &dyn World) -> bool {
         || later.any(|action| action.kind() == ActionKind::Input)
 }
 
-/// Whether the clients pause, and the script never lets them return.
+/// Returns whether the script has paused the clients and will never let them resume.
 fn is_paused_for_good(world: &dyn World) -> bool {
     let script = &world.scenario().script;
     script.iter().enumerate().any(|(index, pause)| {
         let mut all = script.iter().enumerate();
+        // A pause is a surge to zero load. It is permanent if it has no end and no later action
+        // heals it.
         pause.fault.name == names::SURGE
             && pause.args.number("per_mille") == Some(0)
             && pause.at <= world.now()
@@ -161,7 +174,8 @@ fn is_paused_for_good(world: &dyn World) -> bool {
     })
 }
 
-/// How many requests correct clients have yet to issue; none under a steady load.
+/// Returns how many requests correct clients have yet to issue. The result is zero under a steady
+/// load, or if the clients are paused for good.
 #[must_use]
 pub fn unissued(world: &dyn World) -> usize {
     if is_paused_for_good(world) {

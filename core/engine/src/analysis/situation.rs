@@ -1,5 +1,7 @@
-//! What is so at one instant of a run, without any replay: whether its work goes on, and which
-//! violation leads. Every view reads these facts here, beside a node's
+//! Describes the present instant of a run: whether its work is blocked, and which violation matters
+//! most.
+//!
+//! None of these facts needs a replay. Every view reads them from here, together with each node's
 //! [`Condition`](crate::check::condition::NodeCondition) and the count of [`Requests`].
 
 use super::requests::{self, Requests};
@@ -10,14 +12,17 @@ use crate::drawing::stage::Text;
 use crate::scenario::Scenario;
 use crate::world::World;
 
-/// Why the work is blocked, if it is.
+/// Returns the reason why the run's work is blocked, or `None` if it is not blocked.
 #[must_use]
 pub fn obstacle(world: &dyn World) -> Option<Text> {
     confirmed(world, world.visuals().headline().alert)
 }
 
-/// [`obstacle`], given the alert of the system's headline. An alert says that new work could not be
-/// done. It blocks nothing while a request is being completed, or once all are answered.
+/// Returns `alert` if it really blocks the run. This is [`obstacle`] for a caller that already has
+/// the alert from the system's headline.
+///
+/// An alert says only that new work could not be done. It blocks nothing while a request is still
+/// being completed, or once all requests have been answered.
 #[must_use]
 pub fn confirmed(world: &dyn World, alert: Option<Text>) -> Option<Text> {
     let is_done = || {
@@ -32,7 +37,7 @@ pub fn confirmed(world: &dyn World, alert: Option<Text>) -> Option<Text> {
 /// The first violation of one property.
 #[derive(Clone, Copy, Debug)]
 pub struct FirstViolation<'a> {
-    /// The property's place among those of the run.
+    /// The index of the property among the run's properties.
     pub index: usize,
     /// The violated property.
     pub property: &'static Property,
@@ -41,7 +46,8 @@ pub struct FirstViolation<'a> {
 }
 
 impl<'a> FirstViolation<'a> {
-    /// The most severe of those that pass a test; of equally severe ones, that listed first.
+    /// Returns the most severe violation that `counts` accepts. In a tie, the property listed first
+    /// wins.
     #[must_use]
     pub fn gravest(all: &'a [PropertyStatus], counts: &dyn Fn(&Self) -> bool) -> Option<Self> {
         let violations = all.iter().enumerate().rev().filter_map(|(index, status)| {
@@ -56,27 +62,32 @@ impl<'a> FirstViolation<'a> {
             .max_by_key(|violation| violation.property.severity)
     }
 
-    /// The gravest that [may lead](Self::may_lead).
+    /// Returns the most severe violation that [may lead](Self::may_lead) the run's outcome.
     #[must_use]
     pub fn leading(world: &'a dyn World) -> Option<Self> {
-        Self::gravest(world.properties(), &|it| it.may_lead(world.scenario()))
+        Self::gravest(world.properties(), &|violation| {
+            violation.may_lead(world.scenario())
+        })
     }
 
-    /// Whether it can be the subject of a run's outcome. One of `progress` is told as work that is
-    /// left, and a trade-off as the price of the settings.
+    /// Returns whether this violation can be the main subject of the run's outcome.
+    ///
+    /// Two kinds cannot. A violation of `progress` is reported as unfinished work, and a violation
+    /// of the [`trade_off`] is reported as the price of the chosen settings.
     #[must_use]
     pub fn may_lead(&self, scenario: &Scenario) -> bool {
         !self.is_of_progress() && trade_off(scenario) != Some(self.property.name)
     }
 
-    /// Whether the violated property is progress.
+    /// Returns whether the violated property is `progress`.
     #[must_use]
     pub fn is_of_progress(&self) -> bool {
         self.property.name == PROGRESS.name
     }
 }
 
-/// The property that a scenario gives up for the sake of its subject, if any.
+/// Returns the name of the property that the scenario's settings deliberately give up, if any. A
+/// protocol from which a rule has been removed has no trade-off.
 #[must_use]
 pub fn trade_off(scenario: &Scenario) -> Option<&'static str> {
     let is_intact = crate::model::removable::removed(&scenario.settings).is_none();

@@ -12,9 +12,9 @@ use crate::trace::{DropReason, Event, EventId, EventKind, Transit};
 use crate::{t, text};
 use std::iter;
 
-/// One minute, in microseconds.
+/// The length of a minute, in microseconds.
 const MINUTE: f64 = 6e7;
-/// The steps between ticks further apart than 20 seconds, in minutes.
+/// The tick intervals to use when ticks are more than 20 seconds apart, in minutes.
 const MINUTES: [f64; 10] = [0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0, 60.0, 120.0, 360.0];
 
 /// Maps instants and lanes to coordinates, in the renderer's unit of length.
@@ -37,26 +37,26 @@ pub struct Grid {
 }
 
 impl Grid {
-    /// The x coordinate of an instant.
+    /// Returns the x coordinate of an instant.
     #[must_use]
     pub fn x(&self, at: Time) -> f64 {
         self.left + (at.0 as f64 - self.from) / self.span * self.width
     }
 
-    /// The y coordinate of a node's lane.
+    /// Returns the y coordinate of a node's lane.
     #[must_use]
     pub fn y(&self, node: NodeId) -> f64 {
         self.top + f64::from(self.membership.lane(node)) * self.gap
     }
 
-    /// The last instant.
+    /// Returns the instant at the right edge.
     #[must_use]
     pub fn end(&self) -> Time {
         Time((self.from + self.span) as u64)
     }
 
-    /// The step between axis ticks in microseconds, and the ticks: round instants drawn at least
-    /// `apart` from each other.
+    /// Returns the interval between axis ticks in microseconds, and the ticks themselves. Ticks
+    /// fall on round instants, and are drawn at least the distance `apart` from each other.
     pub fn ticks(&self, apart: f64) -> (u64, impl Iterator<Item = Time> + use<>) {
         let step = round_step(self.span / self.width * apart) as u64;
         let from = self.from as u64;
@@ -68,7 +68,8 @@ impl Grid {
     }
 }
 
-/// The smallest round number of microseconds that is at least `min`.
+/// Returns the smallest round number of microseconds that is at least `min`. A round number is one
+/// of [`MINUTES`], or else 1, 2 or 5 times a power of ten.
 fn round_step(min: f64) -> f64 {
     let minutes = MINUTES.iter().map(|minutes| minutes * MINUTE);
     if min > 2e7
@@ -92,14 +93,14 @@ fn round_step(min: f64) -> f64 {
 pub struct MessageArrow {
     /// The message, as sent to one recipient.
     pub transit: Transit,
-    /// When it arrived or was lost.
+    /// When the message arrived or was lost.
     pub ended: Time,
-    /// Why it was lost, if it was.
+    /// Why the message was lost, or `None` if it was delivered.
     pub lost: Option<DropReason>,
 }
 
 impl MessageArrow {
-    /// The arrow that ends at an event, if that is a delivery or a drop.
+    /// Returns the arrow that ends at `event`, if the event is a delivery or a drop.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
         let (transit, lost) = match &event.kind {
@@ -139,7 +140,7 @@ pub enum MarkerKind {
 }
 
 impl MarkerKind {
-    /// Its name in a legend.
+    /// Returns the translated name of this kind, for a legend.
     #[must_use]
     pub fn name(self) -> String {
         match self {
@@ -153,7 +154,7 @@ impl MarkerKind {
         }
     }
 
-    /// Whether it deserves a note in diagrams that have space for only a few.
+    /// Returns whether this kind deserves a note in a diagram that has space for only a few notes.
     #[must_use]
     pub const fn notable(self) -> bool {
         !matches!(self, Self::Reached(_) | Self::Final(_) | Self::Noted)
@@ -163,20 +164,20 @@ impl MarkerKind {
 /// A marker for an event at one node or at all of them.
 #[derive(Clone, Copy, Debug)]
 pub struct Marker {
-    /// The event.
+    /// The ID of the marked event.
     pub event: EventId,
-    /// Its time.
+    /// The time of the event.
     pub at: Time,
-    /// Its node; `None` if it concerns all nodes.
+    /// The node at which the event happens, or `None` if it concerns all nodes.
     pub node: Option<NodeId>,
-    /// Its kind.
+    /// The kind of the event.
     pub kind: MarkerKind,
-    /// Whether it marks the end of a script action.
+    /// Whether the event is the end of a script action.
     pub over: bool,
 }
 
 impl Marker {
-    /// The marker for an event, if it has one.
+    /// Returns the marker for an event, or `None` if the event is not marked.
     #[must_use]
     pub fn of(event: &Event, scenario: &Scenario) -> Option<Self> {
         let mut node = Some(event.node);
@@ -205,6 +206,7 @@ impl Marker {
     }
 }
 
+/// Returns the kind of marker for a node's claim, or `None` if the claim is not marked.
 fn claimed(claim: &Claim, scenario: &Scenario) -> Option<MarkerKind> {
     let spec = scenario.spec;
     Some(match claim {
@@ -234,8 +236,10 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<MarkerKind> {
     })
 }
 
-/// The system's labels for the `Claim::Reached` markers among time-ordered events. Labels of the
-/// same node and instant are joined, and paired with the last of their events.
+/// Returns the system's labels for the `Claim::Reached` markers among `events`, which must be
+/// ordered by time.
+///
+/// Labels for the same node and instant are joined, and paired with the last of their events.
 #[must_use]
 pub fn stage_labels<'a>(
     events: &mut dyn Iterator<Item = &'a Event>,
@@ -250,7 +254,7 @@ pub fn stage_labels<'a>(
             .iter_mut()
             .rev()
             .take_while(|label| label.0.at == event.at);
-        match together.find(|it| it.0.node == event.node) {
+        match together.find(|label| label.0.node == event.node) {
             Some(label) => *label = (event, format!("{}, {text}", label.1)),
             None => labels.push((event, text)),
         }
@@ -258,7 +262,7 @@ pub fn stage_labels<'a>(
     labels
 }
 
-/// The text that a system writes at the marker of one event, if any.
+/// Returns the text that the system writes at an event's marker, if any.
 #[must_use]
 pub fn stage_label(event: &Event, scenario: &Scenario) -> Option<String> {
     match &event.kind {
@@ -269,9 +273,9 @@ pub fn stage_label(event: &Event, scenario: &Scenario) -> Option<String> {
     }
 }
 
-/// The label of an event's marker, and a short description.
+/// Returns the label and a short description for an event's marker.
 ///
-/// Operations keep their identifiers, because resolving them needs the run.
+/// Operations keep their identifiers, such as `c5#3`, because resolving them needs the run.
 #[must_use]
 pub fn marker_texts(
     event: &Event,
@@ -307,6 +311,7 @@ pub fn marker_texts(
     })
 }
 
+/// Returns the label and description for a node's claim, preferring the system's own label.
 fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
     let kind = claimed(claim, scenario)?;
     if let (

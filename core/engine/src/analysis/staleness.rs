@@ -1,12 +1,14 @@
-//! Whether a replica has caught up with the replicated log.
+//! Determines whether a replica has caught up with the replicated log.
 
 use crate::base::time::Time;
 use crate::fault::names;
 use crate::model::protocol::NodeId;
 use crate::world::World;
 
-/// Whether a server has yet to execute a log position that another had executed at an instant.
-/// `None` if the system has no replicated log.
+/// Returns whether `node` has yet to execute a log position that some server had executed by the
+/// instant `at`.
+///
+/// Returns `None` if the system has no replicated log, or if `node` is a client.
 #[must_use]
 pub fn lags(world: &dyn World, node: NodeId, at: Time) -> Option<bool> {
     let scenario = world.scenario();
@@ -17,11 +19,14 @@ pub fn lags(world: &dyn World, node: NodeId, at: Time) -> Option<bool> {
         return None;
     }
     let mut decided = world.event_log().decided.iter().rev();
-    let last = decided.find(|(_, it)| it.at <= at).map_or(0, |it| *it.0);
+    let last = decided
+        .find(|(_, decision)| decision.at <= at)
+        .map_or(0, |entry| *entry.0);
     Some(world.summary(node).done < last)
 }
 
-/// Whether a server that lost state in a restart has since executed all that was decided before.
+/// Returns whether a server that lost state in a restart has since executed everything that was
+/// decided before the restart.
 #[must_use]
 pub fn has_caught_up(world: &dyn World, node: NodeId) -> bool {
     let restart = || {
@@ -31,5 +36,5 @@ pub fn has_caught_up(world: &dyn World, node: NodeId) -> bool {
         })
     };
     world.node_status(node).stale
-        && restart().is_some_and(|it| lags(world, node, it.at) == Some(false))
+        && restart().is_some_and(|action| lags(world, node, action.at) == Some(false))
 }

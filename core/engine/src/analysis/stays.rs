@@ -1,4 +1,6 @@
-//! The stays that a system reports in a run, such as those in a critical section.
+//! Finds the *stays* of a run: the periods that nodes spend in a state such as a critical section.
+//!
+//! A system declares which two protocol stages begin and end a stay. A crash also ends one.
 
 use crate::analysis::space_time::Marker;
 use crate::base::time::Time;
@@ -7,19 +9,19 @@ use crate::model::protocol::{Claim, NodeId};
 use crate::scenario::Scenario;
 use crate::trace::{Event, EventKind};
 
-/// The time from a node's entry to its exit, or to the present.
+/// The period from a node's entry until its exit, or until the present if it is still inside.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Stay {
-    /// The node.
+    /// The node that entered.
     pub node: NodeId,
-    /// Its start and its end.
+    /// The start and the end of the stay.
     pub times: [Time; 2],
-    /// Whether another node was inside during it.
+    /// Whether another node was inside at some point during the stay.
     pub overlaps: bool,
 }
 
-/// The stays that begin in these events.
+/// Returns the stays that begin within `events`. A stay that is still open ends at `now`.
 #[must_use]
 pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
     let mut ended = Vec::new();
@@ -49,7 +51,7 @@ pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
             }
             EventKind::RandomCrash => Some(event.node),
             EventKind::ActionStarted(index) if is_crash(*index as usize) => {
-                Marker::of(event, scenario).and_then(|it| it.node)
+                Marker::of(event, scenario).and_then(|marker| marker.node)
             }
             _ => None,
         };

@@ -1,7 +1,7 @@
-//! The translated titles of a system's properties, their violations and its rules.
+//! Looks up the translated titles of a system's properties, violations and rules.
 //!
-//! Verdicts and traces name these by identifiers that never change. The titles come from the
-//! system's declarations, and from the audit for the properties that the audit adds.
+//! Verdicts and traces refer to these by identifiers that never change. The titles come from the
+//! system's declarations, except for the properties that the audit adds.
 
 use crate::audit::properties::{ACCOUNTABLE_SAFETY, NO_FALSE_ACCUSATION};
 use crate::base::table::lookup;
@@ -17,7 +17,8 @@ const AUDITED: &[(&str, &str)] = &[
 ];
 
 impl Spec {
-    /// The translated title of a property, by its identifier: `Liveness` for `progress`.
+    /// Returns the translated title of the property with the given identifier, such as `Liveness`
+    /// for `progress`.
     #[must_use]
     pub fn property_title(&self, name: &str) -> String {
         let own = self.properties.iter().find(|own| own.name == name);
@@ -25,7 +26,7 @@ impl Spec {
         capital(t(title.filter(|title| !title.is_empty()).unwrap_or(name)))
     }
 
-    /// The translated name of a violation of a property: `Stale read` for `fresh`.
+    /// Returns the translated name for a violation of a property, such as `Stale read` for `fresh`.
     #[must_use]
     pub fn violation(&self, property: &str) -> String {
         match lookup(registry::system(self.name).violations(), property) {
@@ -34,7 +35,8 @@ impl Spec {
         }
     }
 
-    /// The translated textbook term for a rule that traces record; its name if it has none.
+    /// Returns the translated textbook term for a rule that traces record, or `name` if there is no
+    /// term.
     #[must_use]
     pub fn rule_term(&self, name: &'static str) -> &'static str {
         lookup(registry::system(self.name).terms(), name).map_or(name, t)

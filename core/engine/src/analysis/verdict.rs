@@ -1,4 +1,8 @@
-//! Verdicts: the outcome and the guarantee of each property in a run, and stall detection.
+//! Gives a verdict on each property of a run, and detects runs that have stalled.
+//!
+//! A [`Verdict`] answers two separate questions: whether the property held in this run, and whether
+//! theory guarantees it under the faults that occurred. A property can hold without being
+//! guaranteed.
 
 use super::requests;
 use super::situation::obstacle;
@@ -12,16 +16,16 @@ use crate::world::issued_requests;
 /// The outcome of a property in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// It was checked, and nothing violated it.
+    /// The property was checked, and nothing violated it.
     Holds,
-    /// It was violated; its [`PropertyStatus`] has the witnesses.
+    /// The property was violated. Its [`PropertyStatus`] holds the witnesses.
     Violated,
-    /// The run did not test the property; holds the reason as a sentence.
+    /// The run did not test the property. The string is a sentence that gives the reason.
     NotChecked(String),
 }
 
 impl Status {
-    /// Its name in reports.
+    /// Returns the name of this status in reports.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -31,7 +35,7 @@ impl Status {
         }
     }
 
-    /// Why the property was not checked, if it was not.
+    /// Returns why the property was not checked, or `None` if it was checked.
     #[must_use]
     pub fn reason(&self) -> Option<&str> {
         match self {
@@ -41,16 +45,16 @@ impl Status {
     }
 }
 
-/// One property in one run.
+/// The verdict on one property in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// What the run has shown.
     pub status: Status,
-    /// Whether theory guarantees it in this run.
+    /// Whether theory guarantees the property in this run.
     pub given: Guarantee,
 }
 
-/// The verdict on each property, in the order of [`World::properties`].
+/// Returns the verdict on each property, in the order of [`World::properties`].
 #[must_use]
 pub fn verdicts(world: &dyn World) -> Vec<Verdict> {
     let assumptions = FaultAssumptions::of(world);
@@ -72,7 +76,7 @@ pub fn verdicts(world: &dyn World) -> Vec<Verdict> {
     world.properties().iter().enumerate().map(verdict).collect()
 }
 
-/// Why a property is not checked, if its checker gives no reason.
+/// Explains why a property was not checked, for a checker that gives no reason of its own.
 fn default_reason(property: &PropertyStatus, guarantee: &Guarantee) -> String {
     match guarantee
         .why_not()
@@ -83,19 +87,19 @@ fn default_reason(property: &PropertyStatus, guarantee: &Guarantee) -> String {
     }
 }
 
-/// A run that has ended while it could not make progress.
+/// The details of a run that ended while it could not make progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stall {
-    /// Since when operations have waited without any of them ending.
+    /// The instant since which operations have waited without any of them ending.
     pub since: Time,
-    /// How many operations wait.
+    /// The number of waiting operations.
     pub waiting: usize,
     /// The reason, as shown in the UI; `None` if the system gives none.
     pub why: Option<String>,
 }
 
 impl Stall {
-    /// The stall in a sentence, without its reason.
+    /// Describes the stall in a sentence, without its reason.
     #[must_use]
     pub fn description(&self) -> String {
         t!(
@@ -106,7 +110,8 @@ impl Stall {
     }
 }
 
-/// A shorter wait may be an election or a retry that the end of the run cuts short.
+/// The shortest wait that counts as a stall. A shorter wait may just be an election or a retry that
+/// the end of the run cut short.
 const SHORTEST_STALL: Span = Span::from_ms(2_000);
 
 /// Detects a permanent stall: the run has ended, and requests of live, correct nodes are pending.
@@ -118,7 +123,8 @@ pub fn stall(world: &dyn World) -> Option<Stall> {
     world.ended().then(|| stall_so_far(world))?
 }
 
-/// Like `stall`, but as if the run ended now: for a run that only repeats itself from here on.
+/// Detects a stall as [`stall`] does, but as if the run ended now. This suits a run that will only
+/// repeat itself from here on.
 #[must_use]
 pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
     let now = world.now();

@@ -1,4 +1,8 @@
-//! The count of voters: which of them answer, and whether they are a quorum.
+//! Counts the voters that currently answer, and determines whether they make a quorum.
+//!
+//! Whether a voter answers depends on who asks, since the network may be partitioned. A
+//! [`VoterRoll`] therefore lists the voters as seen by one *collector*, the node that gathers their
+//! votes. To judge a whole run, this module tries several collectors and takes the best roll.
 
 use super::requests::waiting_clients;
 use crate::base::time::Time;
@@ -12,10 +16,10 @@ use crate::world::World;
 /// A group of voters, and the size of its quorum.
 pub type Electorate = (Vec<NodeId>, usize);
 
-/// The voters of a run, and whether each of them answers.
+/// A group of voters, and whether each of them answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VoterRoll {
-    /// The voters, in ascending order.
+    /// Each voter and its presence, in ascending order of node ID.
     pub members: Vec<(NodeId, Presence)>,
     /// The size of a quorum.
     pub needed: usize,
@@ -24,18 +28,18 @@ pub struct VoterRoll {
 /// Whether a voter answers, and if not, why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
-    /// It is correct, up and connected.
+    /// The voter is correct, up and connected.
     Correct,
-    /// It is Byzantine, and is not counted.
+    /// The voter is Byzantine, and is not counted.
     Traitor,
-    /// It has crashed.
+    /// The voter has crashed.
     Down,
-    /// It is silenced, paused or cut off, or all its messages are corrupted.
+    /// The voter is silenced, paused or cut off, or all its messages are corrupted.
     Unreachable,
 }
 
 impl VoterRoll {
-    /// How many voters have this presence.
+    /// Returns how many voters have the given presence.
     #[must_use]
     pub fn count(&self, presence: Presence) -> usize {
         self.members
@@ -44,20 +48,21 @@ impl VoterRoll {
             .count()
     }
 
-    /// Whether too few correct voters answer.
+    /// Returns whether too few correct voters answer to make a quorum.
     #[must_use]
     pub fn is_short(&self) -> bool {
         self.answering() < self.needed
     }
 
-    /// How many correct voters answer.
+    /// Returns how many correct voters answer.
     #[must_use]
     pub fn answering(&self) -> usize {
         self.count(Presence::Correct)
     }
 
-    /// How many votes are available in the run of which this is the present roll. Unlike a
-    /// guarantee, that counts the traitors that are not silent.
+    /// Returns how many votes are available. The roll must describe the present instant of `world`.
+    ///
+    /// Unlike the count behind a guarantee, this count includes traitors that are not silent.
     #[must_use]
     pub fn votes(&self, world: &dyn World) -> usize {
         let traitors = self
@@ -71,10 +76,10 @@ impl VoterRoll {
     }
 }
 
-/// How many servers are tried as the one that collects the votes.
+/// The maximum number of servers to try as the collector of votes.
 const MAX_COLLECTORS: usize = 16;
 
-/// The voters as the node that collects their votes sees them. No Byzantine one counts.
+/// Returns the roll of `group` as `collector` sees it. No Byzantine voter counts as answering.
 #[must_use]
 pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> VoterRoll {
     let network = Connectivity::of(world);
@@ -98,7 +103,7 @@ pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> VoterRo
     }
 }
 
-/// The nodes all of whose messages arrive corrupted, so that none of their votes counts.
+/// Returns the nodes whose every message arrives corrupted, so that none of their votes counts.
 fn garbled_senders(world: &dyn World) -> Vec<NodeId> {
     let lasting = world.ongoing_faults().into_iter();
     let total = lasting.map(|(_, action)| action).filter(|action| {
@@ -114,7 +119,9 @@ fn garbled_senders(world: &dyn World) -> Vec<NodeId> {
         .collect()
 }
 
-/// The rolls of the collectors. Of too many, those come first that no earlier one has reached.
+/// Returns the roll of each collector in `untried`, up to [`MAX_COLLECTORS`].
+///
+/// If there are too many to try, collectors that no earlier collector could reach come first.
 fn rolls(
     world: &dyn World,
     mut untried: Vec<NodeId>,
@@ -122,16 +129,20 @@ fn rolls(
 ) -> impl Iterator<Item = VoterRoll> {
     let network = Connectivity::of(world);
     let mut unreached = untried.clone();
-    unreached.retain(|it| untried.len() > MAX_COLLECTORS && network.connected(*it, *it));
+    unreached.retain(|node| untried.len() > MAX_COLLECTORS && network.connected(*node, *node));
     (0..untried.len().min(MAX_COLLECTORS)).map(move |_| {
         let collector = unreached.pop().unwrap_or_else(|| untried.remove(0));
-        unreached.retain(|it| !network.connected(collector, *it));
+        unreached.retain(|node| !network.connected(collector, *node));
         roll(world, collector, group)
     })
 }
 
-/// The roll with the most correct voters that work for `asker`, or for anybody, can count on. Of
-/// several electorates, it is that of the one with the fewest voters to spare.
+/// Returns the roll with the most correct voters that a request from `asker` can rely on, or a
+/// request from any node if `asker` is `None`.
+///
+/// The collector is `asker` itself if `asker_collects` is set, and otherwise a voter that `asker`
+/// can reach. With several electorates, the result is the roll of the electorate that has the
+/// fewest voters to spare.
 #[must_use]
 pub fn best_roll(
     world: &dyn World,
@@ -142,7 +153,7 @@ pub fn best_roll(
     best_roll_by(world, groups, asker, asker_collects, &VoterRoll::answering)
 }
 
-/// [`best_roll`], by another count of a roll's voters, such as [`Roll::votes`].
+/// Works like [`best_roll`], but ranks the rolls by `count`, such as [`VoterRoll::votes`].
 #[must_use]
 pub fn best_roll_by(
     world: &dyn World,
@@ -164,7 +175,8 @@ pub fn best_roll_by(
     rolls.min_by_key(|roll| count(roll) as i64 - roll.needed as i64)
 }
 
-/// Whether a node is a client that reaches no server. That says nothing about their quorum.
+/// Returns whether `node` is a client that a fault has cut off from every server. Such a client's
+/// view says nothing about whether the servers have a quorum.
 #[must_use]
 pub fn is_lone_client(world: &dyn World, node: NodeId) -> bool {
     let scenario = world.scenario();
@@ -179,16 +191,18 @@ pub fn is_lone_client(world: &dyn World, node: NodeId) -> bool {
         && is_struck()
 }
 
-/// Whether no member can collect a quorum, even with the votes of traitors.
+/// Returns whether no member can collect a quorum, even with the votes of traitors.
 #[must_use]
 pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> bool {
     let mut voting = members.to_vec();
-    voting.retain(|it| NodeCondition::of(world, *it).takes_part());
+    voting.retain(|node| NodeCondition::of(world, *node).takes_part());
     rolls(world, voting.clone(), &(voting, needed)).all(|roll| roll.votes(world) < needed)
 }
 
-/// Whether servers that vote are still completing a request: a response is on its way, or, given a
-/// quorum, any other message of the normal case that follows the request.
+/// Returns whether the voting servers are still completing a request.
+///
+/// This is the case while a response is on its way to a client. If the servers have a quorum, any
+/// other normal-case message that follows the request counts too.
 #[must_use]
 pub(crate) fn is_advancing(world: &dyn World) -> bool {
     let scenario = world.scenario();
@@ -199,28 +213,31 @@ pub(crate) fn is_advancing(world: &dyn World) -> bool {
     let has_quorum = !lacks_quorum(world, &servers, quorums.quorum as usize);
     let kinds = scenario.spec.mask_of(later);
     let mut found = false;
-    world.in_flight(&mut |it| {
+    world.in_flight(&mut |flight| {
         found = found
-            || kinds >> it.transit.kind & 1 == 1
-                && it.lost.is_none()
-                && it.arrives_at < Time::NEVER
-                && (has_quorum || scenario.membership.is_client(it.transit.to))
-                && [it.transit.from, it.transit.to]
+            || kinds >> flight.transit.kind & 1 == 1
+                && flight.lost.is_none()
+                && flight.arrives_at < Time::NEVER
+                && (has_quorum || scenario.membership.is_client(flight.transit.to))
+                && [flight.transit.from, flight.transit.to]
                     .iter()
-                    .all(|it| NodeCondition::of(world, *it).is_correct());
+                    .all(|node| NodeCondition::of(world, *node).is_correct());
     });
     found && scenario.clients() > 0
 }
 
-/// The headline's alert if all servers vote, and they [lack a quorum](lacks_quorum).
+/// Returns the headline's alert for a system in which all servers vote, if they [lack a
+/// quorum](lacks_quorum).
 #[must_use]
 pub fn no_quorum(world: &dyn World, needed: usize) -> Option<Text> {
     let servers = Vec::from_iter((0..world.scenario().servers()).map(NodeId));
     lacks_quorum(world, &servers, needed).then(|| shortage(world, vec![(servers, needed)], None))?
 }
 
-/// The headline's alert for a run that has stalled without a quorum. Like a reason, it counts the
-/// voters for the node that waits: the `collector` of votes, or else the first client that waits.
+/// Returns the headline's alert for a run that has stalled without a quorum.
+///
+/// Like the reason given for an outcome, the alert counts the voters from the viewpoint of the
+/// waiting node. That node is the `collector` of votes, or else the first waiting client.
 #[must_use]
 pub fn shortage(
     world: &dyn World,
@@ -230,7 +247,7 @@ pub fn shortage(
     let asker = collector.or_else(|| {
         waiting_clients(world)
             .into_iter()
-            .find(|it| !is_lone_client(world, *it))
+            .find(|client| !is_lone_client(world, *client))
     });
     let roll = best_roll(world, groups, asker, collector.is_some()).filter(VoterRoll::is_short)?;
     let count = roll.answering();
@@ -241,8 +258,8 @@ pub fn shortage(
         .membership
         .role(roll.members.first()?.0)
         .nouns();
-    let lies = |it: &(NodeId, Presence)| {
-        it.1 == Presence::Traitor && NodeCondition::of(world, it.0).takes_part()
+    let lies = |member: &(NodeId, Presence)| {
+        member.1 == Presence::Traitor && NodeCondition::of(world, member.0).takes_part()
     };
     let full = if roll.members.iter().any(lies) {
         t!(

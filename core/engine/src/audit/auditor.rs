@@ -1,4 +1,12 @@
-//! The auditor: what one transcript shows, and what several show together.
+//! Draws conclusions from the transcripts, both from a single one and from several together.
+//!
+//! There are three degrees of blame. A node *suspects* a leader on which its timer expired. It
+//! *knows* that a node is faulty if its own transcript holds an offence. It can *prove* the fault
+//! to others only if statements are signed.
+//!
+//! A *pool* is a set of nodes that combine their transcripts. A pool can reveal an offence that no
+//! single member sees, such as two conflicting votes that were sent to different nodes. A *case* is
+//! a group of statements that would show an offence to whoever holds them.
 
 use super::transcripts::{Case, HeldStatement, Holding, Transcripts};
 use super::{Offence, Servers, Statement, StatementKind};
@@ -8,7 +16,7 @@ use crate::scenario::Scenario;
 use crate::trace::EventId;
 use serde_json::Value;
 
-/// The transcripts of a run so far, and the offences in them.
+/// A view of a run's transcripts so far, which finds the offences in them.
 #[derive(Clone, Copy, Debug)]
 pub struct Audit<'a> {
     transcripts: &'a Transcripts,
@@ -22,57 +30,57 @@ pub struct Audit<'a> {
 pub struct Receipt {
     /// The statement.
     pub statement: Statement,
-    /// The node whose transcript it entered.
+    /// The node whose transcript the statement entered.
     pub holder: NodeId,
-    /// The sender of the message that carried it; the holder itself, if it sent that message.
+    /// The sender of the message that carried the statement. This may be the holder itself.
     pub from: NodeId,
-    /// When that message was sent or delivered.
+    /// When the holder sent or received that message.
     pub at: Time,
-    /// The event of that.
+    /// The event at which the holder sent or received that message.
     pub event: EventId,
 }
 
-/// The first time that a node's timer expired on a leader [2].
+/// A record of the first time that a node's timer expired while it waited for a certain leader [2].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Suspicion {
     /// The node whose timer expired.
     pub by: NodeId,
-    /// The leader.
+    /// The suspected leader.
     pub of: NodeId,
-    /// The view or round that it led.
+    /// The view or round that the suspect led.
     pub view: u32,
     /// When the timer expired.
     pub at: Time,
-    /// The event of that.
+    /// The event at which the timer expired.
     pub event: EventId,
 }
 
-/// One statement of a proof.
+/// A statement that is part of a proof.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Exhibit {
-    /// The statement, as the first node of the pool received it.
+    /// The statement, and how the first node of the pool received it.
     pub receipt: Receipt,
-    /// The nodes of the pool that hold it.
+    /// The nodes of the pool that hold the statement.
     pub held_by: Servers,
 }
 
-/// Statements that show an offence.
+/// A set of statements that together show an offence.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Proof {
-    /// Their signer.
+    /// The node that signed the statements.
     pub culprit: NodeId,
-    /// The offence.
+    /// The offence that the statements show.
     pub offence: &'static Offence,
-    /// When the pool first held them all.
+    /// When the pool first held all of the statements.
     pub at: Time,
-    /// The statements.
+    /// The statements that make up the proof.
     pub statements: Vec<Exhibit>,
-    /// What they show, as a sentence.
+    /// A sentence that explains what the statements show.
     pub description: String,
-    /// The nodes of the pool whose transcript alone shows this offence of the culprit.
+    /// The nodes of the pool whose own transcript is enough to show this offence by the culprit.
     pub witnesses: Servers,
 }
 
@@ -97,46 +105,47 @@ impl<'a> Audit<'a> {
         }
     }
 
-    /// The scenario of the run.
+    /// Returns the scenario of the run.
     #[must_use]
     pub const fn scenario(&self) -> &'a Scenario {
         self.scenario
     }
 
-    /// The servers that hand in their transcripts: those that are not Byzantine [5].
+    /// Returns the servers that hand in their transcripts, which are those that are not Byzantine
+    /// [5].
     #[must_use]
     pub const fn correct(&self) -> Servers {
         self.correct
     }
 
-    /// Whether statements are signed, and so convince anybody [4].
+    /// Returns whether statements are signed, and can therefore convince any node [4].
     #[must_use]
     pub const fn is_signed(&self) -> bool {
         self.transcripts.is_signed
     }
 
-    /// A node's transcript, in the order in which it came to hold the statements [1].
+    /// Returns a node's transcript, in the order in which the node came to hold the statements [1].
     #[must_use]
     pub fn transcript(&self, node: NodeId) -> Vec<Receipt> {
         let own = self.transcripts.holdings.iter();
-        let own = own.filter(|it| it.holder == node);
-        own.filter_map(|it| Some(receipt(self.transcripts.entry(it.entry)?, it)))
+        let own = own.filter(|holding| holding.holder == node);
+        own.filter_map(|holding| Some(receipt(self.transcripts.entry(holding.entry)?, holding)))
             .collect()
     }
 
-    /// Whether the transcript of one of these nodes has a statement.
+    /// Returns whether the transcript of any of `nodes` holds a statement.
     pub(super) fn holds_statements(&self, nodes: Servers) -> bool {
         let mut all = self.transcripts.holdings.iter();
-        all.any(|it| nodes.contains(it.holder))
+        all.any(|holding| nodes.contains(holding.holder))
     }
 
-    /// The first suspicion of a node against each other one, earliest first [2].
+    /// Returns a node's first suspicion of each other node, earliest first [2].
     pub fn suspicions(&self, node: NodeId) -> impl Iterator<Item = &'a Suspicion> + use<'a> {
         let all = self.transcripts.suspicions.iter();
         all.filter(move |suspicion| suspicion.by == node)
     }
 
-    /// The nodes that a node suspects [2].
+    /// Returns the nodes that `node` suspects [2].
     #[must_use]
     pub fn suspects(&self, node: NodeId) -> Servers {
         self.suspicions(node)
@@ -144,19 +153,20 @@ impl<'a> Audit<'a> {
             .collect()
     }
 
-    /// The nodes of which a node's own transcript holds an offence [3].
+    /// Returns the nodes that `node` knows to be faulty, because its own transcript holds their
+    /// offence [3].
     #[must_use]
     pub fn knows(&self, node: NodeId) -> Servers {
         self.known_to_any(Servers::of(node))
     }
 
-    /// The nodes that at least one of these nodes [knows](Self::knows) to be faulty.
+    /// Returns the nodes that at least one of `nodes` [knows](Self::knows) to be faulty.
     #[must_use]
     pub fn known_to_any(&self, nodes: Servers) -> Servers {
         self.signers(|case| !(self.sole_holders(case) & nodes).is_empty())
     }
 
-    /// The nodes that a node can prove faulty on its own [4].
+    /// Returns the nodes that `node` can prove faulty on its own [4].
     #[must_use]
     pub fn proves(&self, node: NodeId) -> Servers {
         if self.is_signed() {
@@ -166,7 +176,7 @@ impl<'a> Audit<'a> {
         }
     }
 
-    /// The nodes that the pooled transcripts of these nodes prove faulty [5, 6].
+    /// Returns the nodes that the combined transcripts of `pool` prove faulty [5, 6].
     #[must_use]
     pub fn culprits(&self, pool: Servers) -> Servers {
         self.signers(|case| {
@@ -176,7 +186,8 @@ impl<'a> Audit<'a> {
         })
     }
 
-    /// Whether these statements are one proof, no more and no less, given these transcripts.
+    /// Returns whether the `picked` statements are exactly one proof, given the transcripts of
+    /// `pool`.
     #[must_use]
     pub fn is_proof(&self, picked: &[Statement], pool: Servers) -> bool {
         let is_shown = |case: &Case| {
@@ -187,7 +198,8 @@ impl<'a> Audit<'a> {
         self.is_signed() && !self.signers(is_shown).is_empty()
     }
 
-    /// The first proof for each culprit and offence in these transcripts, by culprit.
+    /// Returns the first proof of each offence by each culprit in the transcripts of `pool`, sorted
+    /// by culprit.
     #[must_use]
     pub fn proofs(&self, pool: Servers) -> Vec<Proof> {
         if self.is_signed() {
@@ -197,8 +209,8 @@ impl<'a> Audit<'a> {
         }
     }
 
-    /// Why a node [knows](Self::knows) others to be faulty. Without signatures, these statements
-    /// convince nobody else.
+    /// Returns the evidence by which `node` [knows](Self::knows) others to be faulty. Without
+    /// signatures, this evidence convinces no other node.
     #[must_use]
     pub fn known_offences(&self, node: NodeId) -> Vec<Proof> {
         self.offences(Servers::of(node), |case| {
@@ -206,8 +218,11 @@ impl<'a> Audit<'a> {
         })
     }
 
-    /// The kinds of message that this audit does not examine, and of which a false one has been
-    /// delivered. The simulator knows this, and the auditor does not: no finding depends on it.
+    /// Returns the kinds of message that the audit does not examine, and of which a false one has
+    /// been delivered.
+    ///
+    /// This knowledge comes from the simulator and not from the transcripts, so no finding depends
+    /// on it.
     #[must_use]
     pub fn unexamined_lies(&self) -> Vec<&'static Kind> {
         let kinds = self.scenario.spec.kinds;
@@ -218,37 +233,37 @@ impl<'a> Audit<'a> {
             .collect()
     }
 
-    /// The kind of a statement.
+    /// Returns the kind of a statement.
     #[must_use]
     pub fn kind(&self, statement: &Statement) -> &'static StatementKind {
         &self.transcripts.declared.kinds[usize::from(statement.kind)]
     }
 
-    /// The requests that a digest stands for, if some message has carried them.
+    /// Returns the requests that a digest stands for, if some message has carried them.
     #[must_use]
     pub fn requests(&self, digest: u64) -> Option<&'a [Op]> {
         self.transcripts.values.get(digest).map(|value| &**value)
     }
 
-    /// The name of a statement's value, if it has one.
+    /// Returns the name of a statement's value, if it has one.
     #[must_use]
     pub fn value_name(&self, statement: &Statement) -> Option<String> {
         (self.transcripts.declared.value_name)(self, statement)
     }
 
-    /// A statement in words, without its signer.
+    /// Describes a statement in words, without its signer.
     #[must_use]
     pub fn describe(&self, statement: &Statement) -> String {
         (self.transcripts.declared.describe)(self, statement)
     }
 
-    /// The system's own fields of a statement, as a JSON object.
+    /// Returns the system-specific fields of a statement, as a JSON object.
     #[must_use]
     pub fn details(&self, statement: &Statement) -> Value {
         (self.transcripts.declared.details)(self, statement)
     }
 
-    /// The signers of the cases that `is_shown` accepts.
+    /// Returns the signers of the cases that `is_shown` accepts.
     fn signers(&self, is_shown: impl Fn(&Case) -> bool) -> Servers {
         let mut found = Servers::NONE;
         for case in self.transcripts.cases.iter() {
@@ -263,8 +278,10 @@ impl<'a> Audit<'a> {
         &self.transcripts.declared.offences[usize::from(case.offence)]
     }
 
-    /// Whether the statements of a case are an offence, as far as this pool can tell. A transcript
-    /// that is missing from it might hold the quorum that justifies them [6].
+    /// Returns whether the statements of a case are an offence, as far as `pool` can tell.
+    ///
+    /// Some statements are an offence only if no quorum justifies them. Such a case needs the
+    /// transcripts of all correct nodes, because a missing transcript might hold that quorum [6].
     fn stands(&self, case: &Case, pool: Servers) -> bool {
         let quorum = self.scenario.votes().quorum;
         !self.offence(case).needs_all_transcripts()
@@ -272,11 +289,13 @@ impl<'a> Audit<'a> {
                 && !self.transcripts.justifies(case, pool, quorum)
     }
 
-    /// The nodes whose transcript alone shows a case.
+    /// Returns the nodes whose own transcript is enough to show a case.
     fn sole_holders(&self, case: &Case) -> Servers {
         if self.offence(case).needs_all_transcripts() {
             return Servers::NONE;
         }
+        // Find the nodes that hold at least one of the case's statements, and those that hold at
+        // least two.
         let mut one = Servers::NONE;
         let mut two = Servers::NONE;
         for entry in self.transcripts.entries_of(case) {
@@ -286,18 +305,23 @@ impl<'a> Audit<'a> {
         if case.needs() == 1 { one } else { two }
     }
 
-    /// The statements of a case that the pool held first; `None` if it holds too few.
+    /// Returns the statements of a case that `pool` held first, or `None` if it holds too few.
     fn finding(&self, case: &'a Case, pool: Servers) -> Option<Finding<'a>> {
         let entries = self.transcripts.entries_of(case);
         let held = |entry| Some((entry, self.transcripts.first_holding(entry, pool)?));
         let mut evidence: Vec<(&HeldStatement, &Holding)> = Vec::new();
+        // Keep only as many statements as a proof needs. An unordered case keeps those that arrived
+        // first, and any other case keeps its own order.
         for next in entries.filter_map(held) {
-            let is_before = |it: &(_, &Holding)| it.1.when.event <= next.1.when.event;
-            let place = evidence.partition_point(|it| !case.is_unordered() || is_before(it));
+            let is_before = |other: &(_, &Holding)| other.1.when.event <= next.1.when.event;
+            let place = evidence.partition_point(|other| !case.is_unordered() || is_before(other));
             evidence.insert(place, next);
             evidence.truncate(case.needs());
         }
-        let event = evidence.iter().map(|(_, it)| it.when.event).max()?;
+        let event = evidence
+            .iter()
+            .map(|(_, holding)| holding.when.event)
+            .max()?;
         (evidence.len() == case.needs()).then(|| Finding {
             case,
             event,
@@ -306,7 +330,8 @@ impl<'a> Audit<'a> {
         })
     }
 
-    /// The first evidence for each signer and offence in these transcripts, of the cases that count.
+    /// Returns the earliest proof for each signer and offence in the transcripts of `pool`,
+    /// considering only the cases that `counts` accepts.
     fn offences(&self, pool: Servers, counts: impl Fn(&Case) -> bool) -> Vec<Proof> {
         let key = |finding: &Finding<'_>| (finding.case.signer, finding.case.offence);
         let mut first: Vec<Finding<'_>> = Vec::new();
@@ -315,6 +340,7 @@ impl<'a> Audit<'a> {
             match first.binary_search_by_key(&key(&found), key) {
                 Err(place) => first.insert(place, found),
                 Ok(place) => {
+                    // Keep the earlier evidence, but combine the witnesses of both cases.
                     let witnesses = first[place].witnesses | found.witnesses;
                     if found.event < first[place].event {
                         first[place] = found;
@@ -323,18 +349,25 @@ impl<'a> Audit<'a> {
                 }
             }
         }
-        first.iter().map(|it| self.proof(it, pool)).collect()
+        first
+            .iter()
+            .map(|finding| self.proof(finding, pool))
+            .collect()
     }
 
+    /// Turns a finding into a [`Proof`], with a description of what its statements show.
     fn proof(&self, finding: &Finding<'_>, pool: Servers) -> Proof {
         let offence = self.offence(finding.case);
         let evidence = finding.evidence.iter();
-        let statements: Vec<_> = evidence.clone().map(|(it, _)| &it.statement).collect();
+        let statements: Vec<_> = evidence
+            .clone()
+            .map(|(entry, _)| &entry.statement)
+            .collect();
         let exhibit = |(entry, holding): &(&HeldStatement, &Holding)| Exhibit {
             receipt: receipt(entry, holding),
             held_by: entry.holders & pool,
         };
-        let times = evidence.clone().map(|(_, it)| it.when.at);
+        let times = evidence.clone().map(|(_, holding)| holding.when.at);
         Proof {
             culprit: finding.case.signer,
             offence,

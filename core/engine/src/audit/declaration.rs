@@ -1,4 +1,8 @@
-//! What a system declares for the audit: its statements, and the offences among them.
+//! The types with which a system tells the audit about its statements and offences.
+//!
+//! The auditor knows nothing of any protocol. A system supplies a function that extracts
+//! [`Statement`]s from its messages, and describes each [`Offence`] as a [`Pattern`] of those
+//! statements.
 
 use super::transcripts::Transcripts;
 use super::{Audit, Recorder, Statements};
@@ -16,34 +20,36 @@ use std::rc::Rc;
 pub struct Accountability {
     /// The kinds of statement, which [`Statement::kind`] indexes.
     pub kinds: &'static [StatementKind],
-    /// The offences, in the order of reports.
+    /// The offences, in the order in which reports list them.
     pub offences: &'static [Offence],
-    /// The names of the kinds of message whose own claims are no statements, so that the audit
-    /// cannot find a lie in them.
+    /// The names of the message kinds whose own claims are not recorded as statements. The audit
+    /// cannot find a lie in such a message.
     pub unexamined: &'static [&'static str],
-    /// The properties that a run has only with the audit.
+    /// The properties that are checked only when the audit is on.
     pub properties: &'static [&'static Property],
-    /// Whether statements are signed with these settings. If not, they convince only the node that
-    /// received them from their author [3].
+    /// Returns whether statements are signed under the given settings. An unsigned statement
+    /// convinces only the node that received it from its author [3].
     pub is_signed: fn(&Args) -> bool,
     /// Lists the statements in a message of the protocol, nested ones included [1].
     pub read: fn(&dyn Any, &mut Statements<'_>),
-    /// The name of a statement's value, if it has one.
+    /// Returns the name of a statement's value, if it has one.
     pub value_name: fn(&Audit<'_>, &Statement) -> Option<String>,
-    /// A statement in words, without its signer.
+    /// Describes a statement in words, without its signer.
     pub describe: fn(&Audit<'_>, &Statement) -> String,
-    /// A JSON object with whatever else a reader of the report needs to check a proof.
+    /// Returns a JSON object with any further details that a reader of the report needs to check a
+    /// proof.
     pub details: fn(&Audit<'_>, &Statement) -> Value,
-    /// The auditor's code.
+    /// The entry point to the auditor's code, which [`Accountability::NONE`] supplies.
     pub auditor: Auditor,
 }
 
-/// Creates empty transcripts. The auditor is linked only where this value is.
+/// A function that creates empty transcripts. The auditor's code is linked only into binaries that
+/// contain this value.
 #[derive(Clone, Copy, Debug)]
 pub struct Auditor(fn(&'static Accountability, &Scenario) -> Box<dyn Recorder>);
 
 impl Accountability {
-    /// No statements; a base for struct updates.
+    /// A declaration without statements or offences, for use as the base of a struct update.
     pub const NONE: Self = Self {
         kinds: &[],
         offences: &[],
@@ -57,6 +63,7 @@ impl Accountability {
         auditor: Auditor(|declared, scenario| Box::new(Transcripts::new(declared, scenario))),
     };
 
+    /// Creates the recorder for a new run.
     pub(crate) fn open(&'static self, scenario: &Scenario) -> Box<dyn Recorder> {
         (self.auditor.0)(self, scenario)
     }
@@ -65,36 +72,36 @@ impl Accountability {
 /// A kind of statement, such as a PREPARE.
 #[derive(Clone, Copy, Debug)]
 pub struct StatementKind {
-    /// Its name in reports.
+    /// The name of the kind in reports.
     pub name: &'static str,
-    /// Its display name, in English.
+    /// The display name of the kind, in English.
     pub title: &'static str,
-    /// Whether its `sequence` is a sequence number that readers should see.
+    /// Whether [`Statement::sequence`] is a sequence number that readers should see.
     pub has_sequence: bool,
 }
 
-/// Something that a node has said. Statements are equal if all fields but `body` are.
+/// Something that a node has said, such as a vote. Equality ignores `body`.
 ///
-/// A node that counts its own vote passes it to `Effects::inform` too, so that its transcript has
-/// the vote even if it cannot be sent [1].
+/// A node that counts its own vote also passes the vote to `Effects::inform`, so that its
+/// transcript has the vote even if it cannot be sent [1].
 #[derive(Clone, Debug)]
 pub struct Statement {
-    /// Its author.
+    /// The node that made the statement.
     pub signer: NodeId,
-    /// The index into [`Accountability::kinds`].
+    /// The kind of the statement, as an index into [`Accountability::kinds`].
     pub kind: u8,
     /// The view or round.
     pub view: u32,
     /// The sequence number, or whatever else tells the statements of one view apart.
     pub sequence: u64,
-    /// A digest of what it says.
+    /// A digest of what the statement says.
     pub value: u64,
-    /// Its contents, where an offence depends on more than the digest.
+    /// The full contents of the statement, for offences that depend on more than the digest.
     pub body: Option<Rc<dyn Any>>,
 }
 
 impl Statement {
-    /// Its contents, if they have this type.
+    /// Returns the contents of the statement, if they have the type `T`.
     #[must_use]
     pub fn body<T: 'static>(&self) -> Option<&T> {
         self.body.as_deref()?.downcast_ref()
@@ -103,26 +110,35 @@ impl Statement {
 
 impl PartialEq for Statement {
     fn eq(&self, other: &Self) -> bool {
-        let fields = |it: &Self| (it.signer, it.kind, it.view, it.sequence, it.value);
+        let fields = |statement: &Self| {
+            (
+                statement.signer,
+                statement.kind,
+                statement.view,
+                statement.sequence,
+                statement.value,
+            )
+        };
         fields(self) == fields(other)
     }
 }
 
-/// Statements of one signer that no correct node makes.
+/// A kind of misbehaviour: a combination of one signer's statements that no correct node makes.
 #[derive(Clone, Copy, Debug)]
 pub struct Offence {
-    /// Its name in reports.
+    /// The name of the offence in reports.
     pub name: &'static str,
-    /// Its display name, in English.
+    /// The display name of the offence, in English.
     pub title: &'static str,
-    /// The statements that show it.
+    /// The pattern of statements that shows the offence.
     pub pattern: Pattern,
-    /// What those statements show, as a sentence.
+    /// Explains in a sentence what the given statements show.
     pub describe: fn(&Audit<'_>, &[&Statement]) -> String,
 }
 
 impl Offence {
-    /// Whether it is found only in the transcripts of all correct nodes together [6].
+    /// Returns whether the offence can be found only by pooling the transcripts of all correct
+    /// nodes [6].
     #[must_use]
     pub(crate) const fn needs_all_transcripts(&self) -> bool {
         matches!(self.pattern, Pattern::Unjustified(..))
@@ -135,27 +151,32 @@ impl PartialEq for Offence {
     }
 }
 
-/// How to recognize an offence. Kinds are indices into [`Accountability::kinds`].
+/// A rule for recognising an offence. Each `u8` is an index into [`Accountability::kinds`].
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum Pattern {
-    /// Two values in statements of one of these kinds, for the same view and sequence number.
+    /// Two statements with different values but the same view, sequence number and kind. The kind
+    /// is one of those listed.
     Equivocation(&'static [u8]),
-    /// One statement of this kind, for which the function is true under these quorums and settings.
+    /// A single statement of the given kind, which the function finds invalid under the run's
+    /// quorums and settings.
     Invalid(u8, fn(&Statement, Quorums, &Args) -> bool),
-    /// One statement of each of two different kinds, for which the function is true.
+    /// Two statements, one of each of two different kinds, which the function finds contradictory.
     Contradiction([u8; 2], fn(&Statement, &Statement) -> bool),
-    /// A contradiction at one sequence number, whose second statement is of a later view, and which
-    /// no quorum justifies: none has said the same in one view from the first's to before the
-    /// second's. Only the transcripts of all correct nodes together show that there is none [6].
+    /// A contradiction at one sequence number that no quorum justifies.
+    ///
+    /// The second statement belongs to a later view than the first. It is justified if a quorum
+    /// said the same thing in a single view, from the first statement's view up to but excluding
+    /// the second's. Only the transcripts of all correct nodes together can show that no such
+    /// quorum exists [6].
     Unjustified([u8; 2], fn(&Statement, &Statement) -> bool),
 }
 
 /// The fact that a node reports with `Effects::inform` when its timer expires on a leader [2].
 #[derive(Clone, Copy, Debug)]
 pub struct Suspects {
-    /// The leader.
+    /// The suspected leader.
     pub node: NodeId,
-    /// The view or round that it leads.
+    /// The view or round that the suspect leads.
     pub view: u32,
 }

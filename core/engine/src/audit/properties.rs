@@ -1,4 +1,9 @@
-//! The two properties of the audit. Unlike the auditor, their checkers know who is Byzantine.
+//! The two properties that the audit adds to a run, and their checkers.
+//!
+//! These properties judge the audit itself: it must never accuse a correct node, and it must find
+//! enough culprits after a *fork*, which is a violation of agreement. Unlike the auditor, the
+//! checkers therefore know who is Byzantine. They receive the auditor's conclusions through
+//! `brief`.
 
 use super::{Audit, Proof, Servers};
 use crate::base::time::Time;
@@ -12,7 +17,7 @@ use crate::model::protocol::NodeId;
 use crate::{t, text};
 use std::any::Any;
 
-/// No correct node is accused.
+/// The property that the audit accuses no correct node.
 pub const NO_FALSE_ACCUSATION: Property = Property::builder("no-false-accusation")
     .title(text!("No false accusation"))
     .description("Every culprit, and every node known to be faulty, is Byzantine.")
@@ -21,7 +26,7 @@ pub const NO_FALSE_ACCUSATION: Property = Property::builder("no-false-accusation
     .guarantee(intact_disks)
     .checker(|_| Box::new(NoFalseAccusation::default()));
 
-/// A fork exposes the overlap of two quorums.
+/// The property that, after a fork, the audit exposes at least as many nodes as two quorums share.
 pub const ACCOUNTABLE_SAFETY: Property = Property::builder("accountable-safety")
     .title(text!("Accountable safety"))
     .description(
@@ -38,6 +43,7 @@ pub const ACCOUNTABLE_SAFETY: Property = Property::builder("accountable-safety")
         })
     });
 
+/// Gives a guarantee that holds as long as no node has lost persistent state.
 fn intact_disks(assumptions: &FaultAssumptions) -> Guarantee {
     match assumptions.state_loss_count {
         0 => Guarantee::Promised,
@@ -48,7 +54,7 @@ fn intact_disks(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// Whether theory guarantees [`ACCOUNTABLE_SAFETY`], if statements are signed.
+/// Returns whether theory guarantees [`ACCOUNTABLE_SAFETY`], assuming that statements are signed.
 #[must_use]
 pub fn accountable_safety(assumptions: &FaultAssumptions) -> Guarantee {
     let quorums = assumptions.quorums;
@@ -63,11 +69,12 @@ pub fn accountable_safety(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// What the checkers need of an audit.
+/// The conclusions of an audit that the checkers need.
 #[derive(Clone, Debug, Default)]
 struct Findings {
     culprits: Servers,
-    /// An offence of each correct node that is a culprit, or that some correct node knows of.
+    /// A proof against each correct node that the pool proves faulty, or that some correct node
+    /// knows to be faulty.
     false_accusations: Vec<Proof>,
     /// When agreement was first violated between nodes that are still correct.
     fork: Option<Time>,
@@ -79,6 +86,7 @@ struct Findings {
 pub(super) fn brief(audit: &Audit<'_>, monitor: &mut Monitor) {
     let correct = audit.correct();
     let culprits = audit.culprits(correct);
+    // Collect one proof against each wrongly accused node, sorted by time.
     let mut wronged = (culprits | audit.known_to_any(correct)) & correct;
     let mut false_accusations = Vec::new();
     if !wronged.is_empty() {
@@ -86,14 +94,14 @@ pub(super) fn brief(audit: &Audit<'_>, monitor: &mut Monitor) {
         for proof in audit.proofs(correct).into_iter().chain(known) {
             if wronged.contains(proof.culprit) {
                 wronged = wronged.without(Servers::of(proof.culprit));
-                let place = false_accusations.partition_point(|it: &Proof| it.at <= proof.at);
+                let place = false_accusations.partition_point(|other: &Proof| other.at <= proof.at);
                 false_accusations.insert(place, proof);
             }
         }
     }
     let statuses = monitor.statuses().iter();
     let agreement = statuses.filter(|status| status.promise.name == AGREEMENT.name);
-    let mut forks = agreement.flat_map(|it| &it.witnesses);
+    let mut forks = agreement.flat_map(|status| &status.witnesses);
     // A node that became Byzantine afterwards withholds its side of the fork.
     let fork = forks.find(|fork| fork.nodes.iter().all(|node| correct.contains(*node)));
     let findings = Findings {
@@ -105,6 +113,7 @@ pub(super) fn brief(audit: &Audit<'_>, monitor: &mut Monitor) {
     monitor.inform(Time::ZERO, NodeId(0), &findings);
 }
 
+/// The checker of [`NO_FALSE_ACCUSATION`].
 #[derive(Clone, Default)]
 struct NoFalseAccusation(Findings);
 
@@ -142,6 +151,7 @@ impl Checker for NoFalseAccusation {
     }
 }
 
+/// The checker of [`ACCOUNTABLE_SAFETY`].
 #[derive(Clone, Default)]
 struct AccountableSafety {
     needed: u32,
@@ -168,6 +178,8 @@ impl Checker for AccountableSafety {
         let culprits = self.findings.culprits;
         let needed = self.needed;
         let is_short = culprits.len() < needed;
+        // More evidence may still arrive, so too few culprits is a violation only once the run is
+        // over.
         let fork = self.findings.fork.filter(|_| self.is_over || !is_short);
         let witness = |at| Witness {
             at,

@@ -1,11 +1,11 @@
-//! The report's field `accountability`.
+//! Builds the `accountability` field of a run's JSON report.
 
 use super::{Audit, Exhibit, Proof, Servers};
 use crate::base::json::object::object;
 use crate::model::protocol::NodeId;
 use serde_json::Value;
 
-/// What each correct node concludes, and what their pooled transcripts prove.
+/// Returns what each correct node concludes on its own, and what their pooled transcripts prove.
 pub(super) fn accountability(audit: &Audit<'_>) -> Value {
     let correct = audit.correct();
     let node = |id| {
@@ -16,7 +16,7 @@ pub(super) fn accountability(audit: &Audit<'_>) -> Value {
     object!({
         "nodes": correct.iter().map(node).collect::<Vec<_>>(),
         "culprits": list(audit.culprits(correct)),
-        "proofs": proofs.iter().map(|it| proof(audit, it)).collect::<Vec<_>>(),
+        "proofs": proofs.iter().map(|found| proof(audit, found)).collect::<Vec<_>>(),
     })
 }
 
@@ -25,12 +25,16 @@ fn list(nodes: Servers) -> Vec<NodeId> {
 }
 
 fn proof(audit: &Audit<'_>, proof: &Proof) -> Value {
-    let statements = proof.statements.iter().map(|it| statement(audit, it));
+    let statements = proof
+        .statements
+        .iter()
+        .map(|exhibit| statement(audit, exhibit));
     object!({ "culprit": proof.culprit, "offence": proof.offence.name, "at_ms": proof.at.ms(),
         "statements": statements.collect::<Vec<_>>(), "says": proof.description,
         "witnesses": list(proof.witnesses) })
 }
 
+/// Returns a statement as JSON: the system's own fields, plus those that every statement has.
 fn statement(audit: &Audit<'_>, exhibit: &Exhibit) -> Value {
     let statement = &exhibit.receipt.statement;
     let kind = audit.kind(statement);

@@ -1,4 +1,4 @@
-//! A set of audited servers, as one word.
+//! A set of audited servers, stored as one bit per node in a single machine word.
 
 use super::MAX_SERVERS;
 use crate::model::protocol::NodeId;
@@ -12,7 +12,8 @@ impl Servers {
     /// The empty set.
     pub const NONE: Self = Self(0);
 
-    /// The set of one node; empty if its number is too high.
+    /// Returns the set that contains only `node`, or the empty set if the node's number is too
+    /// high.
     #[must_use]
     pub const fn of(node: NodeId) -> Self {
         if node.0 < MAX_SERVERS {
@@ -22,31 +23,31 @@ impl Servers {
         }
     }
 
-    /// Whether it has this node.
+    /// Returns whether the set contains `node`.
     #[must_use]
     pub const fn contains(self, node: NodeId) -> bool {
         self.0 & Self::of(node).0 != 0
     }
 
-    /// The number of nodes.
+    /// Returns the number of nodes in the set.
     #[must_use]
     pub const fn len(self) -> u32 {
         self.0.count_ones()
     }
 
-    /// Whether it has no node.
+    /// Returns whether the set is empty.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Its nodes that are not among `others`.
+    /// Returns the nodes of this set that are not in `others`.
     #[must_use]
     pub const fn without(self, others: Self) -> Self {
         Self(self.0 & !others.0)
     }
 
-    /// Its nodes, in ascending order.
+    /// Iterates over the nodes in ascending order.
     pub fn iter(self) -> impl Iterator<Item = NodeId> + Clone {
         let all = (0..MAX_SERVERS).map(NodeId);
         all.filter(move |node| self.contains(*node))

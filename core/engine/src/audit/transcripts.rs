@@ -1,7 +1,11 @@
-//! The transcripts of all servers [1]. Each statement is stored once, with the nodes that hold it.
+//! Stores the transcripts of all servers [1].
 //!
-//! The statements that together show an offence are linked when the last of them is sent. That
-//! accuses nobody: a [`Case`] counts only for nodes whose transcripts hold its statements.
+//! Many nodes receive the same statement, so each statement is stored once, as an *entry*, together
+//! with the set of nodes that hold it. A [`Holding`] records how one node first came to hold an
+//! entry. Related entries and holdings form linked lists, whose links are indices.
+//!
+//! When a new statement completes an offence, the statements involved are linked into a [`Case`].
+//! That alone accuses no one: a case counts only for nodes whose transcripts hold its statements.
 
 use super::{
     Accountability, Audit, Instant, Pattern, Recorder, Servers, Statement, Suspects, Suspicion,
@@ -16,23 +20,23 @@ use std::any::Any;
 use std::iter::successors;
 use std::rc::Rc;
 
-/// The end of a chain of indices.
+/// The index that marks the end of a linked list.
 const END: u32 = u32::MAX;
 
-/// What a signer may fill with one value: sequence number, view, kind and signer. In this order,
-/// new slots are near the end of the map.
+/// A slot that a signer may fill with only one value, identified by sequence number, view, kind and
+/// signer. This order of fields keeps new slots near the end of the map.
 type SigningSlot = (u64, u32, u8, NodeId);
 
-/// A statement and its holders.
+/// An entry: a statement, and the nodes that hold it.
 #[derive(Clone, Debug)]
 pub(super) struct HeldStatement {
     pub(super) statement: Statement,
     pub(super) holders: Servers,
-    /// Its latest [`Holding`].
+    /// The index of this entry's latest [`Holding`].
     holding: u32,
-    /// The next entry of the same [`SigningSlot`].
+    /// The index of the next entry in the same [`SigningSlot`].
     next_in_slot: u32,
-    /// The previous entry of the same signer and kind.
+    /// The index of the previous entry with the same signer and kind.
     previous_of_kind: u32,
 }
 
@@ -43,29 +47,30 @@ pub(super) struct Holding {
     pub(super) holder: NodeId,
     pub(super) from: NodeId,
     pub(super) when: Instant,
-    /// The previous holding of the same entry.
+    /// The index of the previous holding of the same entry.
     previous: u32,
 }
 
-/// Entries that show an offence.
+/// A group of entries that show an offence.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Case {
-    /// The index into [`Accountability::offences`].
+    /// The offence, as an index into [`Accountability::offences`].
     pub(super) offence: u8,
     pub(super) signer: NodeId,
     entries: Entries,
 }
 
+/// The indices of the entries that make up a [`Case`].
 #[derive(Clone, Copy, Debug)]
 enum Entries {
-    /// Any two of the slot that begins with this entry.
+    /// Any two entries of the slot that begins with this entry.
     Slot(u32),
     One(u32),
     Two(u32, u32),
 }
 
 impl Case {
-    /// How many of its entries make a proof.
+    /// Returns how many of the case's entries are needed for a proof.
     pub(super) const fn needs(&self) -> usize {
         match self.entries {
             Entries::One(_) => 1,
@@ -73,13 +78,14 @@ impl Case {
         }
     }
 
-    /// Whether the order of its entries is only that of sending.
+    /// Returns whether the entries are interchangeable, so that their order reflects only when they
+    /// were sent.
     pub(super) const fn is_unordered(&self) -> bool {
         matches!(self.entries, Entries::Slot(_))
     }
 }
 
-/// The entries in a message in flight. Most messages have one.
+/// The entries that a message in flight carries. Most messages carry exactly one.
 #[derive(Clone, Debug, Default)]
 enum Carried {
     #[default]
@@ -88,7 +94,7 @@ enum Carried {
     Several(Rc<[u32]>),
 }
 
-/// Everything that the audit records. Clones share what has not changed.
+/// Everything that the audit records. Clones share the parts that have not changed.
 #[derive(Clone, Debug)]
 pub(super) struct Transcripts {
     pub(super) declared: &'static Accountability,
@@ -97,15 +103,15 @@ pub(super) struct Transcripts {
     entries: PersistentList<HeldStatement>,
     pub(super) holdings: PersistentList<Holding>,
     pub(super) cases: PersistentList<Case>,
-    /// The first suspicion of each node against each other.
+    /// Each node's first suspicion of each other node.
     pub(super) suspicions: Rc<Vec<Suspicion>>,
-    /// The requests behind digests.
+    /// The requests that each digest stands for.
     pub(super) values: PersistentMap<u64, Rc<[Op]>>,
-    /// The first entry of each slot.
+    /// The index of the first entry in each slot.
     slots: PersistentMap<SigningSlot, u32>,
-    /// The latest entry for each signer and kind.
+    /// The index of the latest entry for each signer and kind. See [`Self::place`].
     latest: Vec<u32>,
-    /// By the number of a message's body.
+    /// The entries that each message carries, indexed by the number of its body.
     carried: Vec<Carried>,
     /// The kinds of message of which a false one has been delivered, in the order of arrival.
     pub(super) forged_kinds: Vec<u8>,
@@ -133,7 +139,8 @@ impl Transcripts {
         self.entries.get(index as usize)
     }
 
-    /// The entries from `first` on, with their indices, following `link`.
+    /// Walks the linked list that starts at `first` by following `link`, and yields each entry with
+    /// its index.
     fn chain(
         &self,
         first: u32,
@@ -143,48 +150,55 @@ impl Transcripts {
         successors(at(first), move |(_, entry)| at(link(entry)))
     }
 
-    /// The entries of a case.
+    /// Returns the entries of a case.
     pub(super) fn entries_of(&self, case: &Case) -> impl Iterator<Item = &HeldStatement> {
         let (slot, listed) = match case.entries {
             Entries::Slot(first) => (first, [END, END]),
             Entries::One(only) => (END, [only, END]),
             Entries::Two(first, second) => (END, [first, second]),
         };
-        let slot = self.chain(slot, |it| it.next_in_slot).map(|(_, it)| it);
+        let slot = self
+            .chain(slot, |entry| entry.next_in_slot)
+            .map(|(_, entry)| entry);
         slot.chain(listed.into_iter().filter_map(|index| self.entry(index)))
     }
 
-    /// Whether these transcripts hold a quorum that justifies the second statement of a case of
-    /// [`Pattern::Unjustified`].
+    /// Returns whether the transcripts of `pool` hold a quorum that justifies the second statement
+    /// of a [`Pattern::Unjustified`] case.
     pub(super) fn justifies(&self, case: &Case, pool: Servers, quorum: u32) -> bool {
-        let mut both = self.entries_of(case).map(|it| &it.statement);
+        let mut both = self.entries_of(case).map(|entry| &entry.statement);
         let (Some(first), Some(second)) = (both.next(), both.next()) else {
             return false;
         };
         let has_said = |view, signer| {
             let mut all = self.in_slot((second.sequence, view, second.kind, signer));
-            all.any(|(_, it)| it.statement.value == second.value && !(it.holders & pool).is_empty())
+            all.any(|(_, entry)| {
+                entry.statement.value == second.value && !(entry.holders & pool).is_empty()
+            })
         };
         (first.view..second.view).rev().any(|view| {
-            let signers = (0..self.servers).filter(|it| has_said(view, NodeId(*it)));
+            let signers = (0..self.servers).filter(|signer| has_said(view, NodeId(*signer)));
             signers.count() >= quorum as usize
         })
     }
 
-    /// The entries of a slot, with their indices.
+    /// Returns the entries of a slot, with their indices.
     fn in_slot(&self, slot: SigningSlot) -> impl Iterator<Item = (u32, &HeldStatement)> {
         let first = self.slots.get(slot).copied().unwrap_or(END);
-        self.chain(first, |it| it.next_in_slot)
+        self.chain(first, |entry| entry.next_in_slot)
     }
 
-    /// How the first of these nodes came to hold an entry.
+    /// Returns the earliest holding of `entry` by any node in `among`.
     pub(super) fn first_holding(&self, entry: &HeldStatement, among: Servers) -> Option<&Holding> {
         let at = |index: u32| self.holdings.get(index as usize);
-        let latest_first = successors(at(entry.holding), |it| at(it.previous));
-        latest_first.filter(|it| among.contains(it.holder)).last()
+        let latest_first = successors(at(entry.holding), |holding| at(holding.previous));
+        latest_first
+            .filter(|holding| among.contains(holding.holder))
+            .last()
     }
 
-    /// The index of a statement's entry, which is added if it is new.
+    /// Returns the index of a statement's entry. A new statement gets a new entry, and any cases
+    /// that it completes are recorded.
     fn intern(&mut self, statement: Statement, scenario: &Scenario) -> u32 {
         let signer = statement.signer;
         let kind = statement.kind;
@@ -195,7 +209,7 @@ impl Transcripts {
             None => *self.slots.get_or_insert_with(slot, || new),
         };
         let mut last = END;
-        for (index, entry) in self.chain(first, |it| it.next_in_slot) {
+        for (index, entry) in self.chain(first, |entry| entry.next_in_slot) {
             if entry.statement.value == statement.value {
                 return index;
             }
@@ -216,12 +230,15 @@ impl Transcripts {
         new
     }
 
-    /// The index into `latest`.
+    /// Returns the index into `latest` for a signer and kind.
     fn place(&self, signer: NodeId, kind: u8) -> usize {
         signer.index() * self.declared.kinds.len() + usize::from(kind)
     }
 
-    /// Adds the cases that the next entry completes. `rival` is the only other entry of its slot.
+    /// Adds the cases that `statement` completes, before it becomes the next entry.
+    ///
+    /// `rival` is set if the statement's slot has exactly one other entry. A slot thus gets a
+    /// single case of equivocation, however many values follow.
     fn add_cases(&mut self, statement: &Statement, rival: Option<u32>, scenario: &Scenario) {
         let new = self.entries.len() as u32;
         let signer = statement.signer;
@@ -230,7 +247,7 @@ impl Transcripts {
         let view = statement.view;
         let earlier = |kind| {
             let latest = self.latest[self.place(signer, kind)];
-            self.chain(latest, |it| it.previous_of_kind)
+            self.chain(latest, |entry| entry.previous_of_kind)
         };
         let mut found = Vec::new();
         for (offence, declared) in (0..).zip(self.declared.offences) {
@@ -244,26 +261,33 @@ impl Transcripts {
                 {
                     found.push((offence, Entries::One(new)));
                 }
+                // The two statements of a pair can be sent in either order, so the new one may play
+                // either part.
                 Pattern::Contradiction([first, second], contradict) if first == kind => {
-                    let all =
-                        earlier(second).filter(|(_, it)| contradict(statement, &it.statement));
+                    let all = earlier(second)
+                        .filter(|(_, entry)| contradict(statement, &entry.statement));
                     found.extend(all.map(|(index, _)| (offence, Entries::Two(new, index))));
                 }
                 Pattern::Contradiction([first, second], contradict) if second == kind => {
-                    let all = earlier(first).filter(|(_, it)| contradict(&it.statement, statement));
+                    let all =
+                        earlier(first).filter(|(_, entry)| contradict(&entry.statement, statement));
                     found.extend(all.map(|(index, _)| (offence, Entries::Two(index, new))));
                 }
                 Pattern::Unjustified([first, second], contradict) if first == kind => {
                     let later = self.slots.since((sequence, view + 1, 0, NodeId(0)));
-                    let later = later.map(|it| it.0).take_while(|it| it.0 == sequence);
-                    let own = later.filter(|it| (it.2, it.3) == (second, signer));
+                    let later = later
+                        .map(|pair| pair.0)
+                        .take_while(|slot| slot.0 == sequence);
+                    let own = later.filter(|slot| (slot.2, slot.3) == (second, signer));
                     let all = own.flat_map(|slot| self.in_slot(slot));
-                    let all = all.filter(|(_, it)| contradict(statement, &it.statement));
+                    let all = all.filter(|(_, entry)| contradict(statement, &entry.statement));
                     found.extend(all.map(|(index, _)| (offence, Entries::Two(new, index))));
                 }
                 Pattern::Unjustified([first, second], contradict) if second == kind => {
-                    let all = (0..view).flat_map(|it| self.in_slot((sequence, it, first, signer)));
-                    let all = all.filter(|(_, it)| contradict(&it.statement, statement));
+                    let all = (0..view).flat_map(|earlier_view| {
+                        self.in_slot((sequence, earlier_view, first, signer))
+                    });
+                    let all = all.filter(|(_, entry)| contradict(&entry.statement, statement));
                     found.extend(all.map(|(index, _)| (offence, Entries::Two(index, new))));
                 }
                 _ => {}
@@ -278,11 +302,11 @@ impl Transcripts {
         }
     }
 
-    /// Enters a statement into a node's transcript, unless it is there.
+    /// Adds an entry to the transcript of `holder`, unless it is already there.
     #[inline]
     fn hold(&mut self, entry: u32, from: NodeId, holder: NodeId, when: Instant) {
         let held = self.entries.get_mut(entry as usize);
-        if let Some(held) = held.filter(|it| !it.holders.contains(holder)) {
+        if let Some(held) = held.filter(|held| !held.holders.contains(holder)) {
             held.holders = held.holders | Servers::of(holder);
             let previous = std::mem::replace(&mut held.holding, self.holdings.len() as u32);
             self.holdings.push(Holding {
@@ -295,6 +319,7 @@ impl Transcripts {
         }
     }
 
+    /// Remembers which entries a message body carries, for use when it is delivered.
     fn carry(&mut self, body: u32, carried: Carried) {
         let body = body as usize;
         if body >= self.carried.len() {
@@ -316,13 +341,14 @@ pub struct Statements<'a> {
 }
 
 impl Statements<'_> {
-    /// The sender of the message.
+    /// Returns the sender of the message.
     #[must_use]
     pub const fn sender(&self) -> NodeId {
         self.sender
     }
 
-    /// Adds a statement. Without signatures, only the sender's own count [3].
+    /// Adds a statement that the message contains. Without signatures, only the sender's own
+    /// statements count [3].
     pub fn add(&mut self, statement: Statement) {
         let all = &mut *self.transcripts;
         if statement.signer.0 < all.servers && (all.is_signed || statement.signer == self.sender) {
@@ -342,6 +368,7 @@ impl Statements<'_> {
         }
     }
 
+    /// Returns the entries that were collected from the message.
     fn finish(mut self) -> Carried {
         match self.first {
             None => Carried::Nothing,
@@ -412,7 +439,7 @@ impl Recorder for Transcripts {
 
     fn informed(&mut self, scenario: &Scenario, node: NodeId, fact: &dyn Any, when: Instant) {
         let statement = fact.downcast_ref::<Statement>();
-        if let Some(own) = statement.filter(|it| it.signer == node && node.0 < self.servers) {
+        if let Some(own) = statement.filter(|own| own.signer == node && node.0 < self.servers) {
             let entry = self.intern(own.clone(), scenario);
             self.hold(entry, node, node, when);
         }

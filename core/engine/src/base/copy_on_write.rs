@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-/// [`Rc::make_mut`] for state that changes with every message: makes no call while it is unshared.
+/// Like [`Rc::make_mut`], but inlines the common case in which the state is not shared. Use this
+/// for state that changes with every message.
 #[inline(always)]
 pub fn make_mut<T: Clone>(shared: &mut Rc<T>) -> &mut T {
     if Rc::get_mut(shared).is_none() {
@@ -11,6 +12,7 @@ pub fn make_mut<T: Clone>(shared: &mut Rc<T>) -> &mut T {
     Rc::get_mut(shared).expect("nobody else has it")
 }
 
+/// Copies shared state. This is the slow path of [`make_mut`], which is kept out of line.
 #[cold]
 #[inline(never)]
 fn copied<T: Clone>(shared: &mut Rc<T>) -> &mut T {

@@ -1,4 +1,9 @@
-//! Validating JSON reader: each error gives the path of the field and what was expected.
+//! Reads and validates JSON documents, such as scenarios.
+//!
+//! People write these documents by hand, so an error must say which field is wrong and what was
+//! expected there. [`Field`] and [`Object`] therefore carry their path in the document, such as
+//! `script[2].node`, and every method that reads a value reports a [`Problem`] at that path. For a
+//! misspelt name, the message suggests the closest known name.
 
 use crate::base::problem::Problem;
 use crate::base::time::{Span, max_ms_of};
@@ -21,7 +26,7 @@ pub const MAX_WHOLE: i64 = 9_007_199_254_740_991;
 pub struct Field<'a> {
     /// The value.
     pub value: &'a Value,
-    /// Its path, such as `script[2].node`.
+    /// The path of the value, such as `script[2].node`.
     pub path: String,
 }
 
@@ -33,7 +38,7 @@ pub struct Object<'a> {
 }
 
 impl<'a> Field<'a> {
-    /// The value at `path`.
+    /// Wraps the value that was found at `path`.
     pub fn new(value: &'a Value, path: impl Into<String>) -> Self {
         Self {
             value,
@@ -41,18 +46,18 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// An error at this value's path.
+    /// Returns an error at this value's path.
     pub fn refuse(&self, message: impl Into<String>) -> Problem {
         Problem::new(&self.path, message)
     }
 
-    /// An error that gives the expected and the actual value.
+    /// Returns an error which says that the value must be `what`, and shows the actual value.
     pub fn must_be(&self, what: &str) -> Problem {
         let value = shown(self.value);
         self.refuse(t!("must be {what}, not {value}", what, value))
     }
 
-    /// Whether it is `null`.
+    /// Returns whether the value is `null`.
     pub fn is_null(&self) -> bool {
         self.value.is_null()
     }
@@ -161,13 +166,14 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// The field `name`, if present.
+    /// Returns the field `name`, if it is present.
     pub fn get(&self, name: &str) -> Option<Field<'a>> {
         let value = self.fields.get(name)?;
         Some(Field::new(value, self.path_to(name)))
     }
 
-    /// The required field `name`; `what` describes it in the error message.
+    /// Returns the required field `name`. If the field is missing, the error describes it with
+    /// `what`.
     pub fn need(&self, name: &str, what: &str) -> Result<Field<'a>, Problem> {
         let missing = || Problem::new(self.path_to(name), t!("is missing: {what}", what));
         self.get(name).ok_or_else(missing)
@@ -183,7 +189,7 @@ impl<'a> Object<'a> {
         self.get(name).map_or(Ok(default), read)
     }
 
-    /// The path of the field `name`.
+    /// Returns the path of the field `name`.
     pub(crate) fn path_to(&self, name: &str) -> String {
         if self.path.is_empty() {
             return name.into();
@@ -192,7 +198,7 @@ impl<'a> Object<'a> {
     }
 }
 
-/// A duration as a JSON number of milliseconds; an integer if possible.
+/// Converts a duration to a JSON number of milliseconds, which is an integer if possible.
 pub fn ms(span: Span) -> Value {
     if span.0.is_multiple_of(1000) {
         return (span.0 / 1000).into();
@@ -200,7 +206,7 @@ pub fn ms(span: Span) -> Value {
     span.ms().into()
 }
 
-/// Whether a text has the form of a number, however large: `-5`, `1.5` or `2e3`.
+/// Returns whether a text has the form of a number, however large, such as `-5`, `1.5` or `2e3`.
 pub fn is_numeral(text: &str) -> bool {
     let digits = |part: &str| {
         let part = part.trim_start_matches(['+', '-', '−']);
@@ -211,7 +217,8 @@ pub fn is_numeral(text: &str) -> bool {
     digits(&[whole, fraction].concat()) && digits(exponent)
 }
 
-/// The error message for an unknown name, with the closest match or a list of the known names.
+/// Returns the error message for an unknown name, which suggests the closest match or lists the
+/// known names.
 pub fn unknown(what: &str, text: &str, names: &[&str]) -> String {
     let name = quoted(&clipped(text));
     match closest(text, names) {
@@ -241,7 +248,7 @@ pub fn quoted(text: &str) -> String {
     format!("\"{text}\"")
 }
 
-/// A comma-separated list of names for a message, truncated if it is very long.
+/// Joins names with commas for a message, and truncates a very long list.
 pub(crate) fn listed(names: &[&str]) -> String {
     const MAX_LISTED: usize = 40;
     match names.len().checked_sub(MAX_LISTED) {
@@ -253,7 +260,7 @@ pub(crate) fn listed(names: &[&str]) -> String {
     }
 }
 
-/// A value as it appears in an error message.
+/// Formats a value for an error message.
 fn shown(value: &Value) -> String {
     match value {
         Value::Array(_) => "a list".into(),

@@ -1,12 +1,16 @@
-//! A persistent list with structural sharing, for cheap snapshots.
+//! A list whose clones share their memory, which makes snapshots cheap.
 //!
-//! Clones share all unchanged pages, so a snapshot of a long run costs little more than the changes
-//! since the previous one.
+//! A snapshot clones the state of every node, and some of that state, such as a log, grows
+//! throughout the run. This list keeps its entries in reference-counted *pages*, and groups the
+//! pages into reference-counted *books*. Clones share all unchanged pages, so a snapshot of a long
+//! run costs little more than the changes since the previous snapshot.
 
 use std::rc::Rc;
 
-/// Elements per page, and pages per book. A write copies one page and one book's page pointers.
+/// The number of entries in a page, and of pages in a book. A write to shared data copies one page
+/// and the page pointers of one book.
 const PAGE: usize = 32;
+/// The number of entries in a book.
 const BOOK: usize = PAGE * PAGE;
 
 type ListPage<T> = Rc<[T]>;
@@ -14,8 +18,11 @@ type ListPage<T> = Rc<[T]>;
 /// An indexed list stored as full books, then full pages, then an unshared tail.
 #[derive(Clone, Debug)]
 pub struct PersistentList<T> {
+    /// The full books, which hold the oldest entries.
     books: Vec<Rc<[ListPage<T>]>>,
+    /// The full pages that do not yet fill a book.
     pages: Vec<ListPage<T>>,
+    /// The tail: the newest entries, which do not yet fill a page.
     rest: Vec<T>,
     /// The number of elements before the tail, `rest`.
     paged: usize,
@@ -33,17 +40,17 @@ impl<T> Default for PersistentList<T> {
 }
 
 impl<T: Clone> PersistentList<T> {
-    /// The number of entries.
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.paged + self.rest.len()
     }
 
-    /// Whether it has no entries.
+    /// Returns whether the list has no entries.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The entry at this place, if any.
+    /// Returns the entry at `index`, or `None` if the index is out of bounds.
     pub fn get(&self, index: usize) -> Option<&T> {
         if index >= self.paged {
             return self.rest.get(index - self.paged);
@@ -55,7 +62,8 @@ impl<T: Clone> PersistentList<T> {
         pages.get(index / PAGE % PAGE)?.get(index % PAGE)
     }
 
-    /// The entry at this place, to change it.
+    /// Returns the entry at `index` for changing. If a clone shares the entry's page, the page is
+    /// copied first.
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         if index >= self.paged {
             return self.rest.get_mut(index - self.paged);
@@ -67,7 +75,7 @@ impl<T: Clone> PersistentList<T> {
         Rc::make_mut(pages.get_mut(index / PAGE % PAGE)?).get_mut(index % PAGE)
     }
 
-    /// The last entry, if any.
+    /// Returns the last entry, if any.
     pub fn last(&self) -> Option<&T> {
         self.get(self.len().checked_sub(1)?)
     }
@@ -91,6 +99,8 @@ impl<T: Clone> PersistentList<T> {
 
     /// Keeps only the first `len` entries.
     pub fn truncate(&mut self, len: usize) {
+        // Unpack the book and then the page that contain the new end, so that the end lies in the
+        // tail.
         if let Some(book) = self.books.get(len / BOOK) {
             self.pages = book.to_vec();
             self.books.truncate(len / BOOK);
@@ -104,12 +114,12 @@ impl<T: Clone> PersistentList<T> {
         self.rest.truncate(len - self.paged);
     }
 
-    /// The elements from `index` on, in order.
+    /// Returns the entries from `index` on, in order.
     pub fn since(&self, index: usize) -> impl Iterator<Item = &T> + Clone {
         (index..self.len()).filter_map(|index| self.get(index))
     }
 
-    /// All elements, in order.
+    /// Returns all entries, in order.
     pub fn iter(&self) -> impl Iterator<Item = &T> + Clone {
         self.since(0)
     }

@@ -1,7 +1,10 @@
-//! A persistent sorted map with structural sharing, for cheap snapshots.
+//! A sorted map whose clones share their memory, which makes snapshots cheap.
 //!
-//! Clones share all unchanged pages, so a snapshot of a long run costs little more than the changes
-//! since the previous one.
+//! The entries are kept in reference-counted pages, and a page is copied only when it changes. A
+//! snapshot of a long run therefore costs little more than the changes since the previous snapshot.
+//!
+//! The map is tuned for keys that mostly ascend, such as sequence numbers, so a lookup tries the
+//! end of the map before it searches.
 
 use crate::base::copy_on_write::make_mut;
 use std::rc::Rc;
@@ -15,6 +18,7 @@ type MapPage<K, T> = Rc<Vec<(K, T)>>;
 /// A sorted map stored in pages, each indexed by its first key.
 #[derive(Clone, Debug)]
 pub struct PersistentMap<K, T> {
+    /// The pages in ascending order, each with its first key.
     pages: Vec<(K, MapPage<K, T>)>,
     len: usize,
 }
@@ -29,17 +33,18 @@ impl<K, T> Default for PersistentMap<K, T> {
 }
 
 impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
-    /// The number of entries.
+    /// Returns the number of entries.
     pub const fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether it has no entries.
+    /// Returns whether the map has no entries.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The page that holds or would hold `key`, and the key's position in it.
+    /// Returns the index of the page that holds or would hold `key`, and the key's position in that
+    /// page. As in a binary search, the position is `Err` if the key is absent.
     #[inline]
     fn find(&self, key: K) -> (usize, Result<usize, usize>) {
         // Fast path: most lookups are for the last key.
@@ -52,6 +57,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         self.search(key)
     }
 
+    /// The slow path of [`Self::find`], which is kept out of line.
     #[inline(never)]
     fn search(&self, key: K) -> (usize, Result<usize, usize>) {
         let page = match self.pages.last() {
@@ -73,14 +79,14 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         (page, index)
     }
 
-    /// The entry at this place, if any.
+    /// Returns the value for `key`, if any.
     pub fn get(&self, key: K) -> Option<&T> {
         let (page, index) = self.find(key);
         let index = index.ok()?;
         Some(&self.pages[page].1[index].1)
     }
 
-    /// The value for `key`, inserted with `new` if it is absent.
+    /// Returns the value for `key`, after inserting the result of `new` if the key is absent.
     pub fn get_or_insert_with(&mut self, key: K, new: impl FnOnce() -> T) -> &mut T {
         let (page, index) = match self.find(key) {
             (page, Ok(index)) => (page, index),
@@ -118,8 +124,11 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         self.len = self.pages.iter().map(|(_, entries)| entries.len()).sum();
     }
 
-    /// The page and position for a new entry. A full page is split in half, unless the entry goes
-    /// after its end: then it starts a new page.
+    /// Makes room for a new entry at this page and position, and returns where the entry now
+    /// belongs.
+    ///
+    /// A full page is split in half, unless the entry goes after its end. In that case the entry
+    /// starts a new page.
     fn make_room(&mut self, page: usize, index: usize, key: K) -> (usize, usize) {
         let Some((_, entries)) = self.pages.get_mut(page) else {
             self.pages.push((key, Rc::default()));
@@ -143,7 +152,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         }
     }
 
-    /// The entries from `key` on, in order.
+    /// Returns the entries from `key` on, in order.
     pub fn since(&self, key: K) -> impl Iterator<Item = &(K, T)> {
         let (page, index) = self.find(key);
         let (Ok(index) | Err(index)) = index;
@@ -151,12 +160,12 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         pages.iter().flat_map(|(_, entries)| &**entries).skip(index)
     }
 
-    /// All entries, in order.
+    /// Returns all entries, in order.
     pub fn iter(&self) -> impl Iterator<Item = &(K, T)> {
         self.pages.iter().flat_map(|(_, entries)| &**entries)
     }
 
-    /// The first key of the middle page: approximately the median.
+    /// Returns the first key of the middle page, which approximates the median key.
     pub fn middle(&self) -> Option<K> {
         Some(self.pages.get(self.pages.len() / 2)?.0)
     }
@@ -190,7 +199,7 @@ mod tests {
         let mut tree = BTreeMap::new();
         let mut kept = Vec::new();
         for step in 0..3000_u64 {
-            // Mostly ascending keys, and some random ones.
+            // The keys mostly ascend, but every third key is random.
             let key = if step % 3 == 0 {
                 mix(step) % 4000
             } else {

@@ -3,21 +3,23 @@
 use std::fmt;
 use std::ops::{Deref, DerefMut};
 
-/// A validation error: the field's path and what was expected.
+/// An error in some input, which names the invalid field and says what was expected there.
 ///
-/// It is boxed to one word because every `?` in a parser moves it, and that code must be downloaded
-/// before a link can open.
+/// The contents are boxed so that the error is one word in size. Every `?` in a parser moves the
+/// error, and that code must be downloaded before a link can open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem(Box<Details>);
 
 /// The contents of a [`Problem`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Details {
-    /// The field, such as `script[2].groups[0]`; empty for the whole document.
+    /// The path of the field, such as `script[2].groups[0]`. The path is empty for the whole
+    /// document.
     pub path: String,
     /// What is wrong and what was expected.
     pub message: String,
-    /// A registered system that is not loaded, if that is the cause: load it and retry.
+    /// The system that the input needs, if the cause is that this system has not been loaded yet.
+    /// The caller can load it and try again.
     pub absent: Option<Absent>,
 }
 
@@ -31,7 +33,7 @@ pub enum Absent {
 }
 
 impl Problem {
-    /// A problem with the field at `path`.
+    /// Creates a problem with the field at `path`.
     pub fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
         Self(Box::new(Details {
             path: path.into(),

@@ -1,8 +1,9 @@
-//! Quorum sizes: Byzantine, majority and read/write. No other module computes them.
+//! Computes the sizes of Byzantine, majority and read/write quorums. No other module computes them.
 //!
-//! f is the number of faults that n replicas tolerate (Castro & Liskov, OSDI 1999, section 3:
-//! n = 3f + 1 is the least n for f). For an n in between, any two quorums must intersect in f + 1
-//! replicas, and so in a correct one: Q = ceil((n + f + 1) / 2). That is 2f + 1 only if n = 3f + 1.
+//! A cluster of n replicas tolerates f Byzantine faults if n is at least 3f + 1 (Castro & Liskov,
+//! OSDI 1999, section 3). Any two quorums must intersect in f + 1 replicas, so that they share a
+//! correct replica. The quorum size is therefore Q = ceil((n + f + 1) / 2). This equals the
+//! familiar 2f + 1 only if n = 3f + 1, and the simulator also runs the cluster sizes in between.
 
 /// Read and write quorum sizes for a replicated value.
 ///
@@ -19,7 +20,7 @@ pub struct ReadWrite {
 }
 
 impl ReadWrite {
-    /// Quorums of `read` and `write` among `n` replicas, each clamped to `1..=n`.
+    /// Returns quorums of `read` and `write` among `n` replicas, each clamped to `1..=n`.
     #[must_use]
     pub fn of(n: u32, read: u32, write: u32) -> Self {
         Self {
@@ -29,7 +30,7 @@ impl ReadWrite {
         }
     }
 
-    /// Whether every read quorum intersects every write quorum.
+    /// Returns whether every read quorum intersects every write quorum.
     #[must_use]
     pub const fn reads_see_writes(self) -> bool {
         self.read + self.write > self.n
@@ -48,7 +49,7 @@ pub struct Quorums {
 }
 
 impl Quorums {
-    /// Byzantine quorums for `n` replicas; the quorum is at least 1.
+    /// Returns the Byzantine quorums for `n` replicas. The quorum is at least 1.
     #[must_use]
     pub const fn byzantine(n: u32) -> Self {
         let f = n.saturating_sub(1) / 3;
@@ -59,16 +60,17 @@ impl Quorums {
         }
     }
 
-    /// Quorums of more than two thirds: floor(2n / 3) + 1, which equals n - f. If 3 divides `n`,
-    /// that is one vote more than [`Self::byzantine`] needs.
+    /// Returns quorums of more than two thirds: floor(2n / 3) + 1, which equals n - f. If 3 divides
+    /// `n`, this is one vote more than [`Self::byzantine`] needs.
     #[must_use]
     pub const fn supermajority(n: u32) -> Self {
         Self::byzantine(n).overridden(Some(2 * n / 3 + 1))
     }
 
-    /// Majority quorums for `n` nodes with crash faults only; the quorum is at least 1.
+    /// Returns the majority quorums for `n` nodes that fail only by crashing. The quorum is at
+    /// least 1.
     ///
-    /// f = ceil(n / 2) - 1 of them may be down (Lamport, *The part-time parliament*, TOCS 1998;
+    /// Up to f = ceil(n / 2) - 1 nodes may be down (Lamport, *The part-time parliament*, TOCS 1998;
     /// Ongaro & Ousterhout, USENIX ATC 2014, section 5.1).
     #[must_use]
     pub const fn majority(n: u32) -> Self {
@@ -79,13 +81,14 @@ impl Quorums {
         }
     }
 
-    /// A quorum of all `n` nodes, for systems that do not vote.
+    /// Returns a quorum of all `n` nodes, for systems that do not vote.
     #[must_use]
     pub const fn unanimous(n: u32) -> Self {
         Self { n, f: 0, quorum: n }
     }
 
-    /// The same cluster, misconfigured to decide at `quorum` votes.
+    /// Returns the same cluster with its quorum size replaced by `quorum`, if one is given. The new
+    /// size need not be safe.
     #[must_use]
     pub const fn overridden(self, quorum: Option<u32>) -> Self {
         match quorum {
@@ -94,40 +97,43 @@ impl Quorums {
         }
     }
 
-    /// The size of a weak certificate, f + 1: it includes a correct replica if at most f are
-    /// faulty.
+    /// Returns the size of a weak certificate, f + 1. Such a set includes a correct replica if at
+    /// most f replicas are faulty.
     #[must_use]
     pub const fn weak(self) -> u32 {
         self.f + 1
     }
 
-    /// The PREPAREs from backups that must match a PRE-PREPARE: Q - 1 (section 4.2).
+    /// Returns how many PREPAREs from backups must match a PRE-PREPARE in pBFT, which is Q - 1
+    /// (Castro & Liskov, section 4.2).
     #[must_use]
     pub const fn prepares(self) -> u32 {
         self.quorum.saturating_sub(1)
     }
 
-    /// The minimum intersection of two quorums; zero or less means that they may be disjoint.
+    /// Returns the smallest number of replicas that two quorums share. Zero or less means that two
+    /// quorums may be disjoint.
     #[must_use]
     pub const fn overlap(self) -> i64 {
         2 * self.quorum as i64 - self.n as i64
     }
 
-    /// Whether agreement is guaranteed with `faulty` Byzantine replicas.
+    /// Returns whether agreement is guaranteed with `faulty` Byzantine replicas.
     ///
-    /// Two quorums must intersect in more replicas than are Byzantine.
+    /// For this, two quorums must share more replicas than are Byzantine.
     #[must_use]
     pub const fn safe_with(self, faulty: u32) -> bool {
         self.overlap() > faulty as i64
     }
 
-    /// Whether every quorum includes f + 1 correct replicas, with `faulty` Byzantine replicas.
+    /// Returns whether every quorum includes f + 1 correct replicas when `faulty` replicas are
+    /// Byzantine.
     #[must_use]
     pub const fn has_correct_weak_quorum_with(self, faulty: u32) -> bool {
         self.quorum as i64 - faulty as i64 >= self.weak() as i64
     }
 
-    /// Whether `responsive` correct replicas can form a quorum on their own.
+    /// Returns whether `responsive` correct replicas can form a quorum on their own.
     #[must_use]
     pub const fn live_with(self, responsive: u32) -> bool {
         responsive >= self.quorum

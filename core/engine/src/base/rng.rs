@@ -1,10 +1,12 @@
-//! Counter-based pseudo-random numbers: each draw is a pure function of its coordinates.
+//! Counter-based pseudo-random numbers, where each draw is a pure function of its coordinates.
 //!
-//! The k-th draw on link i-j depends only on (seed, stream, i, j, k), so adding a fault changes
-//! only its consequences, and a forked run draws the same numbers as its parent. The mixer is the
-//! finaliser of SplitMix64 (Steele, Lea & Flood, *Fast Splittable Pseudorandom Number Generators*,
-//! OOPSLA 2014). Published links depend on these exact numbers: the golden vectors below must never
-//! change.
+//! An ordinary generator has a state, so one extra draw shifts all later numbers. Here, the k-th
+//! draw on the link from i to j depends only on (seed, stream, i, j, k). Adding a fault therefore
+//! changes only what the fault causes, and a forked run draws the same numbers as its parent.
+//!
+//! The mixer is the finaliser of SplitMix64 (Steele, Lea & Flood, *Fast Splittable Pseudorandom
+//! Number Generators*, OOPSLA 2014). Published links depend on these exact numbers, so the golden
+//! vectors in the tests must never change.
 
 /// The purpose of a draw; each purpose has an independent stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,9 +28,11 @@ pub enum Stream {
     RandomCrashes = 7,
 }
 
+/// The increment of SplitMix64: 2^64 divided by the golden ratio.
 const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
 
-/// The SplitMix64 finaliser: every input bit affects every output bit.
+/// Scrambles a number with the SplitMix64 finaliser, in which every input bit affects every output
+/// bit.
 #[must_use]
 pub const fn mix(mut z: u64) -> u64 {
     z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
@@ -43,7 +47,7 @@ pub struct Rng {
 }
 
 impl Rng {
-    /// The generator for one seed and stream.
+    /// Creates the generator for one seed and stream.
     #[must_use]
     pub const fn new(seed: u64, stream: Stream) -> Self {
         Self {
@@ -51,7 +55,7 @@ impl Rng {
         }
     }
 
-    /// The `k`-th 64 random bits of the sequence `(i, j)`.
+    /// Returns the `k`-th draw of the sequence `(i, j)`, as 64 random bits.
     #[must_use]
     pub const fn draw(self, i: u32, j: u32, k: u64) -> u64 {
         let name = ((i as u64) << 32) | j as u64;
@@ -60,7 +64,7 @@ impl Rng {
     }
 }
 
-/// Maps 64 random bits uniformly onto `0..bound`; 0 when `bound` is 0.
+/// Maps 64 random bits uniformly onto `0..bound`. Returns 0 if `bound` is 0.
 #[must_use]
 pub const fn below(bits: u64, bound: u64) -> u64 {
     // wasm has no 128-bit multiplication; two 64-bit products suffice for a 32-bit bound.
@@ -76,7 +80,7 @@ pub fn unit(bits: u64) -> f64 {
     ((bits >> 11) as f64 + 0.5) * (1.0 / 9_007_199_254_740_992.0)
 }
 
-/// A Bernoulli trial: true with probability `per_mille` / 1000.
+/// Performs a Bernoulli trial, which returns `true` with probability `per_mille` / 1000.
 #[must_use]
 pub const fn happens(bits: u64, per_mille: u32) -> bool {
     below(bits, 1000) < per_mille as u64

@@ -1,8 +1,9 @@
 //! Builder methods that replace one field of a struct.
 
-/// Defines a `const` method for each field, which returns the value with that field replaced.
+/// Defines a `const` builder method for each listed field. The method returns the struct with that
+/// field replaced.
 ///
-/// With `method => field: Type`, the method has a name of its own.
+/// A method is named after its field, unless the field is listed as `method => field: Type`.
 macro_rules! setters {
     ($($field:ident: $type:ty,)*) => {
         $crate::base::setters::setters! { $($field => $field: $type,)* }

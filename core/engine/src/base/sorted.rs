@@ -5,7 +5,7 @@
 
 use std::collections::BinaryHeap;
 
-/// The numbers in ascending order.
+/// Returns the numbers in ascending order.
 pub fn ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     let mut all: Vec<u64> = numbers.collect();
     all.sort_unstable();
@@ -23,7 +23,7 @@ pub fn by(indices: Vec<usize>, key: &dyn Fn(usize) -> [u64; 2]) -> Vec<usize> {
     sorted.iter().map(|(.., index)| *index).collect()
 }
 
-/// A stable sort by `key`, for short lists.
+/// Sorts a short list by `key`. The sort is stable, and takes quadratic time.
 pub fn insertion_sort_by_key<T, K: PartialOrd>(list: &mut [T], key: impl Fn(&T) -> K) {
     for end in 1..list.len() {
         let mut at = end;
@@ -34,19 +34,20 @@ pub fn insertion_sort_by_key<T, K: PartialOrd>(list: &mut [T], key: impl Fn(&T) 
     }
 }
 
-/// A list of any length in the order of `key`. The sort is stable.
+/// Returns a list of any length, sorted by `key`. The sort is stable.
 pub fn sorted_by_key<T>(list: Vec<T>, key: impl Fn(&T) -> u64) -> Vec<T> {
     let order = by((0..list.len()).collect(), &|index| [key(&list[index]), 0]);
     let mut items = Vec::from_iter(list.into_iter().map(Some));
     Vec::from_iter(order.into_iter().filter_map(|index| items[index].take()))
 }
 
-/// The numbers in ascending order, by heapsort: for code that loads before the first frame.
+/// Like [`ascending`], but uses heapsort, which compiles to less code. Use this in code that loads
+/// before the first frame.
 pub fn few_ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     BinaryHeap::from_iter(numbers).into_sorted_vec()
 }
 
-/// The number of distinct values.
+/// Returns the number of distinct values.
 pub fn distinct(numbers: impl Iterator<Item = u64>) -> usize {
     let mut all = few_ascending(numbers);
     all.dedup();

@@ -11,8 +11,10 @@ use std::ops::{Add, AddAssign, Sub};
 /// The largest instant a scenario may name: about 11.5 days.
 pub const MAX_MS: f64 = 1e9;
 
-/// The largest value of the time in the field with this name. A mean time to failure or to repair is
-/// no instant, and may be far longer than the run: about 31 years.
+/// Returns the largest number of milliseconds that the field with this name accepts.
+///
+/// The limit is [`MAX_MS`], except for a mean time to failure or to repair. Such a mean may be far
+/// longer than the run, so its limit is about 31 years.
 #[must_use]
 pub fn max_ms_of(field: &str) -> f64 {
     if matches!(field, "mttf_ms" | "mttr_ms") {
@@ -33,22 +35,23 @@ pub struct Span(pub u64);
 impl Time {
     /// The start of every run.
     pub const ZERO: Self = Self(0);
-    /// Later than any event.
+    /// An instant that is later than any event.
     pub const NEVER: Self = Self(u64::MAX);
 
-    /// This instant in milliseconds, for documents and the UI.
+    /// Returns this instant in milliseconds, for documents and the UI.
     #[must_use]
     pub fn ms(self) -> f64 {
         self.0 as f64 / 1000.0
     }
 
-    /// The time elapsed since `earlier`; zero if `earlier` is in the future.
+    /// Returns the time that has elapsed since `earlier`, or zero if `earlier` is in the future.
     #[must_use]
     pub fn since(self, earlier: Self) -> Span {
         Span(self.0.saturating_sub(earlier.0))
     }
 
-    /// The fraction of an interval that lies after this instant; `None` if the interval is empty.
+    /// Returns the fraction of an interval that lies after this instant, or `None` if the interval
+    /// is empty.
     #[must_use]
     pub fn share_left(self, start: Self, end: Self) -> Option<f32> {
         (end > start).then(|| end.since(self).0 as f32 / end.since(start).0 as f32)
@@ -61,26 +64,26 @@ impl Span {
     /// The longest duration that a scenario may specify.
     pub const MAX: Self = Self(MAX_MS as u64 * 1000);
 
-    /// A whole number of milliseconds.
+    /// Creates a span from a whole number of milliseconds.
     #[must_use]
     pub const fn from_ms(ms: u64) -> Self {
         Self(ms * 1000)
     }
 
-    /// This span in milliseconds, for documents and the UI.
+    /// Returns this span in milliseconds, for documents and the UI.
     #[must_use]
     pub fn ms(self) -> f64 {
         self.0 as f64 / 1000.0
     }
 
-    /// This span rounded for display: to 0.1 ms below 10 ms, and to 1 ms otherwise.
+    /// Rounds this span for display: to 0.1 ms if it is below 10 ms, and to 1 ms otherwise.
     #[must_use]
     pub const fn rounded(self) -> Self {
         let fine = if self.0 < 10_000 { 100 } else { 1000 };
         Self((self.0 + fine / 2) / fine * fine)
     }
 
-    /// Saturating multiplication by `times`.
+    /// Multiplies this span by `times`, saturating on overflow.
     #[must_use]
     pub fn times(self, times: u64) -> Self {
         Self(self.0.saturating_mul(times))
@@ -94,6 +97,7 @@ impl Span {
         Self::try_from_ms_up_to(ms, MAX_MS)
     }
 
+    /// Like [`Self::try_from_ms`], but with an upper limit of `max` milliseconds.
     pub(crate) fn try_from_ms_up_to(ms: f64, max: f64) -> Result<Self, String> {
         if !(0.0..=max).contains(&ms) {
             let most = max as u64;

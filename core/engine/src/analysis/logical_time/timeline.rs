@@ -1,7 +1,9 @@
-//! The local, send and receive events of a logical clock system, reconstructed from its trace.
+//! Reconstructs the local, send and receive events of a logical clock system from its trace.
 //!
-//! The trace has several records for each such event. Exports take names and timestamps from here,
-//! so that they agree with each other and with the nodes.
+//! What a textbook calls one event takes several records in the trace, such as a script action
+//! followed by a send. A [`LogicalTimeline`] merges those records into one [`NodeEvent`], and gives
+//! it a name and timestamps. All exports take their names and timestamps from here, so that they
+//! agree with each other and with the nodes.
 
 use crate::base::problem::Problem;
 use crate::base::time::Time;
@@ -22,30 +24,30 @@ pub enum Action {
     Receive(NodeId),
 }
 
-/// One event with its timestamps.
+/// An event at a node, with its logical timestamps.
 #[derive(Clone, Debug)]
 pub struct NodeEvent {
-    /// The record of the trace that starts it: an action, a timer or a delivery.
+    /// The trace record that starts the event: a script action, a timer or a delivery.
     pub trigger: EventId,
-    /// When it happens.
+    /// The simulated time of the event.
     pub at: Time,
-    /// Where it happens.
+    /// The node at which the event happens.
     pub node: NodeId,
     /// What the node does.
     pub action: Action,
-    /// The name that the script gave it.
+    /// The name that the script gave the event, if any.
     pub name: Option<&'static str>,
-    /// The name of the message that it sends or receives; no two messages share one.
+    /// The name of the message that the event sends or receives. Each message has a unique name.
     pub message: String,
-    /// Its Lamport timestamp.
+    /// The Lamport timestamp of the event.
     pub lamport: u32,
-    /// Its vector clock.
+    /// The vector clock of the event.
     pub vector: Vec<usize>,
     scripted: Option<ScriptedEvent>,
 }
 
 impl NodeEvent {
-    /// The recipients of the message that it sends, or the sender of the one that it receives.
+    /// Returns the recipients of a send event, or the sender of a receive event.
     pub fn peers(&self) -> &[NodeId] {
         match &self.action {
             Action::Local => &[],
@@ -55,25 +57,25 @@ impl NodeEvent {
     }
 }
 
-/// The events of a run, as far as its trace was read.
+/// The events of a run, as far as its trace has been read.
 #[derive(Clone, Debug, Default)]
 pub struct LogicalTimeline {
-    /// In the order of the trace.
+    /// The events, in the order of the trace.
     pub events: Vec<NodeEvent>,
-    /// By node, the index of its latest event.
+    /// For each node, the index in `events` of its latest event.
     latest: Vec<Option<usize>>,
-    /// By message, the index of its send event.
+    /// For each message, the index in `events` of its send event.
     sends: BTreeMap<MessageId, usize>,
     /// The index in the script of the latest action.
     action: usize,
-    /// The names in the script, which generated names avoid.
+    /// The names that the script uses, which generated names must avoid.
     reserved: BTreeSet<&'static str>,
     /// How often each message name was requested; `None` counts the generated names.
     requests: BTreeMap<Option<&'static str>, u32>,
 }
 
 impl LogicalTimeline {
-    /// An empty timeline, if the system supports scripted events.
+    /// Creates an empty timeline, or returns `None` if the system does not support scripted events.
     pub fn new(scenario: &Scenario) -> Option<Self> {
         let scripted = scenario.script.iter();
         let names = scripted.flat_map(|action| {
@@ -88,7 +90,8 @@ impl LogicalTimeline {
         })
     }
 
-    /// The timeline of a recorded run, if the system supports scripted events.
+    /// Builds the timeline of a recorded run, or returns `None` if the system does not support
+    /// scripted events. Fails if the start of the trace is no longer in memory.
     pub fn of(world: &dyn World) -> Result<Option<Self>, Problem> {
         let Some(mut timeline) = Self::new(world.scenario()) else {
             return Ok(None);
@@ -133,7 +136,8 @@ impl LogicalTimeline {
         }
     }
 
-    /// The events node by node, each with its name; unnamed ones are called `e1`, `e2` and so on.
+    /// Returns the events sorted by node, each with its name. Unnamed events are called `e1`, `e2`
+    /// and so on.
     pub fn by_node(&self) -> Vec<(String, &NodeEvent)> {
         let mut events = Vec::from_iter(&self.events);
         events.sort_by_key(|event| event.node);
@@ -146,22 +150,24 @@ impl LogicalTimeline {
         named.collect()
     }
 
-    /// The latest event of a node.
+    /// Returns the latest event of a node.
     pub fn latest(&self, node: NodeId) -> Option<&NodeEvent> {
         Some(&self.events[self.latest[node.index()]?])
     }
 
-    /// The event that sent a message.
+    /// Returns the event that sent a message.
     pub fn send_of(&self, message: MessageId) -> Option<&NodeEvent> {
         Some(&self.events[*self.sends.get(&message)?])
     }
 
-    /// The event that a record of the trace starts.
+    /// Returns the event that the given trace record starts, if any.
     pub fn started_by(&self, record: EventId) -> Option<&NodeEvent> {
         let found = (self.events).binary_search_by_key(&record, |event| event.trigger);
         Some(&self.events[found.ok()?])
     }
 
+    /// Appends the event that `record` starts, and computes its timestamps. Unless it is a
+    /// delivery, the event counts as local until [`Self::send`] finds that it sends a message.
     fn add(&mut self, record: &Event, scripted: Option<ScriptedEvent>) {
         let mut event = NodeEvent {
             trigger: record.id,
@@ -212,7 +218,8 @@ impl LogicalTimeline {
         }
     }
 
-    /// A unique message name: `m1`, `m2`, or the wanted one, numbered from its second use.
+    /// Returns a unique message name. A `wanted` name gets a number from its second use onwards,
+    /// and messages without a wanted name are called `m1`, `m2` and so on.
     fn unique(&mut self, wanted: Option<&'static str>) -> String {
         let count = self.requests.entry(wanted).or_default();
         loop {
@@ -229,7 +236,8 @@ impl LogicalTimeline {
     }
 }
 
-/// The error for a run whose first records were evicted, so that timestamps cannot be computed.
+/// Returns the error for a run whose first records were evicted, so that timestamps cannot be
+/// computed.
 pub fn evicted_error() -> Problem {
     let message = "logical clocks count from the start of the run, which is no longer in memory";
     Problem::new("span", message)

@@ -1,6 +1,6 @@
 //! "Did you mean" suggestions by Levenshtein distance.
 
-/// The known name nearest to `text`, if one is near enough to be a typo.
+/// Returns the name that is nearest to `text`, if it is near enough for `text` to be a typo.
 pub fn closest<'a>(text: &str, names: &[&'a str]) -> Option<&'a str> {
     let text: String = text
         .chars()
@@ -9,6 +9,7 @@ pub fn closest<'a>(text: &str, names: &[&'a str]) -> Option<&'a str> {
         .to_ascii_lowercase();
     let near = |name: &&'a str| {
         let distance = strsim::levenshtein(&text, name);
+        // Allow one edit, plus one for every four characters.
         let allowed = 1 + name.len().min(text.len()) / 4;
         (distance <= allowed).then_some((distance, *name))
     };

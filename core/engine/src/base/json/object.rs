@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 
 /// An object-safe conversion to a field's value.
 pub trait ToValue {
-    /// It as JSON.
+    /// Converts the value to JSON.
     fn to_value(&self) -> Value;
 }
 

@@ -34,6 +34,7 @@ impl<'de> Deserialize<'de> for Strict {
     }
 }
 
+/// Builds a [`Value`] as the parser visits it, and fails on a duplicate key.
 struct Builder;
 
 impl<'de> Visitor<'de> for Builder {
