@@ -1,6 +1,8 @@
-//! Fault assumptions: which nodes are Byzantine, have lost state, are available and are connected.
+//! Summarises the faults of a run, in the terms that theoretical guarantees depend on.
 //!
-//! Properties derive from this whether theory guarantees them, and the page explains why not.
+//! [`FaultAssumptions`] records which nodes are Byzantine, which have lost state, and which are
+//! available and connected. Each property uses this summary to decide whether theory guarantees it.
+//! This module also writes the sentences with which the page explains a missing guarantee.
 
 mod history;
 
@@ -24,23 +26,27 @@ use crate::text::template::{Fields, say};
 use crate::world::{BegunAction, World};
 use crate::{t, text};
 
-/// With more nodes than this, connectivity is derived from partition sides, not from each link.
+/// The largest number of nodes for which each link is examined. With more nodes, connectivity is
+/// derived from the sides of partitions.
 const MAX_PAIRS: usize = 128;
 
-/// Why nothing is guaranteed if any node's messages may be corrupted undetected.
+/// The reason why nothing is guaranteed if any node's messages may be corrupted undetected.
 const UNDETECTED_CORRUPTION: &str =
     "Messages are corrupted in transit, and no checksum detects it: any node may appear Byzantine.";
 
-/// The same if only some nodes' messages may be, and those nodes are more than quorums tolerate.
+/// The reason why nothing is guaranteed if more nodes have their messages corrupted than the
+/// quorums tolerate.
 const TOO_MUCH_CORRUPTION: &str = "A node's messages are corrupted, and no checksum detects it. That counts as a Byzantine fault, \
     and the run has more of those than its quorums tolerate.";
 
 /// The setting that changes how many traitors it takes to fool a client.
 ///
-/// The engine declares it because the guarantee of correct replies, which all voting systems share,
-/// depends on it: see [`FaultAssumptions::accepted_replies`]. In a system that does not list it, it
-/// reads as off. One that does supplies the default that the description states, which depends on its
-/// own settings.
+/// The engine declares this setting because the guarantee of correct replies, which all voting
+/// systems share, depends on it. See [`FaultAssumptions::accepted_replies`].
+///
+/// In a system that does not list the setting, it reads as off. A system that lists it must supply
+/// the default stated in the description, because that default depends on the system's own
+/// settings.
 pub const REPLY_QUORUM: Parameter = Parameter::setting(
     "reply_quorum",
     "Reply quorum",
@@ -54,48 +60,50 @@ pub const REPLY_QUORUM: Parameter = Parameter::setting(
 /// Whether liveness is guaranteed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LivenessExpectation {
-    /// Guaranteed.
+    /// Liveness is guaranteed.
     Guaranteed,
-    /// Not guaranteed while the network is partitioned.
+    /// Liveness is not guaranteed while the network is partitioned.
     NotWhilePartitioned,
-    /// Not guaranteed.
+    /// Liveness is not guaranteed.
     None,
 }
 
 /// The faults among the servers of a run, and the guarantees that remain.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultAssumptions {
-    /// The quorum sizes; all nodes if the system uses no quorums.
+    /// The quorum sizes. In a system that uses no quorums, a quorum is all nodes.
     pub quorums: Quorums,
     /// Whether the system uses quorums. If not, no guarantee depends on them.
     pub uses_quorums: bool,
     /// The noun for a server, singular and plural.
     pub names: (&'static str, &'static str),
-    /// Byzantine servers that are not merely silent.
+    /// The number of Byzantine servers that are not merely silent.
     pub active_byzantine: u32,
-    /// All Byzantine servers, silent ones included.
+    /// The number of Byzantine servers, including silent ones.
     pub byzantine: u32,
-    /// Servers that lost persistent state in a restart and are not among the `liars`.
+    /// The number of servers that lost persistent state in a restart, excluding those in
+    /// `active_byzantine`.
     pub state_loss_count: u32,
-    /// The servers that `forgetful` counts.
+    /// The servers that `state_loss_count` counts.
     pub state_loss_nodes: Vec<NodeId>,
     /// Whether any server lost persistent state in a restart, Byzantine ones included.
     pub lost: bool,
-    /// Non-Byzantine servers that are down.
+    /// The number of non-Byzantine servers that are down.
     pub down: u32,
     /// Whether any fault other than crashes and Byzantine nodes has acted, even if it has ended.
     pub disturbed: bool,
     /// Whether the script has requested a membership change.
     pub changed: bool,
-    /// The upper bound on message latency without faults, with the load's queues; `None` if there is none.
+    /// The upper bound on message latency without faults, including queueing under load. `None` if
+    /// latency is unbounded.
     pub max_latency: Option<Span>,
-    /// The delay that the only ongoing slowdown adds, if it affects just one direction.
+    /// The extra delay, if exactly one slowdown is ongoing and it affects just one direction.
     pub one_way_delay: Option<Span>,
     /// How many servers have a clock that has drifted or was set.
     pub faulty_clocks: u32,
-    /// Correct servers that are up, not silenced, and have lost no state.
+    /// The number of correct servers that are up, are not silenced, and have lost no state.
     pub available: u32,
-    /// The size of the largest fully connected group found among the servers that `left` counts.
+    /// The size of the largest fully connected group found among the `available` servers.
     pub largest_connected: u32,
     /// The names of the behaviours of Byzantine clients.
     pub client_behaviours: Vec<&'static str>,
@@ -109,12 +117,12 @@ pub struct FaultAssumptions {
     pub void_reason: Option<&'static str>,
     /// Whether channels are FIFO.
     pub is_fifo: bool,
-    /// What the faults have done, if these are the assumptions of a run.
+    /// What the faults have done so far. This is empty unless the assumptions come from a run.
     history: History,
 }
 
 impl FaultAssumptions {
-    /// The assumptions for the current state of a run.
+    /// Derives the assumptions from the current state of a run.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
         let scenario = world.scenario();
@@ -180,12 +188,14 @@ impl FaultAssumptions {
         .amended(world)
     }
 
+    /// Lets the system adjust the assumptions through the hook in its `Spec`.
     fn amended(mut self, world: &dyn World) -> Self {
         (world.scenario().spec.assumptions)(world, &mut self);
         self
     }
 
-    /// The assumptions with this many Byzantine servers and no other fault.
+    /// Returns the assumptions for a scenario with the given number of Byzantine servers and no
+    /// other fault.
     #[must_use]
     pub fn with_byzantine(scenario: &Scenario, active_byzantine: u32) -> Self {
         let quorums = scenario.votes();
@@ -220,7 +230,7 @@ impl FaultAssumptions {
         }
     }
 
-    /// Whether theory guarantees a property under these assumptions.
+    /// Returns whether theory guarantees a property under these assumptions.
     #[must_use]
     pub fn guarantee(&self, property: &Property) -> Guarantee {
         match self.void_reason {
@@ -229,19 +239,20 @@ impl FaultAssumptions {
         }
     }
 
-    /// How many servers may contradict their earlier messages.
+    /// Returns how many servers may contradict their earlier messages, because they lie or have
+    /// lost state.
     #[must_use]
     pub const fn unreliable(&self) -> u32 {
         self.active_byzantine + self.state_loss_count
     }
 
-    /// Whether agreement is guaranteed.
+    /// Returns whether agreement is guaranteed.
     #[must_use]
     pub const fn safe(&self) -> bool {
         !self.uses_quorums || self.quorums.safe_with(self.unreliable())
     }
 
-    /// Whether liveness is guaranteed.
+    /// Returns whether liveness is guaranteed.
     #[must_use]
     pub const fn progress(&self) -> LivenessExpectation {
         if !self.uses_quorums {
@@ -256,7 +267,7 @@ impl FaultAssumptions {
         }
     }
 
-    /// One sentence for each guarantee that does not apply.
+    /// Returns a warning sentence for each guarantee that does not apply.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let mut warnings = Vec::new();
@@ -269,7 +280,7 @@ impl FaultAssumptions {
         warnings
     }
 
-    /// Whether theory guarantees agreement, and if not, why.
+    /// Returns whether theory guarantees agreement, and if not, why.
     #[must_use]
     pub fn agreement(&self) -> Guarantee {
         match self.safety_warning() {
@@ -279,26 +290,29 @@ impl FaultAssumptions {
         }
     }
 
-    /// Whether theory guarantees that clients accept only results that a correct node computed.
+    /// Returns whether theory guarantees that clients accept only results that a correct node
+    /// computed.
     #[must_use]
     pub fn reply_guarantee(&self) -> Guarantee {
         self.reply_warning()
             .map_or(Guarantee::Promised, Guarantee::NotNow)
     }
 
-    /// Whether theory guarantees that every request gets a response.
+    /// Returns whether theory guarantees that every request gets a response.
     #[must_use]
     pub fn liveness_guarantee(&self) -> Guarantee {
         let why = self.safety_warning().or_else(|| self.liveness_warning());
         why.map_or(Guarantee::Promised, Guarantee::NotNow)
     }
 
-    /// Why correct nodes may execute different requests.
+    /// Explains why correct nodes may execute different requests, or returns `None` if they cannot.
     fn safety_warning(&self) -> Option<String> {
         let apart = self.quorums.overlap() <= 0;
         if self.safe() || !apart && self.unreliable() == 0 {
             return None;
         }
+        // If standard Byzantine quorums would tolerate these faults, blame the quorum size.
+        // Otherwise, blame the number of faults.
         let by_theory = Quorums::byzantine(self.quorums.n);
         let template = match by_theory.safe_with(self.unreliable()) {
             _ if apart => {
@@ -311,7 +325,7 @@ impl FaultAssumptions {
         Some(self.render(template))
     }
 
-    /// Why a client may accept a result that no correct node computed.
+    /// Explains why a client may accept a result that no correct node computed, if that can happen.
     fn reply_warning(&self) -> Option<String> {
         let template = "A client accepts {answers:# reply|# matching replies}, and the Byzantine nodes alone can \
             send that many.";
@@ -319,8 +333,8 @@ impl FaultAssumptions {
             .then(|| self.render(template))
     }
 
-    /// How many matching replies convince a client: f + 1, or a quorum if that is smaller or the
-    /// settings ask for one.
+    /// Returns how many matching replies convince a client. This is f + 1, or a quorum if a quorum
+    /// is smaller or [`REPLY_QUORUM`] is on.
     #[must_use]
     pub fn accepted_replies(&self) -> u32 {
         if self.settings.flag(REPLY_QUORUM.name) {
@@ -330,8 +344,8 @@ impl FaultAssumptions {
         }
     }
 
-    /// The warning that two quorums may overlap only in unreliable nodes, although standard
-    /// Byzantine quorums would tolerate that many.
+    /// Returns the template of the safety warning for quorums that are too small: they may overlap
+    /// only in unreliable nodes, although standard Byzantine quorums would tolerate that many.
     const fn small_overlap_template(&self) -> &'static str {
         match (
             self.quorums.overlap(),
@@ -371,7 +385,8 @@ impl FaultAssumptions {
         }
     }
 
-    /// The safety warning for more unreliable nodes than standard quorums tolerate.
+    /// Returns the template of the safety warning for more unreliable nodes than standard quorums
+    /// tolerate.
     const fn too_many_faults_template(&self) -> &'static str {
         match (self.active_byzantine, self.state_loss_count) {
             (_, 0) => {
@@ -390,8 +405,10 @@ impl FaultAssumptions {
         }
     }
 
-    /// Why liveness is not guaranteed. It quotes no count of voters: theory asks more of a voter than
-    /// the count that is shown, which is that of `analysis::voters`.
+    /// Explains why liveness is not guaranteed, or returns `None` if it is.
+    ///
+    /// The sentence quotes no number of voters. The number that users see comes from
+    /// `analysis::voters`, and theory asks more of a voter than that count does.
     fn liveness_warning(&self) -> Option<String> {
         let template = match self.progress() {
             LivenessExpectation::Guaranteed => return None,
@@ -432,7 +449,8 @@ impl FaultAssumptions {
     }
 }
 
-/// Why a setting turns the protocol into a variant without guarantees, if one does.
+/// Returns the reason why the protocol has no guarantees, if a setting turns it into such a
+/// variant.
 fn void_reason(scenario: &Scenario) -> Option<&'static str> {
     let mut parameters = scenario.spec.parameters.iter();
     let set = parameters.find(|parameter| match parameter.name {
@@ -442,9 +460,11 @@ fn void_reason(scenario: &Scenario) -> Option<&'static str> {
     set.map(|parameter| parameter.voids_guarantees)
 }
 
-/// Says so if undetected corruption affects all nodes' messages, or more nodes than quorums tolerate.
-/// A node whose messages are corrupted appears Byzantine, so it counts towards f, which a smaller
-/// quorum lowers.
+/// Returns the reason why nothing is guaranteed, if undetected corruption affects the messages of
+/// all nodes, or of more nodes than the quorums tolerate.
+///
+/// A node whose messages are corrupted appears Byzantine, so it counts towards f. A smaller quorum
+/// lowers the number of such nodes that is tolerated.
 fn unbounded_corruption(
     scenario: &Scenario,
     acted: &[BegunAction<'_>],
@@ -454,24 +474,25 @@ fn unbounded_corruption(
     for action in acted
         .iter()
         .map(|begun| begun.action)
-        .filter(|it| it.delivers_corruption(scenario.spec))
+        .filter(|action| action.delivers_corruption(scenario.spec))
     {
         let Some(node) = action.args.node("node") else {
             return Some(UNDETECTED_CORRUPTION);
         };
-        affected.extend(Some(node).filter(|it| !affected.contains(it)));
+        affected.extend(Some(node).filter(|node| !affected.contains(node)));
     }
     let others = || {
         scenario
             .byzantine_by(now)
-            .filter(|it| !affected.contains(it))
+            .filter(|node| !affected.contains(node))
     };
     let faulty = (affected.len() + others().count()) as u32;
     let exceeds = |sizes: Quorums| faulty > sizes.f || !sizes.safe_with(faulty);
     (!affected.is_empty() && scenario.quorums().is_some_and(exceeds)).then_some(TOO_MUCH_CORRUPTION)
 }
 
-/// See [`FaultAssumptions::one_way_delay`]. Two slowdowns may make up for each other.
+/// Computes [`FaultAssumptions::one_way_delay`]. Two slowdowns may cancel each other out, so the
+/// result is `None` unless there is exactly one.
 fn one_way_delay(acted: &[BegunAction<'_>]) -> Option<Span> {
     let mut slowdowns = (acted.iter())
         .filter(|begun| begun.action.fault.name == names::SLOW && begun.ended.is_none());
@@ -481,7 +502,8 @@ fn one_way_delay(acted: &[BegunAction<'_>]) -> Option<Span> {
         .filter(|delay| *delay > Span::ZERO && has_direction && slowdowns.next().is_none())
 }
 
-/// Whether a node's clock has drifted or was set by now, even if it shows true time again.
+/// Returns whether a node's clock has drifted or been set by `now`, even if it shows the true time
+/// again.
 fn clock_changed(scenario: &Scenario, node: NodeId, now: Time) -> bool {
     scenario.script.iter().any(|action| {
         let changes = |parameter| action.args.number(parameter).is_some_and(|by| by != 0);
@@ -494,7 +516,7 @@ fn clock_changed(scenario: &Scenario, node: NodeId, now: Time) -> bool {
     })
 }
 
-/// Whether a script action is a fault other than a crash or a Byzantine node.
+/// Returns whether a script action is a fault other than a crash or a Byzantine node.
 fn disturbs(action: &FaultInjection) -> bool {
     let fault = action.fault;
     match fault.family {
@@ -511,18 +533,19 @@ fn disturbs(action: &FaultInjection) -> bool {
     }
 }
 
-/// The noun for a server, singular and plural.
+/// Returns the system's noun for a server, in the singular and the plural.
 fn names(scenario: &Scenario) -> (&'static str, &'static str) {
     let serving = scenario.spec.roles.iter().find(|role| role.serves);
     let nodes = (text!("node"), text!("nodes"));
     serving.map_or(nodes, |role| (role.noun(), role.nouns()))
 }
 
-/// The size of the largest fully connected group that a greedy search from up to 8 nodes finds.
+/// Returns the size of the largest fully connected group among `correct` that a greedy search
+/// finds. The search starts from up to 8 different nodes.
 fn largest_connected(world: &dyn World, correct: &[NodeId]) -> u32 {
     let side = |node: &NodeId| world.node_status(*node).side;
     let mut impairments = world.impairments().into_iter();
-    // A cut that holds back some kinds of message shows as a slow link, but is severed.
+    // A cut that holds back some kinds of message appears as a slow link, but counts as severed.
     let broken = impairments.any(|i| matches!(i.kind, LinkFaultKind::Cut | LinkFaultKind::Lossy))
         || (world.ongoing_faults().iter()).any(|(_, action)| action.fault.name == names::CUT);
     if !broken && correct.iter().all(|node| side(node).is_none()) {

@@ -1,7 +1,7 @@
-//! Properties that several systems share, one per file.
+//! The properties that several systems share, each in its own file.
 //!
-//! A system lists its properties in its [`Spec`](crate::model::spec::Spec), each with a
-//! citation from its own literature: see [`from`].
+//! A system lists its properties in its [`Spec`](crate::model::spec::Spec), and uses [`from`] to
+//! give each one a citation from the system's own literature.
 
 mod agreement;
 mod answer;
@@ -27,13 +27,15 @@ pub use progress::PROGRESS;
 pub(crate) use progress::Unbounded;
 pub use validity::VALIDITY;
 
-/// A common property with the paper and section that state it for one system.
+/// Returns a common property with `source` as its citation: the paper and section that state it for
+/// one system.
 #[must_use]
 pub const fn from(property: Property, source: &'static str) -> Property {
     Property { source, ..property }
 }
 
-/// The guarantee of a property that each node ensures locally, however many others are Byzantine.
+/// Guarantees a property unconditionally. This suits a property that each node ensures locally,
+/// however many others are Byzantine.
 #[must_use]
 pub const fn always(_: &FaultAssumptions) -> Guarantee {
     Guarantee::Promised

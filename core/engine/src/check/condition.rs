@@ -1,15 +1,15 @@
-//! Whether a node is correct.
+//! Classifies each node as correct or faulty.
 //!
-//! A node is faulty if its own behaviour departs from its program. A fault of the network makes
-//! no node faulty: it breaks an assumption of the protocol.
+//! A node is faulty if its own behaviour departs from its program. A fault of the network makes no
+//! node faulty, but breaks an assumption of the protocol instead.
 //!
-//! Three questions are asked of a node, and each has one name here:
+//! Different callers need different notions of a working node, so there are three tests:
 //!
-//! | Question | Asked by | Silenced or paused | Lying |
-//! |---|---|---|---|
-//! | [`Condition::is_correct`] | a guarantee | no | no |
-//! | [`Condition::takes_part`] | an outage, which counts the available votes | no | yes |
-//! | [`Condition::runs_program`] | whatever reads a node's own state | yes | no |
+//! - [`NodeCondition::is_correct`] is for guarantees. It rejects silenced, paused and lying nodes.
+//! - [`NodeCondition::takes_part`] is for counting the available votes in an outage. It accepts
+//!   lying nodes, but rejects silenced and paused ones.
+//! - [`NodeCondition::runs_program`] is for code that reads a node's own state. It accepts silenced
+//!   and paused nodes, but rejects lying ones.
 
 use crate::base::time::Time;
 use crate::fault::behaviours::SILENT;
@@ -19,41 +19,44 @@ use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use crate::world::{BegunAction, NodeStatus, World};
 
-/// What a node does at present. Of several faults, that which others notice counts.
+/// What a node is doing at present. If a node has several faults, the one that other nodes notice
+/// counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeCondition {
-    /// It follows its program, whatever the network does.
+    /// The node follows its program, whatever the network does.
     Correct,
-    /// It has crashed.
+    /// The node has crashed.
     Down,
-    /// It is up, but takes no step.
+    /// The node is up, but takes no steps.
     Paused,
-    /// It runs, but sends nothing.
+    /// The node runs, but sends nothing.
     Silent,
-    /// It is Byzantine, and may send.
+    /// The node is Byzantine, and may send messages.
     Lying,
 }
 
 impl NodeCondition {
-    /// Whether theory may count on the node.
+    /// Returns whether a theoretical guarantee may rely on the node.
     #[must_use]
     pub const fn is_correct(self) -> bool {
         matches!(self, Self::Correct)
     }
 
-    /// Whether a node is up and no traitor. If it is silenced, it still receives, waits and decides.
+    /// Returns whether a node is up and is not a traitor. A silenced node qualifies, because it
+    /// still receives, waits and decides.
     #[must_use]
     pub const fn runs_program(status: &NodeStatus) -> bool {
         status.up && status.honest
     }
 
-    /// Whether the node runs and may send. The votes of a traitor that lies can complete a quorum.
+    /// Returns whether the node runs and may send messages. This includes a lying traitor, whose
+    /// votes can complete a quorum.
     #[must_use]
     pub const fn takes_part(self) -> bool {
         matches!(self, Self::Correct | Self::Lying)
     }
 
-    /// Reads it from a run's present state.
+    /// Returns the condition of a node at the present instant of a run.
     #[must_use]
     pub fn of(world: &dyn World, node: NodeId) -> Self {
         match world.node_status(node) {
@@ -69,7 +72,7 @@ impl NodeCondition {
     }
 }
 
-/// Tells whether a node was silent at an instant of the run so far.
+/// Returns a function that tells whether a node was silent at a given instant of the run so far.
 pub fn silences(world: &dyn World) -> impl Fn(NodeId, Time) -> bool {
     let mut all = world.begun_actions();
     all.retain(|begun| {
@@ -84,15 +87,15 @@ pub fn silences(world: &dyn World) -> impl Fn(NodeId, Time) -> bool {
     }
 }
 
-/// The nodes that a failure of the script still affects: they are down, cut off, slow or lossy.
-/// Random crashes do not count, since each is repaired.
+/// The nodes that a scripted failure still affects, so that they are down, cut off, slow or lossy.
+/// Random crashes do not count, since each of them is repaired.
 pub struct FailedNodes<'a> {
     cast: &'a Membership,
     all: Vec<(NodeId, Time)>,
 }
 
 impl<'a> FailedNodes<'a> {
-    /// Reads it from a run's present state.
+    /// Finds the failed nodes at the present instant of a run.
     #[must_use]
     pub fn of(world: &'a dyn World) -> Self {
         let begun = world.begun_actions();
@@ -120,27 +123,27 @@ impl<'a> FailedNodes<'a> {
         }
     }
 
-    /// When a node was struck, if it is.
+    /// Returns when the node's failure began, or `None` if it has not failed.
     #[must_use]
     pub fn since(&self, node: NodeId) -> Option<Time> {
         let first = self.all.iter().find(|(other, _)| *other == node);
         first.map(|(_, at)| *at)
     }
 
-    /// How many nodes of a role are not struck.
+    /// Returns how many nodes of a role have not failed.
     #[must_use]
     pub fn healthy(&self, role: usize) -> u16 {
         let nodes = self.cast.nodes_of(role).map(NodeId);
         nodes.filter(|node| self.since(*node).is_none()).count() as u16
     }
 
-    /// Whether a node of a role is struck.
+    /// Returns whether any node of a role has failed.
     #[must_use]
     pub fn has(&self, role: usize) -> bool {
         self.healthy(role) < self.cast.count(role)
     }
 
-    /// Whether a client is.
+    /// Returns whether any client has failed.
     #[must_use]
     pub fn has_client(&self) -> bool {
         self.all.iter().any(|(node, _)| self.cast.is_client(*node))
@@ -148,15 +151,15 @@ impl<'a> FailedNodes<'a> {
 }
 
 impl Scenario {
-    /// The same run, in which checkers excuse only crashes and traitors. Result codes from before
-    /// version 0.17.0 were earned under that rule.
+    /// Returns this scenario with a fault model in which checkers excuse only crashes and traitors.
+    /// Result codes from before version 0.17.0 were earned under that model.
     #[must_use]
     pub const fn with_former_fault_model(mut self) -> Self {
         self.membership.has_former_fault_model = true;
         self
     }
 
-    /// Whether it comes from [`Self::with_former_fault_model`].
+    /// Returns whether this scenario comes from [`Self::with_former_fault_model`].
     #[must_use]
     pub const fn has_former_fault_model(&self) -> bool {
         self.membership.has_former_fault_model

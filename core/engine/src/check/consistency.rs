@@ -1,11 +1,14 @@
-//! Consistency checks of a read/write history, key by key: from linearizable to eventual.
+//! Checks a history of reads and writes against consistency models, from linearizable to eventual.
 //!
-//! Every write has a unique value, so a read identifies the write that it saw, and the operations
-//! of a key form blocks: a write and all reads of it. A legal total order keeps each block
-//! contiguous, so one exists if and only if the precedence graph of the blocks has no cycle
-//! (Gibbons & Korach, Testing shared memories, SIAM Journal on Computing 1997). Deciding that costs
-//! as much as sorting, whereas searching the orders of a history of arbitrary operations takes
-//! exponential time (Wing & Gong, JPDC 1993).
+//! Each key is checked separately. Every write has a unique value, so a read identifies the write
+//! that it saw. The operations on a key therefore form *blocks*, each made of a write and all reads
+//! of its value.
+//!
+//! A legal total order keeps each block contiguous, so such an order exists if and only if the
+//! precedence graph of the blocks has no cycle (Gibbons & Korach, Testing shared memories, SIAM
+//! Journal on Computing 1997). Deciding that costs about as much as sorting. By contrast, searching
+//! the possible orders of a history of arbitrary operations takes exponential time (Wing & Gong,
+//! JPDC 1993).
 
 mod blocks;
 mod order;
@@ -22,13 +25,13 @@ use blocks::Blocks;
 /// A read or a write, from invocation to response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// The client that invoked it.
+    /// The client that invoked the operation.
     pub client: NodeId,
     /// The client's sequence number for this operation.
     pub number: u32,
-    /// The key that it accesses.
+    /// The key that the operation accesses.
     pub key: u32,
-    /// Whether it is a write rather than a read.
+    /// Whether the operation is a write rather than a read.
     pub writes: bool,
     /// The unique value written, or the value read; 0 is the initial value.
     pub value: u64,
@@ -39,7 +42,7 @@ pub struct Operation {
 }
 
 impl Operation {
-    /// An operation of a run, as far as it is known at an instant.
+    /// Converts a request of a run into an operation, as far as it is known at `now`.
     pub fn of(asked: &RequestRecord, now: Time) -> Self {
         let RequestRecord { op, at, .. } = *asked;
         let answered = asked.response.filter(|(at, _)| *at <= now);
@@ -57,8 +60,8 @@ impl Operation {
         }
     }
 
-    /// Whether it precedes `other`: it completed earlier, or at the instant at which its client
-    /// invoked `other` as its next operation.
+    /// Returns whether this operation precedes `other`. It does if it completed before `other`
+    /// began, or at the very instant when its client invoked `other` as the next operation.
     pub(crate) fn before(&self, other: &Self) -> bool {
         let next = self.client == other.client && self.number.checked_add(1) == Some(other.number);
         let at_once = next && self.returned == Some(other.called) && self.called < other.called;
@@ -70,7 +73,7 @@ impl Operation {
     }
 }
 
-/// A consistency model; the strongest comes first.
+/// A consistency model. The variants are ordered from strongest to weakest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
     /// Linearizability: each operation appears to take effect at one instant between its invocation
@@ -95,7 +98,7 @@ impl Model {
         Self::Eventual,
     ];
 
-    /// Its name.
+    /// Returns the name of the model.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -112,14 +115,16 @@ impl Model {
 pub enum Conformance {
     /// The history satisfies the model.
     Holds,
-    /// The history violates the model. Holds a counterexample: indices into the history, in
+    /// The history violates the model. The counterexample is a list of indices into the history, in
     /// invocation order.
     Fails(Vec<usize>),
-    /// Undecided: the last reads differ, or there are none since the last write.
+    /// Convergence is still undecided, because the last reads differ or there have been none since
+    /// the last write.
     NotYet,
 }
 
-/// Checks each key of a history against a model; of several violations, one is reported.
+/// Checks each key of a history against a model. If several keys violate it, the smallest
+/// counterexample is reported.
 #[must_use]
 pub fn check(history: &[Operation], model: Model) -> Conformance {
     let places = by_key(history);
@@ -173,7 +178,8 @@ fn check_key(history: &[Operation], places: &[usize], model: Model) -> Conforman
     witness.map_or(Conformance::Holds, Conformance::Fails)
 }
 
-/// The stale reads, each listed after the write that it returned and the one that overwrote it.
+/// Returns a counterexample for each stale read: the write that the read returned (unless it
+/// returned the initial value), the write that overwrote it, and the read itself.
 fn stale_reads<'a>(
     history: &'a [Operation],
     places: &'a [usize],
@@ -199,7 +205,9 @@ fn stale_reads<'a>(
         let called = history[read].called;
         let before = writes.partition_point(|write| history[*write].completed_before(called));
         let wrote = blocks.writer(history[read].value);
-        // Without think time, only program order puts a client's operations in sequence.
+        // A client may invoke an operation at the instant when its previous one returns. Only
+        // program order then separates the two, so a client's neighbouring operations are
+        // candidates too.
         let neighbour = |index: usize, step: i64| {
             let [client, number] = name(index);
             let wanted = [client, number.checked_add_signed(step)?];
@@ -219,8 +227,8 @@ fn stale_reads<'a>(
     })
 }
 
-/// Eventual consistency: whether the clients' final reads after the last write return the same
-/// value.
+/// Checks eventual consistency: after the last write, the final reads of all clients must return
+/// the same value.
 fn eventual(history: &[Operation], places: &[usize]) -> Conformance {
     let writes = places.iter().filter(|index| history[**index].writes);
     let mut quiet = Time::ZERO;
@@ -250,31 +258,33 @@ fn eventual(history: &[Operation], places: &[usize]) -> Conformance {
     }
 }
 
-/// The unique value that identifies a write, and that reads of it return.
+/// Returns the unique value that identifies a write, which is also what reads of that write return.
 #[must_use]
 pub const fn write_id(client: NodeId, number: u32) -> u64 {
     (client.0 as u64) << 32 | number as u64
 }
 
-/// The low 48 bits of a result, which identify a write. Systems may use the rest for metadata.
+/// Returns the low 48 bits of a result, which identify a write. Systems may use the other bits for
+/// metadata.
 #[must_use]
 pub const fn value_of(result: u64) -> u64 {
     result & ((1 << 48) - 1)
 }
 
-/// Marks, in the high bits of a read's result, that the read also returned concurrent versions.
+/// The high bits that mark a read's result if the read also returned concurrent versions.
 pub const SIBLINGS: u64 = 0x1f << 48;
 
-/// Whether a read returned several concurrent versions, of which its result names one.
+/// Returns whether a read returned several concurrent versions, of which its result names one.
 pub const fn has_siblings(result: u64) -> bool {
     result ^ value_of(result) == SIBLINGS
 }
 
-/// The history of a run so far, for systems where a write's result is what later reads return.
+/// Returns the history of a run so far. The system's writes must have as their result the value
+/// that later reads return.
 ///
-/// The value of a pending write is not known in every system, so while there is one, reads of
+/// Not every system knows the value of a pending write, so while a write is pending, reads of
 /// unknown values are omitted. Reads that returned siblings are omitted too, because the models
-/// describe a single-valued register.
+/// describe a register with a single value.
 #[must_use]
 pub fn of_run(world: &dyn World) -> Vec<Operation> {
     let now = world.now();
@@ -292,7 +302,7 @@ pub fn of_run(world: &dyn World) -> Vec<Operation> {
     history
 }
 
-/// The indices of the stale reads: those whose value was overwritten before their invocation.
+/// Returns the indices of the stale reads, whose value was overwritten before they were invoked.
 #[must_use]
 pub fn stale(history: &[Operation]) -> Vec<usize> {
     let mut stale = Vec::new();
@@ -307,7 +317,7 @@ pub fn stale(history: &[Operation]) -> Vec<usize> {
     stale
 }
 
-/// The indices of all operations, sorted by key and then by invocation time.
+/// Returns the indices of all operations, sorted by key and then by invocation time.
 fn by_key(history: &[Operation]) -> Vec<usize> {
     let called = |index: usize| [history[index].key.into(), history[index].called.0];
     by((0..history.len()).collect(), &called)

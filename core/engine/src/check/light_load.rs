@@ -1,6 +1,7 @@
-//! How much queueing the load of a scenario explains.
+//! Estimates how much queueing the load of a scenario can explain.
 //!
-//! Liveness guarantees count that much of a wait as latency, and blame the protocol for the rest.
+//! Liveness guarantees count that part of a wait as ordinary latency, and blame the protocol for
+//! the rest.
 
 use super::assumptions::{FaultEffect, effect};
 use crate::base::time::Span;
@@ -10,13 +11,16 @@ use crate::model::sizes::{SIGNATURE, SIGNED, Sizes};
 use crate::model::workload::has_sizes;
 use crate::scenario::Scenario;
 
-/// How long all requests that can be in flight occupy one server, if that load is light: it would
-/// take at most a third of the server's time even if the shortest timer repeated all of it.
+/// Returns how long one server would be occupied by all requests that can be in flight, or `None`
+/// unless the load is light.
 ///
-/// For each request, a server may handle two messages from each node, and send each server the
-/// request and a vote of every server. It may also have to prove its whole log window, with a
-/// certificate from each server. Faults that add messages, bunch them or change a node's speed can
-/// cause overload under any load.
+/// A load is light if it would take at most a third of the server's time, even if the shortest
+/// timer caused all of it to be repeated. Faults that add messages, bunch them or change a node's
+/// speed can cause overload under any load, so no load is light with those.
+///
+/// The estimate is generous. For each request, a server may handle two messages from each node, and
+/// send each server the request and a vote of every server. It may also have to prove its whole log
+/// window, with a certificate from each server.
 fn light_load(scenario: &Scenario) -> Option<Span> {
     let adds_no_load = scenario.script.iter().all(|action| {
         action.fault.family != Family::Byzantine
@@ -45,9 +49,11 @@ fn light_load(scenario: &Scenario) -> Option<Span> {
 }
 
 impl Scenario {
-    /// The part of a wait in queues that counts as latency. Under a light load, that is what the
-    /// load explains: a longer queue is the protocol's own doing.
+    /// Returns the part of a wait in queues that counts as latency.
+    ///
+    /// Under a light load, this is only what the load explains, since a longer queue is the
+    /// protocol's own doing. Under any other load, the whole wait counts.
     pub(crate) fn excused_wait(&self, wait: Span) -> Span {
-        light_load(self).map_or(wait, |it| it.min(wait))
+        light_load(self).map_or(wait, |explained| explained.min(wait))
     }
 }

@@ -1,4 +1,9 @@
-//! Runtime monitor: dispatches each `Claim` that a correct node reports to the property checkers.
+//! Runs the property checkers during a simulation.
+//!
+//! A node reports what it does, such as executing a request, as a `Claim`. The [`Monitor`] passes
+//! each claim of a correct node to the checkers that subscribe to it, and stores the violations
+//! that they find. Properties that depend on the current state, such as liveness, are checked by
+//! [`Monitor::evaluate`] instead.
 //!
 //! The monitor is a global observer: it sees more than any node can, and has no influence on the
 //! nodes. Byzantine nodes are not checked.
@@ -19,15 +24,15 @@ use std::ops::Range;
 #[derive(Clone, Debug)]
 pub(crate) struct Monitor {
     statuses: Vec<PropertyStatus>,
-    /// Per property, how many stored violations `check_claim` found; any after those are from the
-    /// last call of `evaluate`.
+    /// For each property, how many of its stored witnesses `check_claim` found. Any further
+    /// witnesses come from the last call of `evaluate`.
     claim_witness_counts: Vec<usize>,
     checkers: Vec<Box<dyn Checker>>,
-    /// Per kind of `Claim`, the checkers that subscribe to it.
+    /// For each kind of `Claim`, the indices of the checkers that subscribe to it.
     listeners: [Vec<u8>; ClaimFilter::COUNT],
     /// The properties that the last `Claim` violated, each with the index of its `Witness`.
     pub(crate) violations: Vec<(u8, u32)>,
-    /// The faults of links that, as far as the checkers know, have met no message.
+    /// The link faults that, as far as the checkers know, have not yet affected a message.
     pub(crate) unused: Vec<u32>,
     honest: Vec<bool>,
     membership: Membership,
@@ -128,7 +133,8 @@ impl Monitor {
         }
     }
 
-    /// Notifies the checkers of an environment change. In `excusing`, silence counts as a crash.
+    /// Notifies the checkers of a change in the environment. Checkers that excuse silence receive
+    /// `excusing`, which describes the same change but counts silence as a crash.
     pub(crate) fn on_environment_change(
         &mut self,
         change: &EnvironmentChange<'_>,
@@ -146,7 +152,7 @@ impl Monitor {
         }
     }
 
-    /// When the environment last changed.
+    /// Returns when the environment last changed.
     pub(crate) const fn last_change(&self) -> Time {
         self.last_change
     }
@@ -158,9 +164,10 @@ impl Monitor {
         }
     }
 
-    /// Checks a claim of a correct node; violations are left in [`Self::violations`].
+    /// Checks a claim of a correct node, and leaves any violations in [`Self::violations`].
     ///
-    /// `executed` is what the node executed and has not lost; only a rollback needs it.
+    /// `executed` lists what the node has executed and not lost since. It is needed only for a
+    /// rollback.
     #[inline(always)]
     pub(crate) fn check_claim(
         &mut self,
@@ -201,8 +208,8 @@ impl Monitor {
 
     /// Evaluates the properties that depend on the current state rather than on a reported `Claim`.
     ///
-    /// `asked` holds each node's number of requests, or 0 if it is down, Byzantine or cut off, so
-    /// that no response is due; `waiting` holds each node's queue length.
+    /// `request_counts` holds each node's number of requests, or 0 if no response is due because
+    /// the node is down, Byzantine or cut off. `waiting` holds the length of each node's queue.
     pub(crate) fn evaluate(
         &mut self,
         now: Time,
@@ -234,7 +241,8 @@ impl Monitor {
     }
 }
 
-/// Stores witnesses up to the limit, and returns their indices among those of the property.
+/// Stores witnesses up to [`MAX_WITNESSES`], and returns their indices among the property's
+/// witnesses.
 #[cold]
 #[inline(never)]
 fn store_witnesses(

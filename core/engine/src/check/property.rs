@@ -1,10 +1,13 @@
-//! Safety and liveness properties as data: statement, source, guarantee and checker.
+//! Defines safety and liveness properties, and the checkers that test them.
 //!
-//! A [`Property`] describes itself. Shared ones are in
-//! [`common_properties`](super::common_properties), and a system's own are in its module; a
-//! [`Spec`](crate::model::spec::Spec) lists those that apply. A [`Checker`] observes the
-//! claims of correct nodes during a run. It sees more than any node can, and has no influence on
-//! the nodes.
+//! A [`Property`] is plain data: a statement, a source, a guarantee and a way to create a checker.
+//! Shared properties are in [`common_properties`](super::common_properties), and each system
+//! defines its own beside its protocol. A [`Spec`](crate::model::spec::Spec) lists the properties
+//! that apply to a system.
+//!
+//! A [`Checker`] observes the *claims* of correct nodes during a run. A claim is a node's report
+//! about itself, such as having executed a request. A checker sees more than any node can, and has
+//! no influence on the nodes.
 
 use crate::base::setters::setters;
 use crate::base::time::{Span, Time};
@@ -26,26 +29,28 @@ pub use closure::checker_fn;
 /// A safety or liveness property that a system should satisfy.
 #[derive(Clone, Copy)]
 pub struct Property {
-    /// Its name, such as `agreement`.
+    /// The identifier of the property, such as `agreement`.
     pub name: &'static str,
-    /// The standard term for it, such as `Liveness` for `progress`; empty if that is its name.
+    /// The standard term for the property, such as `Liveness` for `progress`. Empty if the name is
+    /// the standard term.
     pub title: &'static str,
-    /// Its statement, in one sentence.
+    /// The statement of the property, in one sentence.
     pub description: &'static str,
-    /// Paper and section.
+    /// The paper and section that state the property.
     pub source: &'static str,
-    /// Severity: of several simultaneous violations, the highest is reported first.
+    /// The rank among simultaneous violations. The highest severity is reported first.
     pub severity: u8,
-    /// Whether theory guarantees it under the given fault assumptions.
+    /// Returns whether theory guarantees the property under the given fault assumptions.
     pub guarantee: fn(&FaultAssumptions) -> Guarantee,
-    /// The kinds of `Claim` (a node's report about itself) that its checker receives.
+    /// The kinds of `Claim` that the property's checker receives.
     pub claims: &'static [ClaimFilter],
-    /// Creates its checker for a run.
+    /// Creates the property's checker for a run.
     pub checker: fn(&Scenario) -> Box<dyn Checker>,
 }
 
 impl Property {
-    // These adapt a common property to one system. A new one begins with `Property::builder`.
+    // The setters adapt a common property to one system. To define a new property, use
+    // `Property::builder`.
     setters! {
         title: &'static str,
         description: &'static str,
@@ -56,15 +61,15 @@ impl Property {
         checker: fn(&Scenario) -> Box<dyn Checker>,
     }
 
-    /// Sets its name, and drops the title that stood for the old one.
+    /// Sets the name, and clears the title, which belonged to the old name.
     #[must_use]
     pub const fn name(mut self, name: &'static str) -> Self {
         (self.name, self.title) = (name, "");
         self
     }
 
-    /// Whether the property is evaluated only against the current state, and subscribes to no
-    /// `Claim`.
+    /// Returns whether the property is evaluated only against the current state, and subscribes to
+    /// no `Claim`.
     #[must_use]
     pub const fn is_state_based(&self) -> bool {
         self.claims.is_empty()
@@ -80,22 +85,23 @@ impl Debug for Property {
 /// Whether theory guarantees a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Guarantee {
-    /// Guaranteed.
+    /// The property is guaranteed.
     Promised,
-    /// Not guaranteed under the faults of this run, with the reason.
+    /// The property is not guaranteed under the faults of this run, for the given reason.
     NotNow(String),
-    /// Not guaranteed with these settings, even without faults, with the reason.
+    /// The property is not guaranteed with these settings even without faults, for the given
+    /// reason.
     Never(String),
 }
 
 impl Guarantee {
-    /// Whether the property is guaranteed.
+    /// Returns whether the property is guaranteed.
     #[must_use]
     pub const fn is_guaranteed(&self) -> bool {
         matches!(self, Self::Promised)
     }
 
-    /// Why the property is not guaranteed, if it is not.
+    /// Returns why the property is not guaranteed, or `None` if it is.
     #[must_use]
     pub fn why_not(&self) -> Option<&str> {
         match self {
@@ -105,7 +111,7 @@ impl Guarantee {
     }
 }
 
-/// What a checker can subscribe to: each variant of `Claim`, and client requests.
+/// Something that a checker can subscribe to: a variant of `Claim`, or client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClaimFilter {
     /// [`Claim::Reached`].
@@ -142,7 +148,7 @@ impl ClaimFilter {
     /// The number of variants.
     pub(crate) const COUNT: usize = Self::Requested as usize + 1;
 
-    /// The filter that matches this `Claim`.
+    /// Returns the filter that matches `claim`.
     #[must_use]
     pub const fn of(claim: &Claim) -> Self {
         match claim {
@@ -172,26 +178,27 @@ pub struct CheckContext<'a> {
     pub node: NodeId,
     /// The nodes, their roles and their names.
     pub membership: Membership,
-    /// Per node, whether it is correct (not Byzantine) so far.
+    /// For each node, whether it has not been Byzantine so far.
     pub honest: &'a [bool],
     /// The node's executions that survive the rollback, in order; set only for
     /// [`Claim::RolledBack`].
     pub executed: &'a [Executed],
     /// The event log of the run.
     pub event_log: &'a mut EventLog,
-    /// Output: the violations found.
+    /// The list to which the checker adds the violations that it finds.
     pub breaks: Vec<Witness>,
 }
 
 impl CheckContext<'_> {
-    /// The reporting node as an authenticated sender, so that checkers can count votes as nodes do.
+    /// Returns the reporting node as an authenticated sender, so that checkers can count votes as
+    /// nodes do.
     #[must_use]
     pub const fn sender(&self) -> AuthenticatedSender {
         AuthenticatedSender::new(self.node)
     }
 }
 
-/// The faults and the load in effect from an instant on.
+/// The faults and the load that are in effect from a certain instant onwards.
 #[derive(Clone, Copy, Debug)]
 pub struct EnvironmentChange<'a> {
     /// The time of the change.
@@ -216,7 +223,7 @@ pub struct EvaluationContext<'a> {
     pub last_change: Time,
     /// The bound on response time from the last change on, if theory guarantees one.
     pub bound: Option<Span>,
-    /// Each node's number of requests; 0 for one that is down or Byzantine.
+    /// Each node's number of requests, or 0 for a node that is down or Byzantine.
     pub request_counts: &'a [u32],
     /// Each node's queue length according to its summary, in systems that model work.
     pub waiting: &'a [u32],
@@ -226,9 +233,13 @@ pub struct EvaluationContext<'a> {
 
 /// Tells how long a node has been able to work with a quorum, whatever happens to the other nodes.
 pub trait Reachability {
-    /// Since when a node and `count` of its peers have been up, with no fault on its links to them,
-    /// and no script action but crashes and restarts of others. `None` if that is not so now, if a
-    /// node is Byzantine, or if a fault affects clocks, machines, queues or the load.
+    /// Returns since when `node` has been able to work with `count` of its `peers`.
+    ///
+    /// Throughout that time, these nodes have been up, no fault has affected the links from `node`
+    /// to them, and the only script actions have been crashes and restarts of other nodes.
+    ///
+    /// Returns `None` if that is not the case now, if any node is Byzantine, or if a fault affects
+    /// clocks, machines, queues or the load.
     fn quorum_since(&self, node: NodeId, peers: Range<u16>, count: usize) -> Option<Time>;
 }
 
@@ -244,7 +255,8 @@ pub struct RunStatus {
     pub is_partitioned: bool,
     /// How many messages are in flight or held back.
     pub in_flight: usize,
-    /// A bit for each kind of message in flight at the end; kinds from 63 on share the last.
+    /// A bit for each kind of message that is in flight at the end. Kinds from 63 onwards share the
+    /// last bit.
     pub(crate) kinds_cut_off: u64,
     /// Since when a quorum has been up and connected, if responses have a time bound.
     pub(crate) quorate_since: Option<Time>,
@@ -253,37 +265,42 @@ pub struct RunStatus {
 }
 
 impl RunStatus {
-    /// Whether the run is over, and a message of this kind, by its index, may still be in flight.
+    /// Returns whether the run is over while a message of the kind with this index may still be in
+    /// flight.
     #[must_use]
     pub fn has_cut_off(&self, kind: usize) -> bool {
         self.kinds_cut_off >> kind.min(63) & 1 == 1
     }
 
-    /// Whether the run is over, and its time limit has cut off no message.
+    /// Returns whether the run is over, and its time limit has cut off no message.
     #[must_use]
     pub const fn is_quiescent(&self) -> bool {
         self.is_over && self.in_flight == 0
     }
 }
 
-/// What a Byzantine node did. It is never checked, but can justify what a correct node does.
+/// Something that a Byzantine node did. Such an event is never checked, but can justify what a
+/// correct node does.
 #[derive(Clone, Copy, Debug)]
 pub enum ByzantineEvent<'a> {
-    /// Its protocol code reported this at that time, whatever it then told the others.
+    /// The node's protocol code reported this claim at this time, whatever the node then told the
+    /// others.
     Claim(&'a Claim, Time),
-    /// It began to falsify, withhold, delay or repeat messages.
+    /// The node began to falsify, withhold, delay or repeat messages.
     Tampering,
-    /// Its twins began to contradict each other.
+    /// The node's twins, the copies of it that talk to different peers, began to contradict each
+    /// other.
     Equivocation,
-    /// It fires a timer before its time.
+    /// The node fired a timer before it was due.
     EarlyTimer,
 }
 
 /// Checks one property in one run.
 ///
-/// It is cloned with every snapshot, so its state should be small.
+/// Every method but [`Self::boxed`] has a default, so a checker implements only the callbacks that
+/// it needs. A checker is cloned with every snapshot, so its state should be small.
 pub trait Checker {
-    /// A boxed clone.
+    /// Returns a boxed clone of the checker.
     fn boxed(&self) -> Box<dyn Checker>;
 
     /// Called for each client request, if the property subscribes to [`ClaimFilter::Requested`].
@@ -292,22 +309,25 @@ pub trait Checker {
     /// Called when a script action begins or ends, and on a random crash or repair.
     fn changed(&mut self, _change: &EnvironmentChange<'_>) {}
 
-    /// Whether the property binds only correct nodes. A silent server is faulty, so
-    /// [`Self::changed`] then lists it as down, and its silence as no fault of the network. Its
-    /// claims still arrive. A uniform property, such as mutual exclusion, binds every running node.
+    /// Returns whether the property constrains only correct nodes.
+    ///
+    /// A silent server is faulty. If this returns `true`, [`Self::changed`] therefore lists such a
+    /// server as down, and does not count its silence as a network fault. The server's claims still
+    /// arrive. A uniform property, such as mutual exclusion, constrains every running node and
+    /// keeps the default.
     fn excuses_silence(&self) -> bool {
         false
     }
 
-    /// Called after [`Self::changed`], with the connections that the change has left.
+    /// Called after [`Self::changed`], with the connections that remain after the change.
     fn reconnected(&mut self, _reach: &dyn Reachability) {}
 
-    /// Called when a script action begins. One that is added to a running simulation is not in the
-    /// scenario from which the checker was made.
+    /// Called when a script action begins. This includes actions that were added to a running
+    /// simulation, which are not in the scenario from which the checker was created.
     fn began(&mut self, _action: &crate::fault::FaultInjection) {}
 
-    /// Called for each script action that has had an effect. For a fault of links, that is after it
-    /// has first met a message, and before the next claim is checked.
+    /// Called for each script action that has had an effect. For a link fault, the call comes after
+    /// the fault first affects a message, and before the next claim is checked.
     fn took_effect(&mut self, _action: &crate::fault::FaultInjection) {}
 
     /// Called when a node restarts from the state on its disk.
@@ -320,7 +340,8 @@ pub trait Checker {
     /// Called for each `Claim` that a correct node reports, if the property subscribes to its kind.
     fn claim(&mut self, _claim: &Claim, _context: &mut CheckContext<'_>) {}
 
-    /// Called for what a Byzantine node does; for a `Claim`, if the property subscribes to its kind.
+    /// Called for each thing that a Byzantine node does. A `Claim` is passed only if the property
+    /// subscribes to its kind.
     fn overheard(&mut self, _traitor: AuthenticatedSender, _event: ByzantineEvent<'_>) {}
 
     /// Called for each fact that a correct node reports with `Effects::inform`.
@@ -332,22 +353,22 @@ pub trait Checker {
 
     /// Evaluates the property against the current state, and returns the current violations.
     ///
-    /// `None` for properties that are checked only in `claim`. Violations found there are always
-    /// kept.
+    /// A property that is checked only in [`Self::claim`] returns `None`. Violations found there
+    /// are always kept.
     fn evaluate(&mut self, _context: &EvaluationContext<'_>) -> Option<Evaluation> {
         None
     }
 
-    /// Why the property is not checked at present, as a translated sentence.
+    /// Returns a translated sentence that says why the property is not checked at present.
     ///
-    /// Called only if the checker has received no `Claim`, or its last [`Evaluation`] checked
-    /// nothing.
+    /// This is called only if the checker has received no `Claim`, or its last [`Evaluation`]
+    /// checked nothing.
     fn why_unchecked(&self) -> Option<String> {
         None
     }
 
-    /// The checker as `Any`, if metrics or the UI downcast it through `World::checker` to read its
-    /// state.
+    /// Returns the checker as `Any`. Implement this if metrics or the UI need to read the checker's
+    /// state through `World::checker`.
     fn as_any(&self) -> Option<&dyn Any> {
         None
     }
@@ -370,7 +391,7 @@ impl Clone for Box<dyn Checker> {
 pub struct Evaluation {
     /// Whether there was anything to check.
     pub checked: bool,
-    /// The violations.
+    /// The violations that exist in the current state.
     pub violations: Vec<Witness>,
 }
 
@@ -394,20 +415,21 @@ pub struct Witness {
 pub struct PropertyStatus {
     /// The property.
     pub promise: &'static Property,
-    /// Whether it was checked; an unchecked property is neither satisfied nor violated.
+    /// Whether the property was checked. An unchecked property is neither satisfied nor violated.
     pub checked: bool,
-    /// Its violations, earliest first; only a few are stored.
+    /// The violations, earliest first. Only the first few are stored.
     pub witnesses: Vec<Witness>,
 }
 
 impl PropertyStatus {
-    /// Whether it has no violation so far; also true if it was not checked.
+    /// Returns whether the property has no violation so far. This is also true if it was not
+    /// checked.
     #[must_use]
     pub fn holds(&self) -> bool {
         self.witnesses.is_empty()
     }
 
-    /// Whether it was checked and has no violation.
+    /// Returns whether the property was checked and has no violation.
     #[must_use]
     pub fn is_satisfied(&self) -> bool {
         self.checked && self.holds()

@@ -1,5 +1,8 @@
-//! What the faults of a run can have done to messages and nodes, for guarantees that tell message
-//! loss from delay.
+//! Records what the faults of a run may have done to its messages and nodes.
+//!
+//! Counting faulty nodes is not enough for every guarantee. For example, a protocol may tolerate
+//! delayed messages but not lost ones. This module classifies each fault that has acted by its
+//! [`FaultEffect`], which a guarantee can then ask about with [`FaultAssumptions::may_have`].
 
 use super::FaultAssumptions;
 use crate::check::condition::NodeCondition;
@@ -41,7 +44,7 @@ pub enum FaultEffect {
     Corruption,
 }
 
-/// What is known of a run's faults. Each part is `None` without a run.
+/// What is known about the faults of a run. The optional fields are `None` if there is no run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct History {
     effects: Option<Vec<FaultEffect>>,
@@ -51,22 +54,25 @@ pub(super) struct History {
 }
 
 impl FaultAssumptions {
-    /// Whether the faults so far may have had `effect`. Falls back to `disturbed` if no fault
-    /// history is recorded. A fault counts once it has acted. What a traitor withholds is no loss, so
-    /// a guarantee must also test `traitors`.
+    /// Returns whether the faults so far may have had `effect`. Without a recorded history, the
+    /// answer is `disturbed`.
+    ///
+    /// A fault counts once it has acted. A message that a traitor withholds does not count as lost,
+    /// so a guarantee must also test `byzantine`.
     #[must_use]
     pub fn may_have(&self, effect: FaultEffect) -> bool {
         let known = self.history.effects.as_ref();
         known.map_or(self.disturbed, |effects| effects.contains(&effect))
     }
 
-    /// Whether the history records [`FaultEffect::SparesProgress`].
+    /// Returns whether the history records [`FaultEffect::SparesProgress`].
     #[must_use]
     pub fn has_spared_progress(&self) -> bool {
         self.history.effects.is_some() && self.may_have(FaultEffect::SparesProgress)
     }
 
-    /// Whether a node that passes `test` has ever crashed. Without a history, any node may have.
+    /// Returns whether a node that passes `test` has ever crashed. Without a history, returns
+    /// whether any node is down.
     #[must_use]
     pub fn may_have_crashed(&self, test: impl Fn(NodeId) -> bool) -> bool {
         match &self.history.crashed {
@@ -75,7 +81,7 @@ impl FaultAssumptions {
         }
     }
 
-    /// How many nodes may have crashed so far, including those that have restarted.
+    /// Returns how many nodes may have crashed so far, including those that have restarted.
     #[must_use]
     pub fn ever_crashed(&self) -> u32 {
         let Some(crashed) = &self.history.crashed else {
@@ -85,7 +91,7 @@ impl FaultAssumptions {
         (0..self.membership.total()).filter(has_crashed).count() as u32
     }
 
-    /// How many nodes that pass `test` may be down.
+    /// Returns how many nodes that pass `test` may be down.
     #[must_use]
     pub fn down_among(&self, test: impl Fn(NodeId) -> bool) -> u32 {
         match &self.history.down {
@@ -94,7 +100,8 @@ impl FaultAssumptions {
         }
     }
 
-    /// The nodes that have performed one of the system's own actions; a node may occur twice.
+    /// Returns the nodes that have performed one of the system's own actions. A node may occur more
+    /// than once.
     #[must_use]
     pub fn actors(&self) -> &[NodeId] {
         &self.history.actors
@@ -110,7 +117,7 @@ impl FaultAssumptions {
         self.history.effects.get_or_insert_default().push(effect);
     }
 
-    /// A property's guarantee, for which overload counts as a timing fault that does not end.
+    /// Returns a property's guarantee, treating overload as a timing fault that never ends.
     pub(super) fn allowing_for_overload(&self, property: &Property) -> Guarantee {
         let guarantee = (property.guarantee)(self);
         if guarantee.is_guaranteed()
@@ -132,8 +139,10 @@ impl FaultAssumptions {
         guarantee
     }
 
-    /// Counts each node that is silent now as crashed, and its silence as no loss by the network.
-    /// Returns whether there is one. For systems whose properties bind only correct nodes.
+    /// Treats each currently silent node as crashed, so that its silence does not count as message
+    /// loss. Returns whether any node is silent.
+    ///
+    /// This is meant for systems whose properties constrain only correct nodes.
     pub fn count_silence_as_crash(&mut self, world: &dyn World) -> bool {
         let servers = (0..self.membership.servers()).map(NodeId);
         let silent = Vec::from_iter(servers.filter(|node| world.node_status(*node).silent));
@@ -150,8 +159,8 @@ impl FaultAssumptions {
         true
     }
 
-    /// Adds the history of a run, given the actions that have affected it, and the `silent` nodes
-    /// that count as crashed.
+    /// Adds the history of a run. `acted` holds the actions that have affected the run, and
+    /// `silent` holds the silent nodes that count as crashed.
     pub(super) fn with_history(
         mut self,
         world: &dyn World,
@@ -166,6 +175,7 @@ impl FaultAssumptions {
             let status = world.node_status(node);
             crashed.extend((status.crashes > 0 || silent.contains(&node)).then_some(node));
             down.extend((!status.up || silent.contains(&node)).then_some(node));
+            // A node has restarted if it is up after a crash, or has crashed more than once.
             let has_restarted = status.crashes > u32::from(!status.up);
             effects.extend(has_restarted.then_some(FaultEffect::Restart));
         }
@@ -173,6 +183,7 @@ impl FaultAssumptions {
         let mut actors = Vec::new();
         for &BegunAction { action, ended, .. } in acted {
             let effect = effect(action);
+            // A fault that names a crashed node loses only messages to or from that node.
             let mut ends = ["node", "peer", "from", "to"].into_iter();
             let spares_correct = ends.any(|end| {
                 action
@@ -208,7 +219,8 @@ impl FaultAssumptions {
     }
 }
 
-/// What an action does to messages or timers. A queue that can lose messages also delays them.
+/// Returns what an action does to messages or timers, if anything. A queue that can lose messages
+/// also delays them.
 pub(crate) fn effect(action: &FaultInjection) -> Option<FaultEffect> {
     let args = &action.args;
     Some(match (action.fault.name, action.fault.family) {
@@ -218,7 +230,7 @@ pub(crate) fn effect(action: &FaultInjection) -> Option<FaultEffect> {
         (names::REORDER, _) | (_, Family::Timing) => FaultEffect::Delay,
         (_, Family::Partition) if args.flag("hold") => FaultEffect::Delay,
         (names::SILENCE, _) | (_, Family::Omission | Family::Partition) => FaultEffect::Loss,
-        // What a traitor withholds is no fault of the network.
+        // A message that a traitor withholds is not a fault of the network.
         (_, Family::Byzantine | Family::Node | Family::Control) => return None,
     })
 }

@@ -1,4 +1,7 @@
-//! Agreement: no two correct nodes execute different values at the same log position.
+//! Checks agreement: no two correct nodes execute different values at the same log position.
+//!
+//! The event log keeps the first execution of each position. The checker compares every later
+//! execution of that position with the first.
 
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
@@ -8,7 +11,7 @@ use crate::text::template::{Fields, say};
 use crate::trace::event_log::{Decided, Executed};
 use std::rc::Rc;
 
-/// Agreement, the central safety property.
+/// The agreement property, which is the central safety property of a replicated log.
 pub const AGREEMENT: Property = Property {
     name: text!("agreement"),
     title: text!("Agreement"),
@@ -20,7 +23,8 @@ pub const AGREEMENT: Property = Property {
     checker: |_| Box::new(Agreement),
 };
 
-/// Stateless: the event log holds the first execution of each sequence number.
+/// The checker of [`AGREEMENT`]. It needs no state, because the event log holds the first execution
+/// of each sequence number.
 #[derive(Clone, Debug)]
 struct Agreement;
 
@@ -36,7 +40,8 @@ impl Checker for Agreement {
     }
 }
 
-/// Compares an execution with the first one of the same sequence number.
+/// Compares an execution with the first execution of the same sequence number, and reports a
+/// violation if they differ.
 fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>) {
     let now = context.now;
     let node = context.node;
@@ -57,7 +62,8 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
         return;
     };
     let first = decided.entry(sequence).or_insert_with(|| mine.clone());
-    // The event log keeps later entries when a run is rewound.
+    // The event log keeps its later entries when a run is rewound. An entry from the future is not
+    // an earlier execution, so replace it.
     if first.at > now {
         *first = mine;
         return;
@@ -66,7 +72,8 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
         return;
     }
     if !context.honest[first.node.index()] {
-        // That node has since turned Byzantine, but others may have executed the same value.
+        // The node that executed first has since turned Byzantine, so its value no longer counts.
+        // However, a correct node may have executed a conflicting value too.
         let Some(rival) =
             correct_rival(&context.event_log.executed, context.honest, sequence, &mine)
         else {
@@ -105,7 +112,8 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
     });
 }
 
-/// An earlier execution of another value at this position, by another node that is still correct.
+/// Finds an earlier execution of a different value at this position, by another node that is still
+/// correct.
 #[cold]
 fn correct_rival(
     logs: &[Vec<Executed>],
@@ -129,7 +137,7 @@ fn correct_rival(
     })
 }
 
-/// A value as it appears in a sentence.
+/// Formats a value for use in a sentence.
 fn describe_value(ops: &[Op]) -> String {
     match ops {
         [] => "a no-op".into(),

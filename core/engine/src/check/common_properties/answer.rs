@@ -1,9 +1,11 @@
-//! Correct replies: clients accept only results that a correct node computed.
+//! Checks that clients accept only results that a correct node computed.
 //!
-//! A client may accept a result before any correct node has executed the request: a tentative one,
-//! or one that a traitor was the first to compute. It is compared when a correct node executes that
-//! request, or passes over it. Any other reply that precedes the execution is false at once.
-//! While such a comparison is outstanding, the property is unchecked.
+//! A client may legitimately accept a result before any correct node has executed the request. The
+//! result may be tentative, or a traitor may have been the first to compute it. The checker keeps
+//! such a result, and compares it when a correct node executes that request or skips it. Until
+//! then, the property counts as unchecked.
+//!
+//! Any other reply that precedes the execution is an immediate violation.
 
 use super::fresh::{describe_write, operation, write_of};
 use crate::check::assumptions::FaultAssumptions;
@@ -17,7 +19,7 @@ use crate::text::template::{Fields, say};
 use crate::{t, text};
 use litemap::LiteMap;
 
-/// Correct replies, for systems that compute a result before a client accepts it.
+/// The property of correct replies, for systems that compute a result before a client accepts it.
 pub const ANSWER: Property = Property {
     name: text!("answer"),
     title: text!("Correct replies"),
@@ -30,11 +32,14 @@ pub const ANSWER: Property = Property {
     checker: |scenario| reply_checker(scenario, false),
 };
 
-/// How many of the latest accepted results can wait for a correct node.
+/// The maximum number of accepted results that can await confirmation. Beyond this, the oldest is
+/// dropped.
 const MAX_UNCONFIRMED: usize = 256;
 
-/// The checker of [`ANSWER`] for a system whose early replies to reads may be tentative. If it
-/// `orders_reads`, none of them bypasses the log, and none is exempt.
+/// Creates the checker of [`ANSWER`] for a system whose early replies to reads may be tentative.
+///
+/// Early replies to reads normally bypass the log and are exempt. If `orders_reads` is set, every
+/// read goes through the log, so none is exempt.
 #[must_use]
 pub fn reply_checker(scenario: &Scenario, orders_reads: bool) -> Box<dyn Checker> {
     Box::new(CorrectReplies {
@@ -44,7 +49,7 @@ pub fn reply_checker(scenario: &Scenario, orders_reads: bool) -> Box<dyn Checker
     })
 }
 
-/// Per session, the number and the results of its last request that was executed.
+/// For each session, the number of its last executed request and the results computed for it.
 #[derive(Clone, Debug, Default)]
 struct LastResults(LiteMap<u32, (u32, Vec<u64>)>);
 
@@ -67,6 +72,7 @@ impl LastResults {
         }
     }
 
+    /// Returns the results computed for `op`, if it is the last executed request of its session.
     fn of(&self, op: Op) -> Option<&[u64]> {
         let (number, all) = self.0.get(&op.session())?;
         (*number == op.number).then_some(all.as_slice())
@@ -78,14 +84,16 @@ impl LastResults {
 struct Unconfirmed {
     op: Op,
     result: u64,
-    /// If so, correct nodes may get its effect by a state transfer, and never execute it.
+    /// Whether a traitor computed this result. If so, correct nodes may receive the request's
+    /// effect through a state transfer, and never execute it themselves.
     is_computed_by_traitor: bool,
 }
 
+/// The checker of [`ANSWER`].
 #[derive(Clone, Debug, Default)]
 struct CorrectReplies {
     orders_reads: bool,
-    /// If so, the result of a read identifies a write.
+    /// Whether the system stores keys, in which case the result of a read identifies a write.
     stores_keys: bool,
     by_correct: LastResults,
     by_traitors: LastResults,
@@ -143,7 +151,8 @@ impl Checker for CorrectReplies {
 }
 
 impl CorrectReplies {
-    /// A traitor's execution counts as evidence, since no correct node may ever repeat it.
+    /// Returns whether an accepted result is still waiting for some node to compute it. A traitor's
+    /// execution counts as evidence, since no correct node may ever repeat it.
     fn awaits_execution(&self) -> bool {
         self.unconfirmed
             .iter()
@@ -158,7 +167,8 @@ impl CorrectReplies {
                 if reply.op.session() != op.session() || reply.op.number > op.number {
                     return true;
                 }
-                // A session's requests execute in order, so an earlier one has been dropped.
+                // A session's requests execute in order, so if the reply is to an earlier request,
+                // that request has been skipped.
                 let correct = (reply.op.number == op.number).then_some(*result);
                 let is_confirmed = correct.map_or(reply.is_computed_by_traitor, |correct| {
                     correct == reply.result
@@ -171,7 +181,8 @@ impl CorrectReplies {
         }
     }
 
-    /// Checks that a correct node computed the accepted result, or keeps it until one may have.
+    /// Checks that a correct node computed the accepted result. If it is too early to tell, the
+    /// result is kept for a later check.
     fn check_reply(&mut self, op: Op, result: u64, early: bool, context: &mut CheckContext<'_>) {
         if early && op.read && !self.orders_reads {
             return;
@@ -205,6 +216,8 @@ impl CorrectReplies {
     }
 }
 
+/// Reports that a client accepted the wrong `result`. `correct` is the result that a correct node
+/// computed, if any.
 #[cold]
 fn report(
     op: Op,

@@ -1,4 +1,8 @@
-//! At-most-once execution: no correct node executes an operation twice.
+//! Checks at-most-once execution: no correct node executes an operation twice.
+//!
+//! A client's *session* has one request outstanding at a time, and its requests are numbered in
+//! increasing order. The checker therefore needs to remember only the last number that each node
+//! executed for each session.
 
 use super::always;
 use crate::base::copy_on_write::make_mut;
@@ -9,7 +13,7 @@ use crate::text::template::{Fields, say};
 use litemap::LiteMap;
 use std::rc::Rc;
 
-/// At-most-once execution.
+/// The property of at-most-once execution.
 pub const EXACTLY_ONCE: Property = Property {
     name: text!("exactly-once"),
     title: text!("At-most-once execution"),
@@ -26,7 +30,8 @@ pub const EXACTLY_ONCE: Property = Property {
     },
 };
 
-/// Per node and session, the number of the last executed request.
+/// The checker of [`EXACTLY_ONCE`]. For each node and session, it holds the number of the last
+/// executed request.
 #[derive(Clone, Debug)]
 struct ExactlyOnce {
     last: Vec<Rc<LiteMap<u32, u32>>>,
@@ -46,7 +51,8 @@ impl Checker for ExactlyOnce {
         match claim {
             Claim::RolledBack { .. } => {
                 last.clear();
-                // Newest first, until each session's last request is found.
+                // Rebuild the numbers from what the node still has, reading its log backwards until
+                // each session's last request is found.
                 for entry in context.executed.iter().rev() {
                     for op in entry.ops.iter().rev() {
                         if number_of(last, op) == 0 {
@@ -84,6 +90,7 @@ fn executed_again(node: NodeId, op: Op, context: &CheckContext<'_>) -> String {
     say("{who} executed {op} a second time", &fields).text
 }
 
+/// Returns the number of the last executed request in the session of `op`, or 0 if there is none.
 fn number_of(last: &LiteMap<u32, u32>, op: &Op) -> u32 {
     last.get(&op.session()).copied().unwrap_or(0)
 }

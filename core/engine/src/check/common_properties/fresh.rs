@@ -1,4 +1,8 @@
-//! No stale reads: no read returns a value that was overwritten before the read began.
+//! Checks for stale reads: no read may return a value that was overwritten before the read began.
+//!
+//! A read's result identifies the write that it saw. When a read completes, the checker looks for a
+//! newer write that began after the seen write had completed, and that was itself acknowledged
+//! before the read began.
 
 use super::always;
 use crate::base::time::{Span, Time};
@@ -10,9 +14,10 @@ use crate::text::template::{Fields, say};
 use crate::trace::event_log::EventLog;
 use litemap::LiteMap;
 
-/// No stale reads, for systems whose reads return a
-/// [`write_id`](crate::check::consistency::write_id). Each system supplies its own guarantee and
-/// the longest duration of a read.
+/// The property that no read is stale, for systems whose reads return a
+/// [`write_id`](crate::check::consistency::write_id).
+///
+/// Each system supplies its own guarantee and the longest duration of a read.
 pub const FRESH: Property = Property {
     name: text!("fresh"),
     title: text!("No stale reads"),
@@ -27,13 +32,13 @@ pub const FRESH: Property = Property {
 /// A write, identified by its client and request number.
 pub type Write = (NodeId, u32);
 
-/// The write that a result identifies; `None` for the initial value.
+/// Returns the write that a result identifies, or `None` for the initial value.
 pub fn write_of(result: u64) -> Option<Write> {
     let value = value_of(result);
     (value > 0).then_some((NodeId((value >> 32) as u16), value as u32))
 }
 
-/// An operation's invocation time, and its response time if it has completed by `now`.
+/// Returns an operation's invocation time, and its response time if it has completed by `now`.
 pub fn times(event_log: &EventLog, id: Write, now: Time) -> Option<(Time, Option<Time>)> {
     let (client, number) = id;
     let list = event_log.requests.get(client.index())?;
@@ -42,7 +47,7 @@ pub fn times(event_log: &EventLog, id: Write, now: Time) -> Option<(Time, Option
     Some((asked.at, answered.map(|(at, _)| at)))
 }
 
-/// An operation by its client and number, as far as it is known by now.
+/// Looks up an operation by its client and number, as far as it is known at `now`.
 pub(super) fn operation(event_log: &EventLog, id: Write, now: Time) -> Option<Operation> {
     let (client, number) = id;
     let list = event_log.requests.get(client.index())?;
@@ -50,10 +55,10 @@ pub(super) fn operation(event_log: &EventLog, id: Write, now: Time) -> Option<Op
     (asked.at <= now).then(|| Operation::of(asked, now))
 }
 
-/// The acknowledged write that overwrote a read's value before the read began, if one did.
+/// Returns an acknowledged write that overwrote `value` before `read` began, if there is one.
 ///
-/// The candidates are `latest` and the two writes that a client's own order can put in between:
-/// the operation before the read, and the one after the write that it returned.
+/// Three candidates are tried. The first is `latest`. The other two are writes that a client's own
+/// order can put in between: the reader's previous operation, and the writer's next operation.
 pub(super) fn overwriter(
     context: &CheckContext<'_>,
     read: Op,
@@ -80,7 +85,7 @@ pub(super) fn overwriter(
     candidates.find(|name| find(*name).is_some_and(overwrites))
 }
 
-/// A write as it appears in a sentence.
+/// Formats a write for use in a sentence.
 pub fn describe_write(write: Option<Write>) -> String {
     match write {
         Some((client, number)) => Op::plain(client, number, false).to_string(),
@@ -88,11 +93,14 @@ pub fn describe_write(write: Option<Write>) -> String {
     }
 }
 
-/// Per key, the acknowledged writes in order, omitting any that began no later than an earlier one.
+/// The checker of [`FRESH`].
+///
+/// For each key, it keeps the acknowledged writes in order of completion, omitting any write that
+/// began no later than one already kept.
 #[derive(Clone, Debug)]
 pub struct Fresh {
     done: LiteMap<u32, Vec<CompletedWrite>>,
-    /// How long a write is retained; a slower read searches the event log.
+    /// How long a write is kept. A read that takes longer than this must search the event log.
     longest: Span,
 }
 
@@ -105,7 +113,7 @@ struct CompletedWrite {
 }
 
 impl Fresh {
-    /// A checker for a system whose reads rarely take longer than `longest`.
+    /// Creates a checker for a system whose reads rarely take longer than `longest`.
     pub fn checker(longest: Span) -> Box<dyn Checker> {
         let done = LiteMap::new();
         Box::new(Self { done, longest })
@@ -127,18 +135,20 @@ impl Fresh {
             began,
             write: (op.client, op.number),
         });
+        // Forget the writes that are too old to matter, except the newest of them.
         let old = |done: &CompletedWrite| done.ended + self.longest < now;
         let old = done.iter().take_while(|one| old(one)).count();
         done.drain(..old.saturating_sub(1));
     }
 
-    /// Of the writes to a key that were acknowledged before an instant, the one that began last.
+    /// Returns the write to `key` that began last, among those acknowledged before `instant`.
     fn latest(&self, key: u32, instant: Time, context: &CheckContext<'_>) -> Option<Write> {
         let done = self.done.get(&key)?;
         let before = done.partition_point(|one| one.ended < instant);
         if before > 0 || instant + self.longest >= context.now {
             return Some(done[before.checked_sub(1)?].write);
         }
+        // The read was so slow that the answer may have been forgotten, so search the event log.
         let all = context.event_log.requests.iter().flatten();
         let writes = all.filter(|asked| asked.op.key == key && !asked.op.read);
         let over = writes.filter(|asked| asked.response.is_some_and(|(at, _)| at < instant));

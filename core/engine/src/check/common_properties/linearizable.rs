@@ -15,7 +15,7 @@ use crate::text::template::{Fields, say};
 use litemap::LiteMap;
 use std::rc::Rc;
 
-/// Linearizability, for systems whose reads return a
+/// The linearizability property, for systems whose reads return a
 /// [`write_id`](crate::check::consistency::write_id). Each system supplies its own guarantee.
 pub const ATOMIC: Property = Property {
     name: text!("atomic"),
@@ -29,10 +29,10 @@ pub const ATOMIC: Property = Property {
     checker: |_| Box::new(Linearizability::default()),
 };
 
-/// Older values are kept in pages of this size, which snapshots share.
+/// The number of older values per page. Snapshots of the checker share their pages.
 const PAGE: usize = 64;
 
-/// The values that each key has had.
+/// The checker of [`ATOMIC`], which holds the values that each key has had.
 #[derive(Clone, Debug, Default)]
 struct Linearizability {
     keys: LiteMap<u32, Rc<KeyValues>>,
@@ -40,7 +40,7 @@ struct Linearizability {
 
 /// All values of one key, in the order in which they were last written or read.
 ///
-/// An entry in a page is never changed: a later entry of the same value replaces it.
+/// An entry in a page is never changed. Instead, a later entry for the same value supersedes it.
 #[derive(Clone, Debug, Default)]
 struct KeyValues {
     pages: Vec<Rc<[ValueInterval]>>,
@@ -50,18 +50,19 @@ struct KeyValues {
 /// A value, and the bounds that its write and its reads set on when it was current.
 #[derive(Clone, Copy, Debug)]
 struct ValueInterval {
-    /// `None` for the initial value, which precedes all others.
+    /// The write that stored the value, or `None` for the initial value, which precedes all others.
     write: Option<Write>,
-    /// The earliest response, and its client if the operation took any time.
+    /// The time of the earliest response, and its client unless that operation took no time.
     first: (Time, Option<NodeId>),
-    /// The latest invocation, and its client.
+    /// The time of the latest invocation, and its client.
     last: (Time, NodeId),
-    /// The latest response.
+    /// The time of the latest response.
     seen: Time,
 }
 
 impl ValueInterval {
-    /// The bounds that a single operation sets; one without a response has taken effect by `now`.
+    /// Returns the bounds that a single operation sets. An operation without a response is taken to
+    /// have had its effect by `now`.
     fn of(write: Option<Write>, one: &Operation, now: Time) -> Self {
         let took_time = one.returned.is_some_and(|at| at > one.called);
         Self {
@@ -82,25 +83,30 @@ impl ValueInterval {
         }
     }
 
-    /// Whether this value must have been current before the other.
+    /// Returns whether this value must have been current before `other`.
     fn before(&self, other: &Self) -> bool {
         let ended = self.first.0;
         let (began, client) = other.last;
+        // A client's operations are ordered even if one begins at the instant when the previous
+        // ends.
         let own_order = ended == began && self.first.1 == Some(client);
         self.write.is_none() || ended < began || own_order
     }
 }
 
 impl KeyValues {
-    /// The entries that were written or read at or after an instant, the latest first.
+    /// Returns the entries that were written or read at or after `instant`, latest first.
     fn since(&self, instant: Time) -> impl Iterator<Item = &ValueInterval> {
         let all = self.pages.iter().flat_map(|page| page.iter());
         let all = all.chain(&self.recent).rev();
         all.take_while(move |held| held.seen >= instant)
     }
 
-    /// Adds a completed operation on the value that `origin` wrote, or on the initial value.
-    /// Returns a value that must then come both before and after that one.
+    /// Adds a completed operation on the value that `origin` wrote, or on the initial value if
+    /// `origin` is `None`.
+    ///
+    /// Returns another value that would have to come both before and after this value, if there is
+    /// one.
     fn add(
         &mut self,
         one: &Operation,
@@ -130,11 +136,13 @@ impl KeyValues {
     }
 }
 
-/// What is wrong with a read, as a template, and the other value that shows it.
+/// A sentence template that says what is wrong with a read, and the other value that shows the
+/// problem.
 type BadRead = (&'static str, Option<Write>);
 
 impl Linearizability {
-    /// Adds a completed operation that wrote or read `value`.
+    /// Adds a completed operation that wrote or read `value`. Returns what is wrong with it, if it
+    /// is a read that violates linearizability.
     fn add(&mut self, op: Op, value: Option<Write>, context: &CheckContext<'_>) -> Option<BadRead> {
         let find = |name| operation(context.event_log, name, context.now);
         let one = find((op.client, op.number))?;

@@ -1,4 +1,6 @@
-//! In-order execution: correct nodes execute the log in order, without gaps.
+//! Checks in-order execution: correct nodes execute the log in order, without gaps.
+//!
+//! A state transfer or a rollback legitimately moves a node to another position in the log.
 
 use super::always;
 use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
@@ -6,7 +8,7 @@ use crate::model::protocol::{Claim, value_name};
 use crate::text;
 use crate::text::template::{Fields, say};
 
-/// In-order execution.
+/// The property of in-order execution.
 pub const ORDER: Property = Property {
     name: text!("order"),
     title: text!("In-order execution"),
@@ -26,7 +28,7 @@ pub const ORDER: Property = Property {
     },
 };
 
-/// The last sequence number of each node.
+/// The checker of [`ORDER`], which holds the last sequence number that each node has reached.
 #[derive(Clone, Debug)]
 struct Order {
     last: Vec<u64>,

@@ -1,4 +1,8 @@
-//! Liveness: every request gets a response within a time bound, where theory guarantees one.
+//! Checks liveness: every request gets a response within a time bound, where theory guarantees one.
+//!
+//! A finite run cannot show that a response never comes, so the checker uses a deadline that the
+//! system derives from its settings. While no bound applies, for example because there is no
+//! quorum, the property is not checked.
 
 use super::MAX_WITNESSES;
 use crate::base::time::{Span, Time};
@@ -12,7 +16,7 @@ use crate::text::template::{Fields, say};
 use crate::trace::event_log::RequestRecord;
 use crate::{t, text};
 
-/// Liveness. The time bound comes from
+/// The liveness property. The time bound comes from
 /// [`Spec::response_bound`](crate::model::spec::Spec::response_bound).
 pub const PROGRESS: Property = Property {
     name: text!("progress"),
@@ -38,7 +42,8 @@ pub const PROGRESS: Property = Property {
 pub(crate) enum Unbounded {
     /// The system cannot derive a time bound from its settings.
     Timing,
-    /// It could, but not with the time that messages have spent in queues.
+    /// The system could derive a bound, but not one that allows for the time that messages have
+    /// spent in queues.
     Queues,
     /// Too few correct nodes are up.
     NoQuorum,
@@ -51,6 +56,7 @@ pub(crate) enum Unbounded {
 }
 
 impl Unbounded {
+    /// Returns the reason as a translated sentence.
     pub(crate) fn description(self) -> &'static str {
         match self {
             Self::Timing => t!(
@@ -91,20 +97,20 @@ fn describe_wait(
     .text
 }
 
-/// Re-evaluated each time from the pending requests.
+/// The checker of [`PROGRESS`], which re-examines the pending requests at each evaluation.
 #[derive(Clone, Debug)]
 struct ProgressChecker {
     /// When the run ends.
     end: Time,
-    /// Whether a request is sent only after the previous one of its identity has been answered.
+    /// Whether a request is sent only after the previous request of its session has been answered.
     has_sessions: bool,
     status: RunStatus,
-    /// Whether the run ended before the time bound, with a client unanswered since the last fault
-    /// or recovery.
+    /// Whether the run ended before the time bound, while a client had had no response since the
+    /// last fault or recovery.
     undecided: bool,
 }
 
-/// Whether a client is waiting, and has had no response since the last fault or recovery.
+/// Returns whether a client is waiting, and has had no response since the last fault or recovery.
 fn unserved(requests: &[RequestRecord], context: &EvaluationContext<'_>) -> bool {
     let answer = |asked: &RequestRecord| {
         let at = asked.response.map(|(at, _)| at);
@@ -139,6 +145,7 @@ impl Checker for ProgressChecker {
             } else {
                 asked.at
             };
+            // The wait counts only from when the request was sent and a quorum was available.
             let since = sent.max(quorate_since);
             (context.now > since + bound).then(|| Witness {
                 at: since + bound,

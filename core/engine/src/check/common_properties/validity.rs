@@ -1,4 +1,4 @@
-//! Validity: only operations that a client requested are executed.
+//! Checks validity: correct nodes execute only operations that a client requested.
 
 use super::always;
 use crate::base::time::Time;
@@ -7,7 +7,7 @@ use crate::model::protocol::{Claim, Op};
 use crate::text;
 use crate::text::template::{Fields, say};
 
-/// Validity.
+/// The validity property.
 pub const VALIDITY: Property = Property {
     name: text!("validity"),
     title: text!("Validity"),
@@ -23,7 +23,7 @@ pub const VALIDITY: Property = Property {
     },
 };
 
-/// How many requests each node has issued.
+/// The checker of [`VALIDITY`], which holds how many requests each node has issued.
 #[derive(Clone, Debug)]
 struct Validity {
     issued: Vec<u32>,

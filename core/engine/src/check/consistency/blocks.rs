@@ -1,12 +1,18 @@
-//! Linearizability check of one key: operations grouped into blocks by the value written or read.
+//! Groups the operations on one key into blocks, and checks the blocks for linearizability.
+//!
+//! A block consists of a write and the reads that returned its value. One block must precede
+//! another if any of its operations completed before any of the other's began. It is therefore
+//! enough to keep each block's earliest response and latest invocation.
+//!
+//! Operations are identified by their index in the history.
 
 use super::Operation;
 use crate::base::sorted::by;
 use crate::base::time::Time;
 
-/// One key's operations, grouped into blocks: a write and the reads that returned its value.
+/// The operations on one key, grouped into blocks of a write and the reads that returned its value.
 pub(super) struct Blocks {
-    /// Sorted by value.
+    /// The blocks, sorted by value.
     all: Vec<ValueBlock>,
 }
 
@@ -14,19 +20,20 @@ pub(super) struct Blocks {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ValueBlock {
     pub(super) value: u64,
-    /// Its write; `None` for the initial value.
+    /// The write that stored the value, or `None` for the initial value.
     pub(super) write: Option<usize>,
-    /// The earliest response and its operation; `None` if there is no response, and for the initial
-    /// value, which precedes all others.
+    /// The time and operation of the earliest response. This is `None` if there is no response, and
+    /// also for the initial value, which precedes all others.
     first: Option<(Time, usize)>,
     /// A read that completed before the write was invoked, which no linearization allows.
     early: Option<usize>,
-    /// The latest invocation and its operation.
+    /// The time and operation of the latest invocation.
     last: Option<(Time, usize)>,
 }
 
 impl Blocks {
-    /// Groups the operations of a key; fails with a read of a value that none of them wrote.
+    /// Groups the operations at `indices` into blocks. If a read returned a value that none of them
+    /// wrote, the error is the index of that read.
     pub(super) fn of(history: &[Operation], indices: &[usize]) -> Result<Self, usize> {
         // A pending read constrains nothing.
         let constrains = |place: &&usize| {
@@ -46,26 +53,30 @@ impl Blocks {
         &self.all
     }
 
-    /// A read that completed before its write was invoked, and that write.
+    /// Finds a read that completed before its write was invoked, and returns the read and the
+    /// write.
     pub(super) fn early(&self) -> Option<Vec<usize>> {
         let mut all = self.all.iter();
         all.find_map(|block| Some(vec![block.early?, block.write?]))
     }
 
-    /// The index of a value's block.
+    /// Returns the index of the block for `value`.
     pub(super) fn index_of(&self, value: u64) -> Option<usize> {
         self.all
             .binary_search_by_key(&value, |block| block.value)
             .ok()
     }
 
-    /// The index of the operation that wrote `value`.
+    /// Returns the index of the operation that wrote `value`.
     pub(super) fn writer(&self, value: u64) -> Option<usize> {
         self.all[self.index_of(value)?].write
     }
 
-    /// The operations that show two blocks to precede each other in real time. A cycle of any
-    /// length implies one of length two: the block with the latest invocation, and its successor.
+    /// Finds two blocks that must each precede the other in real time, and returns the operations
+    /// that show it.
+    ///
+    /// Looking at pairs is enough. A cycle of any length implies a cycle of length two, between the
+    /// block with the latest invocation and its successor.
     pub(super) fn find_cycle(&self, history: &[Operation]) -> Option<Vec<usize>> {
         if let Some(early) = self.early() {
             return Some(early);
@@ -77,7 +88,8 @@ impl Blocks {
         let ended = (0..self.all.len()).filter(|place| self.all[*place].ends());
         let by_first = by(ended.collect(), &first).into_iter();
         let by_first: Vec<&ValueBlock> = by_first.map(|place| &self.all[place]).collect();
-        // For each prefix of `by_first`, the two blocks with the latest invocations.
+        // For each prefix of `by_first`, find the two blocks with the latest invocations. Two are
+        // needed, because one may be the very block that is being tested.
         let mut latest: Vec<[Option<&ValueBlock>; 2]> = Vec::with_capacity(by_first.len());
         for block in &by_first {
             let [one, two] = latest.last().copied().unwrap_or_default();
@@ -91,7 +103,8 @@ impl Blocks {
         }
         self.all.iter().find_map(|block| {
             let (called, last) = block.last?;
-            // The blocks that precede this one: they had a response before its last invocation.
+            // The blocks that precede this block are those with a response before its last
+            // invocation.
             let before = by_first.partition_point(|other| other.done_by(called));
             let others = latest.get(before.checked_sub(1)?)?;
             let mut others = others.iter().flatten();
@@ -108,7 +121,10 @@ impl Blocks {
 }
 
 impl ValueBlock {
-    /// Builds a block from the indices of a write and its reads; the write comes first.
+    /// Builds a block from the indices of a write and its reads, with the write first.
+    ///
+    /// Returns `None` if the block constrains nothing, and fails with the index of a read if the
+    /// value was never written.
     fn of(history: &[Operation], indices: &[usize]) -> Result<Option<Self>, usize> {
         let first = indices[0];
         let value = history[indices[0]].value;
@@ -139,12 +155,14 @@ impl ValueBlock {
         }))
     }
 
-    /// Whether any of its operations completed, or it is the initial value.
+    /// Returns whether any operation of the block has completed, or the block holds the initial
+    /// value.
     const fn ends(&self) -> bool {
         self.value == 0 || self.first.is_some()
     }
 
-    /// Whether one of its operations completed before an instant; always true of the initial value.
+    /// Returns whether an operation of the block completed before `instant`. This is always true
+    /// for the initial value.
     fn done_by(&self, instant: Time) -> bool {
         match self.first {
             Some((returned, _)) => returned < instant,
@@ -169,7 +187,8 @@ fn minimize(history: &[Operation], mut counterexample: Vec<usize>) -> Vec<usize>
 }
 
 impl Blocks {
-    /// Whether two blocks must precede each other; quadratic, so only for a few operations.
+    /// Returns whether two blocks must each precede the other. This takes quadratic time, so it
+    /// suits only a few operations.
     fn has_cycle(&self) -> bool {
         let before = |one: &ValueBlock, other: &ValueBlock| {
             one.value != other.value && other.last.is_some_and(|(called, _)| one.done_by(called))

@@ -1,10 +1,16 @@
-//! Sequential consistency check: cycle detection over the clients' program orders.
+//! Checks the operations on one key for sequential consistency.
+//!
+//! The check builds a graph whose vertices are blocks, each made of a write and the reads of its
+//! value. An edge leads from one block to another if a client performed an operation of the first
+//! before an operation of the second. A cycle in this graph is a violation, and a short cycle
+//! serves as the counterexample.
 
 use super::Operation;
 use super::blocks::Blocks;
 use crate::model::protocol::NodeId;
 
-/// How many earlier operations of a client are examined; bounds the concurrency considered.
+/// How many of a client's earlier operations are examined. This limits the concurrency that the
+/// check considers.
 const MAX_CONCURRENT: usize = 64;
 /// How many graph vertices are tried as the start of a short cycle. Each vertex groups a write with
 /// the reads that returned its value.
@@ -13,7 +19,7 @@ const MAX_CYCLE_STARTS: usize = 64;
 /// A precedence edge: the target block, and the pair of operations that implies it.
 type Edge = (usize, (usize, usize));
 
-/// The operations along a cycle in the precedence graph of the blocks, if there is one.
+/// Returns the operations along a cycle in the precedence graph of the blocks, if there is a cycle.
 pub(super) fn find_cycle(
     history: &[Operation],
     indices: &[usize],
@@ -33,7 +39,8 @@ pub(super) fn find_cycle(
                 return Some(vec![one, other]);
             }
         } else if history[other].value == 0 {
-            // The initial value precedes all others.
+            // A client read the initial value after another value, but the initial value precedes
+            // all others.
             return Some(vec![one, other]);
         } else {
             edges[from].push((to, (one, other)));
@@ -42,8 +49,8 @@ pub(super) fn find_cycle(
     shortest(&edges, &unsorted_blocks(&edges))
 }
 
-/// Program order: pairs of which a client completed the first before invoking the second. Pairs
-/// implied by transitivity are omitted.
+/// Returns the program order: the pairs of operations where a client completed the first before
+/// invoking the second. Pairs that follow by transitivity are omitted.
 fn program_order(history: &[Operation], indices: &[usize]) -> Vec<(usize, usize)> {
     let mut clients: Vec<(NodeId, Vec<usize>)> = Vec::new();
     let mut pairs = Vec::new();
@@ -64,7 +71,8 @@ fn program_order(history: &[Operation], indices: &[usize]) -> Vec<(usize, usize)
                 .returned
                 .filter(|ended| *ended <= one.called);
             let Some(ended) = ended else { continue };
-            // Whatever completed before this one began precedes it by transitivity.
+            // An operation that completed before an already paired one began is ordered by
+            // transitivity.
             if latest.is_none_or(|latest| ended > latest) {
                 pairs.push((before, place));
                 latest = latest.max(Some(history[before].called));
@@ -75,7 +83,8 @@ fn program_order(history: &[Operation], indices: &[usize]) -> Vec<(usize, usize)
     pairs
 }
 
-/// The blocks that a topological sort leaves over: each is on a cycle or reachable from one.
+/// Sorts the blocks topologically, and returns for each whether it is left over. A leftover block
+/// is on a cycle or reachable from one.
 fn unsorted_blocks(edges: &[Vec<Edge>]) -> Vec<bool> {
     let mut in_degree = vec![0u32; edges.len()];
     for (to, _) in edges.iter().flatten() {
@@ -97,9 +106,9 @@ fn unsorted_blocks(edges: &[Vec<Edge>]) -> Vec<bool> {
     left
 }
 
-/// A short cycle among the blocks left over, if there are any.
+/// Returns the operations along a short cycle among the leftover blocks, if there are any.
 fn shortest(edges: &[Vec<Edge>], left: &[bool]) -> Option<Vec<usize>> {
-    // Each has a predecessor among them, so following predecessors leads into a cycle.
+    // Each leftover block has a leftover predecessor, so following predecessors leads into a cycle.
     let mut before: Vec<Option<usize>> = vec![None; edges.len()];
     for (from, (to, _)) in (0..)
         .zip(edges)
@@ -120,7 +129,7 @@ fn shortest(edges: &[Vec<Edge>], left: &[bool]) -> Option<Vec<usize>> {
     cycles.min_by_key(Vec::len)
 }
 
-/// The shortest cycle through a block, by breadth-first search.
+/// Returns the operations along the shortest cycle through `start`, found by breadth-first search.
 fn shortest_cycle_through(edges: &[Vec<Edge>], left: &[bool], start: usize) -> Option<Vec<usize>> {
     let mut parents: Vec<Option<(usize, (usize, usize))>> = vec![None; edges.len()];
     let mut next = std::collections::VecDeque::from([start]);
@@ -139,7 +148,7 @@ fn shortest_cycle_through(edges: &[Vec<Edge>], left: &[bool], start: usize) -> O
     None
 }
 
-/// The operations along a cycle.
+/// Collects the operations along a cycle, by following `parents` back to `start`.
 fn operations(parents: &[Option<(usize, (usize, usize))>], start: usize) -> Vec<usize> {
     let mut shown = Vec::new();
     let mut block = start;

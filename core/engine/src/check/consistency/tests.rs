@@ -3,7 +3,8 @@
 use super::*;
 use crate::base::rng::mix;
 
-/// `(client, writes, value, called, returned)`; `returned` is 0 for a pending operation.
+/// An operation as `(client, writes, value, called, returned)`. For a pending operation, `returned`
+/// is 0.
 type Row = (u16, bool, u64, u64, u64);
 
 fn history(rows: &[Row]) -> Vec<Operation> {
@@ -19,7 +20,7 @@ fn history(rows: &[Row]) -> Vec<Operation> {
     rows.iter().map(operation).collect()
 }
 
-/// Whether one operation has to come before another.
+/// A function that tells whether one operation has to come before another.
 type Precedes<'a> = &'a dyn Fn(&Operation, &Operation) -> bool;
 
 /// Searches by brute force for a total order that respects the precedence relation, and in which
@@ -63,7 +64,8 @@ fn program_order(one: &Operation, other: &Operation) -> bool {
     one.client == other.client && ended && one != other
 }
 
-/// A small random history of three sequential clients; some operations never complete.
+/// Returns a small random history of three sequential clients, in which some operations never
+/// complete.
 fn random_history(seed: u64) -> Vec<Operation> {
     let mut rows: Vec<Row> = Vec::new();
     let mut bits = mix(seed);
@@ -142,7 +144,7 @@ fn a_stronger_model_implies_the_weaker_ones() {
     }
 }
 
-/// Two register histories from the tests of Porcupine, a linearizability checker.
+/// Checks two register histories from the tests of Porcupine, a linearizability checker.
 #[test]
 fn verdicts_match_porcupine() {
     let sound = [

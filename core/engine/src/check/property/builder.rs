@@ -18,7 +18,7 @@ pub struct PropertyBuilder {
 }
 
 impl Property {
-    /// Begins a property; [`PropertyBuilder::checker`] completes it.
+    /// Starts building a property with the given name. [`PropertyBuilder::checker`] completes it.
     pub const fn builder(name: &'static str) -> PropertyBuilder {
         PropertyBuilder {
             name,
@@ -33,12 +33,12 @@ impl Property {
 }
 
 impl PropertyBuilder {
-    /// Sets the standard term for it, if that is not its name.
+    /// Sets the standard term for the property, if that differs from its name.
     pub const fn title(self, title: &'static str) -> Self {
         Self { title, ..self }
     }
 
-    /// Sets its statement, in one sentence.
+    /// Sets the statement of the property, in one sentence.
     pub const fn description(self, description: &'static str) -> Self {
         Self {
             description,
@@ -46,22 +46,24 @@ impl PropertyBuilder {
         }
     }
 
-    /// Sets the paper and section that state it.
+    /// Sets the paper and section that state the property.
     pub const fn source(self, source: &'static str) -> Self {
         Self { source, ..self }
     }
 
-    /// Of several simultaneous violations, the most severe is reported first. The default is 0.
+    /// Sets the severity, which is 0 by default. Of several simultaneous violations, the most
+    /// severe is reported first.
     pub const fn severity(self, severity: u8) -> Self {
         Self { severity, ..self }
     }
 
-    /// Sets the faults under which theory guarantees it; by default, under all.
+    /// Sets the function that decides under which faults theory guarantees the property. By
+    /// default, it is always guaranteed.
     pub const fn guarantee(self, guarantee: fn(&FaultAssumptions) -> Guarantee) -> Self {
         Self { guarantee, ..self }
     }
 
-    /// Sets the kinds of `Claim` that its checker receives; by default, none.
+    /// Sets the kinds of `Claim` that the checker receives. By default, it receives none.
     pub const fn claims(self, claims: &'static [ClaimFilter]) -> Self {
         Self { claims, ..self }
     }

@@ -1,12 +1,15 @@
-//! A [`Checker`] made from a closure.
+//! Builds a [`Checker`] from a closure, for properties that only need to look at claims.
 
 use super::{CheckContext, Checker, Witness};
 use crate::model::protocol::{Claim, NodeId};
 
-/// A checker that calls `check` with its state, and with each claim and the node that reports it.
-/// For a violation, `check` returns what happened, as a clause without capital or full stop.
+/// Creates a checker that calls `check` for each claim, with the checker's state and the reporting
+/// node.
 ///
-/// It receives the kinds of claim that the property lists in
+/// To report a violation, `check` returns what happened, as a clause without an initial capital or
+/// a full stop.
+///
+/// The checker receives the kinds of claim that the property lists in
 /// [`claims`](super::PropertyBuilder::claims). Every snapshot clones `state`.
 #[must_use]
 pub fn checker_fn<S: Clone + 'static>(
