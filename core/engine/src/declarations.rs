@@ -1,6 +1,8 @@
-//! What a system declares for viewers: presets, metrics, charts, experiments and closed forms.
+//! The types with which a system describes itself to viewers: presets, metrics, charts, experiments
+//! and so on.
 //!
-//! No trace depends on these. A system lists them in its [`System`](crate::registry::System).
+//! These declarations affect how runs are offered, measured and explained, but no trace depends on
+//! them. A system lists its declarations in its [`System`](crate::registry::System).
 
 pub mod account;
 pub mod attack;

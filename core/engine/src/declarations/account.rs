@@ -1,7 +1,12 @@
-//! Accounts: what a run means, in a few steps that an author writes and the run proves.
+//! Accounts, which explain a run in a few captioned steps.
 //!
-//! A system declares a [`WrittenAccount`] account, and [`Written::prove`] turns it into the [`Account`] of
-//! one run. `quorumscope_explain::account` chooses among them, and infers what nobody has written.
+//! An account consists of some leading steps and a final step, its *point*. A system's author
+//! writes a [`WrittenAccount`], in which each step waits for an event and makes a claim about the
+//! run. [`WrittenAccount::prove`] tests those claims against one run, and yields an [`Account`]
+//! only if they hold. A caption therefore stays true when the user changes the scenario.
+//!
+//! `quorumscope_explain::account` chooses among the written accounts, and infers the steps that no
+//! one has written.
 
 use crate::base::sorted::insertion_sort_by_key;
 use crate::base::time::Time;
@@ -13,28 +18,28 @@ use crate::text::template::{Arg, Rendered};
 use crate::trace::{Event, EventKind, MessageId, Transit};
 use crate::world::World;
 
-/// The account of one run.
+/// The explanation of one run, as a sequence of captioned steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Account {
-    /// The steps that lead to the point, in the order of time.
+    /// The steps that lead up to the point, in order of time.
     pub lead: Vec<AccountStep>,
-    /// The last step.
+    /// The last step, which states what the run shows.
     pub point: AccountStep,
     /// Whether the point is about the whole run, and so is still true at its end.
     pub concludes: bool,
-    /// Where its point comes from.
+    /// Where the point comes from.
     pub source: PointSource,
-    /// The violation that its point tells.
+    /// Which violation the point describes.
     pub callouts: Callouts,
-    /// Whether the run that has proved its written steps violates a property.
+    /// Whether the run against which the written steps were proved violates a property.
     pub has_violation: bool,
-    /// The presets for which those steps were written.
+    /// The presets for which the steps were written.
     pub presets: &'static [&'static str],
 }
 
 impl Account {
-    /// An account that does not conclude, and may tell any violation.
+    /// Creates an account whose point is about one instant, and may describe any violation.
     #[must_use]
     pub const fn new(lead: Vec<AccountStep>, point: AccountStep, source: PointSource) -> Self {
         Self {
@@ -52,59 +57,61 @@ impl Account {
 /// Where the point of an account comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PointSource {
-    /// The scenario's notes, whose words stay as they are.
+    /// The scenario's notes, which are shown word for word.
     Notes,
     /// The point of an unchanged preset.
     Preset,
-    /// A [`WrittenAccount`] account.
+    /// A system's [`WrittenAccount`].
     System,
     /// The votes that the recipient of one lost, late, repeated or forged message has counted.
     Count,
-    /// The run itself.
+    /// The run itself, from which the point was inferred.
     Inferred,
 }
 
-/// Which violation a sentence tells. A picture beside it marks no other.
+/// Which violation a sentence describes. A picture beside the sentence marks no other violation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Callouts {
-    /// The one that has just happened, or else the gravest, but not the trade-off of a demo.
+    /// The violation that has just happened, or else the most severe, but not the trade-off of a
+    /// demo.
     #[default]
     Any,
-    /// The first of the property with this index.
+    /// The first violation of the property with this index.
     First(usize),
-    /// None.
+    /// No violation.
     Off,
 }
 
-/// One sentence about one instant.
+/// A step of an account: one sentence about one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct AccountStep {
-    /// The instant.
+    /// The instant that the step is about.
     pub at: Time,
-    /// What the run shows there.
+    /// The sentence that says what the run shows at that instant.
     pub sentence: String,
-    /// The nodes that it is about.
+    /// The nodes that the step is about.
     pub nodes: Vec<NodeId>,
-    /// The messages that it is about.
+    /// The messages that the step is about.
     pub messages: Vec<MessageId>,
-    /// The speed of what follows, in simulated milliseconds per second, if its author has set one.
+    /// The playback speed after this step, in simulated milliseconds per second, if the author has
+    /// set one.
     pub speed: Option<u32>,
-    /// What it does in a failure's story, such as "Detection", or the title of the outcome.
+    /// The step's part in the story of a failure, such as "Detection", or the title of the outcome.
     pub title: Option<String>,
-    /// Whether it tells of a fault or a repair.
+    /// Whether the step describes a fault or a repair.
     pub is_cause: bool,
-    /// A later instant that shows it better, such as that at which its messages are halfway.
+    /// A later instant that shows the step more clearly, such as when its messages are halfway.
     pub clearest: Option<Time>,
-    /// When it is over, if that is known.
+    /// When the step is over, if that is known.
     pub end: Option<Time>,
-    /// Whether the step says that the run's violations are over. As the point of a written account,
-    /// its picture then marks none of them.
+    /// Whether the step says that the run's violations are over. If such a step is the point of a
+    /// written account, its picture marks no violation.
     pub is_recovery: bool,
 }
 
 impl AccountStep {
-    /// A step about the whole system.
+    /// Creates a step about the whole system.
     #[must_use]
     pub fn new(at: Time, sentence: impl Into<String>) -> Self {
         Self {
@@ -121,7 +128,7 @@ impl AccountStep {
         }
     }
 
-    /// A step about the nodes that its sentence names.
+    /// Creates a step about the nodes that `sentence` names.
     #[must_use]
     pub fn naming(at: Time, sentence: Rendered) -> Self {
         let mut step = Self::new(at, sentence.text);
@@ -133,7 +140,7 @@ impl AccountStep {
         step
     }
 
-    /// A step about an event: its nodes, and its message if it has one.
+    /// Creates a step about an event, including the event's nodes and its message, if it has one.
     #[must_use]
     pub fn about(event: &Event, scenario: &Scenario, sentence: String) -> Self {
         let (nodes, messages) = match &event.kind {
@@ -154,7 +161,7 @@ impl AccountStep {
         }
     }
 
-    /// The step about the messages that pass a test too, and about their senders and receivers.
+    /// Adds to the step the messages that pass `test`, together with their senders and recipients.
     #[must_use]
     pub fn with_messages(mut self, world: &dyn World, test: &dyn Fn(&Transit) -> bool) -> Self {
         for event in &world.event_log().events {
@@ -172,25 +179,25 @@ impl AccountStep {
         self
     }
 
-    /// The point at the end of a run, from a clause without its full stop.
+    /// Creates a step at the end of a run, from a clause that lacks its full stop.
     #[must_use]
     pub fn closing(world: &dyn World, outcome: &str) -> Self {
         Self::new(world.now(), t!("{outcome}.", outcome))
     }
 }
 
-/// The account of two runs that share a figure.
+/// The joint account of *twins*: two runs that are shown together in one figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Twins {
-    /// The steps of both. A step's instant and nodes apply to each run.
+    /// The steps for both runs. A step's instant and nodes apply to each run.
     pub account: Account,
-    /// What it says of each run.
+    /// What the account says about each run.
     pub sides: [Side; 2],
 }
 
 impl Twins {
-    /// The account that leads to this point.
+    /// Creates an account of two runs that leads to the given point.
     #[must_use]
     pub const fn new(lead: Vec<AccountStep>, point: AccountStep, sides: [Side; 2]) -> Self {
         let account = Account::new(lead, point, PointSource::System);
@@ -198,11 +205,11 @@ impl Twins {
     }
 }
 
-/// What the account of twins says of one of them.
+/// What an account of two runs says about one of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Side {
-    /// What sets the run apart. It must not tell how the run ends.
+    /// What sets this run apart from the other. The title must not reveal how the run ends.
     pub title: String,
     /// Whether the run passes the test that this side is about.
     pub holds: bool,
@@ -211,7 +218,7 @@ pub struct Side {
 }
 
 impl Side {
-    /// A side with its title, and the result of its test.
+    /// Creates a side from its title and the result of its test.
     #[must_use]
     pub fn new(title: impl Into<String>, holds: bool, verdict: impl Into<String>) -> Self {
         Self {
@@ -222,7 +229,7 @@ impl Side {
     }
 }
 
-/// The account of two runs that have ended, if its claims are true of them.
+/// A function that returns the account of two finished runs, if its claims are true of them.
 pub type TwinProof = fn([&dyn World; 2]) -> Option<Twins>;
 
 /// The event that a step waits for.
@@ -237,16 +244,16 @@ pub enum Trigger {
     Send(&'static str),
     /// A message of the kind with this name is lost.
     Loss(&'static str),
-    /// An action of the script with this name begins, such as `crash`.
+    /// A script action with this name begins, such as `crash`.
     Action(&'static str),
     /// A request gets its response, or fails.
     EndOfRequest,
-    /// Any event that passes this test. The run may have gone on since the event.
+    /// An event passes this test. The run may have continued since the event.
     Where(fn(&Event, &dyn World) -> bool),
 }
 
 impl Trigger {
-    /// Whether this is such an event.
+    /// Returns whether `event` matches this trigger.
     #[must_use]
     pub fn is(self, event: &Event, world: &dyn World) -> bool {
         let scenario = world.scenario();
@@ -269,11 +276,12 @@ impl Trigger {
     }
 }
 
-/// What the claim of a step reads.
+/// The input to the function that tests a step's claim.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct StepContext<'a> {
-    /// The run. It may have gone on, so a claim must not take its state for that of the step.
+    /// The run. Since the run may have continued, its current state need not be the state at the
+    /// step.
     pub world: &'a dyn World,
     /// The event that the step has waited for.
     pub event: &'a Event,
@@ -281,14 +289,14 @@ pub struct StepContext<'a> {
     pub at: Time,
 }
 
-/// What a step says, if that is true of the run.
+/// A function that returns a step's sentence, or the whole step, if that is true of the run.
 #[derive(Clone, Copy, Debug)]
 enum StepWording {
     Sentence(fn(StepContext<'_>) -> Option<String>),
     Whole(fn(StepContext<'_>) -> Option<AccountStep>),
 }
 
-/// A step as its author writes it.
+/// A step as its author writes it: an event to wait for, and a claim to test at that event.
 #[derive(Clone, Copy, Debug)]
 pub struct WrittenStep {
     trigger: Trigger,
@@ -298,14 +306,16 @@ pub struct WrittenStep {
 }
 
 impl WrittenStep {
-    /// A step at the first such event after the last required step. Its claim returns the sentence
-    /// only if that is true of the run. The sentence must not tell how the run ends.
+    /// Creates a step at the first event that matches `trigger` after the last required step.
+    ///
+    /// `claim` returns the sentence only if it is true of the run. The sentence must not reveal how
+    /// the run ends.
     #[must_use]
     pub const fn at(trigger: Trigger, claim: fn(StepContext<'_>) -> Option<String>) -> Self {
         Self::new(trigger, StepWording::Sentence(claim))
     }
 
-    /// Like [`Self::at`], but its claim also chooses the step's instant, nodes and messages.
+    /// Works like [`Self::at`], but `claim` also chooses the step's instant, nodes and messages.
     #[must_use]
     pub const fn showing(
         trigger: Trigger,
@@ -323,7 +333,7 @@ impl WrittenStep {
         }
     }
 
-    /// Lets the account fit a run that lacks this step.
+    /// Makes the step optional, so that the account also fits a run that lacks it.
     #[must_use]
     pub const fn optional(self) -> Self {
         Self {
@@ -332,8 +342,10 @@ impl WrittenStep {
         }
     }
 
-    /// Makes it a passage of a demo: the caption until the next one begins, at a speed in simulated
-    /// milliseconds per second. A slider may remove a passage, so the account fits without it.
+    /// Makes the step a *passage* of a demo, which stays as the caption until the next passage
+    /// begins. `speed` is the playback speed, in simulated milliseconds per second.
+    ///
+    /// Moving a slider may remove a passage from the run, so a passage is also optional.
     #[must_use]
     pub const fn passage(self, speed: u32) -> Self {
         Self {
@@ -342,19 +354,19 @@ impl WrittenStep {
         }
     }
 
-    /// Its speed, if it is a passage.
+    /// Returns the playback speed, if the step is a passage.
     #[must_use]
     pub const fn speed(&self) -> Option<u32> {
         self.speed
     }
 
-    /// The first of these events that it waits for.
+    /// Returns the first of `events` that matches the step's trigger.
     #[must_use]
     pub fn event<'a>(&self, events: &'a [Event], world: &dyn World) -> Option<&'a Event> {
         events.iter().find(|event| self.trigger.is(event, world))
     }
 
-    /// Its sentence at an instant, if its claim holds.
+    /// Returns the step's sentence at the instant `at`, if its claim holds.
     #[must_use]
     pub fn sentence(&self, world: &dyn World, event: &Event, at: Time) -> Option<String> {
         Some(self.step(StepContext { world, event, at })?.sentence)
@@ -372,37 +384,41 @@ impl WrittenStep {
     }
 }
 
-/// One way in which an account ends: its point, if that is true of the ended run.
+/// A possible ending of an account. The function returns the point, if that is true of the finished
+/// run.
 pub type Ending = fn(&dyn World) -> Option<AccountStep>;
 
-/// The steps that tell one mechanism of a system, such as a null request; none if the run has not
-/// used it so far. They must not tell how the run ends.
+/// A function that returns the steps about one mechanism of a system, such as a null request, or no
+/// steps if the run has not used it so far. The steps must not reveal how the run ends.
 pub type Episode = fn(&dyn World) -> Vec<AccountStep>;
 
-/// An account as its author writes it. It fits every run in which its claims hold.
+/// An account as its author writes it, which fits every run in which its claims hold.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct WrittenAccount {
-    /// The presets that name it. A test checks that it fits them.
+    /// The presets for which the account is written. A test checks that it fits them.
     pub presets: &'static [&'static str],
-    /// The titles of the experiments that name it, for the opening run. The same test checks them.
+    /// The titles of the experiments whose opening run the account explains. The same test checks
+    /// these.
     pub experiments: &'static [&'static str],
-    /// What all of its sentences take for granted.
+    /// Checks the condition that all of the account's sentences take for granted.
     pub premise: fn(&dyn World) -> bool,
     /// The steps before the point.
     pub steps: &'static [WrittenStep],
-    /// The first that holds is the point.
+    /// The possible endings. The first that holds becomes the point.
     pub endings: &'static [Ending],
     /// See [`Account::concludes`].
     pub concludes: bool,
-    /// If it is about two runs: the presets that name it, and its proof. It then fits no single run.
+    /// For an account of two runs, their presets and the function that proves it. Such an account
+    /// fits no single run.
     pub twins: Option<([&'static str; 2], TwinProof)>,
-    /// If it is only a part of other accounts: its steps. It then fits no run by itself.
+    /// For a fragment of other accounts, the function that returns its steps. A fragment fits no
+    /// run by itself.
     pub episode: Option<Episode>,
 }
 
 impl WrittenAccount {
-    /// An account that these presets name, and whose point is about one instant.
+    /// Creates an account for the given presets, whose point is about one instant.
     #[must_use]
     pub const fn new(presets: &'static [&'static str], endings: &'static [Ending]) -> Self {
         Self {
@@ -417,7 +433,8 @@ impl WrittenAccount {
         }
     }
 
-    /// Steps that join the inferred steps of every run that has them, whatever its faults are.
+    /// Creates a fragment whose steps join the inferred steps of every run that has them, whatever
+    /// its faults are.
     #[must_use]
     pub const fn of_episode(episode: Episode) -> Self {
         Self {
@@ -426,7 +443,7 @@ impl WrittenAccount {
         }
     }
 
-    /// An account of two runs that share a figure, such as these presets.
+    /// Creates an account of two runs that share a figure, such as the runs of these presets.
     #[must_use]
     pub const fn of_twins(presets: [&'static str; 2], proof: TwinProof) -> Self {
         Self {
@@ -435,7 +452,7 @@ impl WrittenAccount {
         }
     }
 
-    /// Sets the experiments that name it.
+    /// Sets the experiments for which the account is written.
     #[must_use]
     pub const fn and_experiments(self, experiments: &'static [&'static str]) -> Self {
         Self {
@@ -444,20 +461,20 @@ impl WrittenAccount {
         }
     }
 
-    /// Sets its premise. It is also asked before the run begins, to save that run, so it must read
-    /// only the scenario.
+    /// Sets the premise. The premise must read only the scenario, because it is also tested before
+    /// the run begins, to avoid a needless run.
     #[must_use]
     pub const fn given(self, premise: fn(&dyn World) -> bool) -> Self {
         Self { premise, ..self }
     }
 
-    /// Sets the steps before its point.
+    /// Sets the steps that come before the point.
     #[must_use]
     pub const fn after(self, steps: &'static [WrittenStep]) -> Self {
         Self { steps, ..self }
     }
 
-    /// Says that its point is about the whole run.
+    /// Declares that the point is about the whole run.
     #[must_use]
     pub const fn concluding(self) -> Self {
         Self {
@@ -466,7 +483,8 @@ impl WrittenAccount {
         }
     }
 
-    /// The whole account of a run that has come to rest, or `None` if a claim fails.
+    /// Tests the account against a run that has come to rest. Returns the resulting account, or
+    /// `None` if a claim fails.
     #[must_use]
     pub fn prove(&self, world: &dyn World) -> Option<Account> {
         if !(self.premise)(world) {
@@ -476,7 +494,8 @@ impl WrittenAccount {
         self.leading_to(point, world)
     }
 
-    /// The account with this point, or `None` if the run lacks a required step before it.
+    /// Returns the account that ends in `point`, or `None` if the run lacks a required step before
+    /// it.
     fn leading_to(&self, point: AccountStep, world: &dyn World) -> Option<Account> {
         let all = &world.event_log().events[..];
         // A log that has lost its beginning cannot tell which event was the first of its kind.
@@ -493,6 +512,7 @@ impl WrittenAccount {
             match event.zip(step) {
                 Some((event, step)) => {
                     lead.push(step);
+                    // Later steps must follow a required step, but need not follow an optional one.
                     if !written.is_optional {
                         events = &events[events.partition_point(|other| other.id <= event.id)..];
                     }

@@ -1,8 +1,14 @@
-//! Attacks: Byzantine behaviours together with the occasion that each needs in order to act.
+//! Sets up attacks: Byzantine behaviours, together with the circumstances that they need in order
+//! to act.
+//!
+//! Making an arbitrary node Byzantine often changes nothing. For example, a behaviour may act only
+//! at the leader, or only with several clients. A system therefore declares an [`Occasion`] for
+//! such a behaviour, which chooses the traitors and adds the necessary clients, settings and script
+//! actions.
 //!
 //! An attack is a function of the behaviour, the number of traitors and the rest of the scenario,
-//! so the order in which these are set does not matter. It consists of ordinary script actions and
-//! settings, and is recognized by them.
+//! so the order in which these are set does not matter. A scenario has no special marker for an
+//! attack: it consists of ordinary script actions and settings, and is recognised by them.
 
 use crate::base::table::lookup;
 use crate::base::time::Time;
@@ -17,50 +23,54 @@ use crate::scenario::{Scenario, action_from_value, tolerance};
 /// What a system declares about its Byzantine behaviours.
 #[derive(Clone, Copy, Debug)]
 pub struct Attacks {
-    /// The few plain behaviours that lead the menu, the default first.
+    /// The few simple behaviours at the top of the menu, starting with the default.
     pub leading: &'static [&'static str],
-    /// The occasions. A behaviour without one is given to the last servers.
+    /// The occasions that behaviours need. A behaviour without an occasion is given to the last
+    /// servers.
     pub occasions: &'static [Occasion],
-    /// For a behaviour that can stay idle, a sentence that says what it needs.
+    /// The behaviours that can stay idle, each with a sentence that says what it needs in order to
+    /// act.
     pub needs: &'static [(&'static str, &'static str)],
-    /// A lie that needs no office, for a traitor that cannot act on the chosen behaviour.
+    /// A behaviour that needs no special role, such as leader. A traitor that cannot act on the
+    /// chosen behaviour gets this one instead.
     pub follower_lie: Option<&'static str>,
 }
 
 /// Which servers become Byzantine.
 #[derive(Clone, Copy, Debug)]
 pub enum Traitors {
-    /// The last ones, so that the initial leader comes last.
+    /// The highest-numbered servers first, so that the initial leader is chosen last.
     Last,
-    /// The server with this number, and then the last ones.
+    /// The server that the function returns, and then the highest-numbered servers.
     LedBy(fn(&Scenario) -> u16),
-    /// The server with this number and its successors, which lead in turn.
+    /// The server with this number and its successors, which become leader in turn.
     From(u16),
 }
 
 /// The circumstances in which some behaviours deviate from the protocol.
 ///
-/// It should make no further node faulty, and must not depend on the latency.
+/// An occasion should make no further node faulty, and must not depend on the latency.
 #[derive(Clone, Copy, Debug)]
 pub struct Occasion {
-    /// The names of the behaviours.
+    /// The names of the behaviours that need this occasion.
     pub behaviours: &'static [&'static str],
-    /// What it sets up, in a short sentence.
+    /// A short sentence that says what the occasion sets up.
     pub description: &'static str,
     /// Who the traitors are.
     pub traitors: Traitors,
-    /// An argument of the behaviour.
+    /// Returns the name and value of an argument to give to the behaviour, if any.
     pub argument: fn(&Scenario) -> Option<(&'static str, Value)>,
-    /// The least number of clients, or [`Self::ONE_EACH`].
+    /// The minimum number of clients, or [`Self::ONE_EACH`].
     pub clients: u16,
-    /// A setting, which is changed only if it has its default.
+    /// A setting and the value to give it. The setting is changed only if it has its default value.
     pub setting: Option<(&'static str, &'static Value)>,
-    /// Further script actions.
+    /// Returns further script actions, as JSON.
     pub script: fn(&Scenario) -> Vec<serde_json::Value>,
 }
 
 impl Occasion {
-    /// The last servers are the traitors, and nothing else changes; a base for struct updates.
+    /// The occasion in which the last servers are the traitors and nothing else changes. Use it as
+    /// the base of a struct update.
     pub const NONE: Self = Self {
         behaviours: &[],
         description: "",
@@ -71,7 +81,7 @@ impl Occasion {
         script: |_| Vec::new(),
     };
 
-    /// As many clients as there are servers.
+    /// A value for `clients` that asks for as many clients as there are servers.
     pub const ONE_EACH: u16 = u16::MAX;
 
     fn least_clients(&self, scenario: &Scenario) -> u16 {
@@ -81,7 +91,7 @@ impl Occasion {
         }
     }
 
-    /// Its script actions, without those that the cluster is too small for.
+    /// Returns the occasion's script actions, leaving out those for which the cluster is too small.
     fn actions(&self, scenario: &Scenario) -> Vec<FaultInjection> {
         let mut actions = Vec::new();
         for entry in &(self.script)(scenario) {
@@ -93,7 +103,7 @@ impl Occasion {
         actions
     }
 
-    /// Adds its clients, setting and actions.
+    /// Adds the occasion's clients, setting and actions to a scenario.
     fn add_to(&self, scenario: &mut Scenario) {
         let clients = self.least_clients(scenario);
         if scenario.clients() < clients {
@@ -111,10 +121,14 @@ impl Occasion {
         }
     }
 
-    /// Takes away those of its parts that are unchanged.
+    /// Removes the occasion from a scenario, but keeps any part of it that has since been changed.
     fn remove_from(&self, scenario: &mut Scenario) {
         for action in self.actions(scenario) {
-            if let Some(index) = scenario.script.iter().position(|it| *it == action) {
+            if let Some(index) = scenario
+                .script
+                .iter()
+                .position(|existing| *existing == action)
+            {
                 scenario.script.remove(index);
             }
         }
@@ -129,7 +143,8 @@ impl Occasion {
     }
 }
 
-/// Sets the number of clients, by default to the usual one, unless the script needs more.
+/// Sets the number of clients, or restores the default if `count` is `None`. Does nothing if the
+/// script needs more clients.
 fn set_clients(scenario: &mut Scenario, count: Option<u16>) {
     let roles = scenario.spec.roles;
     let last = roles.len() - 1;
@@ -143,7 +158,8 @@ fn set_clients(scenario: &mut Scenario, count: Option<u16>) {
 }
 
 impl Traitors {
-    /// The first `count` of the servers that `filter` allows.
+    /// Chooses the first `count` servers in this order that `filter` allows and that can be
+    /// corrupted.
     fn choose(self, scenario: &Scenario, filter: NodeFilter, count: usize) -> Vec<NodeId> {
         let servers = scenario.servers();
         let mut chosen = Vec::new();
@@ -163,7 +179,7 @@ impl Traitors {
     }
 }
 
-/// The actions that make servers Byzantine from the start.
+/// Returns the actions that make servers Byzantine from the start.
 fn corruptions(scenario: &Scenario) -> impl Iterator<Item = &FaultInjection> {
     let script = scenario.script.iter();
     script.filter(|action| is_initial_corruption(action, &scenario.membership))
@@ -184,8 +200,9 @@ impl Attacks {
         found.unwrap_or(&Occasion::NONE)
     }
 
-    /// The behaviour for one server: `wanted` if its role lets it act on that, beside the
-    /// scenario's traitors.
+    /// Returns the behaviour to give to `node`. This is `wanted` if the node's role lets it act on
+    /// that behaviour, given the scenario's other traitors. Otherwise it is the system's
+    /// `follower_lie`, if there is one.
     #[must_use]
     pub fn behaviour_for(
         &self,
@@ -196,7 +213,8 @@ impl Attacks {
         let traitors = self.occasion(wanted).traitors;
         let needs_office =
             !matches!(traitors, Traitors::Last) && lookup(self.needs, wanted).is_some();
-        // The twins of a follower hear different proposals only from a two-faced leader.
+        // A two-faced follower runs as twins, which hear different proposals only if the leader is
+        // two-faced too.
         let is_led = traitors
             .choose(scenario, NodeFilter::Any, 1)
             .iter()
@@ -210,7 +228,7 @@ impl Attacks {
             .unwrap_or(wanted)
     }
 
-    /// The scenario without its initial traitors and their occasion.
+    /// Returns the scenario without its initial traitors and their occasion.
     #[must_use]
     pub fn without_traitors(&self, scenario: &Scenario) -> Scenario {
         let mut changed = tolerance::lowered(scenario);
@@ -230,8 +248,8 @@ impl Attacks {
         changed
     }
 
-    /// The scenario in which `count` servers have this behaviour from the start, with its occasion
-    /// in place of the former one. Other faults stay.
+    /// Returns a scenario in which `count` servers have `behaviour` from the start. The new
+    /// occasion replaces that of any former attack, and other faults stay.
     #[must_use]
     pub fn with_traitors(&self, scenario: &Scenario, count: usize, behaviour: &str) -> Scenario {
         let mut changed = self.without_traitors(scenario);
@@ -261,7 +279,7 @@ impl Attacks {
         changed
     }
 
-    /// Like [`Self::with_traitors`], but nothing else fails.
+    /// Works like [`Self::with_traitors`], but also removes all other script actions.
     #[must_use]
     pub fn with_only_traitors(
         &self,
@@ -274,25 +292,26 @@ impl Attacks {
         self.with_traitors(&plain, count, behaviour)
     }
 
-    /// The number of traitors and their behaviour, if [`Self::with_traitors`] would set them up
-    /// exactly as the scenario has them.
+    /// Returns the number of traitors and their behaviour, if [`Self::with_traitors`] would set
+    /// them up exactly as the scenario has them.
     fn recognize(&self, scenario: &Scenario) -> Option<(usize, &'static str)> {
         let behaviour = corruptions(scenario).next()?.args.name("behaviour")?;
         let count = corruptions(scenario).count();
         (self.with_traitors(scenario, count, behaviour) == *scenario).then_some((count, behaviour))
     }
 
-    /// The description of the occasion that the scenario holds unchanged, if any; not translated.
+    /// Returns the untranslated description of the occasion that the scenario contains unchanged,
+    /// if any.
     #[must_use]
     pub fn description(&self, scenario: &Scenario) -> Option<&'static str> {
         let (_, behaviour) = self.recognize(scenario)?;
         Some(self.occasion(behaviour).description).filter(|text| !text.is_empty())
     }
 
-    /// The scenario with `count` nodes in the role at index `role`.
+    /// Returns the scenario with `count` nodes in the role at index `role`.
     ///
     /// An unchanged attack is set up again for the new number of servers. Traitors that were chosen
-    /// by hand stay where they are. See [`resized`] for the rest.
+    /// by hand stay where they are. See [`resized`] for the other adjustments.
     #[must_use]
     pub fn with_count(
         &self,

@@ -1,55 +1,62 @@
-//! The cases of the game "Find the traitor", as a system declares them.
+//! The types with which a system declares its cases for the game "Find the traitor".
+//!
+//! In each case, the player sees the logs of some correct nodes, and looks for proof that another
+//! node broke a rule. Some cases have no such proof, because a different run would have left the
+//! same logs. A system supplies [`Template`]s that generate cases at random.
 
 use crate::base::rng::{below, mix};
 use serde_json::{Value, json};
 
-/// A system's cases. One without any has [`Cases::NONE`].
+/// The cases of one system. A system without any uses [`Cases::NONE`].
 #[derive(Clone, Copy, Debug)]
 pub struct Cases {
-    /// The rules that a correct node keeps, and whose breach the player looks for.
+    /// The rules that a correct node obeys, and whose violation the player looks for.
     pub rules: &'static [&'static str],
     /// The levels, from easy to hard.
     pub levels: &'static [Level],
 }
 
 impl Cases {
-    /// No cases.
+    /// The declaration of a system that has no cases.
     pub const NONE: Self = Self {
         rules: &[],
         levels: &[],
     };
 }
 
-/// The kinds of case of one difficulty. The two lists only decide how cases are dealt: the auditor
-/// alone judges an answer.
+/// The templates for one level of difficulty.
+///
+/// The two lists decide only how cases are dealt. The auditor alone judges an answer.
 #[derive(Clone, Copy, Debug)]
 pub struct Level {
-    /// Those whose logs hold a proof.
+    /// The templates of cases whose logs hold a proof.
     pub provable: &'static [Template],
-    /// Those whose logs hold none.
+    /// The templates of cases whose logs hold no proof.
     pub unprovable: &'static [Template],
 }
 
-/// Draws one case of a kind.
+/// A function that generates one case of a certain kind at random.
 pub type Template = fn(&mut Dice) -> Draft;
 
-/// A case as a template has drawn it.
+/// A case as a template has generated it.
 #[derive(Clone, Debug)]
 pub struct Draft {
     /// The scenario, without `protocol`, `audit` and `script`.
     pub setup: Value,
-    /// What really happens.
+    /// The script of what really happens.
     pub script: Vec<Value>,
-    /// If there is no proof: the script of a run with other traitors, or none, and the same logs.
+    /// For a case without a proof, the script of a run that leaves the same logs but has other
+    /// traitors, or none.
     pub lookalike: Option<Vec<Value>>,
     /// The nodes that hand in their logs. They are correct in both runs.
     pub witnesses: Vec<u16>,
-    /// Its index in [`Cases::levels`], if that differs from the level that lists its template.
+    /// The index of the case's level in [`Cases::levels`], if that differs from the level that
+    /// lists its template.
     pub level: Option<usize>,
 }
 
 impl Draft {
-    /// A case in which the logs of `witnesses` prove an offence.
+    /// Creates a case in which the logs of `witnesses` prove an offence.
     #[must_use]
     pub fn provable(setup: Value, script: Vec<Value>, witnesses: &[u16]) -> Self {
         Self {
@@ -61,7 +68,8 @@ impl Draft {
         }
     }
 
-    /// A case in which one of two scripts happens, and `witnesses` cannot tell which.
+    /// Creates a case in which one of two scripts happens, chosen at random, and `witnesses` cannot
+    /// tell which.
     #[must_use]
     pub fn either(
         dice: &mut Dice,
@@ -74,7 +82,7 @@ impl Draft {
         Self::provable(setup, script, witnesses).resembling(lookalike)
     }
 
-    /// The same case, with a run that the logs do not rule out.
+    /// Adds the script of another run that the logs do not rule out.
     #[must_use]
     pub fn resembling(self, lookalike: Vec<Value>) -> Self {
         Self {
@@ -84,29 +92,29 @@ impl Draft {
     }
 }
 
-/// The random choices of one case.
+/// A seeded random generator for the choices of one case.
 #[derive(Clone, Debug)]
 pub struct Dice(u64);
 
 impl Dice {
-    /// The choices that follow from a seed.
+    /// Creates a generator from a seed.
     #[must_use]
     pub const fn new(seed: u64) -> Self {
         Self(mix(seed))
     }
 
-    /// A number from 0 to `bound` - 1.
+    /// Returns a random number from 0 to `bound - 1`.
     pub const fn below(&mut self, bound: u16) -> u16 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         below(mix(self.0), bound as u64) as u16
     }
 
-    /// One of several options.
+    /// Returns one of `options` at random.
     pub fn pick<T: Clone>(&mut self, options: &[T]) -> T {
         options[usize::from(self.below(options.len() as u16))].clone()
     }
 
-    /// The nodes from `first` to `end` - 1, in random order.
+    /// Returns the nodes from `first` to `end - 1`, in random order.
     pub fn shuffled(&mut self, first: u16, end: u16) -> Vec<u16> {
         let mut nodes = Vec::from_iter(first..end);
         for last in 1..nodes.len() {
@@ -115,7 +123,8 @@ impl Dice {
         nodes
     }
 
-    /// A fault after which nothing from a correct `node` arrives: a crash, or failed or slow links.
+    /// Returns a random fault after which nothing arrives from the correct `node`: a crash, failed
+    /// links or very slow links.
     pub fn silence(&mut self, node: u16, at_ms: u32) -> Value {
         match self.below(3) {
             0 => json!({ "at_ms": at_ms, "do": "crash", "node": node }),
@@ -125,7 +134,8 @@ impl Dice {
     }
 }
 
-/// The action that makes a node Byzantine. `arguments` is an object with its further fields.
+/// Returns the script action that makes a node Byzantine. `arguments` is a JSON object with the
+/// action's further fields.
 #[must_use]
 pub fn corrupt(node: u16, behaviour: &str, mut arguments: Value) -> Value {
     arguments["do"] = "corrupt".into();

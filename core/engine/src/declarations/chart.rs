@@ -29,18 +29,18 @@ pub use tree::{Pick, Tree, Vertex};
 /// A chart that a system defines.
 #[derive(Clone, Copy)]
 pub struct Chart {
-    /// Its identifier in links and files.
+    /// The identifier of the chart in links and files.
     pub name: &'static str,
-    /// Its display name.
+    /// The display name of the chart.
     pub title: &'static str,
-    /// The question that it answers.
+    /// The question that the chart answers.
     pub question: &'static str,
-    /// Its data source.
+    /// The source of the chart's data.
     pub plot: ChartSource,
 }
 
 impl Chart {
-    /// A chart to chain the builder methods to.
+    /// Creates a chart whose title is its name. Use the builder methods to set the other fields.
     #[must_use]
     pub const fn new(name: &'static str, plot: ChartSource) -> Self {
         Self {
@@ -61,11 +61,12 @@ impl Chart {
 /// The data source of a chart.
 #[derive(Clone, Copy)]
 pub enum ChartSource {
-    /// Plotted from the current state of the run.
+    /// A function that plots the current state of the run.
     Run(fn(&dyn World) -> Plot),
-    /// The run so far, from one node's point of view or with global knowledge.
+    /// A function that plots the run so far, from one node's point of view or with global
+    /// knowledge.
     Picked(fn(&dyn World, Pick) -> Plot),
-    /// A parameter sweep: many additional runs.
+    /// A parameter sweep, which needs many additional runs.
     Sweep(Sweep),
 }
 
@@ -95,9 +96,9 @@ pub enum Look {
 /// A legend entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Key {
-    /// Its name in the legend.
+    /// The name shown in the legend.
     pub name: &'static str,
-    /// Its style.
+    /// The style of the elements that the entry stands for.
     pub style: Look,
 }
 
@@ -134,9 +135,9 @@ pub enum ChartShape {
 /// An axis of a chart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Axis {
-    /// Its label.
+    /// The label of the axis.
     pub title: &'static str,
-    /// Its unit.
+    /// The unit of the values on the axis.
     pub unit: Unit,
 }
 
@@ -154,11 +155,11 @@ pub enum Stroke {
 /// A line of a chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curve {
-    /// Its legend entry.
+    /// The curve's entry in the legend.
     pub key: Key,
-    /// How it is drawn.
+    /// How the curve is drawn.
     pub stroke: Stroke,
-    /// Its points from left to right, in the units of the axes.
+    /// The points from left to right, in the units of the axes.
     pub points: Vec<(f64, f64)>,
 }
 
@@ -180,15 +181,15 @@ pub struct Curves {
 /// The header of a bar, a row or a lane.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Head {
-    /// Its label.
+    /// The label to display.
     pub name: String,
-    /// The node that it represents, if any.
+    /// The node that the header represents, if any.
     pub node: Option<NodeId>,
-    /// Headers of one group are drawn together, apart from the others.
+    /// The group of the header. Headers of one group are drawn together, apart from the others.
     pub group: u32,
     /// An additional note; may be empty.
     pub note: String,
-    /// Whether what it stands for is lost, as a block without a replica is.
+    /// Whether the item is lost, like a block that has no replica left.
     pub is_lost: bool,
 }
 
@@ -221,15 +222,15 @@ pub struct Matrix {
 /// An interval in a lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Piece {
-    /// Its start.
+    /// The start of the interval.
     pub from: Time,
-    /// Its end, or the current time if it is still open.
+    /// The end of the interval, or the current time if it is still open.
     pub to: Time,
     /// An index into [`Lanes::states`].
     pub state: u8,
-    /// Its label.
+    /// The label of the interval.
     pub name: String,
-    /// Notable instants within it, such as the arrival of responses.
+    /// Notable instants within the interval, such as the arrival of responses.
     pub ticks: Vec<Time>,
 }
 
@@ -269,8 +270,8 @@ pub fn rate(instants: impl Iterator<Item = Time>, now: Time, max_steps: u64) -> 
     points
 }
 
-/// The smallest round step (1, 2 or 5 times a power of ten) that covers `length` in `max_steps`
-/// steps.
+/// Returns the smallest round step (1, 2 or 5 times a power of ten) that covers `length` in
+/// `max_steps` steps.
 #[must_use]
 pub fn step(length: u64, max_steps: u64) -> u64 {
     let min_step = length.div_ceil(max_steps.max(1)).max(1);

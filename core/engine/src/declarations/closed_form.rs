@@ -3,8 +3,9 @@
 use crate::model::removable;
 use crate::scenario::Scenario;
 
-/// What every formula assumes: the protocol has all its rules, no message waits for a processor or
-/// an uplink, and each client has one request in flight.
+/// Returns whether a scenario meets the assumptions that all formulas share: the protocol has all
+/// its rules, no message waits for a processor or an uplink, and each client has one request in
+/// flight.
 #[must_use]
 pub fn is_ideal(scenario: &Scenario) -> bool {
     removable::removed(&scenario.settings).is_none()
@@ -18,15 +19,16 @@ pub fn is_ideal(scenario: &Scenario) -> bool {
 pub struct ClosedForm {
     /// The name of the metric.
     pub metric: &'static str,
-    /// The prediction; `None` unless the scenario meets the formula's own assumptions. All formulas
-    /// also assume no removed rule, free messages, and one request in flight for each client.
+    /// Returns the prediction, or `None` unless the scenario meets the formula's own assumptions.
+    /// The shared assumptions of [`is_ideal`] are checked separately.
     pub predict: fn(&Scenario) -> Option<f64>,
-    /// The formula that applies to a scenario, for a legend; may be empty.
+    /// Returns the text of the formula that applies to a scenario, for a legend. The text may be
+    /// empty.
     pub formula: fn(&Scenario) -> &'static str,
 }
 
 impl ClosedForm {
-    /// A formula for the metric of this name.
+    /// Creates a closed form for the named metric.
     #[must_use]
     pub const fn new(metric: &'static str, predict: fn(&Scenario) -> Option<f64>) -> Self {
         Self {
@@ -36,7 +38,7 @@ impl ClosedForm {
         }
     }
 
-    /// The prediction, if the scenario meets all assumptions.
+    /// Returns the prediction, if the scenario meets all assumptions.
     #[must_use]
     pub fn value(&self, scenario: &Scenario) -> Option<f64> {
         is_ideal(scenario).then(|| (self.predict)(scenario))?

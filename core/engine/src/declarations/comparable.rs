@@ -1,5 +1,7 @@
-//! Metadata for side-by-side comparison of two systems: which Byzantine behaviours are the same
-//! attack, and how to derive an equivalent scenario for the other system.
+//! Declarations for comparing two systems side by side.
+//!
+//! To run "the same" scenario in another system, the comparison must know which Byzantine
+//! behaviours amount to the same attack, and how to derive an equivalent scenario.
 
 use crate::registry;
 use crate::scenario::Scenario;
@@ -25,14 +27,14 @@ pub enum Attack {
 pub struct ClassifiedBehaviour {
     /// The name of the behaviour.
     pub behaviour: &'static str,
-    /// Its class.
+    /// The class of attack that the behaviour belongs to.
     pub attack: Attack,
-    /// Whether it has an effect only while the node is the leader.
+    /// Whether the behaviour has an effect only while the node is the leader.
     pub leader_only: bool,
 }
 
 impl ClassifiedBehaviour {
-    /// A behaviour that any node can show.
+    /// Classifies a behaviour that any node can show.
     #[must_use]
     pub const fn by_any(behaviour: &'static str, attack: Attack) -> Self {
         Self {
@@ -42,7 +44,7 @@ impl ClassifiedBehaviour {
         }
     }
 
-    /// A behaviour that only a leader can show.
+    /// Classifies a behaviour that only a leader can show.
     #[must_use]
     pub const fn by_leader(behaviour: &'static str, attack: Attack) -> Self {
         Self {
@@ -59,21 +61,23 @@ pub struct Comparable {
     /// The system's Byzantine behaviours by `Attack`. The first of each class replaces another
     /// system's behaviour of that class in a comparison.
     pub behaviours: &'static [ClassifiedBehaviour],
-    /// What its message count and latency include besides the work for requests; may be empty.
+    /// A description of what the system's message count and latency include besides the work for
+    /// requests. May be empty.
     pub overhead: &'static str,
-    /// Its presets that open side by side, each with the name of the other system.
+    /// The system's presets that open side by side with another system, each with that system's
+    /// name.
     pub pairings: &'static [(&'static str, &'static str)],
 }
 
 impl Comparable {
-    /// No metadata: behaviours are matched by name only.
+    /// The declaration of a system without metadata, whose behaviours are matched by name only.
     pub const NONE: Self = Self {
         behaviours: &[],
         overhead: "",
         pairings: &[],
     };
 
-    /// The classification of the behaviour with this name, if there is one.
+    /// Returns the classification of the named behaviour, if there is one.
     #[must_use]
     pub fn classify(&self, behaviour: &str) -> Option<ClassifiedBehaviour> {
         let mut behaviours = self.behaviours.iter();
@@ -81,8 +85,8 @@ impl Comparable {
     }
 }
 
-/// The systems of this one's family, itself included, in menu order and whether or not they are
-/// loaded. Empty if it has no family.
+/// Returns the names of all systems in the same family as `system`, including itself, in menu
+/// order. Systems that are not loaded are listed too. The list is empty if `system` has no family.
 #[must_use]
 pub fn family(system: &str) -> Vec<&'static str> {
     let own = registry::system(system).family();
@@ -98,8 +102,8 @@ pub fn family(system: &str) -> Vec<&'static str> {
 pub struct Counterpart {
     /// The name of the other system.
     pub system: &'static str,
-    /// Builds the other system's scenario document from a scenario of this one, without seed,
-    /// latency and time limit.
+    /// Builds the other system's scenario document from a scenario of this system. The document has
+    /// no seed, latency or time limit.
     pub document: fn(&Scenario) -> Value,
     /// Pairs of an action specific to this system and its replacement in the other system.
     /// Replacements take no arguments.
@@ -107,7 +111,7 @@ pub struct Counterpart {
 }
 
 impl Counterpart {
-    /// A counterpart in the system of this name.
+    /// Creates a counterpart in the named system.
     #[must_use]
     pub const fn new(
         system: &'static str,

@@ -1,12 +1,16 @@
-//! A system's words for the story of a failure.
+//! Cues: a system's own sentences for the story of a failure.
 //!
-//! A cue says only what a recorded event means, and how to tell it. Which events belong to a fault,
-//! who waits for them and what they cost is the same computation for every system.
+//! A story follows one failure from the fault, through the wait and its detection, to the recovery.
+//! Working out which events belong to a fault, who waits for them and what they cost is the same
+//! computation for every system.
+//!
+//! A [`Cue`] supplies only the part that differs. It says what one kind of recorded event means in
+//! the story, and gives the sentence that describes it.
 
 use crate::model::protocol::NodeId;
 use crate::world::World;
 
-/// What a cue is about.
+/// The kind of event that a cue describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
     /// A node applies the rule with this name.
@@ -15,20 +19,21 @@ pub enum Sign {
     Stage(&'static str),
     /// A client sends a message because its timer has expired.
     Retry,
-    /// A node begins to suspect another, which is the field `node`. Its timeout runs for as long as
-    /// that node is silent.
+    /// A node begins to suspect another, which is the template field `node`. The timeout runs for
+    /// as long as the suspect is silent.
     Suspects,
-    /// A node's timer expires before it has heard from another, which is the field `node`.
+    /// A node's timer expires before it has heard from another, which is the template field `node`.
     Misses,
-    /// A node stops suspecting another, which is the field `node`.
+    /// A node stops suspecting another, which is the template field `node`.
     Trusts,
-    /// A working leader takes office after a timeout. It is the field `who`.
+    /// A working leader takes office after a timeout. The leader is the template field `who`.
     Leader,
-    /// No event: a node of the role with this index is absent. It is the field `who`.
+    /// A node of the role with this index is absent, which is a state rather than an event. The
+    /// node is the template field `who`.
     Absent(usize),
 }
 
-/// The place of a cue in a story.
+/// The part that a cue plays in a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CueRole {
     /// A node notices that something is missing.
@@ -43,34 +48,36 @@ pub enum CueRole {
     Blocked,
 }
 
-/// The words for one event in the story of a failure.
+/// The sentences for one kind of event in the story of a failure.
 ///
-/// The templates are whole sentences. Their fields are `who`, the nodes at which the event occurs,
-/// and the `round` and `slot` of its label. A slot after the first is also the field `height`.
+/// Each template is a whole sentence. It can use the field `who`, for the nodes at which the event
+/// occurs, and the fields `round` and `slot` from the event's label. A slot after the first is also
+/// available as `height`.
 #[derive(Clone, Copy, Debug)]
 pub struct Cue {
-    /// The event that it describes.
+    /// The kind of event that the cue describes.
     pub sign: Sign,
-    /// Its place in the story.
+    /// The part that the event plays in the story.
     pub role: CueRole,
     /// The sentence for the event.
     pub caption: &'static str,
-    /// The sentence for what the node waits for until then; may be empty.
+    /// The sentence that says what the node waits for until the event. May be empty.
     pub waits: &'static str,
-    /// The sentence in place of `waits` for a client that has some replies; may be empty.
+    /// The sentence that replaces `waits` for a client that already has some replies. May be empty.
     pub waits_for_more: &'static str,
-    /// The sentence for a repetition; may be empty.
+    /// The sentence for a repetition of the event. May be empty.
     pub again: &'static str,
-    /// The change of leader that it is, for a table; may be empty.
+    /// The name of the leader change that the event represents, for a table. May be empty.
     pub means: &'static str,
-    /// Whether it is told only where no other event of its role explains what happens.
+    /// Whether the event is mentioned only if no other event with its role explains what happens.
     pub is_minor: bool,
-    /// The node that a node has not heard from when its timer expires.
+    /// Returns the node that a given node has not heard from when its timer expires.
     pub missed: fn(&dyn World, NodeId) -> Option<NodeId>,
 }
 
 impl Cue {
-    /// Its sign is set where it is [declared](super::wording::Declared::cue).
+    /// Creates a cue with a placeholder sign. The real sign is set where the cue is
+    /// [declared](super::wording::Declared::cue).
     const fn new(role: CueRole, caption: &'static str) -> Self {
         Self {
             sign: Sign::Retry,
@@ -85,8 +92,9 @@ impl Cue {
         }
     }
 
-    /// A node notices that something is missing. `waits` tells what it waits for until then, and
-    /// must not tell whether that comes.
+    /// Creates a cue for a node noticing that something is missing.
+    ///
+    /// `waits` says what the node waits for until then, and must not reveal whether it arrives.
     #[must_use]
     pub const fn detection(waits: &'static str, caption: &'static str) -> Self {
         Self {
@@ -95,11 +103,12 @@ impl Cue {
         }
     }
 
-    /// A detection that leaves no event. After a node's timer, `missed` reads from its state whom it
-    /// has not heard.
+    /// Creates a cue for a detection that leaves no event. After a node's timer expires, `missed`
+    /// reads from the node's state whom it has not heard from.
     ///
-    /// It takes a function because no [`Sign::Rule`] can serve: a system of synchronous rounds uses a
-    /// default for a missing message and records no rule, and a new rule would change its traces.
+    /// A function is needed because no [`Sign::Rule`] can serve. A system with synchronous rounds
+    /// uses a default for a missing message without recording a rule, and adding a rule would
+    /// change its traces.
     #[must_use]
     pub const fn missing(
         missed: fn(&dyn World, NodeId) -> Option<NodeId>,
@@ -111,39 +120,45 @@ impl Cue {
         }
     }
 
-    /// An attempt at recovery fails. It is told only if a timeout follows before any recovery.
+    /// Creates a cue for a failed attempt at recovery. The cue is used only if a timeout follows
+    /// before any recovery.
     #[must_use]
     pub const fn setback(caption: &'static str) -> Self {
         Self::new(CueRole::Setback, caption)
     }
 
-    /// A node repairs something.
+    /// Creates a cue for a node repairing something.
     #[must_use]
     pub const fn recovery(caption: &'static str) -> Self {
         Self::new(CueRole::Recovery, caption)
     }
 
-    /// Why nobody waits for a faulty node of a role, in a run in which nobody does.
+    /// Creates a cue that explains why no one waits for a faulty node of a role, for runs in which
+    /// that is so.
     #[must_use]
     pub const fn masked(caption: &'static str) -> Self {
         Self::new(CueRole::Masked, caption)
     }
 
-    /// Why a detection leaves a traitor in office, in a run in which it does. Give it
-    /// after that detection. Its fields are the `count` of nodes that complain, and the `quorum`.
+    /// Creates a cue that explains why a detection leaves a traitor in office, for runs in which
+    /// that is so.
+    ///
+    /// Declare this cue after the cue for the detection. Its template can use `count`, the number
+    /// of nodes that complain, and `quorum`.
     #[must_use]
     pub const fn outvoted(caption: &'static str) -> Self {
         Self::new(CueRole::Masked, caption)
     }
 
-    /// Why work stands still without a node of a role, in a run in which it does.
+    /// Creates a cue that explains why work stands still without a node of a role, for runs in
+    /// which that is so.
     #[must_use]
     pub const fn blocked(caption: &'static str) -> Self {
         Self::new(CueRole::Blocked, caption)
     }
 
-    /// Says that its client needs several equal replies. One that has received some is then not
-    /// told to have none.
+    /// Declares that the client needs several equal replies. A client that has received some
+    /// replies is then not described as having none.
     #[must_use]
     pub const fn needing_equal_replies(self) -> Self {
         Self {
@@ -152,14 +167,15 @@ impl Cue {
         }
     }
 
-    /// Tells a second detection of this kind too, if no recovery has come in between.
+    /// Sets the sentence for a second detection of this kind, which is used if no recovery has come
+    /// in between.
     #[must_use]
     pub const fn again(self, again: &'static str) -> Self {
         Self { again, ..self }
     }
 
-    /// Tells this event only where no other one of its role explains what happens, or where the
-    /// response follows from it.
+    /// Marks the cue as minor. Its event is then mentioned only if no other event with its role
+    /// explains what happens, or if the response follows from it.
     #[must_use]
     pub const fn minor(self) -> Self {
         Self {
@@ -168,13 +184,13 @@ impl Cue {
         }
     }
 
-    /// Names the change of leader that it is, for a table: `new primary`.
+    /// Names the leader change that the event represents, for a table. An example is `new primary`.
     #[must_use]
     pub const fn means(self, means: &'static str) -> Self {
         Self { means, ..self }
     }
 
-    /// What it is about.
+    /// Returns the kind of event that the cue describes.
     #[must_use]
     pub const fn sign(&self) -> Sign {
         self.sign

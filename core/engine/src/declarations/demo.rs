@@ -1,8 +1,8 @@
 //! Demos: presets that open on one problem, which their first slider cures.
 //!
-//! A scenario names its demo in the setting `demo`. It so keeps the demo's sliders, experiments and
-//! captions through every edit and in every link. No node reads that setting, and the page reads a
-//! demo only through the `Presentation` that every run has.
+//! A scenario names its demo in the setting `demo`, and thereby keeps the demo's sliders,
+//! experiments and captions through every edit and in every link. No node reads that setting. The
+//! page reads a demo only through the `Presentation` that every run has.
 
 pub mod curve;
 
@@ -16,10 +16,10 @@ use crate::registry;
 use crate::scenario::Scenario;
 use crate::trace::{Event, EventKind};
 
-/// The name of the setting.
+/// The name of the setting that selects a demo.
 pub const SETTING: &str = crate::scenario::DEMO;
 
-/// That setting, for a system whose demos have these names.
+/// Returns the `demo` setting for a system whose demos have the given names.
 #[must_use]
 pub const fn setting(names: &'static [&'static str]) -> Parameter {
     Parameter::optional(
@@ -30,41 +30,47 @@ pub const fn setting(names: &'static [&'static str]) -> Parameter {
     .titled("Demo")
 }
 
-/// One reason to distribute a system.
+/// A demonstration of one reason to distribute a system.
 #[derive(Clone, Copy, Debug)]
 pub struct Demo {
-    /// The name of its preset, and the value of the setting.
+    /// The name of the demo's preset, which is also the value of the `demo` setting.
     pub name: &'static str,
-    /// Its main settings, the cure first: three, and then the latency unless a map sets it.
+    /// The demo's main settings, starting with the one that cures the problem. There are three,
+    /// followed by the latency unless a map sets that.
     pub sliders: &'static [Slider],
-    /// Whether a fault is the problem that the demo is about. Its curves have no other fault.
+    /// Returns whether a fault is the problem that the demo is about. The runs behind the demo's
+    /// curves have no other faults.
     pub is_premise: fn(&Scenario, &FaultInjection) -> bool,
-    /// They replace the system's.
+    /// The experiments to offer in place of the system's own.
     pub experiments: &'static [Experiment],
-    /// Its passages are the captions during playback, and its ending is the closing caption.
+    /// The demo's captions. The account's passages are shown during playback, and its ending is the
+    /// closing caption.
     pub account: WrittenAccount,
 }
 
-/// A main setting of a demo.
+/// A main setting of a demo, with the curve that shows its effect.
 #[derive(Clone, Copy, Debug)]
 pub struct Slider {
-    /// A parameter of the system or of its workload, the plural of a role, or [`Self::LATENCY`].
+    /// What the slider sets: the name of a setting or workload parameter, the plural of a role, or
+    /// [`Self::LATENCY`].
     pub name: &'static str,
-    /// The points of its curve in ascending order, in the unit of its field. They are also its range.
+    /// The values at which the curve has points, in ascending order and in the unit of the form
+    /// field. These also define the slider's range.
     pub values: &'static [u16],
-    /// What a move gains, which the curve shows, and its price.
+    /// Two metrics: the *gain* from moving the slider, which the curve shows, and the price of that
+    /// gain.
     pub figures: [&'static Metric; 2],
-    /// The prediction of the gain, if there is one.
+    /// The theoretical prediction of the gain, if there is one.
     pub closed_form: Option<&'static ClosedForm>,
-    /// A point of its curve is the mean of this many runs.
+    /// The number of runs, each with another seed, that are averaged for one point of the curve.
     pub seeds: u8,
 }
 
 impl Slider {
-    /// The name of the slider of the mean latency.
+    /// The name of the slider that sets the mean latency.
     pub const LATENCY: &str = "latency";
 
-    /// A slider without a prediction.
+    /// Creates a slider without a prediction.
     #[must_use]
     pub const fn new(
         name: &'static str,
@@ -80,26 +86,26 @@ impl Slider {
         }
     }
 
-    /// The slider of the mean latency.
+    /// Creates the slider that sets the mean latency.
     #[must_use]
     pub const fn latency(figures: [&'static Metric; 2]) -> Self {
         Self::new(Self::LATENCY, &[10, 20, 30, 50, 70, 90], figures)
     }
 
-    /// Averages each point over some seeds, for a gain that depends on chance.
+    /// Averages each point over several seeds, for a gain that depends on chance.
     #[must_use]
     pub const fn averaged(self, seeds: u8) -> Self {
         Self { seeds, ..self }
     }
 }
 
-/// Whether a node applies the rule with this name.
+/// Returns whether `event` is a node applying the named rule.
 #[must_use]
 pub fn applies_rule(event: &Event, name: &str) -> bool {
     matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == name)
 }
 
-/// The demo that a scenario names.
+/// Returns the demo that a scenario names, if any.
 #[must_use]
 pub fn find_demo(scenario: &Scenario) -> Option<&'static Demo> {
     let name = scenario.settings.name(SETTING)?;

@@ -1,6 +1,9 @@
-//! One-click experiments: a fault to inject, or a variant of the scenario to run.
+//! One-click experiments, which inject a fault into the displayed run or start a variant of its
+//! scenario.
 //!
-//! Each states its outcome as a query, which a test evaluates wherever the page offers it.
+//! An experiment adapts to whatever scenario is on the screen, and is offered only where it can
+//! have its effect. Each experiment states its expected outcome as a query, which a test evaluates
+//! wherever the page offers the experiment.
 
 use crate::analysis::requests::{Requests, all_planned};
 use crate::analysis::situation::FirstViolation;
@@ -14,10 +17,10 @@ use serde_json::{Value, json};
 /// A one-click change to the displayed run.
 #[derive(Clone, Copy, Debug)]
 pub struct Experiment {
-    /// The label of its button.
+    /// The label of the experiment's button.
     pub title: &'static str,
-    /// Whether a run is in a state in which the fault can be injected. An experiment that starts over
-    /// is offered only if its own run comes to such a state.
+    /// Returns whether a run is in a state in which the fault can be injected. An experiment that
+    /// starts over is offered only if its own run reaches such a state.
     pub ready: fn(&dyn World) -> bool,
     change: Change,
     target: fn(&dyn World) -> Option<NodeId>,
@@ -26,21 +29,22 @@ pub struct Experiment {
     promise: &'static str,
 }
 
-/// How an experiment is written.
+/// The ways in which an experiment can describe its change.
 #[derive(Clone, Copy, Debug)]
 enum Change {
-    /// A script action.
+    /// A function that returns a script action.
     Action(fn(&Scenario) -> Option<Value>),
-    /// The fields of the document to replace.
+    /// A function that returns the fields to replace in the scenario's JSON document.
     Fields(fn(&Scenario) -> Option<Value>),
-    /// The whole changed scenario.
+    /// A function that returns the whole changed scenario.
     Scenario(fn(&Scenario) -> Option<Scenario>),
 }
 
 impl Change {
-    /// The changed scenario; `None` if it would be invalid or the same, and for an action.
+    /// Returns the changed scenario, or `None` if it would be invalid or the same. An action always
+    /// gives `None`.
     fn applied_to(self, scenario: &Scenario) -> Option<Scenario> {
-        // The author's notes describe the original run.
+        // Drop the author's notes, because they describe the original run.
         let original = scenario.unannotated();
         let patched = |patch| {
             let mut whole = original.to_value();
@@ -62,7 +66,8 @@ impl Change {
 /// What an experiment does to a scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Plan {
-    /// Adds this script action to the run of [`Experiment::start`], as soon as that is ready for it.
+    /// Adds this script action to the run of [`Experiment::start`], as soon as the run is ready for
+    /// it.
     Inject(Value),
     /// Plays this scenario from its start.
     Rerun(Box<Scenario>),
@@ -80,28 +85,30 @@ impl Experiment {
         }
     }
 
-    /// An experiment that injects a script action. That keeps the run on the screen, so write every
-    /// fault as one. Its `until_ms` counts from the instant of the injection. Return `None` where it
-    /// cannot have its effect, and it is not offered.
+    /// Creates an experiment that injects a script action. This keeps the run on the screen, so use
+    /// it for every fault.
+    ///
+    /// The action's `until_ms` counts from the instant of the injection. Where the action cannot
+    /// have its effect, `action` should return `None`, so that the experiment is not offered.
     #[must_use]
     pub const fn inject(title: &'static str, action: fn(&Scenario) -> Option<Value>) -> Self {
         Self::new(title, Change::Action(action))
     }
 
-    /// An experiment that runs the scenario again with some fields replaced.
+    /// Creates an experiment that runs the scenario again with some fields replaced.
     #[must_use]
     pub const fn rerun(title: &'static str, fields: fn(&Scenario) -> Option<Value>) -> Self {
         Self::new(title, Change::Fields(fields))
     }
 
-    /// An experiment that runs an edited scenario, such as one with other traitors.
+    /// Creates an experiment that runs an edited scenario, such as one with other traitors.
     #[must_use]
     pub const fn edit(title: &'static str, edit: fn(&Scenario) -> Option<Scenario>) -> Self {
         Self::new(title, Change::Scenario(edit))
     }
 
-    /// Makes the experiment wait until `ready` holds for the run. For one that starts over, `ready`
-    /// says what its run must show, such as a violation.
+    /// Makes the experiment wait until `ready` holds for the run. For an experiment that starts
+    /// over, `ready` says what its run must show, such as a violation.
     #[must_use]
     pub const fn when(self, ready: fn(&dyn World) -> bool) -> Self {
         Self { ready, ..self }
@@ -113,8 +120,11 @@ impl Experiment {
         Self { target, ..self }
     }
 
-    /// Starts over with the scenario that `setup` returns, before the action is injected. It must
-    /// return `None` for a run that has what the experiment needs, so that this run is kept.
+    /// Makes the experiment start over with the scenario that `setup` returns, before the action is
+    /// injected.
+    ///
+    /// `setup` must return `None` if the run already has what the experiment needs, so that the run
+    /// is kept.
     #[must_use]
     pub const fn after_editing(self, setup: fn(&Scenario) -> Option<Scenario>) -> Self {
         Self {
@@ -123,19 +133,19 @@ impl Experiment {
         }
     }
 
-    /// The scenario into which it injects its action: the same one, with all its faults, unless
-    /// [`Self::after_editing`] changes it.
+    /// Returns the scenario into which the action is injected. This is `scenario` itself, with all
+    /// its faults, unless [`Self::after_editing`] changes it.
     #[must_use]
     pub fn start(&self, scenario: &Scenario) -> Scenario {
         let changed = self.setup.and_then(|setup| setup.applied_to(scenario));
         changed.unwrap_or_else(|| scenario.clone())
     }
 
-    /// States its outcome, in the query language of lessons. Only tests evaluate it, so a wasm build
-    /// leaves the text out.
+    /// States the expected outcome, in the query language of lessons. Only tests evaluate the
+    /// query, so a wasm build leaves it out.
     ///
-    /// `before` names the run without the experiment. `at_ms` is the time of an injected action, and
-    /// `target` its node.
+    /// In the query, `before` is the run without the experiment, `at_ms` is the time of an injected
+    /// action, and `target` is the action's node.
     #[must_use]
     pub const fn promises(self, query: &'static str) -> Self {
         let is_wasm = cfg!(target_family = "wasm");
@@ -145,19 +155,20 @@ impl Experiment {
         }
     }
 
-    /// The query that states its outcome; empty if it has none.
+    /// Returns the query that states the expected outcome, or an empty string if there is none.
     #[must_use]
     pub const fn promise(&self) -> &'static str {
         self.promise
     }
 
-    /// The node that takes the place of the one in the planned action, if any.
+    /// Returns the node at which to aim the planned action instead of its own, if any.
     #[must_use]
     pub fn target(&self, world: &dyn World) -> Option<NodeId> {
         (self.target)(world)
     }
 
-    /// What it does to a scenario; `None` if that would be invalid or change nothing.
+    /// Returns what the experiment does to a scenario, or `None` if the result would be invalid or
+    /// unchanged.
     #[must_use]
     pub fn plan(&self, scenario: &Scenario) -> Option<Plan> {
         if let Change::Action(action) = self.change {
@@ -169,7 +180,8 @@ impl Experiment {
     }
 }
 
-/// The plan that adds an action, unless it is invalid or still in effect.
+/// Returns the plan that adds an action, unless the action is invalid or an identical one is still
+/// in effect.
 fn injection(document: Value, scenario: &Scenario) -> Option<Plan> {
     let new = action_from_value(&document, scenario, "").ok()?;
     let mut active = scenario
@@ -185,7 +197,7 @@ fn injection(document: Value, scenario: &Scenario) -> Option<Plan> {
     (!is_active).then_some(Plan::Inject(document))
 }
 
-/// Replaces the fields that `patch` has, at any depth.
+/// Overwrites the fields of `target` with those of `patch`, merging nested objects.
 fn merge(target: &mut Value, patch: Value) {
     match patch {
         Value::Object(fields) if target.is_object() => {
@@ -197,27 +209,27 @@ fn merge(target: &mut Value, patch: Value) {
     }
 }
 
-/// Whether the property with this name is violated.
+/// Returns whether the named property is violated.
 #[must_use]
 pub fn is_violated(world: &dyn World, property: &str) -> bool {
     let is_named = |violation: &FirstViolation<'_>| violation.property.name == property;
     FirstViolation::gravest(world.properties(), &is_named).is_some()
 }
 
-/// Whether no time has passed.
+/// Returns whether no time has passed in the run.
 #[must_use]
 pub fn is_at_start(world: &dyn World) -> bool {
     world.now() == Time::ZERO
 }
 
-/// Whether a running server leads.
+/// Returns whether a running server is the leader.
 #[must_use]
 pub fn has_leader(world: &dyn World) -> bool {
     let mut servers = (0..world.scenario().servers()).map(NodeId);
     servers.any(|node| world.node_status(node).up && world.summary(node).leads)
 }
 
-/// Whether at least a fifth of the planned requests are still to be issued.
+/// Returns whether at least a fifth of the planned requests are still to be issued.
 #[must_use]
 pub fn has_requests_left(world: &dyn World) -> bool {
     let scenario = world.scenario();
@@ -229,7 +241,8 @@ pub fn has_requests_left(world: &dyn World) -> bool {
     planned == 0 || issued_requests(world).count() <= planned - planned.div_ceil(5)
 }
 
-/// Whether each client has had about three responses, and [`has_requests_left`].
+/// Returns whether each client has had about three responses, and the run still [has requests
+/// left](has_requests_left).
 #[must_use]
 pub fn is_under_way(world: &dyn World) -> bool {
     let requests = Requests::of(world);
@@ -237,46 +250,49 @@ pub fn is_under_way(world: &dyn World) -> bool {
     requests.answered + requests.failed >= enough && has_requests_left(world)
 }
 
-/// Whether at least a third of the time limit is left.
+/// Returns whether at least a third of the time limit is left.
 #[must_use]
 pub fn has_time_left(world: &dyn World) -> bool {
     world.now().0 <= world.scenario().until.0 / 3 * 2
 }
 
-/// Whether a message of this kind is in flight to the node that [`on_spare`] picks in a role.
+/// Returns whether a message of the given kind is in flight to the node that [`on_spare`] picks in
+/// a role.
 #[must_use]
 pub fn spare_awaits(world: &dyn World, role: usize, kind: &str) -> bool {
     let node = spare(world.scenario(), role);
     let mut found = false;
-    world.in_flight(&mut |it| {
-        found |= Some(it.transit.to.0) == node
-            && world.kinds()[usize::from(it.transit.kind)].name == kind;
+    world.in_flight(&mut |flight| {
+        found |= Some(flight.transit.to.0) == node
+            && world.kinds()[usize::from(flight.transit.kind)].name == kind;
     });
     found
 }
 
-/// Whether the script applies the action `name` to a node of a role.
+/// Returns whether the script applies the action `name` to a node of a role.
 #[must_use]
 pub fn is_scripted(scenario: &Scenario, name: &str, role: usize) -> bool {
     let nodes = scenario.membership.nodes_of(role);
-    scenario.script.iter().any(|it| {
-        it.fault.name == name && (it.args.node("node")).is_some_and(|node| nodes.contains(&node.0))
+    scenario.script.iter().any(|action| {
+        action.fault.name == name
+            && (action.args.node("node")).is_some_and(|node| nodes.contains(&node.0))
     })
 }
 
-/// The action `name` on the last node of a role that the script does not name yet.
+/// Returns the action `name`, aimed at the last node of a role that the script does not mention
+/// yet.
 #[must_use]
 pub fn on_spare(scenario: &Scenario, name: &str, role: usize) -> Option<Value> {
     Some(json!({ "do": name, "node": spare(scenario, role)? }))
 }
 
-/// The last node of a role that the script does not name.
+/// Returns the last node of a role that the script does not mention.
 fn spare(scenario: &Scenario, role: usize) -> Option<u16> {
     let mut nodes = scenario.membership.nodes_of(role);
     nodes.rfind(|node| !is_named(scenario, NodeId(*node)))
 }
 
-/// The last server that the script does not crash.
+/// Returns the last server that the script does not crash.
 #[must_use]
 pub fn last_uncrashed(scenario: &Scenario) -> Option<u16> {
     (0..scenario.servers()).rfind(|node| {
@@ -286,7 +302,7 @@ pub fn last_uncrashed(scenario: &Scenario) -> Option<u16> {
     })
 }
 
-/// Whether an action of the script is about this node.
+/// Returns whether any script action is aimed at `node`.
 #[must_use]
 pub fn is_named(scenario: &Scenario, node: NodeId) -> bool {
     let mut script = scenario.script.iter();

@@ -1,7 +1,9 @@
-//! The facts of a violation: what conflicts with what, each at the node that holds it.
+//! The facts of a violation: short labels that show what conflicts with what, each placed at the
+//! node concerned.
 //!
-//! A system reads them from the fields of a witness, the claims that preceded it, and its checkers.
-//! That happens only when they are shown, so they cost a run nothing.
+//! A system derives the facts from a [`Violation`], which gives access to the witness, the claims
+//! that preceded it and the run's checkers. Facts are computed only when they are shown, so they
+//! cost a run nothing.
 
 pub mod common;
 
@@ -14,20 +16,20 @@ use crate::world::World;
 
 /// How many events before a violation are searched for its facts.
 const MAX_EVENTS: usize = 100_000;
-/// The most nodes at which the same fact is shown.
+/// The maximum number of nodes at which the same fact is shown.
 const MAX_ALIKE: usize = 3;
 
-/// What a node did or holds, in a few words: `sent $10`.
+/// What a node did or holds, in a few words, such as `sent $10`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Fact {
-    /// The node.
+    /// The node that the fact is about.
     pub node: NodeId,
     /// The words, and a shorter form for a small stage.
     pub text: Text,
 }
 
-/// A fact about a node.
+/// Creates a fact about a node.
 #[must_use]
 pub fn fact(node: NodeId, text: impl Into<Text>) -> Fact {
     let text = text.into();
@@ -41,8 +43,8 @@ impl Fact {
         fact(self.node, self.text.or(short))
     }
 
-    /// This fact, and a different one about the same thing, which contradicts it. The stage joins
-    /// them with ≠.
+    /// Pairs this fact with one about the same thing that contradicts it. The stage joins the two
+    /// with ≠.
     #[must_use]
     pub fn but(self, other: Self) -> Facts {
         let all = vec![self, other];
@@ -50,7 +52,7 @@ impl Fact {
         Facts { all, is_pair }
     }
 
-    /// This fact, and one that repeats it or must not follow it.
+    /// Combines this fact with one that repeats it or must not follow it.
     #[must_use]
     pub fn and(self, again: Self) -> Facts {
         let all = vec![self, again];
@@ -58,7 +60,7 @@ impl Fact {
         Facts { all, is_pair }
     }
 
-    /// This fact as a violation by itself.
+    /// Turns this fact into a violation by itself.
     #[must_use]
     pub fn alone(self) -> Facts {
         let all = vec![self];
@@ -71,13 +73,14 @@ impl Fact {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Facts {
-    /// The facts.
+    /// The individual facts.
     pub all: Vec<Fact>,
-    /// Whether they are two that conflict; otherwise each is a violation by itself.
+    /// Whether `all` holds two facts that contradict each other. Otherwise, each is a violation by
+    /// itself.
     pub is_pair: bool,
 }
 
-/// One violation of a property, and the run up to it.
+/// A violation of a property, together with the run that led up to it.
 pub struct Violation<'a> {
     /// The run, at or after the violation.
     pub world: &'a dyn World,
@@ -85,30 +88,31 @@ pub struct Violation<'a> {
     pub property: &'static str,
     /// The position of the witness among those of its property.
     pub index: usize,
-    /// The witness.
+    /// The checker's evidence of the violation.
     pub witness: &'a Witness,
     /// The recent events up to the violation.
     events: &'a [Event],
-    /// Whether the last of them is the claim in which a checker found the violation.
+    /// Whether the last of `events` is the claim in which a checker found the violation.
     has_cause: bool,
 }
 
 impl<'a> Violation<'a> {
-    /// The violation with this index, of the property with this index.
+    /// Looks up the violation at `index` among the witnesses of the property at index `property`.
     #[must_use]
     pub fn new(world: &'a dyn World, property: usize, index: usize) -> Option<Self> {
         let status = world.properties().get(property)?;
         let witness = status.witnesses.get(index)?;
         let log = &world.event_log().events;
         let past = &log[..event_index(log, world.events())];
-        let past = &past[..past.partition_point(|it| it.at <= witness.at)];
+        let past = &past[..past.partition_point(|event| event.at <= witness.at)];
+        // If the trace records the violation, end the events at the claim that caused it.
         let broken = EventKind::Violated {
             property: property as u8,
             witness: index as u32,
         };
-        let mut instant = past.iter().rev().take_while(|it| it.at == witness.at);
+        let mut instant = past.iter().rev().take_while(|event| event.at == witness.at);
         let cause = instant
-            .find(|it| it.kind == broken)
+            .find(|event| event.kind == broken)
             .map(|instant| instant.cause);
         let end = cause.map_or(past.len(), |id| event_index(past, id + 1));
         Some(Self {
@@ -121,68 +125,73 @@ impl<'a> Violation<'a> {
         })
     }
 
-    /// The node with this index in the witness.
+    /// Returns the node at `index` in the witness.
     #[must_use]
     pub fn node(&self, index: usize) -> Option<NodeId> {
         self.witness.nodes.get(index).copied()
     }
 
-    /// The last node of the witness. It lists a node once, so this may also be the first.
+    /// Returns the last node of the witness. A witness lists each node only once, so this may also
+    /// be the first.
     #[must_use]
     pub fn last_node(&self) -> Option<NodeId> {
         self.witness.nodes.last().copied()
     }
 
-    /// The value with this index in the witness.
+    /// Returns the value at `index` in the witness.
     #[must_use]
     pub fn value(&self, index: usize) -> Option<&'a str> {
         self.witness.values.get(index).map(String::as_str)
     }
 
-    /// The operation that the value with this index identifies: its client and its number.
+    /// Returns the operation that the witness's value at `index` identifies. Only its client and
+    /// number are known.
     #[must_use]
     pub fn op(&self, index: usize) -> Option<Op> {
         Some(self.operations().parse(self.value(index)?)?.0)
     }
 
-    /// The display names of operations.
+    /// Returns the display names of the run's operations.
     #[must_use]
     pub fn operations(&self) -> Operations<'a> {
         Operations::of(self.world)
     }
 
-    /// The short name of an operation: `x = 7`, `m3` or `C5 req. 3`, as on the stage.
+    /// Returns the short name of an operation as on the stage, such as `x = 7`, `m3` or
+    /// `C5 req. 3`.
     #[must_use]
     pub fn op_name(&self, op: Op) -> String {
         self.operations().compact(&op.to_string())
     }
 
-    /// The short name of a node.
+    /// Returns the short name of a node.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
         self.world.scenario().membership.short(node)
     }
 
-    /// The recent events up to the violation, oldest first.
+    /// Returns the recent events up to the violation, oldest first.
     #[must_use]
     pub const fn events(&self) -> &'a [Event] {
         self.events
     }
 
-    /// Whether those events begin with the run, so that what they lack has not happened.
+    /// Returns whether [`Self::events`] goes back to the start of the run, so that anything missing
+    /// from it has not happened.
     #[must_use]
     pub fn has_all_events(&self) -> bool {
         self.events.first().is_some_and(|event| event.id == 0)
     }
 
-    /// The claim in which a checker found the violation, and its node.
+    /// Returns the claim in which a checker found the violation, and the node that made it.
     #[must_use]
     pub fn cause(&self) -> Option<(NodeId, &'a Claim)> {
         let (event, claim) = claim_of(self.events.last().filter(|_| self.has_cause)?)?;
         Some((event.node, claim))
     }
 
-    /// The same, if that claim is a stage: its node and its label.
+    /// Returns the node and label of the [cause](Self::cause), if that claim reports reaching a
+    /// stage.
     #[must_use]
     pub fn cause_label(&self) -> Option<(NodeId, Label)> {
         match self.cause()? {
@@ -191,7 +200,7 @@ impl<'a> Violation<'a> {
         }
     }
 
-    /// The claims of correct nodes before the cause, the latest first.
+    /// Returns the claims that correct nodes made before the cause, latest first.
     pub fn claims(&self) -> impl Iterator<Item = (&'a Event, &'a Claim)> + use<'a> {
         let world = self.world;
         let before = usize::from(self.has_cause);
@@ -199,7 +208,8 @@ impl<'a> Violation<'a> {
         all.filter(move |(event, _)| world.node_status(event.node).honest)
     }
 
-    /// Those of them that report this stage, with their labels.
+    /// Returns the [claims](Self::claims) that report reaching the stage `wanted`, with their
+    /// labels.
     pub fn reached(&self, wanted: u8) -> impl Iterator<Item = (&'a Event, Label)> + use<'a> {
         self.claims().filter_map(move |(event, claim)| match claim {
             Claim::Reached { stage, label, .. } if *stage == wanted => Some((event, *label)),
@@ -207,7 +217,7 @@ impl<'a> Violation<'a> {
         })
     }
 
-    /// The same fact at the first nodes of the witness.
+    /// Places the same fact at each of the first few nodes of the witness.
     #[must_use]
     pub fn at_each(&self, text: impl Into<Text>) -> Option<Facts> {
         let text = text.into();

@@ -1,7 +1,9 @@
-//! The cost of a failed leader: how much later a request is answered, and with how many more
-//! messages, if the first leader is dead when the client asks.
+//! Measures the cost of a failed leader.
 //!
-//! Messages are counted until the client has its response, because heartbeats never end.
+//! Two runs with one request are compared. In one of them, the first leader is dead when the client
+//! asks. The cost is how much later the request is answered, and how many more messages that takes.
+//!
+//! Messages are counted only until the client has its response, because heartbeats never end.
 
 use crate::base::time::{Span, Time};
 use crate::model::spec::Spec;
@@ -22,7 +24,8 @@ pub struct Failover {
 pub struct FailoverCost {
     /// The additional latency.
     pub time: Span,
-    /// The additional messages; negative if the dead node saves more than its replacement takes.
+    /// The additional messages. This is negative if the dead node saves more messages than its
+    /// replacement takes.
     pub messages: i64,
     /// The additional bytes, if the runs have a bandwidth.
     pub bytes: Option<i64>,
@@ -31,8 +34,8 @@ pub struct FailoverCost {
 }
 
 impl Failover {
-    /// The leader is dead from the start of the run of [`Spec::decision`]. The cost depends on the
-    /// settings with these names.
+    /// Declares a measurement in which the leader is dead from the start of the run of
+    /// [`Spec::decision`]. `timeouts` names the settings that the cost depends on.
     #[must_use]
     pub const fn new(timeouts: &'static [&'static str]) -> Self {
         Self {
@@ -42,8 +45,10 @@ impl Failover {
         }
     }
 
-    /// For a system that starts without a leader: the JSON of a fault-free scenario with this many
-    /// nodes, in which node 0 is elected before the only request is sent at `request_ms`.
+    /// Adapts the measurement to a system that starts without a leader.
+    ///
+    /// `document` returns the JSON of a fault-free scenario with a given number of nodes. In that
+    /// scenario, node 0 must be elected before the only request is sent at `request_ms`.
     #[must_use]
     pub const fn after_election(self, document: fn(u16) -> String, request_ms: u64) -> Self {
         Self {
@@ -53,7 +58,8 @@ impl Failover {
         }
     }
 
-    /// The two scenarios to compare, if they exist: with the crash, and without.
+    /// Returns the two scenarios to compare, with and without the crash, or `None` if they do not
+    /// exist for this number of nodes.
     #[must_use]
     pub fn runs(&self, spec: &Spec, nodes: u16) -> Option<[Scenario; 2]> {
         let document = match self.document {
@@ -68,8 +74,9 @@ impl Failover {
         Some([with, without])
     }
 
-    /// Measures the cost with this many nodes; `finish` runs a scenario to its end. `None` if the
-    /// system does not support that size, or does not answer.
+    /// Measures the cost in a cluster of `nodes` nodes. `finish` must run a scenario to its end.
+    ///
+    /// Returns `None` if the system does not support that size, or does not answer.
     ///
     /// # Errors
     /// Returns the first error of `finish`.
@@ -100,7 +107,8 @@ impl Failover {
 /// A time, and the messages and bytes that were sent until then.
 type Traffic = (Time, u64, Option<u64>);
 
-/// The traffic until the first response, if there is one.
+/// Returns the traffic until the first response, if there is one. The scenario runs twice: once to
+/// find the time of the response, and once more to stop there.
 fn until_response<E>(
     scenario: &Scenario,
     finish: &impl Fn(&Scenario) -> Result<Box<dyn World>, E>,

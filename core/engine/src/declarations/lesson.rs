@@ -1,4 +1,4 @@
-//! The purposes of a protocol's phases.
+//! Explanations of what each phase of a protocol is for.
 
 use crate::scenario::Scenario;
 use std::fmt;
@@ -6,9 +6,9 @@ use std::fmt;
 /// The purpose of a protocol phase, shown to beginners when its first message is sent.
 #[derive(Clone, Copy)]
 pub struct PhasePurpose {
-    /// The kind of message, by its name.
+    /// The name of the message kind that the phase sends.
     pub kind: &'static str,
-    /// The explanation for this scenario.
+    /// Returns the explanation for a given scenario.
     pub explanation: fn(&Scenario) -> String,
 }
 

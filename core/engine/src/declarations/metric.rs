@@ -18,20 +18,21 @@ use std::fmt::{self, Debug};
 /// A numeric measurement of a run so far.
 #[derive(Clone, Copy)]
 pub struct Metric {
-    /// Its identifier in reports, with its unit as a suffix if it has one.
+    /// The identifier of the metric in reports. A unit is part of it as a suffix, as in
+    /// `latency_mean_ms`.
     pub name: &'static str,
-    /// Its display name.
+    /// The display name of the metric.
     pub title: &'static str,
     /// A one-sentence description.
     pub description: &'static str,
-    /// Its unit.
+    /// The unit of the measured value.
     pub unit: Unit,
-    /// Computes it; `None` if there is nothing to measure yet.
+    /// Measures a run, or returns `None` if there is nothing to measure yet.
     pub measure: fn(&dyn World) -> Option<f64>,
 }
 
 impl Metric {
-    /// A metric to chain the builder methods to.
+    /// Creates a metric whose title is its name. Use the builder methods to set the other fields.
     #[must_use]
     pub const fn new(
         name: &'static str,
@@ -53,7 +54,8 @@ impl Metric {
         measure: fn(&dyn World) -> Option<f64>,
     }
 
-    /// Whether it is a time or a share of the responses, which failed requests can make look better.
+    /// Returns whether the metric considers only answered requests, so that failures can make it
+    /// look better. This is true of times and of the share of stale reads.
     #[must_use]
     pub fn omits_failures(&self) -> bool {
         self.unit == Unit::Ms || self.name == STALE.name
@@ -80,7 +82,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// The unit symbol displayed after a number.
+    /// Returns the unit symbol that is displayed after a number.
     #[must_use]
     pub const fn sign(self) -> &'static str {
         match self {
@@ -172,7 +174,8 @@ pub const THROUGHPUT: Metric = Metric {
     measure: throughput,
 };
 
-/// What must be said beside the throughput of a scenario whose servers do all their work at once.
+/// Returns a caveat to show beside the throughput, if the scenario's servers take no time to do
+/// their work.
 #[must_use]
 pub fn throughput_caveat(scenario: &Scenario) -> Option<&'static str> {
     let is_free = scenario.processing() == Span::ZERO && !scenario.spec.uses.work;
@@ -287,7 +290,7 @@ pub const AVAILABILITY: Metric = Metric {
     measure: availability,
 };
 
-/// Computes `AVAILABILITY`. An unanswered request counts as waiting until now.
+/// Computes [`AVAILABILITY`]. An unanswered request counts as waiting until now.
 fn availability(world: &dyn World) -> Option<f64> {
     const OUTAGE_THRESHOLD: Span = Span::from_ms(1000);
     let now = world.now();
@@ -302,7 +305,8 @@ fn availability(world: &dyn World) -> Option<f64> {
     let first = waits().map(|(from, _)| from).min()?;
     let last = waits().map(|(_, to)| to).max()?;
     let slow = || waits().filter(|(from, to)| to.saturating_sub(*from) > OUTAGE_THRESHOLD.0);
-    // Sorting starts and ends separately leaves the union of the intervals as it is.
+    // The outage is the union of the slow requests' intervals. Sorting the starts and the ends
+    // separately does not change that union.
     let starts = ascending(slow().map(|(from, _)| from));
     let ends = ascending(slow().map(|(_, to)| to));
     let mut outage = 0;
@@ -327,7 +331,7 @@ pub const DEFAULTS: &[&Metric] = &[
     &DROPPED,
 ];
 
-/// The latency of each response accepted so far.
+/// Returns the latency of each response accepted so far.
 pub fn response_times(world: &dyn World) -> impl Iterator<Item = Span> {
     let now = world.now();
     issued_requests(world).filter_map(move |asked| {
@@ -336,27 +340,27 @@ pub fn response_times(world: &dyn World) -> impl Iterator<Item = Span> {
     })
 }
 
-/// The latency of each response accepted so far, in ascending order.
+/// Returns the latency of each response accepted so far, in ascending order.
 #[must_use]
 pub fn latencies(world: &dyn World) -> Vec<Span> {
     let all = ascending(response_times(world).map(|took| took.0));
     all.into_iter().map(Span).collect()
 }
 
-/// A percentile of response latency, in milliseconds.
+/// Returns a percentile of the response latency, in milliseconds.
 fn percentile(world: &dyn World, per_cent: usize) -> Option<f64> {
     let mut all: Vec<Span> = response_times(world).collect();
     let place = rank_index(all.len(), per_cent);
     (place < all.len()).then(|| all.select_nth_unstable(place).1.ms())
 }
 
-/// The nearest-rank percentile of sorted values; `None` if there are none.
+/// Returns the nearest-rank percentile of sorted values, or `None` if there are none.
 #[must_use]
 pub fn rank(sorted: &[Span], per_cent: usize) -> Option<Span> {
     sorted.get(rank_index(sorted.len(), per_cent)).copied()
 }
 
-/// The index of the nearest-rank percentile among `count` sorted values.
+/// Returns the index of the nearest-rank percentile among `count` sorted values.
 #[must_use]
 pub fn rank_index(count: usize, per_cent: usize) -> usize {
     (count * per_cent).div_ceil(100).max(1) - 1

@@ -1,4 +1,9 @@
-//! What a setting, an action's argument or a removable rule needs in order to have an effect.
+//! Declares what a setting, an action's argument or a removable rule needs in order to have an
+//! effect.
+//!
+//! Some inputs of a scenario matter only in combination with others. For example, the size of a
+//! message matters only if bandwidth is limited. A [`Need`] records such a dependency, so that a
+//! user who sets an ineffective input can be told why it is ignored.
 
 use crate::fault::Family;
 use crate::model::parameter::{Parameter, Value};
@@ -6,35 +11,37 @@ use crate::model::removable;
 use crate::scenario::Scenario;
 use crate::{t, text};
 
-/// An input that has an effect only if one of some conditions holds. One with several needs has to
-/// meet them all.
+/// A requirement that an input must meet to have an effect. An input with several needs must meet
+/// them all.
 #[derive(Clone, Copy, Debug)]
 pub struct Need {
-    /// The input.
+    /// The input that has the need.
     pub input: ScenarioInput,
-    /// The conditions, of which one is enough.
+    /// The conditions that meet the need. Any one of them is enough.
     pub any: &'static [Condition],
 }
 
-/// What has a [`Need`].
+/// A part of a scenario that can have a [`Need`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScenarioInput {
     /// The setting with this name.
     Setting(&'static str),
-    /// The rule with this name, as the value of `broken`.
+    /// The rule with this name, when the setting `broken` removes it.
     RemovedRule(&'static str),
-    /// Workload parameters (`keys`), arguments of script actions (`request.key`) and sizes of roles
-    /// (`cast.edges`). With `=value` appended, only that value is meant (`restart.keeps=stale`).
+    /// Workload parameters (`keys`), arguments of script actions (`request.key`) or sizes of roles
+    /// (`cast.edges`). A path that ends in `=value` matches only that value
+    /// (`restart.keeps=stale`).
     Paths(&'static [&'static str]),
 }
 
 impl ScenarioInput {
-    /// Whether it is this field with this value. The `prefix` is that of an action or of `cast`.
+    /// Returns whether this input matches the field `name` with the given value. `prefix` is the
+    /// part of the path that names an action or `cast`, or is empty.
     pub(crate) fn is(self, prefix: &str, name: &str, value: &Value) -> bool {
         let is_meant = |path: &&str| {
             let rest = path.strip_prefix(prefix);
             match (rest.and_then(|rest| rest.strip_prefix(name)), value) {
-                // An argument that is a flag states nothing when it is off.
+                // An argument that is a flag asks for nothing when it is off.
                 (Some(""), _) => prefix.is_empty() || *value != Value::Flag(false),
                 (Some(rest), Value::Name(chosen)) => rest.strip_prefix('=') == Some(chosen),
                 _ => false,
@@ -54,7 +61,7 @@ const fn need(paths: &'static [&'static str], any: &'static [Condition]) -> Need
 }
 
 impl Parameter {
-    /// The condition that this choice has one of these values.
+    /// Returns the condition that this choice parameter has one of `values`.
     #[must_use]
     pub const fn is(&self, values: &'static [&'static str]) -> Condition {
         let mut unchecked = values;
@@ -65,59 +72,62 @@ impl Parameter {
         Condition::Is(self.name, values)
     }
 
-    /// See [`Condition::On`].
+    /// Returns the condition that this parameter is on. See [`Condition::On`].
     #[must_use]
     pub const fn is_on(&self) -> Condition {
         Condition::On(self.name)
     }
 
-    /// See [`Condition::AtLeast`].
+    /// Returns the condition that this parameter is at least `least`.
     #[must_use]
     pub const fn at_least(&self, least: i64) -> Condition {
         Condition::AtLeast(self.name, least)
     }
 }
 
-/// A condition on a setting, a workload parameter, or the node count of a role by its plural.
+/// A condition on a scenario. Most variants name a setting, a workload parameter, or the plural of
+/// a role, which stands for its node count.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum Condition {
-    /// A choice has one of these values.
+    /// The named choice has one of these values.
     Is(&'static str, &'static [&'static str]),
-    /// A flag is on, a number or a time is above zero, or an optional setting is given.
+    /// The named flag is on, the named number or time is above zero, or the named optional setting
+    /// is given.
     On(&'static str),
     /// The opposite of `On`.
     Off(&'static str),
-    /// A number is at least this.
+    /// The named number is at least this large.
     AtLeast(&'static str, i64),
-    /// The input itself is a number of at most this limit. A higher one acts like the limit.
+    /// The input itself is a number of at most this limit. A higher number acts like the limit.
     Within(fn(&Scenario) -> i64),
-    /// A test of the whole scenario, and a sentence in English for when it fails.
+    /// The whole scenario passes this test. The English sentence is shown if it fails.
     When(fn(&Scenario) -> bool, &'static str),
-    /// Nothing in this system gives it an effect, for this reason: a clause in English.
+    /// The input never has an effect in this system. The reason is given as an English clause.
     Never(&'static str),
 }
 
-/// What an input needs that only changes the sizes of messages.
+/// The condition for an input that only changes the sizes of messages.
 pub const LIMITED_BANDWIDTH: &[Condition] = &[Condition::When(
-    |it| it.bandwidth_kbit().is_some(),
+    |scenario| scenario.bandwidth_kbit().is_some(),
     text!("No effect: sizes matter only if bandwidth_mbit limits the uplinks."),
 )];
 
-/// The needs of every workload that has the field in their condition.
+/// The needs of workload parameters. Each applies to every workload that has the field named in its
+/// condition.
 pub(crate) const OF_WORKLOADS: &[Need] = &[
     need(&["gap_ms"], &[Condition::Is("arrivals", &["closed"])]),
     need(&["zipf_per_mille"], &[Condition::AtLeast("keys", 2)]),
     need(
         &["concurrency"],
         &[Condition::When(
-            |it| {
-                let scripted = it
+            |scenario| {
+                let scripted = scenario
                     .script
                     .iter()
                     .filter(|action| action.fault.family == Family::Control);
-                it.workload.number("requests").unwrap_or(0) + scripted.count() as i64
-                    >= it.concurrency().into()
+                scenario.workload.number("requests").unwrap_or(0) + scripted.count() as i64
+                    >= scenario.concurrency().into()
             },
             text!("A client has fewer requests than it may have in flight: raise requests."),
         )],
@@ -129,34 +139,34 @@ pub(crate) const OF_ACTIONS: &[Need] = &[
     need(
         &["wear.main_role"],
         &[Condition::When(
-            |it| it.membership.count(it.spec.main_role()) < it.servers(),
+            |scenario| scenario.membership.count(scenario.spec.main_role()) < scenario.servers(),
             text!("No effect: n counts all servers."),
         )],
     ),
     need(
         &["request.key"],
         &[Condition::When(
-            |it| it.workload.0.contains_key("keys") || it.stores_keys(),
+            |scenario| scenario.workload.0.contains_key("keys") || scenario.stores_keys(),
             text!("No effect: this system's requests have no keys."),
         )],
     ),
     need(
         &["request.read"],
         &[Condition::When(
-            |it| it.workload.0.contains_key("reads_per_mille"),
+            |scenario| scenario.workload.0.contains_key("reads_per_mille"),
             text!("No effect: this system has no reads."),
         )],
     ),
     need(
         &["request.work_ms"],
         &[Condition::When(
-            |it| it.workload.0.contains_key("work_ms"),
+            |scenario| scenario.workload.0.contains_key("work_ms"),
             text!("No effect: this system's requests have no service time."),
         )],
     ),
 ];
 
-/// A setting, a workload parameter or a role's node count, by name.
+/// Looks up a setting, a workload parameter or a role's node count by name.
 pub(crate) fn lookup(scenario: &Scenario, name: &str) -> Option<Value> {
     let given = (scenario.settings.0.get(name)).or_else(|| scenario.workload.0.get(name));
     let mut roles = scenario.membership.role_ranges();
@@ -165,7 +175,7 @@ pub(crate) fn lookup(scenario: &Scenario, name: &str) -> Option<Value> {
 }
 
 impl Condition {
-    /// Whether it holds for an input with this value.
+    /// Returns whether the condition holds in `scenario`, for an input with the value `input`.
     pub(crate) fn holds(self, scenario: &Scenario, input: &Value) -> bool {
         let is_on = |name| match lookup(scenario, name) {
             None | Some(Value::Flag(false) | Value::Number(0)) => false,
@@ -174,22 +184,24 @@ impl Condition {
         };
         match self {
             Self::Is(name, values) => {
-                matches!(lookup(scenario, name), Some(Value::Name(it)) if values.contains(&it))
+                matches!(lookup(scenario, name), Some(Value::Name(actual)) if values.contains(&actual))
             }
             Self::On(name) => is_on(name),
             Self::Off(name) => !is_on(name),
             Self::AtLeast(name, least) => {
-                matches!(lookup(scenario, name), Some(Value::Number(it)) if it >= least)
+                matches!(lookup(scenario, name), Some(Value::Number(actual)) if actual >= least)
             }
-            Self::Within(most) => !matches!(input, Value::Number(it) if *it > most(scenario)),
+            Self::Within(most) => {
+                !matches!(input, Value::Number(actual) if *actual > most(scenario))
+            }
             Self::When(holds, _) => holds(scenario),
             Self::Never(_) => false,
         }
     }
 
-    /// What a scenario must state, in its own notation.
+    /// Formats what a scenario must state to meet the condition, in the notation of scenarios.
     fn requirement(self, scenario: &Scenario) -> String {
-        match (self, self.subject().and_then(|it| lookup(scenario, it))) {
+        match (self, self.subject().and_then(|name| lookup(scenario, name))) {
             (Self::Is(name, values), _) => format!("{name} = {}", values.join(" | ")),
             (Self::On(name), Some(Value::Flag(_))) => format!("{name} = true"),
             (Self::On(name), Some(_)) => format!("{name} > 0"),
@@ -202,7 +214,7 @@ impl Condition {
         }
     }
 
-    /// The field that it is about.
+    /// Returns the name of the field that the condition is about, if there is one.
     #[must_use]
     pub const fn subject(self) -> Option<&'static str> {
         match self {
@@ -215,7 +227,7 @@ impl Condition {
 }
 
 impl Need {
-    /// Why an input is ignored in a scenario that meets none of the conditions.
+    /// Explains why the input is ignored in a scenario that meets none of the conditions.
     pub(crate) fn reason(&self, scenario: &Scenario) -> String {
         match self.any {
             [Condition::When(_, sentence)] => t(sentence).into(),
@@ -225,7 +237,7 @@ impl Need {
                 most = most(scenario)
             ),
             any => {
-                let each = any.iter().map(|it| it.requirement(scenario));
+                let each = any.iter().map(|condition| condition.requirement(scenario));
                 let either = |one, other| t!("{one} or {other}", one, other);
                 let needs = each.reduce(either).unwrap_or_default();
                 t!("No effect: it needs {needs}.", needs)

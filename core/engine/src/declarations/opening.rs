@@ -1,9 +1,9 @@
 //! A system's initial view on the page: its preset, speed, panel and main settings.
 
-/// The initial view of a system. It does not affect the meaning of scenarios or links.
+/// How a system first appears on the page. None of this affects the meaning of scenarios or links.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Opening {
-    /// The preset that the system switcher opens; without one, the default scenario.
+    /// The preset that the system switcher opens, or `None` for the default scenario.
     pub preset: Option<&'static str>,
     /// The playback speed in simulated milliseconds per second, if the page's default would not
     /// show the system's main idea within ten seconds.
@@ -12,9 +12,10 @@ pub struct Opening {
     pub thumbnail_ms: u64,
     /// The panel below the animated view of the nodes.
     pub panel: OpeningPanel,
-    /// The settings listed first, by name: a parameter of the system or of its workload, the plural of a
-    /// role for its count, `latency`, `loss`, `fifo`, or `byzantine` for the Byzantine nodes and behaviour.
-    /// The first three are always in view.
+    /// The names of the settings to list first, of which the first three are always in view.
+    ///
+    /// Each is a setting or workload parameter, the plural of a role for its count, `latency`,
+    /// `loss`, `fifo`, or `byzantine` for the Byzantine nodes and their behaviour.
     pub settings: &'static [&'static str],
 }
 
@@ -30,7 +31,7 @@ pub enum OpeningPanel {
 }
 
 impl Opening {
-    /// The default scenario above its space-time diagram.
+    /// The opening that shows the default scenario above its space-time diagram.
     pub const DEFAULT: Self = Self {
         preset: None,
         speed: None,

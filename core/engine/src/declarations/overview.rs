@@ -1,4 +1,8 @@
 //! What the page's first screen says about a system: its topic, phases, captions and bound.
+//!
+//! A [`Topic`] places the system in the menu. [`Phase`]s and [`Brief`]s supply the captions that
+//! accompany playback. A [`Bound`] tells the user whether the settings meet the protocol's
+//! requirement, such as n ≥ 3f + 1.
 
 mod handover;
 mod voting;
@@ -21,7 +25,7 @@ use crate::trace::event_log::EventLog;
 use crate::world::World;
 use crate::{t, text};
 
-/// A group of systems.
+/// A group of related systems in the menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     /// Nodes agree on a value, a log or the outcome of a transaction.
@@ -32,7 +36,7 @@ pub enum Topic {
     Time,
     /// Mutual exclusion and elections.
     Coordination,
-    /// Systems of equal nodes, each of which knows only some others.
+    /// Systems of equal nodes, each of which knows only some of the others.
     PeerToPeer,
 }
 
@@ -47,59 +51,59 @@ impl Topic {
     ];
 }
 
-/// Whether a caption suits the events of a step.
+/// A function that tests whether a caption suits the events of a step.
 pub type BriefCondition = fn(&EventLog, &[&Event]) -> bool;
 
-/// The few words that name a step during playback.
+/// A short caption that names a step during playback.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Brief {
-    /// The class of the events that it is for, such as [`Self::RULE`]. Within a phase, a rule's
-    /// caption replaces the phase's.
+    /// The class of the events that the caption is for, such as [`Self::RULE`]. Within a phase, a
+    /// rule's caption replaces the phase's.
     pub class: &'static str,
-    /// Their name within that class.
+    /// The name of those events within their class.
     pub name: &'static str,
-    /// A template with the fields of the event's narration. That of a phase follows its title.
-    /// If it is empty, the step is not told.
+    /// The caption, as a template with the fields of the event's narration. A phase's caption
+    /// follows the phase's title. An empty caption means that the step is not mentioned.
     pub caption: &'static str,
     /// For the caption of a phase, a short sentence that says why the phase is needed. The page adds
     /// it when a run without faults enters the phase for the first time.
     pub reason: &'static str,
-    /// What its messages say about a value.
+    /// What the step's messages say about a value.
     pub speech: Speech,
-    /// Which of those events it is for, if not for all.
+    /// A test that restricts the caption to some of these events.
     pub condition: Option<BriefCondition>,
 }
 
 impl Brief {
-    /// The class of a message that is sent.
+    /// The class for a message that is sent.
     pub const MESSAGE: &str = "";
-    /// That of a rule that a node applies.
+    /// The class for a rule that a node applies.
     pub const RULE: &str = "rule:";
-    /// That of a stage that a node reaches.
+    /// The class for a stage that a node reaches.
     pub const STAGE: &str = "stage:";
-    /// That of a script action that begins.
+    /// The class for a script action that begins.
     pub const ACTION: &str = "action:";
-    /// That of the other [shared](super::wording::shared) events.
+    /// The class for the other [shared](super::wording::shared) events.
     pub const EVENT: &str = "event:";
 
     /// The caption of a client's request, in a system with phases.
     pub const REQUEST: &str =
         text!("{who:a client submits an operation|clients submit operations}.");
 
-    /// Whether it is for the messages of a kind.
+    /// Returns whether this caption is for messages of the named kind.
     #[must_use]
     pub fn is_for(&self, kind: &str) -> bool {
         (self.class, self.name) == (Self::MESSAGE, kind)
     }
 
-    /// Whether the messages of both are told together.
+    /// Returns whether both captions are the same, so that their messages are described together.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
         (self.class, self.caption, self.speech) == (other.class, other.caption, other.speech)
     }
 
-    /// The kinds of message that share this caption, as a bit mask.
+    /// Returns the kinds of message that share this caption, as a bit mask.
     #[must_use]
     pub fn kinds(&self, spec: &Spec) -> u64 {
         let all = registry::system(spec.name).briefs().iter();
@@ -112,42 +116,45 @@ impl Brief {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Speech {
-    /// The leader proposes it.
+    /// The leader proposes the value.
     Proposal,
-    /// The sender votes for it.
+    /// The sender votes for the value.
     Vote,
-    /// The sender has a quorum of votes for it, and votes again.
+    /// The sender has a quorum of votes for the value, and votes again.
     Confirmation,
-    /// None of these.
+    /// The message is neither a proposal nor a vote.
     Other,
 }
 
-/// A phase of a protocol. It begins when the bulk of the correct nodes has gone on to its messages.
+/// A phase of a protocol. A phase begins when most correct nodes have moved on to its messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Phase {
-    /// Its title.
+    /// The title of the phase.
     pub title: &'static str,
-    /// The names of its message kinds. Of simultaneous ones, the first is told.
+    /// The names of the phase's message kinds. If several occur at once, the caption describes the
+    /// first.
     pub kinds: &'static [&'static str],
-    /// The name of the rule that begins it, if it consists of work and not of messages.
+    /// The name of the rule that begins the phase, if the phase consists of work rather than
+    /// messages.
     pub rule: Option<&'static str>,
-    /// When it occurs.
+    /// When the phase occurs.
     pub occurs: Occurs,
 }
 
 /// When a phase occurs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Occurs {
-    /// In the normal case.
+    /// The phase is part of the normal case.
     Always,
-    /// With some settings or faults.
+    /// The phase occurs only with some settings or faults.
     Sometimes,
-    /// When a leader is chosen. It belongs to no request, and ends when a node enters the new round.
+    /// The phase occurs when a leader is chosen. It belongs to no request, and ends when a node
+    /// enters the new round.
     LeaderChange,
 }
 
 impl Phase {
-    /// A phase of the normal case.
+    /// Creates a phase of the normal case.
     #[must_use]
     pub const fn new(title: &'static str, kinds: &'static [&'static str]) -> Self {
         Self {
@@ -158,7 +165,7 @@ impl Phase {
         }
     }
 
-    /// A phase of work, which a rule begins.
+    /// Creates a phase that consists of work, and that `rule` begins.
     #[must_use]
     pub const fn of_work(title: &'static str, rule: &Rule) -> Self {
         Self {
@@ -177,21 +184,21 @@ impl Phase {
 /// A condition on the settings, such as n ≥ 3f + 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bound {
-    /// The setting that it is shown with, by its name in `Opening::settings`.
+    /// The setting beside which the bound is shown, by its name in `Opening::settings`.
     pub setting: &'static str,
-    /// The value of that setting after which the condition changes.
+    /// The last value of that setting before the condition changes.
     pub threshold: Option<u32>,
-    /// Whether it holds.
+    /// Whether the condition holds.
     pub holds: bool,
     /// The condition and its consequence, in a sentence.
     pub description: String,
 }
 
 impl Bound {
-    /// The bound n ≥ `factor` · f + `extra` on Byzantine servers.
+    /// Creates the bound n ≥ `factor` · f + `extra` on Byzantine servers.
     ///
-    /// In a system with quorums, it holds if [`FaultAssumptions::progress`] is guaranteed with the
-    /// script's traitors. Other faults are read from the run, by [`Self::amid`].
+    /// In a system with quorums, the bound holds if [`FaultAssumptions::progress`] is guaranteed
+    /// with the script's traitors. [`Self::amid`] takes other faults into account.
     #[must_use]
     pub fn byzantine(scenario: &Scenario, factor: u32, extra: u32) -> Self {
         let n = u32::from(scenario.servers());
@@ -208,8 +215,10 @@ impl Bound {
         Self::by_formula(n, faults.byzantine, factor, extra).by_quorums(&faults)
     }
 
-    /// The bound at the present instant of a run, with the nodes that are absent then. Its sentences
-    /// fit one line of a narrow frame, so that a crash does not move the stage.
+    /// Adjusts the bound for the nodes that are absent at the present instant of a run.
+    ///
+    /// The resulting sentences fit one line of a narrow frame, so that a crash does not move the
+    /// stage.
     #[must_use]
     pub fn amid(self, world: &dyn World, electorates: fn(&dyn World) -> Vec<Electorate>) -> Self {
         if !self.holds
@@ -227,6 +236,7 @@ impl Bound {
         }
     }
 
+    /// Adjusts the bound for the voters that are down or unreachable.
     fn by_voters(self, roll: &VoterRoll) -> Self {
         let left = roll.answering() as u32;
         let quorum = roll.needed as u32;
@@ -248,7 +258,7 @@ impl Bound {
         }
     }
 
-    /// Without quorums, every faulty node counts towards f.
+    /// Adjusts the bound in a system without quorums, where every faulty node counts towards f.
     fn by_faulty_nodes(self, world: &dyn World) -> Self {
         let Some(most) = self.threshold.filter(|_| self.setting == "byzantine") else {
             return self;
@@ -260,9 +270,11 @@ impl Bound {
         if others == 0 {
             return self;
         }
-        // The algorithm may be configured for fewer than n allows.
+        // Also ask the main property, since the algorithm may be configured for fewer faults than n
+        // allows.
         let main = spec.properties.first().filter(|_| !spec.is_programmable());
-        let holds = f <= most && main.is_none_or(|it| faults.guarantee(it).is_guaranteed());
+        let holds =
+            f <= most && main.is_none_or(|property| faults.guarantee(property).is_guaranteed());
         Self {
             threshold: Some(most.saturating_sub(others)),
             holds,
@@ -275,7 +287,8 @@ impl Bound {
         }
     }
 
-    /// Lets the quorums decide, and keeps the formula's sentence where it tells the same.
+    /// Decides the bound by the actual quorums. The formula's sentence is kept if it reaches the
+    /// same conclusion.
     fn by_quorums(self, faults: &FaultAssumptions) -> Self {
         let Quorums { n, quorum, .. } = faults.quorums;
         let left = faults.available;
@@ -300,6 +313,7 @@ impl Bound {
         }
     }
 
+    /// Evaluates the formula n ≥ `factor` · f + `extra`.
     fn by_formula(n: u32, f: u32, factor: u32, extra: u32) -> Self {
         let max = n.saturating_sub(extra) / factor;
         let needed = factor * f + extra;
@@ -330,7 +344,8 @@ impl Bound {
         }
     }
 
-    /// The crashes that quorums of this size among `n` nodes tolerate.
+    /// Creates the bound that quorums among `n` nodes must intersect. Its description says how many
+    /// crashes they tolerate.
     #[must_use]
     pub fn quorum(setting: &'static str, quorum: u32, n: u32) -> Self {
         let holds = 2 * quorum > n;
@@ -373,7 +388,7 @@ fn too_few(left: u32, quorum: u32) -> String {
     )
 }
 
-/// How many servers are Byzantine from the start.
+/// Returns how many servers are Byzantine from the start.
 #[must_use]
 pub fn byzantine_count(scenario: &Scenario) -> u32 {
     let all = scenario.byzantine_by(Time::ZERO);

@@ -1,7 +1,7 @@
-//! The point of a preset: what its figure shows and says.
+//! The *point* of a preset: the lesson that its figure shows, and the sentence that states it.
 //!
-//! A preset is one fixed run, so its point can name an instant and numbers outright, and a test
-//! proves its claim. It is the last step of that run's [account](super::account).
+//! A preset is one fixed run, so its point can name an exact instant and exact numbers, and a test
+//! proves its claim. The point is the last step of that run's [account](super::account).
 
 use super::account::AccountStep;
 use crate::base::time::{Span, Time};
@@ -23,18 +23,19 @@ pub enum Picture {
     Chart(&'static str),
 }
 
-/// One sentence about one instant of a preset.
+/// A sentence about one instant of a preset's run.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct PointStatement {
-    /// The instant.
+    /// The instant that the sentence is about.
     pub at: Time,
-    /// The mechanism or the lesson. It names no picture, since a link may choose another.
+    /// The sentence that states the mechanism or the lesson. It must not mention a picture, since a
+    /// link may choose another.
     pub sentence: &'static str,
-    /// A query of the ended run that proves the sentence. In it, `at_ms` is the instant.
-    /// Only tests evaluate it, so a wasm build leaves the text out.
+    /// A query on the finished run that proves the sentence, in which `at_ms` is the instant. Only
+    /// tests evaluate the query, so a wasm build leaves it out.
     pub claim: &'static str,
-    /// Whether the sentence tells of a violation. The stage marks none that it does not tell.
+    /// Whether the sentence describes a violation. If not, the stage marks none.
     pub tells_violation: bool,
 }
 
@@ -43,24 +44,25 @@ pub struct PointStatement {
 pub struct PresetPoint {
     /// The preset's name.
     pub preset: &'static str,
-    /// `None` if the preset's written account ends with it.
+    /// The statement of the point, or `None` if the preset's written account supplies it.
     pub statement: Option<PointStatement>,
-    /// The nodes that the statement is about; none for the whole system.
+    /// The nodes that the statement is about. Empty if it is about the whole system.
     pub nodes: &'static [u16],
-    /// The kind of the messages that it is about, if not all that these nodes send.
+    /// The kind of message that the statement is about, unless it is about all that these nodes
+    /// send.
     pub messages: Option<&'static str>,
-    /// The picture that shows it.
+    /// The picture that shows the point.
     pub picture: Picture,
     /// The one control worth moving, as the value of the link parameter `figure`.
     pub setting: &'static str,
     /// The further positions of that control, as the value of the link parameter `then`.
     pub then: Option<&'static str>,
-    /// The preset beside it, if it is one half of a comparison.
+    /// The preset to show beside this one, if the two form a comparison.
     pub twin: Option<&'static str>,
 }
 
 impl PointStatement {
-    /// The statement of a preset's file.
+    /// Creates a statement from the fields in a preset's file.
     #[must_use]
     pub const fn new(
         ms: u64,
@@ -79,7 +81,7 @@ impl PointStatement {
 }
 
 impl PresetPoint {
-    /// The query of its figure's link.
+    /// Returns the query string of the link to the preset's figure.
     #[must_use]
     pub fn link(&self) -> String {
         let picture = match self.picture {
@@ -98,7 +100,8 @@ impl PresetPoint {
         )
     }
 
-    /// Its statement as a step, given the run at that instant.
+    /// Converts the statement into a step of an account. `world` must be at the statement's
+    /// instant.
     #[must_use]
     pub fn step(&self, world: &dyn World) -> Option<AccountStep> {
         let statement = self.statement?;

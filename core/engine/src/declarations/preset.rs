@@ -3,8 +3,11 @@
 use crate::scenario::Scenario;
 pub use crate::trace::DropReason;
 
-/// Defines a system's module `presets`, which its build script makes of the files in `presets/`.
-/// It has a constant for each preset, `ALL` in the order of the gallery, and their `POINTS`.
+/// Defines a system's `presets` module, which the system's build script generates from the files in
+/// `presets/`.
+///
+/// The module has a constant for each preset, the list `ALL` in the order of the gallery, and the
+/// presets' `POINTS`.
 #[macro_export]
 macro_rules! include_presets {
     () => {
@@ -18,11 +21,11 @@ macro_rules! include_presets {
 /// A named scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Preset {
-    /// Its name in links.
+    /// The name of the preset in links.
     pub name: &'static str,
     /// A title for the gallery.
     pub title: &'static str,
-    /// Its section of the preset gallery.
+    /// The section of the gallery in which the preset appears.
     pub chapter: Chapter,
     /// A description of one or two sentences.
     pub story: &'static str,
@@ -30,7 +33,8 @@ pub struct Preset {
     pub watch: &'static str,
     /// The scenario document.
     pub document: &'static str,
-    /// The contrasting preset: safe where this one violates a property, or the reverse.
+    /// The name of a contrasting preset, which is safe where this one violates a property, or the
+    /// reverse.
     pub counterpart: Option<&'static str>,
     /// The expected outcome.
     pub expects: Expect,
@@ -56,7 +60,7 @@ pub enum Chapter {
 }
 
 impl Chapter {
-    /// Its title.
+    /// Returns the title of the chapter.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -85,12 +89,12 @@ pub struct Expect {
 }
 
 impl Preset {
-    /// The scenario.
+    /// Parses the preset's scenario.
     ///
     /// # Panics
     ///
-    /// If the document is invalid, or its system is not registered. [`Scenario::parse`] returns
-    /// that error instead.
+    /// Panics if the document is invalid, or its system is not registered. [`Scenario::parse`]
+    /// returns an error instead.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
         Scenario::parse(self.document)

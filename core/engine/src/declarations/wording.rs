@@ -1,8 +1,12 @@
-//! What viewers say of a rule, a kind of message, a stage, a setting or a property.
+//! The words with which viewers describe a rule, a kind of message, a stage, a setting or a
+//! property.
 //!
-//! These words stand in the declaration of their subject, inside [`declare!`](crate::declare). The
-//! compiler parts them from it, and sorts them into the system's [`Vocabulary`]. So a protocol that
-//! holds a rule links none of its captions.
+//! An author writes these words next to their subject, inside [`declare!`](crate::declare), by
+//! chaining methods such as [`Declared::caption`]. Each call attaches a [`Note`] to the
+//! declaration.
+//!
+//! At compile time, the notes are separated from their subjects and sorted into the system's
+//! [`Vocabulary`]. Protocol code that uses a rule therefore links none of the rule's captions.
 
 mod declare;
 pub mod shared;
@@ -21,14 +25,15 @@ use crate::model::spec::Stage;
 use crate::scenario::Scenario;
 pub use vocabulary::{Blanks, Note, Vocabulary};
 
-/// The most notes of one declaration. They exist only at compile time, so room costs nothing.
+/// The maximum number of notes on one declaration. Declarations exist only at compile time, so
+/// spare room costs nothing.
 const MAX_NOTES: usize = 6;
 
-/// An item with its words.
+/// An item, such as a rule or a setting, together with the words that describe it.
 #[derive(Clone, Copy, Debug)]
 #[must_use]
 pub struct Declared<T> {
-    /// What a run needs of it.
+    /// The item itself, which is all that a run needs.
     pub item: T,
     subject: DeclaredNames,
     notes: [Option<Note>; MAX_NOTES],
@@ -37,11 +42,12 @@ pub struct Declared<T> {
 /// The words of a declaration, without its item.
 pub type Wording = Declared<()>;
 
-/// How each table names what is declared. It is `None` for the tables that cannot hold it.
+/// The keys by which the tables of a [`Vocabulary`] refer to a declared item. A key is `None` if
+/// its table cannot hold such an item.
 #[derive(Clone, Copy, Debug)]
 struct DeclaredNames {
     name: &'static str,
-    /// The class of its [`Brief`].
+    /// The class of the item's [`Brief`].
     class: Option<&'static str>,
     sign: Option<Sign>,
     input: Option<ScenarioInput>,
@@ -107,12 +113,12 @@ impl<T: Copy> Declared<T> {
         }))
     }
 
-    /// Itself, so that `declare!` takes an item with or without words.
+    /// Returns `self`, so that `declare!` can accept an item both with and without words.
     pub const fn declared(self) -> Self {
         self
     }
 
-    /// Its words alone.
+    /// Returns the words without the item.
     pub const fn wording(self) -> Wording {
         Declared {
             item: (),
@@ -121,21 +127,23 @@ impl<T: Copy> Declared<T> {
         }
     }
 
-    /// The textbook's term for a rule.
+    /// Sets the textbook term for a rule.
     pub const fn term(self, term: &'static str) -> Self {
         self.with(Note::Term((self.subject.name, term)))
     }
 
-    /// Its caption during playback: see [`Brief::caption`]. Kinds of message with the same caption are
-    /// told together. A kind that several phases list has one for each.
+    /// Adds a caption for playback. See [`Brief::caption`].
+    ///
+    /// Kinds of message that have the same caption are described together. A kind that several
+    /// phases list needs one caption for each.
     pub const fn caption(self, caption: &'static str) -> Self {
         self.brief(Speech::Other, None, caption)
     }
 
-    /// Adds to the caption before this call why its phase is needed: see [`Brief::reason`].
+    /// Adds to the preceding caption the reason why its phase is needed. See [`Brief::reason`].
     ///
     /// # Panics
-    /// At compile time, if the call before was not for a caption.
+    /// Panics at compile time if the preceding call did not add a caption.
     pub const fn reason(mut self, reason: &'static str) -> Self {
         let mut last = MAX_NOTES - 1;
         while last > 0 && self.notes[last].is_none() {
@@ -148,56 +156,59 @@ impl<T: Copy> Declared<T> {
         self
     }
 
-    /// Leaves it without any caption, since other steps tell it.
+    /// Suppresses the item's caption, for an event that other steps already describe.
     pub const fn untold(self) -> Self {
         self.caption("")
     }
 
-    /// The caption of a proposal or a vote while no values conflict. `{first}` is the value.
+    /// Adds the caption for a proposal or a vote, which is used while no values conflict. In the
+    /// template, `{first}` is the value.
     pub const fn speech(self, speech: Speech, caption: &'static str) -> Self {
         self.brief(speech, None, caption)
     }
 
-    /// Its caption where the events of a step pass a test. The first such caption replaces the one
-    /// without a condition, in a system without phases.
+    /// Adds a caption for steps whose events pass `condition`. In a system without phases, the
+    /// first caption that matches replaces the unconditional one.
     pub const fn caption_when(self, condition: BriefCondition, caption: &'static str) -> Self {
         self.brief(Speech::Other, Some(condition), caption)
     }
 
-    /// Its words in the story of a failure.
+    /// Adds the sentences that describe the item in the story of a failure.
     pub const fn cue(self, mut cue: Cue) -> Self {
         cue.sign = self.subject.sign.expect("this is no sign of a story");
         self.with(Note::Cue(cue))
     }
 
-    /// Why a kind of message is sent, for beginners.
+    /// Adds an explanation for beginners of why a kind of message is sent.
     pub const fn purpose(self, explanation: fn(&Scenario) -> String) -> Self {
         let kind = self.subject.name;
         self.with(Note::Reason(PhasePurpose { kind, explanation }))
     }
 
-    /// The conditions of which an input needs one to have an effect. Each call adds a further need.
+    /// Declares that the input has an effect only if one of these conditions holds. Each call adds
+    /// a further need.
     pub const fn needs(self, any: &'static [Condition]) -> Self {
         let input = self.subject.input.expect("only an input has needs");
         self.with(Note::Need(Need { input, any }))
     }
 
-    /// The name of a property's violation: "Stale read" for "No stale reads".
+    /// Sets the name for a violation of a property, such as "Stale read" for "No stale reads".
     pub const fn violation(self, name: &'static str) -> Self {
         self.with(Note::Violation((self.subject.name, name)))
     }
 
-    /// What it means to code that names no system.
+    /// Tags the item with a meaning that generic code can act on.
     pub const fn means(self, meaning: Meaning) -> Self {
         self.with(Note::Meaning((self.subject.name, meaning)))
     }
 }
 
-/// Lets an item take the words that suit it.
+/// Gives an item type the listed methods of [`Declared`], so that words can be chained directly
+/// onto an item.
 macro_rules! declarable {
     ($type:ty, |$name:ident| $subject:expr, $($method:ident($($argument:ident: $of:ty),*)),*) => {
         impl $type {
-            /// It, without words so far.
+            /// Wraps the item in a declaration that has no words yet.
             pub const fn declared(self) -> Declared<Self> {
                 let $name = self.name;
                 Declared::new(self, $subject)

@@ -2,10 +2,10 @@
 
 use super::Head;
 
-/// A value that should be zero.
+/// A dial that shows a value that should be zero.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OffsetDial {
-    /// Its label.
+    /// The label of the dial.
     pub head: Head,
     /// The deviation, in milliseconds.
     pub value: f64,
@@ -14,14 +14,15 @@ pub struct OffsetDial {
 }
 
 impl OffsetDial {
-    /// The deflection of the hand for `value`, in turns: half a turn at `max`, and never more.
+    /// Returns the deflection of the hand for `value`, in turns. The hand reaches half a turn at
+    /// `max`, and goes no further.
     #[must_use]
     pub fn turn(value: f64, max: f64) -> f64 {
         (value / max.max(1e-9)).clamp(-1.0, 1.0) / 2.0
     }
 }
 
-/// The full-scale value: a round number that no dial exceeds.
+/// Returns the full-scale value in milliseconds: a round number that no dial exceeds.
 #[must_use]
 pub fn scale(dials: &[OffsetDial]) -> f64 {
     let max = dials

@@ -13,7 +13,7 @@ pub struct Logs {
     pub first: u64,
     /// How many indices are shown.
     pub count: usize,
-    /// The logs.
+    /// The logs, each with its header.
     pub rows: Vec<(Head, Log)>,
 }
 

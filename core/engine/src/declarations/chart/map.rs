@@ -18,9 +18,9 @@ pub struct Map {
 /// An item on a map.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Spot {
-    /// Its label.
+    /// The label of the spot.
     pub head: Head,
-    /// Its position as (x, y) from the top left, each from 0 to 1.
+    /// The position as (x, y) from the top left, each from 0 to 1.
     pub at: (f64, f64),
     /// An index into [`Map::keys`].
     pub state: u8,
@@ -29,16 +29,16 @@ pub struct Spot {
 /// A line between two spots.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// Its ends, as indices into [`Map::spots`].
+    /// The two ends of the line, as indices into [`Map::spots`].
     pub ends: (usize, usize),
-    /// Its state, if it has one.
+    /// The state of the line as an index into [`Map::keys`], if it has one.
     pub state: Option<u8>,
-    /// Its label; may be empty.
+    /// The label of the line, which may be empty.
     pub label: String,
 }
 
 impl Map {
-    /// The spot nearest to a position.
+    /// Returns the spot nearest to a position.
     pub(super) fn nearest(&self, (x, y): (f64, f64)) -> Option<&Spot> {
         let squared_distance = |spot: &Spot| {
             let (dx, dy) = (spot.at.0 - x, spot.at.1 - y);
@@ -49,15 +49,15 @@ impl Map {
             .min_by(|one, other| squared_distance(one).total_cmp(&squared_distance(other)))
     }
 
-    /// The node that the spot at this index represents.
+    /// Returns the node that the spot at index `place` represents, if any.
     #[must_use]
     pub fn node(&self, place: usize) -> Option<NodeId> {
         self.spots.get(place)?.head.node
     }
 }
 
-/// A point around the centre: `turn` is the fraction of a full turn clockwise from the top, and
-/// `radius` the fraction of the full radius.
+/// Converts polar coordinates to a position on the map. `turn` is the fraction of a full turn
+/// clockwise from the top, and `radius` is the fraction of the full radius.
 #[must_use]
 pub fn round(turn: f64, radius: f64) -> (f64, f64) {
     let angle = turn * std::f64::consts::TAU;
@@ -67,7 +67,7 @@ pub fn round(turn: f64, radius: f64) -> (f64, f64) {
     )
 }
 
-/// The degrees east and north of each of the [`KNOWN_REGIONS`].
+/// The longitude and latitude of each of the [`KNOWN_REGIONS`], in degrees east and north.
 const COORDINATES: [(i16, i16); KNOWN_REGIONS.len()] = [
     (-78, 39),
     (-120, 46),
@@ -80,19 +80,21 @@ const COORDINATES: [(i16, i16); KNOWN_REGIONS.len()] = [
 ];
 
 impl Spot {
-    /// The degrees east and north of a built-in region.
+    /// Returns the longitude and latitude of a built-in region, in degrees east and north.
     #[must_use]
     pub fn coordinates(region: &str) -> Option<(f32, f32)> {
-        let (east, north) = COORDINATES[KNOWN_REGIONS.iter().position(|it| *it == region)?];
+        let (east, north) = COORDINATES[KNOWN_REGIONS.iter().position(|known| *known == region)?];
         Some((east.into(), north.into()))
     }
 }
 
-/// The positions of these regions on the world map, or on a circle if any of them is unknown.
+/// Returns the positions of the named regions on the world map. If any region is unknown, all are
+/// placed on a circle instead.
 #[must_use]
 pub fn places(names: &[String]) -> Vec<(f64, f64)> {
     let known = |name: &String| {
-        let place = Spot::coordinates(name).map(|it| (f64::from(it.0), f64::from(it.1)));
+        let place =
+            Spot::coordinates(name).map(|degrees| (f64::from(degrees.0), f64::from(degrees.1)));
         place.map(|(east, north)| ((east + 130.0) / 290.0, (58.0 - north) / 96.0))
     };
     let all: Option<Vec<(f64, f64)>> = names.iter().map(known).collect();

@@ -1,4 +1,8 @@
-//! Chart readouts: the text for a position chosen by mouse, touch or keyboard.
+//! Produces a chart's *readout*: the text that describes the position chosen by mouse, touch or
+//! keyboard.
+//!
+//! Positions are fractions of the chart's width and height, so this code does not depend on how
+//! large the chart is drawn.
 
 use super::{Bars, ChartShape, Curve, Curves, Head, Lanes, Look, Matrix, Piece, Plot, Stroke};
 use crate::base::time::Time;
@@ -7,7 +11,8 @@ use crate::t;
 use crate::text::language::numeral;
 
 impl Curves {
-    /// The points of the first curve, if they are a few single runs, of which one is marked.
+    /// Returns the points of the first curve if each stands for a single run. That is assumed if
+    /// the curve joins only a few points, and the chart's only mark is at one of them.
     #[must_use]
     pub fn runs(&self) -> Option<&[(f64, f64)]> {
         const MAX_RUNS: usize = 10;
@@ -23,8 +28,10 @@ impl Curves {
         .then_some(&curve.points)
     }
 
-    /// The run on the stage, where it is not one of those: a last curve whose only point is at the
-    /// mark. It has no point if that run has no result.
+    /// Returns the curve for the run on the stage, if that run is not one of [`Self::runs`].
+    ///
+    /// This is the last curve, and its only point is at the mark. It has no point if the run has no
+    /// result.
     #[must_use]
     pub fn marked_run(&self) -> Option<&Curve> {
         self.runs()?;
@@ -33,7 +40,7 @@ impl Curves {
         (last.key.style == Look::Warn && last.points.iter().all(is_at_mark)).then_some(last)
     }
 
-    /// The position of the one of those that is nearest to a fraction of the width.
+    /// Returns the x value of the run in [`Self::runs`] that is nearest to a fraction of the width.
     #[must_use]
     pub fn nearest_run(&self, fraction: f64) -> Option<f64> {
         let distance = |x: &f64| (x - self.extent().0 * fraction).abs();
@@ -41,7 +48,7 @@ impl Curves {
         all.min_by(|one, other| distance(one).total_cmp(&distance(other)))
     }
 
-    /// The maxima of both axes, which start at zero.
+    /// Returns the maxima of the x and y axes, both of which start at zero.
     #[must_use]
     pub fn extent(&self) -> (f64, f64) {
         let points = self.curves.iter().flat_map(|curve| &curve.points);
@@ -54,7 +61,7 @@ impl Curves {
 }
 
 impl Plot {
-    /// The number of columns and rows for keyboard navigation.
+    /// Returns the number of columns and rows for keyboard navigation.
     #[must_use]
     pub fn places(&self) -> (usize, usize) {
         /// The number of steps along a continuous axis.
@@ -75,7 +82,7 @@ impl Plot {
         (across.max(1), down.max(1))
     }
 
-    /// The readout at a position, given as fractions of the width and height.
+    /// Returns the readout at a position, given as fractions of the width and height.
     #[must_use]
     pub fn read(&self, (x, y): (f64, f64)) -> Option<String> {
         match &self.shape {
@@ -101,7 +108,7 @@ impl Plot {
     }
 }
 
-/// The element at a fraction of a slice's length.
+/// Returns the element at the fraction `part` of a slice's length.
 fn at<T>(all: &[T], part: f64) -> Option<&T> {
     let place = (part.clamp(0.0, 1.0) * all.len() as f64) as usize;
     all.get(place).or(all.last())
@@ -122,6 +129,8 @@ fn header_label(head: &Head) -> String {
     }
 }
 
+/// Returns the readout of all curves at the fraction `x` of the width. Each curve contributes its
+/// last point at or before that position.
 fn of_curves(curves: &Curves, x: f64) -> String {
     let place = curves.nearest_run(x).unwrap_or(curves.extent().0 * x);
     let values = curves.curves.iter().filter_map(|curve| {
@@ -166,6 +175,7 @@ fn of_matrix(matrix: &Matrix, (x, y): (f64, f64)) -> Option<String> {
     ))
 }
 
+/// Returns the readout of the intervals that cover a position in a lane.
 fn of_lanes(lanes: &Lanes, (x, y): (f64, f64)) -> Option<String> {
     let (head, pieces) = at(&lanes.rows, y)?;
     let instant = Time((lanes.until.0 as f64 * x) as u64);
@@ -176,7 +186,8 @@ fn of_lanes(lanes: &Lanes, (x, y): (f64, f64)) -> Option<String> {
         .map(|piece| {
             let state = t(lanes.states[usize::from(piece.state)].name);
             let Piece { name, from, to, .. } = piece;
-            // Both are translated already; omit the state if the name starts with it.
+            // The name and the state are already translated. Omit the state if the name starts with
+            // it.
             if name.starts_with(state) {
                 t!("{name}, {from} to {to}", name, from, to)
             } else {

@@ -13,9 +13,9 @@ pub struct Sweep {
     pub adjustable: Option<AdjustableSetting>,
     /// Derives the scenarios to run from the base scenario.
     pub runs: fn(&Scenario) -> Vec<Scenario>,
-    /// Whether a run in progress can stop early.
+    /// Returns whether a run in progress can stop early.
     pub can_stop: fn(&dyn World) -> bool,
-    /// The measurement taken from each run.
+    /// Takes the measurement from a run.
     pub measure: fn(&dyn World) -> f64,
     /// Builds the plot from the scenario, all runs, and the measurements so far in the same order.
     pub plot: fn(&Scenario, &[Scenario], &[f64]) -> Plot,
@@ -26,7 +26,7 @@ pub struct Sweep {
 pub struct AdjustableSetting {
     /// The name of the parameter that is varied.
     pub parameter: &'static str,
-    /// The minimum and maximum that the chart covers.
+    /// Returns the minimum and maximum that the chart covers.
     pub range: fn(&Scenario) -> [Span; 2],
 }
 
@@ -36,7 +36,8 @@ impl Debug for Sweep {
     }
 }
 
-/// Keeps only the valid scenarios: another cluster size may conflict with the settings.
+/// Filters out invalid scenarios. This is needed because another cluster size may conflict with the
+/// settings.
 pub fn valid(scenarios: impl Iterator<Item = Scenario>) -> impl Iterator<Item = Scenario> {
     scenarios.filter(|run| (run.spec.check)(&run.settings, &run.membership).is_ok())
 }

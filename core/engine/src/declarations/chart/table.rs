@@ -1,4 +1,4 @@
-//! Charts as data tables, for screen readers and spreadsheets.
+//! Converts charts into data tables, for screen readers and spreadsheets.
 
 use super::{Bars, ChartShape, Curves, Head, Lanes, Logs, Map, Matrix, OffsetDial, Plot, Tree};
 use crate::declarations::metric::Unit;
@@ -14,7 +14,7 @@ pub struct ChartTable {
 }
 
 impl Plot {
-    /// The plot's data as a table.
+    /// Returns the plot's data as a table.
     #[must_use]
     pub fn table(&self) -> ChartTable {
         match &self.shape {
@@ -30,7 +30,7 @@ impl Plot {
     }
 }
 
-/// A column's name with its unit.
+/// Returns the translated title of a column, followed by its unit.
 fn titled(title: &str, unit: Unit) -> String {
     match unit.sign() {
         "" => t(title).into(),
@@ -38,7 +38,7 @@ fn titled(title: &str, unit: Unit) -> String {
     }
 }
 
-/// One row for each x at which any curve has a point.
+/// Builds a table with one row for each x value at which any curve has a point.
 fn of_curves(curves: &Curves) -> ChartTable {
     let lines = &curves.curves;
     let mut places: Vec<f64> = Vec::new();
@@ -108,7 +108,7 @@ fn of_matrix(matrix: &Matrix) -> ChartTable {
     }
 }
 
-/// One row for each interval.
+/// Builds a table with one row for each interval.
 fn of_lanes(lanes: &Lanes) -> ChartTable {
     let pieces = lanes.rows.iter().flat_map(|(head, pieces)| {
         pieces.iter().map(move |piece| {
@@ -174,7 +174,7 @@ fn of_dials(dials: &[OffsetDial]) -> ChartTable {
     }
 }
 
-/// One row for each branch, from the root on.
+/// Builds a table with one row for each vertex, starting from the root.
 fn of_tree(tree: &Tree) -> ChartTable {
     let branches = tree.rows.iter().flatten().map(|branch| {
         let state = tree.keys.get(usize::from(branch.state));
@@ -191,7 +191,7 @@ fn of_tree(tree: &Tree) -> ChartTable {
     }
 }
 
-/// One row for each spot, then one for each labelled line.
+/// Builds a table with one row for each spot, followed by one for each labelled line.
 fn of_map(map: &Map) -> ChartTable {
     let spots = map.spots.iter().map(|spot| {
         let Head { name, note, .. } = &spot.head;

@@ -15,31 +15,31 @@ pub struct Pick {
 /// A tree, from its root at the top.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tree {
-    /// The states that a branch can have.
+    /// The states that a vertex can have.
     pub keys: &'static [Key],
     /// The nodes whose tree can be selected.
     pub of: Vec<Head>,
     /// The index in `of` of the node whose tree this is.
     pub chosen: usize,
-    /// The branches, row by row, each row from left to right.
+    /// The vertices, row by row, each row from left to right.
     pub rows: Vec<Vec<Vertex>>,
 }
 
 /// A vertex of a tree; its children are drawn below it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Vertex {
-    /// Its left edge and its width, as fractions of the total width.
+    /// The left edge and the width of the vertex, as fractions of the total width.
     pub at: (f64, f64),
     /// An index into [`Tree::keys`].
     pub state: u8,
-    /// Its full label, and a short one for narrow spaces.
+    /// The full label, and a short label for narrow spaces.
     pub name: (String, String),
-    /// Its description.
+    /// The description that the readout and the table show.
     pub description: String,
 }
 
 impl Tree {
-    /// The branch at a position, given as fractions of the width and height.
+    /// Returns the vertex at a position, given as fractions of the width and height.
     pub(super) fn read(&self, (x, y): (f64, f64)) -> Option<&Vertex> {
         let place = (y.clamp(0.0, 1.0) * self.rows.len() as f64) as usize;
         let row = self.rows.get(place).or(self.rows.last())?;
@@ -47,7 +47,7 @@ impl Tree {
         row.get(after.saturating_sub(1))
     }
 
-    /// The maximum number of branches in a row.
+    /// Returns the largest number of vertices in any row.
     pub(super) fn widest(&self) -> usize {
         self.rows.iter().map(Vec::len).max().unwrap_or(0)
     }

@@ -1,4 +1,8 @@
-//! Message complexity chart: messages per decision by cluster size, across the loaded systems.
+//! The message complexity chart, which compares how many messages a decision takes as the cluster
+//! grows.
+//!
+//! For each loaded system and cluster size, the chart makes one run with a decision and one
+//! without. The difference in their message counts is drawn beside the theoretical prediction.
 
 use crate::declarations::chart::sweep::Sweep;
 use crate::declarations::chart::{
@@ -11,7 +15,7 @@ use crate::registry;
 use crate::scenario::Scenario;
 use crate::{t, text};
 
-/// Message complexity, for systems that define a decision.
+/// The message complexity chart, for systems that define a decision.
 pub const COST: Chart = Chart {
     name: "cost",
     title: "Message complexity",
@@ -36,9 +40,11 @@ const STYLES: [Look; 6] = [
     Look::Faint,
 ];
 
-/// The scenario's system and the other loaded systems that define a decision, each with its style.
+/// Returns the scenario's system and the other loaded systems that define a decision, each with its
+/// style.
 ///
-/// A system with a family is compared only with that. Elsewhere a family shares one style.
+/// A system that belongs to a family is compared only with that family. In the chart of any other
+/// system, the members of a family share one style.
 fn compared_systems(scenario: &Scenario) -> Vec<(&'static Spec, Look)> {
     let own = family(scenario.spec.name);
     let mut styles = STYLES.into_iter().skip(1);
@@ -50,14 +56,14 @@ fn compared_systems(scenario: &Scenario) -> Vec<(&'static Spec, Look)> {
         }
         let relatives = family(spec.name);
         let mut earlier = all.iter().filter(|_| own.is_empty());
-        let shared = earlier.find(|(it, _)| relatives.contains(&it.name));
+        let shared = earlier.find(|(other, _)| relatives.contains(&other.name));
         let look = shared.map(|(_, look)| *look).or_else(|| styles.next());
         all.extend(look.map(|look| (spec, look)));
     }
     all
 }
 
-/// Two runs for each system and size: one with a decision, and a baseline without.
+/// Returns two runs for each system and size: one with a decision, and a baseline without.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
     let of = |(spec, _): (&'static Spec, Look)| {
         let runs = |nodes| spec.decision?.runs(nodes);
@@ -69,6 +75,7 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
         .collect()
 }
 
+/// Plots a measured and a theoretical curve for each system, from the measurements made so far.
 fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
     let mut curves: Vec<Curve> = Vec::new();
     let mut formulas = Vec::new();
@@ -93,7 +100,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
             stroke,
             points,
         };
-        // The caption takes its room from the chart, so it has one formula for each style.
+        // A longer caption leaves less room for the chart, so list only one formula for each style.
         if curves.iter().all(|curve| curve.key.style != style) {
             formulas.push(format!("{}: {}", spec.name, t(decision.formula)));
         }
@@ -110,7 +117,8 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
             t!("Counting the messages of fault-free runs with one decision.").into()
         },
         shape: ChartShape::Curves(Curves {
-            // A linear scale tells linear from quadratic growth, but has no room for more.
+            // A linear scale shows the difference between linear and quadratic growth within a
+            // family, but has no room for a wider range.
             logarithmic: family(scenario.spec.name).is_empty(),
             x: Axis {
                 title: "n",

@@ -1,6 +1,8 @@
-//! Consistency chart: the history of reads and writes, and the consistency models it satisfies.
+//! The consistency chart, which shows the clients' reads and writes and the consistency models that
+//! they satisfy.
 //!
-//! If a model is violated, only the operations of the counterexample are shown.
+//! Each client has a lane, in which an operation is an interval from invocation to response. If a
+//! model is violated, only the operations of the counterexample are shown.
 
 use crate::analysis::operations::Operations;
 use crate::base::time::Time;
@@ -14,7 +16,7 @@ use crate::trace::{Event, EventKind};
 use crate::world::World;
 use crate::{t, text};
 
-/// The clients' history, checked against each consistency model.
+/// The chart of the clients' history, checked against each consistency model.
 pub const HISTORY: Chart = Chart {
     name: "history",
     title: "Consistency",
@@ -33,7 +35,10 @@ const STATES: &[Key] = &[
     key(text!("write"), Look::Second),
 ];
 
-/// Reads that agree show eventual consistency only if the replicas have `converged` too.
+/// Plots the history of a run.
+///
+/// `converged` says whether the replicas have converged. Until they have, reads that agree do not
+/// show eventual consistency.
 pub fn plot(world: &dyn World, converged: bool) -> Plot {
     let history = of_run(world);
     let verdicts = Model::ALL.map(|model| match model {
@@ -76,7 +81,7 @@ pub fn plot(world: &dyn World, converged: bool) -> Plot {
     }
 }
 
-/// The counterexample to the weakest violated model, which is the most informative one.
+/// Returns the counterexample to the weakest violated model, which is the most informative.
 fn counterexample(verdicts: &[(Model, Conformance)]) -> Option<Vec<usize>> {
     verdicts
         .iter()
@@ -87,7 +92,7 @@ fn counterexample(verdicts: &[(Model, Conformance)]) -> Option<Vec<usize>> {
         })
 }
 
-/// A short label of what an operation wrote or read.
+/// Returns a short label that says what an operation wrote or read.
 fn label(world: &dyn World, history: &[Operation], one: &Operation) -> String {
     let names = Operations::of(world);
     let op = names.name(Op::plain(one.client, one.number, !one.writes));
@@ -110,7 +115,8 @@ fn label(world: &dyn World, history: &[Operation], one: &Operation) -> String {
     }
 }
 
-/// When the client received responses to an operation, as far as the event log still has them.
+/// Returns the times at which the client received responses to an operation, as far as the event
+/// log still has them.
 fn response_times(world: &dyn World, one: &Operation) -> Vec<Time> {
     /// Only this many of the latest events are searched.
     const RECENT: usize = 20_000;
@@ -133,7 +139,7 @@ fn response_times(world: &dyn World, one: &Operation) -> Vec<Time> {
         .collect()
 }
 
-/// The caption: which models hold, and an explanation of the counterexample.
+/// Builds the caption, which says which models hold and explains the counterexample.
 fn caption(
     history: &[Operation],
     verdicts: &[(Model, Conformance)],

@@ -1,4 +1,5 @@
-//! Latency chart: a histogram with its mean, three percentiles and, optionally, a theoretical prediction.
+//! The latency chart: a histogram of response times, with their mean, three percentiles and an
+//! optional theoretical prediction.
 
 use crate::base::time::{Span, Time};
 use crate::declarations::chart::{
@@ -12,7 +13,7 @@ use crate::{t, text};
 /// The maximum number of bins up to the 99th percentile.
 const MAX_BINS: u64 = 40;
 
-/// The distribution of response latencies.
+/// The chart of the distribution of response latencies.
 pub const LATENCIES: Chart = Chart {
     name: "latencies",
     title: "Latency",
@@ -20,10 +21,12 @@ pub const LATENCIES: Chart = Chart {
     plot: ChartSource::Run(|world| latencies(world, None)),
 };
 
-/// A theoretical model: its name, and the fraction of responses slower than a latency in ms.
+/// A theoretical model: its name, and a function that gives the fraction of responses slower than a
+/// latency in milliseconds.
 pub type Theory<'a> = (&'static str, &'a dyn Fn(f64) -> f64);
 
-/// The latency histogram, with a theoretical prediction if one is given.
+/// Plots the latency histogram, with a theoretical prediction if one is given. The histogram ends
+/// at the 99th percentile.
 pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
     let all = metric::latencies(world);
     let max = rank(&all, 99).unwrap_or_default();
@@ -60,7 +63,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
             points: (0..shares.len()).map(share).collect(),
         });
     }
-    // In priority order: where labels overlap, the one listed first is shown.
+    // The marks are in order of priority. Where labels overlap, the one listed first is shown.
     let marks = [(50, t!("median")), (99, "99 %"), (90, "90 %")];
     let marks = marks.into_iter().filter_map(|(share, name)| {
         let span = rank(&all, share)?;
@@ -81,7 +84,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
             curves,
             marks: mean(&all)
                 .filter(|mean| *mean <= bin_start(shares.len()))
-                .map(|it| (it, t!("mean").into()))
+                .map(|mean| (mean, t!("mean").into()))
                 .into_iter()
                 .chain(marks)
                 .collect(),
@@ -89,7 +92,8 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
     }
 }
 
-/// The fraction of responses in each bin, up to the latency `max`.
+/// Returns the fraction of all responses that falls in each bin of `width` microseconds, up to the
+/// latency `max`.
 fn shares(sorted: &[Span], width: u64, max: Span) -> Vec<f64> {
     let mut counts = vec![0u32; (max.0 / width + 1) as usize];
     for span in sorted.iter().take_while(|span| **span <= max) {
@@ -99,9 +103,10 @@ fn shares(sorted: &[Span], width: u64, max: Span) -> Vec<f64> {
     counts.iter().map(|count| f64::from(*count) / all).collect()
 }
 
-/// The mean in milliseconds.
+/// Returns the mean in milliseconds, or `None` if there are no latencies.
 fn mean(all: &[Span]) -> Option<f64> {
-    (!all.is_empty()).then(|| all.iter().map(|it| it.ms()).sum::<f64>() / all.len() as f64)
+    (!all.is_empty())
+        .then(|| all.iter().map(|latency| latency.ms()).sum::<f64>() / all.len() as f64)
 }
 
 fn caption(all: &[Span]) -> String {

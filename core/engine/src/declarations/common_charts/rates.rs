@@ -1,4 +1,7 @@
-//! Load chart: offered load, work done, throughput and failures over time.
+//! The load chart, which shows offered load, work done, goodput and failures over time.
+//!
+//! Each curve counts events in time bins. While the run lasts, the caption gives the latest rates.
+//! Once the run is over, it gives the mean rates over the [`LoadPeriod`].
 
 use crate::analysis::requests::planned;
 use crate::base::time::Time;
@@ -13,14 +16,14 @@ use crate::trace::event_log::RequestRecord;
 use crate::world::World;
 use crate::{t, text};
 
-/// The lower and upper bound on the maximum number of time bins.
+/// The range within which the maximum number of time bins is kept.
 const BIN_LIMITS: (u64, u64) = (10, 60);
-/// The target number of requests per bin; narrower bins would show noise rather than load.
+/// The target number of requests per bin. Narrower bins would show noise rather than load.
 const REQUESTS_PER_BIN: u64 = 4;
-/// Requests per moving average: enough that a single one hardly shows.
+/// The number of requests in a moving average, which is enough that a single request hardly shows.
 const REQUESTS_PER_AVERAGE: usize = 30;
 
-/// Requests, work done, responses and failures per second.
+/// The chart of requests, work done, responses and failures per second.
 pub const RATES: Chart = Chart {
     name: "rates",
     title: "Load",
@@ -28,13 +31,13 @@ pub const RATES: Chart = Chart {
     plot: ChartSource::Run(plot),
 };
 
-/// Like `RATES`, smoothed by a moving average over about `REQUESTS_PER_AVERAGE` requests if bins
-/// hold fewer.
+/// A variant of [`RATES`] that is smoothed by a moving average, if its bins hold too few requests.
 pub const AVERAGED_RATES: Chart = Chart {
     plot: ChartSource::Run(averaged),
     ..RATES
 };
 
+/// Plots the rates as moving averages over about [`REQUESTS_PER_AVERAGE`] requests.
 fn averaged(world: &dyn World) -> Plot {
     let mut plot = plot(world);
     let ChartShape::Curves(Curves { curves, .. }) = &mut plot.shape else {
@@ -63,12 +66,14 @@ const fn key(name: &'static str, style: Look) -> Key {
     Key { name, style }
 }
 
-/// The end times of requests that got a fallback response (if `fallback`) or that failed (if not).
+/// Returns the times at which requests failed, either with or without a `fallback` response.
 fn unanswered(world: &dyn World, fallback: bool) -> impl Iterator<Item = Time> {
     let ends = issued_requests(world).filter_map(|request| request.failed);
     ends.filter(move |end| end.1 == fallback).map(|end| end.0)
 }
 
+/// Plots a curve for each rate. The curves for work, fallbacks and failures appear only if the run
+/// has such events.
 fn plot(world: &dyn World) -> Plot {
     let now = world.now();
     let max_bins = (issued_requests(world).count() as u64 / REQUESTS_PER_BIN)
@@ -118,7 +123,8 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The time over which the mean rates of a finished run are taken. Idle time at its end is left out.
+/// The period over which the mean rates of a finished run are taken. Idle time at the end of the
+/// run is left out.
 #[derive(Clone, Copy, Debug)]
 pub struct LoadPeriod {
     last_request: Time,
@@ -126,7 +132,8 @@ pub struct LoadPeriod {
 }
 
 impl LoadPeriod {
-    /// Whether the run has ended, or has no request or script action left: health checks never end.
+    /// Returns whether the run has ended, or has no request or script action left. The second case
+    /// matters because health checks never end.
     #[must_use]
     pub fn is_over(world: &dyn World) -> bool {
         let scenario = world.scenario();
@@ -139,7 +146,7 @@ impl LoadPeriod {
                     .all(|request| outcome(request).is_some_and(|at| at <= now))
     }
 
-    /// The load period of a run for which [`Self::is_over`] holds.
+    /// Returns the load period of a run for which [`Self::is_over`] holds.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
         let mut last_request = Time::ZERO;
@@ -161,23 +168,25 @@ impl LoadPeriod {
         }
     }
 
-    /// Requests per second until the last was issued, so that an overload exceeds the goodput.
+    /// Returns the offered load in requests per second. The rate is taken only until the last
+    /// request was issued, so that under overload it exceeds the goodput.
     #[must_use]
     pub fn offered(self, requests: usize) -> f64 {
         per_second(requests, self.last_request)
     }
 
-    /// Events per second until the last request was answered or failed.
+    /// Returns the rate of `events` per second, taken until the last request was answered or
+    /// failed.
     #[must_use]
     pub fn rate(self, events: usize) -> f64 {
         per_second(events, self.last_outcome)
     }
 }
 
-/// When a request was answered or failed.
+/// Returns when a request was answered or failed.
 fn outcome(request: &RequestRecord) -> Option<Time> {
     let answered = request.response.map(|response| response.0);
-    answered.or(request.failed.map(|it| it.0))
+    answered.or(request.failed.map(|failure| failure.0))
 }
 
 fn per_second(count: usize, until: Time) -> f64 {
@@ -188,7 +197,7 @@ fn per_second(count: usize, until: Time) -> f64 {
     }
 }
 
-/// The caption of a finished run.
+/// Builds the caption of a finished run, which lists the mean rates.
 fn means(world: &dyn World) -> String {
     let period = LoadPeriod::of(world);
     let worked = world
@@ -216,7 +225,8 @@ fn means(world: &dyn World) -> String {
     )
 }
 
-/// The caption: the latest value of each curve, or its mean once the run has ended.
+/// Builds the caption, which lists the latest value of each curve, or its mean once the run is
+/// over.
 fn caption(world: &dyn World, curves: &[Curve]) -> String {
     if LoadPeriod::is_over(world) {
         return means(world);

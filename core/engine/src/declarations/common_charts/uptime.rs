@@ -1,4 +1,4 @@
-//! Uptime chart: when each server was up, and for what fraction of the time.
+//! The uptime chart, which shows when each server was up, and for what fraction of the time.
 
 use crate::base::time::Time;
 use crate::declarations::chart::{
@@ -11,7 +11,7 @@ use crate::trace::annotation::Annotation;
 use crate::world::World;
 use crate::{t, text};
 
-/// The up and down intervals of each server.
+/// The chart of each server's up and down intervals.
 pub const UPTIME: Chart = Chart {
     name: "uptime",
     title: "Uptime",
@@ -32,6 +32,7 @@ const STATES: &[Key] = &[
     },
 ];
 
+/// Plots a lane for each server, from the crashes and restarts in the run's history.
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let now = world.now();
@@ -87,7 +88,7 @@ struct Lane {
 }
 
 impl Lane {
-    /// Closes the open interval at `at` and opens one in `state`.
+    /// Closes the open interval at `at`, and opens a new interval in `state`.
     fn transition(&mut self, at: Time, state: u8) {
         if at > self.since {
             self.closed.push(Piece {
@@ -103,6 +104,8 @@ impl Lane {
     }
 }
 
+/// Builds the caption, which says which servers are down now, or counts the outages once the run
+/// has ended.
 fn caption(world: &dyn World) -> String {
     /// At most this many nodes are listed by name.
     const MAX_NAMED: usize = 4;
@@ -113,10 +116,9 @@ fn caption(world: &dyn World) -> String {
         .collect();
     match down.len() {
         _ if world.ended() => {
-            let outages = world
-                .history()
-                .iter()
-                .filter(|it| it.annotation == Annotation::Down && it.node.0 < membership.servers());
+            let outages = world.history().iter().filter(|entry| {
+                entry.annotation == Annotation::Down && entry.node.0 < membership.servers()
+            });
             t!(
                 "Outages in the whole run: {count}.",
                 count = outages.count()

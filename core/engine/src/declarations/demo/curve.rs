@@ -1,4 +1,8 @@
-//! The chart of a slider's gain: the system without added faults, and the present run as a mark.
+//! The chart that shows what a demo's slider gains.
+//!
+//! The chart runs the scenario once for each of the slider's values, and plots the slider's first
+//! metric, its *gain*. Faults that the user has added are left out of those runs, so the curve
+//! stays put while the present run is marked beside it.
 
 mod plot;
 
@@ -17,7 +21,7 @@ use crate::world::World;
 /// The name of the chart.
 pub const NAME: &str = "gain";
 
-/// The chart. The page draws it for the slider that has moved last.
+/// The chart of a slider's gain. The page draws it for the slider that was moved last.
 pub const CHART: Chart = Chart {
     name: NAME,
     title: "Effect of a setting",
@@ -25,7 +29,7 @@ pub const CHART: Chart = Chart {
     plot: ChartSource::Sweep(SWEEPS[0]),
 };
 
-/// The sweep of each slider.
+/// The sweep for each slider, by the slider's index.
 pub const SWEEPS: [Sweep; 4] = [sweep::<0>(), sweep::<1>(), sweep::<2>(), sweep::<3>()];
 
 const fn sweep<const INDEX: usize>() -> Sweep {
@@ -40,22 +44,24 @@ const fn sweep<const INDEX: usize>() -> Sweep {
     }
 }
 
-/// A scenario's demo, or else its system's first. A system without any does not list the chart.
+/// Returns the scenario's demo, or else its system's first. A system without demos does not offer
+/// this chart.
 fn demo(scenario: &Scenario) -> &'static Demo {
     super::find_demo(scenario).unwrap_or_else(|| &registry::system(scenario.spec.name).demos()[0])
 }
 
-/// The slider with an index, or else the first.
+/// Returns the demo's slider at `index`, or the first slider if there is none at that index.
 ///
 /// # Panics
-/// If the system has no demo.
+/// Panics if the system has no demo.
 #[must_use]
 pub fn slider(scenario: &Scenario, index: usize) -> &'static Slider {
     let sliders = demo(scenario).sliders;
     sliders.get(index).unwrap_or(&sliders[0])
 }
 
-/// The scenario with only the faults that its demo is about; `None` if it has no others.
+/// Returns the scenario with only the faults that its demo is about, or `None` if it has no other
+/// faults.
 fn without_added_faults(scenario: &Scenario) -> Option<Scenario> {
     let is_premise = demo(scenario).is_premise;
     let mut plain = scenario.clone();
@@ -83,7 +89,8 @@ impl Slider {
         all.find(|parameter| parameter.name == self.name)
     }
 
-    /// A field shows thousandths as percent.
+    /// Returns the factor from the slider's unit to the stored value. A form field shows
+    /// thousandths as a percentage.
     fn scale(&self) -> u16 {
         if self.name.ends_with("per_mille") {
             10
@@ -92,7 +99,7 @@ impl Slider {
         }
     }
 
-    /// Its value in a scenario.
+    /// Returns the slider's value in a scenario.
     #[must_use]
     pub fn value(&self, scenario: &Scenario) -> Option<f64> {
         if let Some(role) = self.role(scenario) {
@@ -112,7 +119,7 @@ impl Slider {
         }
     }
 
-    /// The scenario with another value.
+    /// Returns the scenario with the slider set to `value`.
     #[must_use]
     pub fn with(&self, scenario: &Scenario, value: u16) -> Scenario {
         if let Some(role) = self.role(scenario) {
@@ -145,9 +152,11 @@ impl Slider {
         changed
     }
 
-    /// For each seed, a run for each valid value and for the present one. The present run comes
-    /// last, if it has added faults. So the curve is whole after the first seed, and a fault leaves
-    /// its runs as they were.
+    /// Returns the runs behind the slider's curve.
+    ///
+    /// For each seed, there is a run for each valid value and for the present value. The curve is
+    /// therefore complete after the first seed. If the present run has added faults, it comes last,
+    /// so that adding a fault leaves the other runs as they were.
     fn runs(&self, scenario: &Scenario) -> Vec<Scenario> {
         let plain = without_added_faults(scenario);
         let base = plain.as_ref().unwrap_or(scenario);
@@ -169,8 +178,10 @@ impl Slider {
         runs
     }
 
-    /// The gain of a run; NaN if it has none. If an added fault leaves requests unanswered, a figure
-    /// of the other responses would flatter it, so that figure is infinite.
+    /// Measures the gain of a run, or returns NaN if it has none.
+    ///
+    /// If an added fault leaves requests unanswered, a metric that counts only the responses would
+    /// flatter the run. The gain is then infinite.
     fn gain(&self, world: &dyn World) -> f64 {
         let metric = self.figures[0];
         if metric.omits_failures() && without_added_faults(world.scenario()).is_some() {

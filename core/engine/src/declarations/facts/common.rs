@@ -1,4 +1,6 @@
-//! The facts of the properties that several systems share.
+//! Derives the facts of a violation for the properties that several systems share.
+//!
+//! Most labels have a full and a short form. The short form, given with `or`, is for a small stage.
 
 use super::{Facts, Violation, fact};
 use crate::check::common_properties::{times, write_of};
@@ -8,7 +10,7 @@ use crate::model::protocol::{Claim, NodeId, Op};
 use crate::model::spec::Sentences;
 use crate::t;
 
-/// The facts of a shared property, by its usual name.
+/// Returns the facts of a violation, if its property has the usual name of a shared property.
 #[must_use]
 pub fn facts(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
@@ -23,6 +25,7 @@ pub fn facts(violation: &Violation<'_>) -> Option<Facts> {
     }
 }
 
+/// Returns the facts for a node that executed an operation that its client never requested.
 fn invented(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let op = violation.op(0)?;
@@ -38,6 +41,8 @@ fn executed_twice(violation: &Violation<'_>) -> Option<Facts> {
     Some(fact(node, t!("executed {op}", op)).or(op).and(again))
 }
 
+/// Returns the facts for a node that executed out of order: its previous log position, and the one
+/// that it executed.
 fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let slot = violation.witness.sequence;
@@ -52,15 +57,17 @@ fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {
     Some(was.and(fact(node, t!("executed position {slot}", slot)).or(slot.to_string())))
 }
 
+/// Returns the facts for a client that accepted a wrong result, contrasted with the correct result
+/// if a node computed one.
 fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
     let client = violation.node(0)?;
     let op = match violation.cause()?.1 {
         Claim::Answered { op, .. } => op,
         // The reply came before the execution that refutes it.
-        Claim::Applied { ops, .. } => ops.iter().find(|it| it.client == client)?,
+        Claim::Applied { ops, .. } => ops.iter().find(|op| op.client == client)?,
         _ => return None,
     };
-    let has = |it: &Op| (it.client, it.number) == (op.client, op.number);
+    let has = |other: &Op| (other.client, other.number) == (op.client, op.number);
     let all = || {
         let earlier = violation.claims().map(|(event, claim)| (event.node, claim));
         earlier.chain(violation.cause())
@@ -89,7 +96,7 @@ fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
     Some(fact(node, text).or(t!("result")).but(other))
 }
 
-/// A client has no response to the operation in the witness.
+/// Returns the facts for a client that has no response to the operation in the witness.
 #[must_use]
 pub fn unanswered(violation: &Violation<'_>) -> Option<Facts> {
     let op = violation.op(0)?;
@@ -102,13 +109,15 @@ pub fn unanswered(violation: &Violation<'_>) -> Option<Facts> {
     violation.at_each(Text::from(text).or(t!("no response")))
 }
 
-/// A key that has never been written, in a system without a word of its own for its value.
+/// Formats a key that has never been written, for a system that has no word of its own for the
+/// initial value.
 #[must_use]
 pub fn initial_value(key: u32) -> String {
     format!("{} = {}", key_name(key), t(Sentences::PLAIN.initial_value))
 }
 
-/// A read, and the write or the read of the newer value that had ended before it began.
+/// Returns the facts for a stale read: the read itself, and the write or read of the newer value
+/// that had ended before it began.
 #[must_use]
 pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
     let (client, Claim::Answered { op, result, .. }) = violation.cause()? else {
@@ -134,7 +143,7 @@ pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
     let write = (newer.client, newer.number);
     let value = violation.op_name(newer);
     let began = times(log, (op.client, op.number), now)?.0;
-    let is_acknowledged = times(log, write, began).is_some_and(|it| it.1.is_some());
+    let is_acknowledged = times(log, write, began).is_some_and(|interval| interval.1.is_some());
     let mut readers = violation.claims().filter(|(event, claim)| {
         matches!(claim, Claim::Answered { op, result, .. }
             if op.read && write_of(*result) == Some(write) && event.at <= began)
@@ -146,7 +155,8 @@ pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
     Some(first.but(stale))
 }
 
-/// All nodes began with the witness's first value, and one decided the second.
+/// Returns the facts for a run in which all nodes began with the witness's first value, but one
+/// decided the second.
 #[must_use]
 pub fn not_unanimous(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
@@ -156,7 +166,7 @@ pub fn not_unanimous(violation: &Violation<'_>) -> Option<Facts> {
     Some(began.but(fact(node, t!("decided {value}", value = decision)).or(decision)))
 }
 
-/// The nodes of the witness have not decided.
+/// Returns the facts for a run in which the nodes of the witness have not decided.
 #[must_use]
 pub fn undecided(violation: &Violation<'_>) -> Option<Facts> {
     violation.at_each(Text::from(t!("never decided")).or(t!("undecided")))

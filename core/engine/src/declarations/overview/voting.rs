@@ -1,5 +1,7 @@
-//! Which events are votes, and their count. The stage, the captions, the tour and the explanations
-//! of a run all count with this.
+//! Declares which events are votes, and counts them.
+//!
+//! The stage, the captions, the tour and the explanations of a run all count votes with this
+//! module.
 
 use super::Handover;
 use crate::drawing::stage::Hue;
@@ -7,9 +9,10 @@ use crate::model::protocol::{Label, NodeId};
 use crate::trace::{Event, EventKind};
 use crate::world::World;
 
-/// The nodes whose votes count, and how many are a quorum; `None` while no single number says so.
+/// A function that returns the nodes whose votes count and the size of a quorum, or `None` while no
+/// single number describes a quorum.
 type ElectorateFn = fn(&dyn World) -> Option<(Vec<NodeId>, usize)>;
-/// Corrects what an event's kind and label say about a vote.
+/// A function that corrects the vote derived from an event's kind and label.
 type Correction = fn(&dyn World, &Event, Option<Vote>) -> Option<Vote>;
 
 /// A step of a protocol in which votes are counted towards a threshold.
@@ -17,46 +20,48 @@ type Correction = fn(&dyn World, &Event, Option<Vote>) -> Option<Vote>;
 pub struct Voting {
     /// The kinds of message that are their sender's vote. The first gives the step its name.
     pub votes: &'static [&'static str],
-    /// The kinds that ask for the votes.
+    /// The kinds of message that ask for the votes.
     pub calls: &'static [&'static str],
     /// What the votes are for.
     pub subject: VoteSubject,
-    /// Its voters and quorum, unless they are the servers and `Scenario::votes`.
+    /// The voters and the quorum, if these differ from the servers and `Scenario::votes`.
     pub electorate: Option<ElectorateFn>,
-    /// For votes that are no message, and messages that are no vote.
+    /// A correction for votes that are not messages, and for messages that are not votes.
     pub correction: Option<Correction>,
     /// Whether a vote also counts for the earlier slots of its round.
     pub is_cumulative: bool,
-    /// How many votes of others a node counts, if it ignores further ones.
+    /// Returns how many votes from others a node counts, if it ignores any further votes.
     pub limit: Option<fn(&dyn World) -> usize>,
-    /// What its votes carry into the view that they are for.
+    /// What the votes carry over into the view that they are for.
     pub handover: Option<Handover>,
 }
 
-/// What votes are for.
+/// What the votes of a step are for.
 #[derive(Clone, Copy, Debug)]
 pub enum VoteSubject {
-    /// The digest in their label, which `Spec::values` names.
+    /// The value whose digest is in the vote's label. `Spec::values` gives it a name.
     Value,
-    /// Entering the view in their label.
+    /// Entering the view that is in the vote's label.
     View,
-    /// Their kind: the title of the step, and a name for each of its kinds.
+    /// An option that the kind of message expresses. Holds the title of the step, and a name for
+    /// each of its kinds.
     Kind(&'static str, &'static [&'static str]),
-    /// The digest in their label: the title of the step, and a label's name and colour.
+    /// The digest in the vote's label. Holds the title of the step, and a function that gives a
+    /// label its name and colour.
     Named(&'static str, fn(&dyn World, Label) -> (String, Hue)),
 }
 
-/// One node's vote.
+/// A single node's vote.
 #[derive(Clone, Copy, Debug)]
 pub struct Vote {
-    /// The node that cast it.
+    /// The node that cast the vote.
     pub voter: NodeId,
-    /// Its round and slot, with its value as the digest.
+    /// The round and slot of the vote, with the chosen value as the digest.
     pub label: Label,
 }
 
 impl Voting {
-    /// A step in which the servers vote for a value.
+    /// Creates a step in which the servers vote for a value.
     #[must_use]
     pub const fn new(votes: &'static [&'static str], calls: &'static [&'static str]) -> Self {
         Self {
@@ -71,7 +76,7 @@ impl Voting {
         }
     }
 
-    /// The round and the slot that a message with this label belongs to.
+    /// Returns the round and the slot to which a message with this label belongs.
     #[must_use]
     pub const fn slot(&self, label: Label) -> (u32, u64) {
         match self.subject {
@@ -80,7 +85,7 @@ impl Voting {
         }
     }
 
-    /// The vote that the event's node casts.
+    /// Returns the vote that the event's node casts, if any.
     #[must_use]
     pub fn cast(&self, world: &dyn World, event: &Event) -> Option<Vote> {
         match event.kind {
@@ -89,12 +94,12 @@ impl Voting {
         }
     }
 
-    /// The vote that the event's node casts or receives.
+    /// Returns the vote that the event's node casts or receives, if any.
     #[must_use]
     pub fn held(&self, world: &dyn World, event: &Event) -> Option<Vote> {
         let message = match event.kind {
             EventKind::Sent { kind, label, .. } => Some((event.node, kind, label)),
-            EventKind::Delivered(it) => Some((it.from, it.kind, it.label)),
+            EventKind::Delivered(transit) => Some((transit.from, transit.kind, transit.label)),
             _ => None,
         };
         let vote = message.and_then(|(voter, kind, mut label)| {
@@ -105,18 +110,19 @@ impl Voting {
             }
             Some(Vote { voter, label })
         });
-        self.correction.map_or(vote, |it| it(world, event, vote))
+        self.correction
+            .map_or(vote, |correct| correct(world, event, vote))
     }
 }
 
-/// The voters for each value. Both are in the order of their first votes.
+/// The voters for each value. Values and voters are both in the order of their first votes.
 #[derive(Clone, Debug, Default)]
 pub struct VoteCount(pub Vec<(u64, Vec<NodeId>)>);
 
 impl VoteCount {
-    /// Counts a voter once for each value; returns whether the vote is new.
+    /// Adds a vote, counting each voter only once per value. Returns whether the vote is new.
     pub fn add(&mut self, voter: NodeId, value: u64) -> bool {
-        match self.0.iter_mut().find(|it| it.0 == value) {
+        match self.0.iter_mut().find(|tally| tally.0 == value) {
             Some((_, voters)) if voters.contains(&voter) => return false,
             Some((_, voters)) => voters.push(voter),
             None => self.0.push((value, vec![voter])),

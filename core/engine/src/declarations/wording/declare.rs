@@ -14,14 +14,16 @@
 /// );
 /// ```
 ///
-/// It defines each constant without its [words](crate::declarations::wording), the list in the order
-/// of the declarations, and `WORDING`, for [`vocabulary!`](crate::vocabulary). Some lists get more:
+/// The macro defines each constant without its [words](crate::declarations::wording), and the list
+/// in the order of the declarations. The words go into the constant `WORDING`, for use in
+/// [`vocabulary!`](crate::vocabulary). Depending on the list, it defines more:
 ///
-/// | List | Also defines |
-/// |---|---|
-/// | one that `type Index = u8;` follows | the module `index`, with each item's place in the list |
-/// | any but the last of these | the module `name`, with each name as a pattern |
-/// | `&[RemovableRule]` | the setting `broken`, as `SETTING`. Each constant is only a rule's name. |
+/// - A list followed by `type Index = u8;` gets the module `index`, with each item's position in
+///   the list.
+/// - A list of `RemovableRule`s gets the setting `broken`, as `SETTING`. Each of its constants is
+///   only the rule's name.
+/// - Every other list gets the module `name`, with each item's name as a constant for use in
+///   patterns.
 #[macro_export]
 macro_rules! declare {
     (
@@ -71,7 +73,8 @@ macro_rules! declare {
         $crate::declare!(@names $($name)*);
     };
     (@wording $type:ty, $($name:ident = $declared:expr;)*) => {
-        // Its constants have the names of the module's, without hiding those from `$declared`.
+        // Associated constants can reuse the names of the module's constants without hiding those
+        // from `$declared`.
         struct Declarations;
         impl Declarations {
             $(const $name: $crate::declarations::wording::Declared<$type> = $declared.declared();)*

@@ -1,4 +1,5 @@
-//! The events and inputs that all systems share, for a system that has words of its own for them.
+//! Handles for the events and inputs that all systems share, to which a system can attach its own
+//! words.
 
 use super::{Declared, DeclaredNames, Wording};
 use crate::declarations::cue::Sign;
@@ -48,7 +49,7 @@ pub const NEW_LEADER: Wording = sign(Sign::Leader);
 /// See [`Sign::Misses`].
 pub const MISSES: Wording = sign(Sign::Misses);
 
-/// Says that no restart can lose anything.
+/// Declares that a restart has no disk state to lose.
 pub const NO_DISK: Wording = inputs(&[
     "restart.keeps=stale",
     "restart.keeps=nothing",
@@ -58,28 +59,29 @@ pub const NO_DISK: Wording = inputs(&[
     "these nodes keep nothing on a disk"
 ))]);
 
-/// Says that a restart cannot lose a part of the state.
+/// Declares that a restart loses either all of a node's state or none.
 pub const ALL_OR_NOTHING: Wording =
     inputs(&["restart.keeps=stale", "restart.lost_writes"]).needs(&[Condition::Never(text!(
         "these nodes lose all of their state or none, so use keeps = nothing"
     ))]);
 
-/// A node of the role with this index is absent.
+/// Returns the handle for the absence of a node of the role with this index.
 pub const fn absence(role: usize) -> Wording {
     sign(Sign::Absent(role))
 }
 
-/// The script action with this name begins.
+/// Returns the handle for the start of the named script action.
 pub const fn action(name: &'static str) -> Wording {
     Declared::new((), DeclaredNames::event(Brief::ACTION, name, None))
 }
 
-/// Inputs that are no settings: see [`Input::Paths`].
+/// Returns the handle for inputs that are not settings. See [`ScenarioInput::Paths`].
 pub const fn inputs(paths: &'static [&'static str]) -> Wording {
     Declared::new((), DeclaredNames::input("", ScenarioInput::Paths(paths)))
 }
 
-/// A metric, a preset, a role, or a parameter of the workload or of an action, to give it a meaning.
+/// Returns a handle with which to give a meaning to a metric, a preset, a role, or a parameter of
+/// the workload or of an action.
 pub const fn named(name: &'static str) -> Wording {
     Declared::new((), DeclaredNames::named(name))
 }

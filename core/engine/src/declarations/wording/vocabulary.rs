@@ -1,4 +1,7 @@
-//! The words of a system by their use, as the compiler derives them from its declarations.
+//! Sorts a system's words into tables by their use, at compile time.
+//!
+//! The declarations hold [`Note`]s of all kinds. [`vocabulary!`](crate::vocabulary) gathers them
+//! and builds one table for each kind.
 
 use super::{MAX_NOTES, Wording};
 use crate::declarations::cue::Cue;
@@ -7,22 +10,26 @@ use crate::declarations::meaning::Meaning;
 use crate::declarations::needs::{Need, ScenarioInput};
 use crate::declarations::overview::{Brief, Speech};
 
+// Defines [`Vocabulary`], [`Note`] and [`Blanks`] from a single list of tables.
 macro_rules! tables {
     ($($(#[$doc:meta])* $table:ident: $note:ident($type:ty) = $blank:expr,)*) => {
-        /// The words of a system, from [`vocabulary!`](crate::vocabulary). The tables are separate,
-        /// so that each is linked only into the part of the page that reads it.
+        /// The words of a system, as built by [`vocabulary!`](crate::vocabulary).
+        ///
+        /// The tables are separate, so that each is linked only into the part of the page that
+        /// reads it.
         #[derive(Clone, Copy, Debug)]
         pub struct Vocabulary {
             $($(#[$doc])* pub $table: &'static [$type],)*
         }
 
-        /// One entry of such a table.
+        /// An entry in one of the tables of a [`Vocabulary`].
         #[derive(Clone, Copy, Debug)]
         pub enum Note {
             $($(#[$doc])* $note($type),)*
         }
 
-        /// What fills each table before its entries do.
+        /// A placeholder entry for each table, with which the table is initialised before it is
+        /// filled.
         #[derive(Clone, Copy, Debug)]
         pub struct Blanks {
             $($(#[$doc])* pub $table: $type,)*
@@ -34,7 +41,7 @@ macro_rules! tables {
         }
 
         impl Vocabulary {
-            /// No words.
+            /// The vocabulary without any words.
             pub const NONE: Self = Self { $($table: &[],)* };
         }
     };
@@ -58,7 +65,8 @@ tables! {
 }
 
 impl Note {
-    /// The notes of all these declarations, in their order. `COUNT` is [`Self::room`].
+    /// Returns the notes of all these declarations, in order. `COUNT` must be the result of
+    /// [`Self::room`].
     #[must_use]
     pub const fn all<const COUNT: usize>(lists: &[&[Wording]]) -> [Option<Self>; COUNT] {
         let mut all = [None; COUNT];
@@ -76,7 +84,7 @@ impl Note {
         all
     }
 
-    /// How many notes these declarations can have.
+    /// Returns the maximum number of notes that these declarations can have.
     #[must_use]
     pub const fn room(lists: &[&[Wording]]) -> usize {
         match lists {
@@ -86,8 +94,8 @@ impl Note {
     }
 }
 
-/// The [`Vocabulary`] of these lists of [`Wording`]s, such as the `WORDING` of each
-/// [`declare!`](crate::declare).
+/// Builds a [`Vocabulary`] from lists of [`Wording`]s, such as the `WORDING` that each
+/// [`declare!`](crate::declare) defines.
 #[macro_export]
 macro_rules! vocabulary {
     (@table $table:ident, $note:ident) => {{

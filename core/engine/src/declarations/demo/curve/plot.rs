@@ -1,4 +1,4 @@
-//! Plots a slider's runs: as a curve, or as bars if it has only two values.
+//! Plots the results of a slider's runs, as a curve, or as bars if the slider has only two values.
 
 use super::without_added_faults;
 use crate::declarations::chart::{
@@ -24,19 +24,20 @@ const PRESENT: Key = Key {
     style: Look::Warn,
 };
 
-/// The results so far of the runs of `Slider::runs`.
+/// The results so far of the runs that `Slider::runs` lists.
 struct SliderResults<'a> {
     slider: &'a Slider,
     scenario: &'a Scenario,
-    /// The runs of the first seed: one for each point.
+    /// The runs of the first seed, of which there is one for each point.
     points: &'a [Scenario],
     /// The gains of the curve's runs, seed after seed.
     gains: &'a [f64],
     has_added_faults: bool,
-    /// The gain of the run on the stage, if that is not a point of the curve.
+    /// The gain of the run on the stage, if that run is not itself a point of the curve.
     present: Option<f64>,
 }
 
+/// Plots a slider's effect. `gains` holds the results so far, in the same order as `runs`.
 pub(super) fn slider_plot(
     slider: &Slider,
     scenario: &Scenario,
@@ -72,7 +73,7 @@ pub(super) fn slider_plot(
 }
 
 impl SliderResults<'_> {
-    /// The setting's value at a point, and the mean of its gains.
+    /// Returns the setting's value at a point, and the mean of the point's finite gains.
     fn point(&self, index: usize) -> Option<(f64, f64)> {
         let all = self.gains.iter().skip(index).step_by(self.points.len());
         let finite = all.filter(|gain| gain.is_finite());
@@ -85,6 +86,7 @@ impl SliderResults<'_> {
         Vec::from_iter((0..self.points.len()).filter_map(|index| self.point(index)))
     }
 
+    /// Returns the axis for the slider's setting.
     fn setting(&self) -> Axis {
         let Self {
             slider, scenario, ..
@@ -101,6 +103,7 @@ impl SliderResults<'_> {
         }
     }
 
+    /// Returns the axis for the slider's gain.
     fn gain(&self) -> Axis {
         let metric = self.slider.figures[0];
         Axis {
@@ -109,7 +112,7 @@ impl SliderResults<'_> {
         }
     }
 
-    /// A value of the setting, with its title.
+    /// Formats a value of the setting, preceded by the setting's title.
     fn label(&self, value: f64) -> String {
         let setting = self.setting();
         let number = numeral(&Unit::Count.shown(value));
@@ -140,6 +143,7 @@ impl SliderResults<'_> {
         }
     }
 
+    /// Builds the measured curve, the prediction if there is one, and a mark for the present run.
     fn curves(&self) -> Curves {
         let value = self.slider.value(self.scenario);
         let predicted = self.points.iter().filter_map(|run| {
@@ -163,7 +167,8 @@ impl SliderResults<'_> {
         };
         let mut curves = vec![curve(key, Stroke::Joined, self.measured())];
         curves.extend(Some(theory).filter(|theory| !theory.points.is_empty()));
-        // Even without a point, it says that the run on the stage is not one of the curve.
+        // Add this curve even without a point, because it shows that the run on the stage is not
+        // part of the measured curve.
         if self.has_added_faults || present.is_some() {
             curves.push(curve(PRESENT, Stroke::Joined, Vec::from_iter(present)));
         }
@@ -183,11 +188,11 @@ impl SliderResults<'_> {
         }
     }
 
-    /// A bar for each value, and one more for a present run that is neither.
+    /// Builds a bar for each of the two values, and a third for a present run that is neither.
     fn bars(&self) -> Bars {
         let present_value = self.slider.value(self.scenario);
         let bar = |name: String, gain: f64| {
-            // A bar of length zero would show nothing.
+            // Write the value as a note too, because a bar of length zero would show nothing.
             let head = Head {
                 name,
                 note: numeral(&self.gain().unit.shown(gain)),
