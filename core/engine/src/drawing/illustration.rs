@@ -1,8 +1,10 @@
 //! A system's own picture for the stage: where its nodes are, and the shapes around them.
 //!
-//! An [`Illustration`] has no pixel coordinates; the page fits it to the stage. Angles are fractions
-//! of a turn, clockwise from the top. All texts are translated already. Whatever is marked as
-//! observed is hidden in exercises, and a single node's view shows no shapes or panels.
+//! An [`Illustration`] has no pixel coordinates, because the page fits it to the stage. Angles are
+//! fractions of a turn, clockwise from the top. All texts are already translated.
+//!
+//! Some elements *count as observed*, meaning that they show what only an outside observer could
+//! know. Exercises hide those elements. A single node's view shows no shapes or panels at all.
 
 mod chain;
 mod log_grid;
@@ -23,28 +25,28 @@ use crate::drawing::stage::{Hue, Text, Tone};
 use crate::model::protocol::NodeId;
 use crate::world::World;
 
-/// Builds the picture of a run at the current time, given the selected node. It is called in every
-/// frame, so it must not read the whole history.
+/// A function that builds the picture of a run at the current time, given the selected node. It is
+/// called for every frame, so it must not read the whole history.
 pub type Illustrate = fn(&dyn World, Option<NodeId>) -> Illustration;
 
 /// The picture of a run at one instant.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Illustration {
-    /// Where the nodes are. It must depend only on the scenario.
+    /// Where the nodes are. The placement must depend only on the scenario.
     pub placement: Placement,
     /// How nodes look when drawn as discs. A node without an entry shows only its name.
     pub discs: Vec<Disc>,
     /// The shapes, from back to front.
     pub shapes: Vec<Shape>,
-    /// A box, a table, a plot or a tree. Its variant must not change during a run.
+    /// A box, a table, a plot or a tree. The variant must not change during a run.
     pub panel: Option<Panel>,
     /// What the picture shows, in sentences for screen readers.
     pub description: Vec<Text>,
 }
 
 impl Illustration {
-    /// A picture with only the nodes.
+    /// Creates a picture that shows only the nodes.
     #[must_use]
     pub const fn new(placement: Placement) -> Self {
         Self {
@@ -62,7 +64,7 @@ impl Illustration {
     }
 }
 
-/// The positions of the nodes. Nodes that it omits are in a column at the left.
+/// The positions of the nodes. Any nodes that are not listed stand in a column at the left.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Placement {
@@ -70,9 +72,9 @@ pub enum Placement {
     Ring(Vec<NodeId>),
     /// Discs at these angles of a circle, moved apart where they would overlap.
     Angles(Vec<(NodeId, f32)>),
-    /// Cards, clockwise from the top; discs if cards do not fit.
+    /// Cards, clockwise from the top. Discs are used if cards do not fit.
     CardRing(Vec<NodeId>),
-    /// Cards in rows of this length; discs if cards do not fit.
+    /// Cards in rows of this length. Discs are used if cards do not fit.
     CardGrid(Vec<NodeId>, usize),
     /// All nodes as a field of dots, for large populations. Messages are lines, bold unless their
     /// label is faint.
@@ -83,26 +85,28 @@ pub enum Placement {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Disc {
-    /// The node.
+    /// The node that the disc represents.
     pub node: NodeId,
-    /// Its name in large type; the node's short name if empty.
+    /// The name to show in large type. If this is empty, the node's short name is used.
     pub name: String,
-    /// A few words beside it: `leader 28`.
+    /// A few words beside the disc, such as `leader 28`.
     pub caption: Text,
-    /// Its tint; none for [`Tone::Plain`].
+    /// The tint of the disc. [`Tone::Plain`] gives no tint.
     pub shade: Tone,
-    /// The colour that fills it.
+    /// The colour that fills the disc.
     pub fill: Option<Hue>,
-    /// Its crown: gold, or red for [`Tone::Bad`], which counts as observed.
+    /// A crown on the disc. It is gold, except that [`Tone::Bad`] makes it red and counts as
+    /// observed.
     pub crown: Option<Tone>,
-    /// Whether it is only an outline, as for a node that has not joined.
+    /// Whether the disc is only an outline, as for a node that has not joined.
     pub hollow: bool,
-    /// The remaining fraction of a timeout, for the ring around it; by default that of the node's own.
+    /// The remaining fraction of a timeout, shown as a ring around the disc. By default, the node's
+    /// own timeout is shown.
     pub meter: Option<f32>,
 }
 
 impl Disc {
-    /// A plain disc.
+    /// Creates a plain disc.
     #[must_use]
     pub fn new(node: NodeId) -> Self {
         Self {
@@ -124,23 +128,24 @@ impl Disc {
 pub enum Shape {
     /// An arrow between two nodes.
     Arrow(Arrow),
-    /// An arrow with a label: `+4`.
+    /// An arrow with a label, such as `+4`.
     LabelledArrow(Arrow, String),
     /// A shaded rectangle behind these nodes: a row or a column of a grid.
     Band(Vec<NodeId>, Hue),
     /// The circle of [`Placement::Angles`], with this many ticks and 0 at the top.
     Scale(u32),
-    /// A shaded part of that circle, clockwise between two angles; all of it if they are equal.
+    /// A shaded part of that circle, clockwise between two angles. Equal angles shade the whole
+    /// circle.
     Sector(f32, f32),
     /// A labelled point at an angle of that circle.
     Point(f32, Text),
-    /// Small boxes beside a node, such as its keys. Those without room are counted.
+    /// Small boxes beside a node, such as its keys. Boxes that do not fit are replaced by a count.
     Tags(NodeId, Vec<Text>),
     /// Something that a node has discarded, struck out beside it, with its age from 0 to 1.
     Discarded(NodeId, String, f32),
     /// The edges of a tree over the nodes, each from parent to child, the oldest first.
     Edges(Vec<(NodeId, NodeId)>, Hue),
-    /// A labelled red line between two nodes that should agree. It counts as observed.
+    /// A labelled red line between two nodes that should agree. The line counts as observed.
     Conflict(NodeId, NodeId, Text),
     /// What each [`Disc::fill`] means, in a line below a [`Placement::Field`].
     Key(Vec<(Option<Hue>, Text)>),
@@ -150,22 +155,22 @@ pub enum Shape {
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Arrow {
-    /// Its tail.
+    /// The node at the tail.
     pub from: NodeId,
-    /// Its head.
+    /// The node at the head.
     pub to: NodeId,
-    /// Its path.
+    /// The path between the two nodes.
     pub route: Route,
-    /// Its colour; grey if `None`. `Hue(k)` is the colour of the message kind with index `k`.
+    /// The colour, or `None` for grey. `Hue(k)` is the colour of the message kind with index `k`.
     pub hue: Option<Hue>,
-    /// Whether it is thick.
+    /// Whether the arrow is thick.
     pub bold: bool,
-    /// Whether it is red and dashed, which counts as observed.
+    /// Whether the arrow is red and dashed, which counts as observed.
     pub wrong: bool,
 }
 
 impl Arrow {
-    /// A thin grey arrow.
+    /// Creates a thin grey arrow.
     #[must_use]
     pub const fn new(from: NodeId, to: NodeId, route: Route) -> Self {
         Self {
@@ -197,26 +202,27 @@ pub enum Route {
     Inward,
 }
 
-/// Information that belongs to no position.
+/// Information that is not tied to the position of a node.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Panel {
-    /// A shared resource, in the middle of a ring if there is room. It counts as observed.
+    /// A box for a shared resource, in the middle of a ring if there is room. The box counts as
+    /// observed.
     Resource {
-        /// Its name: `Critical section`.
+        /// The name of the resource, such as `Critical section`.
         title: Text,
-        /// Who holds it. The box is red if there are several.
+        /// Who holds the resource. The box is red if there are several holders.
         holders: Vec<String>,
-        /// Who waits for it, in order.
+        /// Who waits for the resource, in order.
         waiting: Vec<String>,
     },
-    /// A table of two columns beside the nodes; hidden while it has no rows.
+    /// A table with two columns beside the nodes, which is hidden while it has no rows.
     Table {
-        /// Its caption.
+        /// The caption of the table.
         title: Text,
         /// The column headings.
         headings: [String; 2],
-        /// Its rows. If they do not all fit, those around the highlighted one are shown.
+        /// The rows. If they do not all fit, those around the highlighted row are shown.
         rows: Vec<[Text; 2]>,
         /// The index of the highlighted row.
         highlighted: Option<usize>,
@@ -227,18 +233,20 @@ pub enum Panel {
     Tree(BlockTree),
 }
 
-/// Intervals that the diagram draws as bars on a node's line. A crash also ends one.
+/// The stages that begin and end a *stay*, such as the time in a critical section.
+///
+/// The space-time diagram draws each stay as a bar on the node's line. A crash also ends a stay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stays {
     /// The index into `Spec::stages` that a node reports when it enters.
     pub enter: u8,
-    /// The index that it reports when it leaves.
+    /// The index into `Spec::stages` that a node reports when it leaves.
     pub exit: u8,
 }
 
 impl Stays {
-    /// The intervals between these two stages.
+    /// Declares the stays between these two stages.
     #[must_use]
     pub const fn new(enter: u8, exit: u8) -> Self {
         Self { enter, exit }

@@ -1,7 +1,9 @@
-//! Schematics: pictures of a system's mechanism, such as its queues, in place of its cards.
+//! Schematics: pictures of a system's mechanism, such as its queues, that the stage shows in place
+//! of cards.
 //!
-//! A system supplies data without coordinates, and the page draws it. Names come from the cards,
-//! which also serve screen readers, the inspector, and runs that are too large for the schematic.
+//! A system supplies the data without coordinates, and the page draws it. A system with a schematic
+//! still needs its cards. They supply the names, and also serve screen readers, the inspector, and
+//! runs that are too large for the schematic.
 
 mod job;
 
@@ -12,11 +14,12 @@ use crate::drawing::stage::{Cell, Hue, Text};
 use crate::model::protocol::NodeId;
 use crate::world::{InFlight, World};
 
-/// Reads a schematic from a run and its messages in flight; `None` if it does not suit the
-/// scenario. It is called in every frame, so it must not read the whole history.
+/// A function that builds a schematic from a run and its messages in flight, or returns `None` if
+/// the schematic does not suit the scenario. It is called for every frame, so it must not read the
+/// whole history.
 pub type Build<T> = fn(&dyn World, &[InFlight]) -> Option<T>;
 
-/// A system's kind of schematic.
+/// The kind of schematic that a system has, with the function that builds it.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum Schematic {
@@ -36,35 +39,39 @@ pub enum Schematic {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct ServiceQueues {
-    /// Every node but the clients, by ID.
+    /// Every node except the clients, in order of ID.
     pub machines: Vec<ServiceMachine>,
     /// The results of each client.
     pub clients: Vec<ClientResults>,
-    /// How many results of one client are kept.
+    /// How many results are kept for each client.
     pub kept: usize,
-    /// The links that their first node avoids, as after failed health checks.
+    /// The links that are avoided, for example after failed health checks. The first node of each
+    /// pair avoids the second.
     pub avoided: Vec<(NodeId, NodeId)>,
     /// Whether a client has repeated a request.
     pub has_retries: bool,
-    /// Set if the servers crash at random throughout the run. Time is then drawn, and no queue.
+    /// The servers' outages, if they crash at random throughout the run. The schematic then shows a
+    /// timeline instead of queues.
     pub uptime: Option<Uptime>,
 }
 
-/// When the servers of a service were down so far, and when its clients noticed.
+/// When the servers of a service have been down, and when its clients noticed.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Uptime {
     /// The end of the run.
     pub until: Time,
-    /// Each server, with the beginning and the end of its outages. The last may end now.
+    /// Each server, with the start and end of each of its outages. An ongoing outage ends at the
+    /// present instant.
     pub servers: Vec<(NodeId, Vec<(Time, Time)>)>,
     /// Whether each of several servers has its own clients, so that none is a spare for another.
     pub are_separate: bool,
-    /// The periods whose requests failed. A request stands for the time until the next one.
+    /// The periods in which requests failed. Each request stands for the time until the next
+    /// request.
     pub failures: Vec<(Time, Time)>,
-    /// The period whose requests have all ended.
+    /// The period in which all requests have ended.
     pub observed: (Time, Time),
-    /// The fraction of the ended requests that got a response or a fallback.
+    /// The fraction of the ended requests that received a response or a fallback.
     pub availability: Option<f64>,
 }
 
@@ -72,21 +79,22 @@ pub struct Uptime {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct ServiceMachine {
-    /// Whether work can wait here.
+    /// Whether work can wait at this machine.
     pub has_queue: bool,
-    /// The colours of the oldest entries of its queue.
+    /// The colours of the oldest entries in the queue.
     pub waiting: Vec<Hue>,
-    /// The length of its queue.
+    /// The length of the queue.
     pub length: usize,
-    /// The places of its queue, if it is bounded.
+    /// The capacity of the queue, if it is bounded.
     pub capacity: Option<usize>,
-    /// For each busy core, the colour of its task and the fraction that is done.
+    /// For each core, the colour of its task and the fraction that is done, or `None` if the core
+    /// is idle.
     pub cores: Vec<Option<(Hue, f32)>>,
     /// How many requests wait for the reply of another node.
     pub calls: usize,
-    /// Whether a provider runs it.
+    /// Whether an external provider runs the machine.
     pub is_external: bool,
-    /// What is unusual about it, such as `booting`.
+    /// Anything unusual about the machine, such as `booting`.
     pub note: Text,
 }
 
@@ -94,9 +102,9 @@ pub struct ServiceMachine {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct ClientResults {
-    /// The latest, each with its time.
+    /// The latest results, each with its time.
     pub latest: Vec<(Time, RequestEnding)>,
-    /// How many have ended in all.
+    /// How many requests have ended in total.
     pub count: usize,
 }
 
@@ -104,22 +112,23 @@ pub struct ClientResults {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RequestEnding {
-    /// With a response.
+    /// The request received a response.
     Served,
-    /// With a fallback response.
+    /// The request received a fallback response.
     Fallback,
-    /// Without a response.
+    /// The request received no response.
     Failed,
 }
 
-/// What the clients of caches have read. Node 0 is the origin, and each server's card begins with
-/// its entries.
+/// The data for a schematic of caches, which shows what their clients have read.
+///
+/// Node 0 is the origin, and each server's card must begin with the server's entries.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Caches {
     /// The latest reads of every client.
     pub reads: Vec<Read>,
-    /// The latency of the slowest miss. It depends only on the network.
+    /// The latency of the slowest miss, which depends only on the network.
     pub scale: Span,
     /// Whether a server's entries need more than one line.
     pub has_many_keys: bool,
@@ -131,13 +140,13 @@ pub struct Caches {
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
 pub struct Read {
-    /// Its client.
+    /// The client that made the read.
     pub client: NodeId,
-    /// When it ended.
+    /// When the read ended.
     pub at: Time,
-    /// How long it took.
+    /// How long the read took.
     pub latency: Span,
-    /// The colour of the version that it returned, unless it failed.
+    /// The colour of the version that the read returned, or `None` if it failed.
     pub version: Option<Hue>,
     /// Whether that version had been overwritten.
     pub is_stale: bool,
@@ -145,7 +154,8 @@ pub struct Read {
     pub detour: Option<NodeId>,
 }
 
-/// The latest completed operation of a store. A read comes with the write that it must see.
+/// The latest completed operation of a quorum store. A read is shown together with the write that
+/// it must see.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct QuorumOperation {
@@ -167,6 +177,6 @@ pub struct QuorumOperation {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Arrows {
-    /// The sender, the recipient and the kind of each.
+    /// The sender, the recipient and the kind of each message.
     pub received: Vec<(NodeId, NodeId, u8)>,
 }

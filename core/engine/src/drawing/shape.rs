@@ -14,5 +14,5 @@ pub const PENTAGON: u8 = 5;
 pub const STAR: u8 = 6;
 /// A triangle that points down.
 pub const TRIANGLE_DOWN: u8 = 7;
-/// A diagonal cross, which no kind has by default.
+/// A diagonal cross, which no kind of message has by default.
 pub const CROSS: u8 = u8::MAX;

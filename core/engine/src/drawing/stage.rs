@@ -1,8 +1,10 @@
-//! The view model of the stage (the main visualization): cards, layout, labels and figures.
+//! The data behind the stage, the page's main visualisation: cards, layout, labels and figures.
 //!
-//! A system gives its [`Staging`] as [`Protocol::STAGING`]; what it leaves out has a default. The
-//! page draws the data with a few generic widgets and knows no system by name. Nothing in a run
-//! depends on any of it. All texts are translated already.
+//! A system describes its appearance with a [`Staging`], which it gives as [`Protocol::STAGING`].
+//! Anything that it leaves out has a default. The page reads the result through [`Visuals`] and
+//! draws it with a few generic widgets, so it knows no system by name.
+//!
+//! Nothing in a run depends on this data. All texts are already translated.
 
 mod arrangement;
 mod card;
@@ -26,22 +28,24 @@ use crate::trace::Transit;
 use crate::world::World;
 use serde_json::Value;
 
-/// The data for the main visualization of a run at the current time, for any system.
+/// Supplies the stage's data for the current instant of a run, whatever its system.
 pub trait Visuals {
-    /// The layout of the cards; constant throughout a run.
+    /// Returns the layout of the cards, which is constant throughout a run.
     fn arrangement(&self) -> Arrangement;
-    /// The title and the key metrics. The stage shows the first two. A figure must equal the metric
-    /// of the same name, so one that covers only the recent past has another.
+    /// Returns the title and the key figures, of which the stage shows the first two.
+    ///
+    /// A figure must equal the metric of the same name, so a figure that covers only the recent
+    /// past needs a different name.
     fn headline(&self) -> Headline;
-    /// The card of one node.
+    /// Returns the card of one node.
     fn card(&self, node: NodeId) -> Card;
-    /// A single card that summarizes several similar nodes.
+    /// Returns a single card that summarises several similar nodes.
     fn shared_card(&self, nodes: &[NodeId]) -> Card;
-    /// What a message in flight carries.
+    /// Returns the label that says what a message in flight carries.
     fn label(&self, transit: &Transit) -> MessageLabel;
-    /// The state of one node for reports.
+    /// Returns the state of one node, for reports.
     fn state(&self, node: NodeId) -> Value;
-    /// What a node shows where its card does not fit.
+    /// Returns what a node shows when its card does not fit.
     fn main_value(&self, node: NodeId) -> MainValue {
         MainValue::of_card(self.card(node))
     }
@@ -54,34 +58,40 @@ pub trait Visuals {
     fn rings(&self, _node: NodeId, _slot: Option<u64>) -> Rings {
         Rings::default()
     }
-    /// The fraction that is left of a node's timeout, if the system keeps it apart from its timers.
+    /// Returns the remaining fraction of a node's timeout, if the system tracks it separately from
+    /// its timers.
     fn timeout(&self, _node: NodeId) -> Option<f32> {
         None
     }
-    /// The outcome of a run that has come to rest, if the system words its own.
+    /// Returns the outcome of a run that has come to rest, if the system has its own wording for
+    /// it.
     fn conclusion(&self) -> Option<String> {
         None
     }
 }
 
-/// How a system appears in the main visualization: `Staging { card, ..Staging::DEFAULT }`.
+/// The functions that define how a system appears on the stage. Override the ones that you need, as
+/// in `Staging { card, ..Staging::DEFAULT }`.
 ///
-/// The page calls these functions in every frame, so none may read the whole history of a long run.
-/// None may read the future. Once the run has ended, the headline describes all of it.
+/// The page calls these functions for every frame, so none may read the whole history of a long
+/// run. None may read the future either. Once the run has ended, the headline describes the whole
+/// run.
 #[derive(Clone, Copy, Debug)]
 pub struct Staging<P: Protocol> {
-    /// The layout of the cards. It must depend only on the scenario.
+    /// Returns the layout of the cards, which must depend only on the scenario.
     pub arrangement: fn(&Observer<'_, P>) -> Arrangement,
-    /// The title and the key metrics.
+    /// Returns the title and the key figures.
     pub headline: fn(&Observer<'_, P>) -> Headline,
-    /// The card of a node. It has the same kinds of row at every instant, so that nothing moves.
+    /// Returns the card of a node. A card must have the same kinds of row at every instant, so that
+    /// nothing moves.
     pub card: fn(&Observer<'_, P>, NodeId) -> Card,
-    /// The card of a [`Slot`] that holds several nodes.
+    /// Returns the card for a [`Slot`] that holds several nodes.
     pub shared_card: fn(&Observer<'_, P>, &[NodeId]) -> Card,
-    /// What a message carries.
+    /// Returns the label that says what a message carries.
     pub label: fn(&Observer<'_, P>, &Transit, &P::Msg) -> MessageLabel,
-    /// The state of a node for programs: the object `state` of a report, in the system's own terms.
-    /// It is never translated, and its fields keep their names and meanings.
+    /// Returns a node's state in the system's own terms, for the `state` object of a report.
+    /// Programs read this object, so it is never translated, and its fields keep their names and
+    /// meanings.
     pub state: fn(&Observer<'_, P>, NodeId) -> Value,
 }
 
@@ -99,7 +109,8 @@ impl<P: Protocol> Staging<P> {
 
 /// The global view of a run: the state of every node, and the world around them.
 ///
-/// Card data that the card's own node cannot know must be marked, as by [`Text::observed`].
+/// If a card shows data that its own node cannot know, that data must be marked, for example with
+/// [`Text::observed`].
 pub struct Observer<'a, P> {
     /// The run.
     pub world: &'a dyn World,
@@ -108,7 +119,7 @@ pub struct Observer<'a, P> {
 }
 
 impl<'a, P> Observer<'a, P> {
-    /// The view of a run, if its protocol is `P`.
+    /// Returns the view of a run, or `None` if its protocol is not `P`.
     #[must_use]
     pub fn of(world: &'a dyn World) -> Option<Self>
     where
@@ -118,59 +129,62 @@ impl<'a, P> Observer<'a, P> {
         Some(Self { world, nodes })
     }
 
-    /// The state of one node.
+    /// Returns the state of one node.
     #[must_use]
     pub fn node(&self, node: NodeId) -> &'a P {
         &self.nodes[node.index()]
     }
 
-    /// The cluster's membership.
+    /// Returns the cluster's membership.
     #[must_use]
     pub fn membership(&self) -> &'a Membership {
         &self.world.scenario().membership
     }
 
-    /// True time.
+    /// Returns the true time, as opposed to any node's clock.
     #[must_use]
     pub fn now(&self) -> Time {
         self.world.now()
     }
 
-    /// A card with the name of a node, and no rows yet.
+    /// Returns a card with the name of a node, and no rows yet.
     #[must_use]
     pub fn card(&self, node: NodeId) -> Card {
         Card::of(self.membership(), node)
     }
 
-    /// The remaining fraction of a node's pending timeout, if it has one.
+    /// Returns the remaining fraction of a node's pending timeout, if it has one.
     #[must_use]
     pub fn timeout_left(&self, node: NodeId) -> Option<f32> {
         self.world.timeout_left(node)
     }
 
-    /// The reading of a node's clock, in microseconds.
+    /// Returns the reading of a node's clock, in microseconds.
     #[must_use]
     pub fn local_time(&self, node: NodeId) -> i64 {
         self.now().0.cast_signed() + self.world.node_status(node).ahead
     }
 
-    /// The same without the steps by which the clock was set.
+    /// Returns [`Self::local_time`] without the jumps by which the clock was set.
     #[must_use]
     pub fn monotonic_time(&self, node: NodeId) -> i64 {
         self.local_time(node) - self.world.node_status(node).set_ahead
     }
 }
 
-/// The header of the main visualization.
+/// The header of the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Headline {
-    /// The system, and its variant if it has several: `Clock synchronisation: Cristian`.
+    /// The name of the system, and its variant if it has several, as in
+    /// `Clock synchronisation: Cristian`.
     pub title: Text,
-    /// The key metrics. The stage shows the first [two](Self::SHOWN), which are those of the run's
-    /// topic, and the inspector all.
+    /// The key figures. The stage shows the first [two](Self::SHOWN), which belong to the run's
+    /// topic, and the inspector shows all.
     pub figures: Vec<HeadlineMetric>,
     /// Why the system currently cannot make progress, derived from global state that no node sees.
-    /// The full text is a whole sentence without its full stop, because an ending may quote it.
+    ///
+    /// The full text must be a whole sentence without its full stop, because a closing caption may
+    /// quote it.
     pub alert: Option<Text>,
 }
 
@@ -179,19 +193,19 @@ impl Headline {
     pub const SHOWN: usize = 2;
 }
 
-/// A live metric in the header of the main visualization.
+/// A live figure in the header of the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HeadlineMetric {
-    /// What is measured, in lower case: `commit index`.
+    /// What is measured, in lower case, such as `commit index`.
     pub label: String,
-    /// Its value; [`Tone::Bad`] while something is wrong.
+    /// The current value, which has [`Tone::Bad`] while something is wrong.
     pub value: Text,
-    /// Whether it is the system's own count of messages, which replaces the general one.
+    /// Whether this is the system's own count of messages, which replaces the general count.
     pub counts_messages: bool,
 }
 
 impl HeadlineMetric {
-    /// A metric with this label and value.
+    /// Creates a figure with the given label and value.
     #[must_use]
     pub fn new(label: impl Into<String>, value: impl Into<Text>) -> Self {
         let label = label.into();
@@ -207,16 +221,17 @@ impl HeadlineMetric {
 /// The label drawn on a message in flight.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct MessageLabel {
-    /// What it carries: `put x = 7`.
+    /// What the message carries, such as `put x = 7`.
     pub text: Text,
-    /// Whether it is routine, as a heartbeat or an acknowledgement is.
+    /// Whether the message is routine, like a heartbeat or an acknowledgement.
     pub faint: bool,
-    /// Its colour, where its content matters more than its type: a retry, an order to retreat.
+    /// A colour for a message whose content matters more than its type, such as a retry or an order
+    /// to retreat.
     pub hue: Option<Hue>,
 }
 
 impl MessageLabel {
-    /// A label in the colour of the message's type.
+    /// Creates a label in the colour of the message's type.
     #[must_use]
     pub fn new(text: impl Into<Text>) -> Self {
         Self {
@@ -225,7 +240,7 @@ impl MessageLabel {
         }
     }
 
-    /// The label of a routine message.
+    /// Creates the label of a routine message.
     #[must_use]
     pub fn faint(text: impl Into<Text>) -> Self {
         Self {

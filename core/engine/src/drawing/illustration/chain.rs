@@ -1,4 +1,4 @@
-//! The blocks that one node knows, by view, with their certificates.
+//! A diagram of the blocks that one node knows, arranged by view and shown with their certificates.
 
 use super::NamedValue;
 use crate::drawing::stage::{Hue, Text};
@@ -10,11 +10,11 @@ use crate::model::protocol::NodeId;
 pub struct ChainDiagram {
     /// The node that knows the blocks.
     pub node: NodeId,
-    /// Its title, which names that node.
+    /// The title of the diagram, which names the node.
     pub title: Text,
     /// A line beside the title, such as who collects which votes.
     pub note: Text,
-    /// The server that all others talk to. The stage draws only its links, as a star.
+    /// The server that all others talk to. The stage draws only this server's links, as a star.
     pub hub: Option<NodeId>,
     /// Whether later blocks commit earlier ones, so that even a narrow stage needs the chain.
     pub is_pipelined: bool,
@@ -22,18 +22,18 @@ pub struct ChainDiagram {
     pub view: u64,
     /// The newest blocks, by ascending view. The page shows the views that fit.
     pub blocks: Vec<ChainBlock>,
-    /// After a fork, the picture of both committed branches, which only the observer has.
+    /// After a fork, the diagram of both committed branches, which only the observer can see.
     pub fork: Option<Box<Self>>,
-    /// The words in a past view without a block.
+    /// The text to show in a past view that has no block.
     pub gap: Text,
-    /// What is written above the blocks.
+    /// The remark to show above the blocks.
     pub annotation: Option<BlockRemark>,
     /// What the tree shows, in sentences for screen readers.
     pub description: Vec<String>,
 }
 
 impl ChainDiagram {
-    /// No stage shows more blocks than this.
+    /// The maximum number of blocks that any stage shows.
     pub const BLOCKS: usize = 12;
 }
 
@@ -41,23 +41,23 @@ impl ChainDiagram {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct ChainBlock {
-    /// What it holds.
+    /// The value that the block holds.
     pub value: NamedValue,
-    /// The view in which it was proposed.
+    /// The view in which the block was proposed.
     pub view: u64,
-    /// The view of its parent; `None` for the root.
+    /// The view of the block's parent, or `None` for the root.
     pub parent_view: Option<u64>,
-    /// The index of its parent in [`Chain::blocks`], if that is listed.
+    /// The index of the block's parent in [`ChainDiagram::blocks`], if the parent is listed.
     pub parent: Option<usize>,
-    /// What has become of it.
+    /// What has become of the block.
     pub state: BlockState,
-    /// That in a word: `certified`.
+    /// A word for the block's state, such as `certified`.
     pub caption: Text,
-    /// Whether the node is locked on it.
+    /// Whether the node is locked on the block.
     pub is_locked: bool,
-    /// Whether it is off the branch that the node extends.
+    /// Whether the block is off the branch that the node extends.
     pub is_aside: bool,
-    /// The certificates that it can get, in order.
+    /// The certificates that the block can get, in order.
     pub certificates: Vec<Certificate>,
 }
 
@@ -65,37 +65,38 @@ pub struct ChainBlock {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum BlockState {
-    /// It may still be committed; it is outlined.
+    /// The block may still be committed, and is drawn as an outline.
     #[default]
     Open,
-    /// It is committed, and solid.
+    /// The block is committed, and is drawn solid.
     Committed,
-    /// It conflicts with a committed block, and is grey.
+    /// The block conflicts with a committed block, and is drawn grey.
     Orphaned,
-    /// The node would not vote for it; it is dashed.
+    /// The node would not vote for the block, which is drawn dashed.
     Refused,
 }
 
-/// A quorum certificate of a block, or the place for one.
+/// A quorum certificate of a block, or the placeholder for one.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Certificate {
-    /// Its phase, where a block has several certificates.
+    /// The phase of the certificate, if a block has several.
     pub title: Text,
-    /// The colour of its votes.
+    /// The colour of the certificate's votes.
     pub hue: Hue,
-    /// Whether the node has seen it complete.
+    /// Whether the node has seen the complete certificate.
     pub is_known: bool,
-    /// The server that collects it, with the votes held and needed. Only that server and the
-    /// observer know this.
+    /// The server that collects the certificate, the votes that it holds, and the votes that it
+    /// needs. Only that server and the observer know this.
     pub progress: Option<(NodeId, u32, u32)>,
 }
 
-/// A remark on two blocks, given by their indices in [`Chain::blocks`], the older first.
+/// A remark on two blocks, which are given by their indices in [`ChainDiagram::blocks`], the older
+/// first.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum BlockRemark {
-    /// A bracket that spans them.
+    /// A bracket that spans both blocks.
     Bracket([usize; 2], Text),
     /// An arrow from the newer block to the older one.
     Arrow([usize; 2], Text),

@@ -1,4 +1,4 @@
-//! The replicated logs of several servers, aligned by index.
+//! A grid that shows the replicated logs of several servers, aligned by index.
 
 use crate::model::protocol::NodeId;
 
@@ -7,7 +7,7 @@ use crate::model::protocol::NodeId;
 pub struct LogGrid {
     /// The index of the first record in every row.
     pub first: u64,
-    /// One row for each server that was asked for, in the same order.
+    /// A row for each requested server, in the order of the request.
     pub rows: Vec<LogRow>,
     /// What the logs hold, in sentences for screen readers.
     pub description: Vec<String>,
@@ -20,10 +20,10 @@ impl LogGrid {
     pub const MAX_COLUMNS: usize = 16;
 }
 
-/// One server's row of a [`LogGrid`].
+/// The row of one server in a [`LogGrid`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct LogRow {
-    /// The server.
+    /// The server whose log the row shows.
     pub node: NodeId,
     /// The round that the server is in, such as its current term.
     pub round: u32,
@@ -33,7 +33,7 @@ pub struct LogRow {
     pub log: Log,
 }
 
-/// One log.
+/// The visible part of one log.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Log {
     /// The record at each index shown, if any.

@@ -5,12 +5,12 @@ use crate::drawing::stage::Hue;
 use crate::model::protocol::NodeId;
 use crate::world::World;
 
-/// Builds the panel of one of these servers: the first, unless another has more to show. It is
-/// called in every frame, so it must not read the whole history.
+/// A function that builds the panel for one of the given servers: the first, unless another has
+/// more to show. It is called for every frame, so it must not read the whole history.
 pub type BuildPanel<T> = fn(&dyn World, &[NodeId]) -> Option<T>;
 
-/// A system's panel. Unlike an [`Illustration`](super::Illustration), it leaves the nodes to the
-/// stage, and is also shown in a single node's view.
+/// A system's panel beside the stage. Unlike an [`Illustration`](super::Illustration), a panel
+/// leaves the drawing of the nodes to the stage, and is also shown in a single node's view.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum NodePanel {
@@ -18,8 +18,8 @@ pub enum NodePanel {
     Votes(BuildPanel<VoteTable>),
     /// The blocks that a node knows.
     Chain(BuildPanel<ChainDiagram>),
-    /// The logs of these servers. The grid must depend on no other server, since a single node's
-    /// view asks only for that node.
+    /// The logs of the given servers. The grid must not depend on any other server, since a single
+    /// node's view asks only for that node.
     Logs(fn(&dyn World, &[NodeId]) -> LogGrid),
 }
 
@@ -27,14 +27,14 @@ pub enum NodePanel {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NamedValue {
-    /// Its name on cards and messages: `m3`.
+    /// The name of the value on cards and messages, such as `m3`.
     pub name: String,
-    /// Its colour, unless values conflict.
+    /// The colour of the value, which is used unless values conflict.
     pub hue: Hue,
 }
 
 impl NamedValue {
-    /// A value with this name and colour.
+    /// Creates a value with the given name and colour.
     #[must_use]
     pub const fn new(name: String, hue: Hue) -> Self {
         Self { name, hue }

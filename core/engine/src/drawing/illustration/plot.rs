@@ -6,15 +6,15 @@ use crate::drawing::stage::{Hue, Text};
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct PredictionPlot {
-    /// What the y axis counts: `Infected nodes`.
+    /// What the y axis counts, such as `Infected nodes`.
     pub title: Text,
-    /// What the x axis counts: `round`.
+    /// What the x axis counts, such as `round`.
     pub x_label: String,
-    /// The x of the first value of each curve. Each further value is one step to the right.
+    /// The x value at which each curve starts. Each further value is one step to the right.
     pub first_x: u32,
     /// The top of the y axis.
     pub max_y: u32,
-    /// The values so far, at most a few hundred.
+    /// The values measured so far, of which there are at most a few hundred.
     pub measured: Vec<f32>,
     /// The predicted values; empty if no prediction applies.
     pub predicted: Vec<f32>,

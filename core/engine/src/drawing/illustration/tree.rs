@@ -7,17 +7,17 @@ use crate::model::protocol::NodeId;
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct BlockTree {
-    /// The blocks of the last [`Tree::HEIGHTS`] heights, and any older block with a marker. Parents
-    /// come before their children, and the order must not change between frames.
+    /// The blocks of the last [`BlockTree::HEIGHTS`] heights, and any older block that has a
+    /// marker. Parents come before their children, and the order must not change between frames.
     pub blocks: Vec<TreeBlock>,
-    /// A line above the tree: `hidden branch leads by 2`.
+    /// A line above the tree, such as `hidden branch leads by 2`.
     pub note: Text,
     /// A line below the tree that explains the texts in its boxes.
     pub key: Text,
 }
 
 impl BlockTree {
-    /// No stage shows more heights than this.
+    /// The maximum number of heights that any stage shows.
     pub const HEIGHTS: u32 = 24;
 }
 
@@ -25,23 +25,23 @@ impl BlockTree {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct TreeBlock {
-    /// Its name: `3.1`.
+    /// The name of the block, such as `3.1`.
     pub name: String,
-    /// Its distance from the root.
+    /// The distance of the block from the root.
     pub height: u32,
-    /// The index of its parent in [`Tree::blocks`], if that is listed.
+    /// The index of the block's parent in [`BlockTree::blocks`], if the parent is listed.
     pub parent: Option<usize>,
-    /// Its colour.
+    /// The colour of the block.
     pub hue: Hue,
-    /// The kind of branch that it is on.
+    /// The kind of branch that the block is on.
     pub branch: BranchKind,
-    /// Whether it is filled with its colour, and not only outlined.
+    /// Whether the box is filled with its colour, rather than only outlined.
     pub solid: bool,
-    /// A second line in the box: `2/3`.
+    /// A second line in the box, such as `2/3`.
     pub count: String,
-    /// A few words next to the box: `pays merchant`.
+    /// A few words next to the box, such as `pays merchant`.
     pub note: Text,
-    /// The nodes whose markers are on it, with their colours.
+    /// The nodes whose markers are on the block, with their colours.
     pub markers: Vec<(NodeId, Hue)>,
 }
 

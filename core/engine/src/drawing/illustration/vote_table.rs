@@ -1,4 +1,4 @@
-//! The votes that one node holds, by round and by voter.
+//! A table of the votes that one node holds, by round and by voter.
 
 use super::NamedValue;
 use crate::drawing::stage::Text;
@@ -10,13 +10,13 @@ use crate::model::protocol::NodeId;
 pub struct VoteTable {
     /// The node that holds the votes.
     pub node: NodeId,
-    /// Its title, which names that node.
+    /// The title of the table, which names the node.
     pub title: Text,
-    /// How many votes are a quorum.
+    /// How many votes make a quorum.
     pub quorum: u32,
     /// The latest rounds, the oldest first. The page shows those that fit.
     pub rounds: Vec<VoteRound>,
-    /// The node's lock, and a few words about it.
+    /// The value on which the node is locked, and a few words about the lock.
     pub lock: Option<(NamedValue, Text)>,
     /// Why the node last voted as it did, or what it waits for.
     pub note: Text,
@@ -27,23 +27,24 @@ pub struct VoteTable {
 }
 
 impl VoteTable {
-    /// No stage shows more rounds than this.
+    /// The maximum number of rounds that any stage shows.
     pub const ROUNDS: usize = 4;
 }
 
-/// One round of a [`VoteTable`].
+/// The columns for one round in a [`VoteTable`].
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct VoteRound {
-    /// Its heading: `height 2, round 0`.
+    /// The heading of the round, such as `height 2, round 0`.
     pub title: Text,
-    /// The words before the proposals: `V1 proposes`.
+    /// The words before the proposals, such as `V1 proposes`.
     pub proposer: Text,
     /// The proposed values that the node has received.
     pub proposals: Vec<NamedValue>,
     /// A column for each kind of vote.
     pub tallies: Vec<VoteTally>,
-    /// Whether it stays in view when later rounds need the room, as the round of a lock does.
+    /// Whether the round stays in view when later rounds need the room, as the round of a lock
+    /// does.
     pub is_pinned: bool,
 }
 
@@ -53,12 +54,12 @@ pub struct VoteRound {
 pub struct VoteTally {
     /// The kind of vote.
     pub title: Text,
-    /// Each value with its voters in ascending order, the most voted first; `None` is a vote for
-    /// no value. A server that voted twice is listed twice.
+    /// Each value with its voters in ascending order, starting with the value that has the most
+    /// votes. `None` stands for a vote for no value. A server that voted twice is listed twice.
     pub votes: Vec<(Option<NamedValue>, Vec<NodeId>)>,
-    /// What the votes amount to: `2 of 3`.
+    /// What the votes amount to, such as `2 of 3`.
     pub note: Text,
-    /// Whether it has a frame, as a quorum for a value does.
+    /// Whether the column has a frame, as it does when there is a quorum for a value.
     pub is_framed: bool,
     /// Whether the node's own vote has a padlock.
     pub has_lock: bool,

@@ -3,7 +3,7 @@
 use crate::drawing::stage::Text;
 use crate::model::protocol::NodeId;
 
-/// Words by their index in [`Job::words`], each with a count.
+/// A list of words with their counts. Each word is an index into [`Job::words`].
 pub type Counts = Vec<(usize, u32)>;
 
 /// The current job of the only client.
@@ -12,15 +12,15 @@ pub type Counts = Vec<(usize, u32)>;
 pub struct Job {
     /// The distinct words of the input.
     pub words: Vec<&'static str>,
-    /// The blocks of the input. Each has the map task of its index.
+    /// The blocks of the input. Each is processed by the map task with the same index.
     pub blocks: Vec<InputBlock>,
     /// The number of reduce tasks.
     pub reduces: usize,
     /// The target number of replicas of a block.
     pub replication: usize,
-    /// What is unusual about each NameNode. They are the first nodes.
+    /// A note on anything unusual about each NameNode. The NameNodes have the lowest node IDs.
     pub masters: Vec<Text>,
-    /// The DataNodes, which follow them.
+    /// The DataNodes, whose IDs follow those of the NameNodes.
     pub workers: Vec<Worker>,
     /// All attempts at tasks, in the order in which they began.
     pub tasks: Vec<TaskAttempt>,
@@ -28,14 +28,14 @@ pub struct Job {
     pub is_storing: bool,
     /// The counts that the client has read.
     pub result: Counts,
-    /// What each message in flight carries, if that is data.
+    /// The data that each message in flight carries, if any.
     pub cargo: Vec<Option<Cargo>>,
 }
 
 impl Job {
-    /// The most blocks that are drawn.
+    /// The maximum number of blocks that are drawn.
     pub const MAX_BLOCKS: u32 = 12;
-    /// The most distinct words that are drawn.
+    /// The maximum number of distinct words that are drawn.
     pub const MAX_WORDS: usize = 32;
 }
 
@@ -43,11 +43,11 @@ impl Job {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct InputBlock {
-    /// Its name, once it has one.
+    /// The name of the block, once it has one.
     pub name: String,
-    /// Its words in order, if it has few.
+    /// The words of the block in order, if it has only a few.
     pub text: Vec<usize>,
-    /// How often each word occurs in it.
+    /// How often each word occurs in the block.
     pub counts: Counts,
 }
 
@@ -55,9 +55,9 @@ pub struct InputBlock {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Worker {
-    /// The input blocks on its disk.
+    /// The input blocks on the node's disk.
     pub replicas: Vec<Replica>,
-    /// Its rack, or what is unusual about it.
+    /// The node's rack, or anything unusual about the node.
     pub note: Text,
 }
 
@@ -67,7 +67,7 @@ pub struct Worker {
 pub struct Replica {
     /// The index of the block.
     pub block: usize,
-    /// Whether its checksum no longer matches.
+    /// Whether the copy's checksum no longer matches.
     pub is_corrupted: bool,
 }
 
@@ -75,33 +75,33 @@ pub struct Replica {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct TaskAttempt {
-    /// Its DataNode.
+    /// The DataNode that runs the attempt.
     pub node: NodeId,
-    /// Whether it reduces, or else maps.
+    /// Whether this is a reduce task rather than a map task.
     pub is_reduce: bool,
-    /// Its index in its phase.
+    /// The index of the task within its phase.
     pub number: usize,
-    /// Its name, such as `map 2`.
+    /// The name of the task, such as `map 2`.
     pub name: String,
-    /// How far it is.
+    /// How far the attempt has come.
     pub state: TaskState,
-    /// The words that it will count or has counted, with their counts so far.
+    /// The words that the task counts, with their counts so far.
     pub counts: Counts,
     /// The DataNode from whose disk a map task has read its block.
     pub source: Option<NodeId>,
-    /// What a reduce task has fetched, by the index of the map attempt.
+    /// What a reduce task has fetched, each with the index of the map attempt that produced it.
     pub inputs: Vec<(usize, Counts)>,
 }
 
-/// How far an attempt is.
+/// How far an attempt has come.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub enum TaskState {
-    /// This fraction is done.
+    /// The attempt is running, and this fraction is done.
     Running(f32),
-    /// Its output exists.
+    /// The attempt has finished, and its output exists.
     Done,
-    /// It was stopped, or its output is gone.
+    /// The attempt was stopped, or its output is gone.
     #[default]
     Lost,
 }
@@ -110,7 +110,7 @@ pub enum TaskState {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Cargo {
-    /// Its words; none in the request for a map's output.
+    /// The words in the message. A request for a map task's output has none.
     pub counts: Counts,
     /// In the shuffle, the indices of the map attempt and the reduce attempt.
     pub between: Option<(usize, usize)>,

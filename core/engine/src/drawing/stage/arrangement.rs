@@ -4,7 +4,7 @@ use crate::model::protocol::NodeId;
 use crate::primitives::membership::{Membership, Place};
 use std::ops::Range;
 
-/// More clients than this share one card.
+/// The maximum number of clients that get a card each. More clients share one card.
 const SEPARATE_CLIENTS: usize = 2;
 
 /// The layout of all cards. Every node is in exactly one [`Slot`].
@@ -12,9 +12,10 @@ const SEPARATE_CLIENTS: usize = 2;
 pub struct Arrangement {
     /// How the tiers follow each other.
     pub flow: Flow,
-    /// The tiers, in the direction of a request; each has one group or several, such as racks.
+    /// The tiers, in the order in which a request passes through them. Each has one or more groups,
+    /// such as racks.
     pub tiers: Vec<Vec<Group>>,
-    /// The lines to draw. By default they join neighbouring tiers that form a tree.
+    /// The lines to draw. By default, lines join neighbouring tiers that form a tree.
     pub links: Option<Vec<Link>>,
 }
 
@@ -33,7 +34,8 @@ pub enum Flow {
 /// Cards that are placed together.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Group {
-    /// The name on a frame around them, such as `rack 1`; without one there is no frame.
+    /// The name on a frame around the cards, such as `rack 1`. A group without a title has no
+    /// frame.
     pub title: String,
     /// The cards, in order.
     pub slots: Vec<Slot>,
@@ -42,23 +44,24 @@ pub struct Group {
 /// The position of one card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Slot {
-    /// One node, or several that share the card until it is opened.
+    /// The node that the card shows, or several nodes that share the card until it is opened.
     pub nodes: Vec<NodeId>,
-    /// The width in pixels that fits all its texts: 16 of padding, and about 6.5 per character.
+    /// The width in pixels that fits all of the card's texts. Allow 16 for padding, and about 6.5
+    /// per character.
     pub width: u16,
 }
 
 /// A line between two nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
-    /// Its ends.
+    /// The two nodes that the line joins.
     pub ends: (NodeId, NodeId),
-    /// Its label, such as its latency; may be empty.
+    /// A label, such as the latency of the link. May be empty.
     pub label: String,
 }
 
 impl Group {
-    /// A card of this width for each node.
+    /// Creates a group with a card of the given width for each node.
     #[must_use]
     pub fn each(nodes: impl IntoIterator<Item = u16>, width: u16) -> Self {
         let slot = |node| Slot {
@@ -72,7 +75,8 @@ impl Group {
         }
     }
 
-    /// One card of this width for all nodes; none if there are no nodes.
+    /// Creates a group in which all nodes share one card of the given width. Without nodes, the
+    /// group is empty.
     #[must_use]
     pub fn shared(nodes: impl IntoIterator<Item = u16>, width: u16) -> Self {
         let nodes: Vec<NodeId> = nodes.into_iter().map(NodeId).collect();
@@ -83,7 +87,7 @@ impl Group {
         }
     }
 
-    /// A card for each of one or two clients, and one card for more.
+    /// Creates a group for clients: a card each for one or two clients, or a shared card for more.
     #[must_use]
     pub fn clients(nodes: Range<u16>, width: u16) -> Self {
         if nodes.len() > SEPARATE_CLIENTS {
@@ -101,7 +105,7 @@ impl Group {
 }
 
 impl Arrangement {
-    /// Tiers with the default links; groups and tiers without cards are left out.
+    /// Creates a layout with the default links, leaving out groups and tiers that have no cards.
     #[must_use]
     pub fn new(flow: Flow, mut tiers: Vec<Vec<Group>>) -> Self {
         for tier in &mut tiers {
@@ -112,7 +116,8 @@ impl Arrangement {
         Self { flow, tiers, links }
     }
 
-    /// The layout given by each role's [`Place`]: a ring if any role uses one, and rows otherwise.
+    /// Derives a layout from each role's [`Place`]: a ring if any role uses one, and rows
+    /// otherwise.
     #[must_use]
     pub fn of_roles(membership: &Membership) -> Self {
         const WIDTH: u16 = 150;
@@ -145,12 +150,12 @@ impl Arrangement {
         Self::new(flow, tiers.into_iter().map(|tier| tier.1).collect())
     }
 
-    /// All slots, tier by tier.
+    /// Iterates over all slots, tier by tier.
     pub fn slots(&self) -> impl Iterator<Item = &Slot> {
         self.tiers.iter().flatten().flat_map(|group| &group.slots)
     }
 
-    /// Gives each node that shares a card one of its own.
+    /// Splits every shared card, so that each node has its own.
     pub fn ungroup(&mut self) {
         for group in self.tiers.iter_mut().flatten() {
             for slot in std::mem::take(&mut group.slots) {

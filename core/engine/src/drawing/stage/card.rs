@@ -4,14 +4,16 @@ use crate::model::protocol::NodeId;
 use crate::primitives::membership::Membership;
 use crate::text::template::capital;
 
-/// The box that shows one node's key state in the main visualization.
+/// The box that shows one node's key state on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Card {
-    /// Its role and number: `Replica 2`, or `R2` for short.
+    /// The node's role and number, such as `Replica 2`, or `R2` for short.
     pub title: Text,
-    /// Its status: `leader`. The page adds what was done to the node, such as a crash.
+    /// The node's status, such as `leader`. The page adds what was done to the node, such as a
+    /// crash.
     pub tag: Text,
-    /// Whether others depend on it, as on a leader or a coordinator: its outline is strong.
+    /// Whether other nodes depend on this one, as on a leader or a coordinator. Such a card has a
+    /// strong outline.
     pub central: bool,
     /// The rows, most important first. The UI shows the system's
     /// [`summary_rows`](crate::model::spec::Spec::summary_rows), or as many of them as
@@ -20,7 +22,7 @@ pub struct Card {
 }
 
 impl Card {
-    /// A card with the name of a node, and no rows yet.
+    /// Creates a card with the name of a node, and no rows yet.
     #[must_use]
     pub fn of(membership: &Membership, node: NodeId) -> Self {
         let given = membership.given_name(node);
@@ -28,7 +30,7 @@ impl Card {
         Self::titled(Text::from(name).or(membership.short(node)))
     }
 
-    /// A card with this title, and no rows yet.
+    /// Creates a card with the given title, and no rows yet.
     #[must_use]
     pub fn titled(title: impl Into<Text>) -> Self {
         Self {
@@ -45,7 +47,7 @@ impl Card {
     }
 }
 
-/// One widget of a card. Unused texts are empty.
+/// A row of a card, which holds one widget. Leave unused texts empty.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Row {
     /// A line of small text, and a note at its right end.
@@ -54,26 +56,26 @@ pub enum Row {
     Value(Text, Text),
     /// Log entries, blocks, keys or queue positions.
     Cells(Cells),
-    /// A bar: a timeout, a time to live, progress, suspicion.
+    /// A bar that shows a level, such as a timeout, a time to live, progress or suspicion.
     Meter {
-        /// What it measures, at its left.
+        /// What the bar measures, shown at its left.
         label: Text,
-        /// How full it is, from 0 to 1; `None` while it is inactive.
+        /// How full the bar is, from 0 to 1, or `None` while it is inactive.
         level: Option<f32>,
         /// The colour of the bar.
         tone: Tone,
-        /// A note at its right end.
+        /// A note at the right end of the bar.
         note: Text,
     },
     /// A count, such as votes held of votes needed, with a text beside it.
     Arc {
         /// How many segments are filled.
         held: u32,
-        /// The total number of segments; if 0, only the text is shown.
+        /// The total number of segments. If this is 0, only the text is shown.
         of: u32,
         /// The colour of the filled segments.
         hue: Hue,
-        /// What is counted, with the numbers: `PREPARE 1 of 2`.
+        /// What is counted, including the numbers, such as `PREPARE 1 of 2`.
         text: Text,
     },
     /// A clock face.
@@ -81,19 +83,19 @@ pub enum Row {
 }
 
 impl Row {
-    /// A line of small text without a note.
+    /// Creates a line of small text without a note.
     #[must_use]
     pub fn line(text: impl Into<Text>) -> Self {
         Self::Line(text.into(), Text::default())
     }
 
-    /// A value without a note.
+    /// Creates a value without a note.
     #[must_use]
     pub fn value(text: impl Into<Text>) -> Self {
         Self::Value(text.into(), Text::default())
     }
 
-    /// A bar in the plain colour, without a note.
+    /// Creates a bar in the plain colour, without a note.
     #[must_use]
     pub fn meter(label: impl Into<Text>, level: Option<f32>) -> Self {
         Self::Meter {
@@ -104,6 +106,7 @@ impl Row {
         }
     }
 
+    /// Removes the information that the row's node cannot know.
     fn conceal(&mut self) {
         let (first, second) = match self {
             Self::Line(first, second) | Self::Value(first, second) => (first, second),
@@ -123,20 +126,21 @@ impl Row {
     }
 }
 
-/// A row of cells. Those that do not fit are shown as a count: `+12`.
+/// A row of cells. Cells that do not fit are shown as a count, such as `+12`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cells {
-    /// The label left of the cells; omitted if it does not fit.
+    /// The label to the left of the cells, which is omitted if it does not fit.
     pub label: Text,
-    /// The cells, in order. A hundred are more than any card shows.
+    /// The cells, in order. No card shows as many as a hundred.
     pub cells: Vec<Cell>,
     /// The number of further cells that `cells` leaves out.
     pub more: usize,
-    /// A note right of the cells; shown alone while there are no cells: `empty`.
+    /// A note to the right of the cells. While there are no cells, the note is shown alone, as in
+    /// `empty`.
     pub note: Text,
     /// How many lines the cells take beyond the first.
     pub extra_lines: u8,
-    /// Whether the last cells matter most, as in a log, and not the first, as in a queue.
+    /// Whether the last cells matter most, as in a log, rather than the first, as in a queue.
     pub keep_last: bool,
     /// Whether to reserve space above the cells for their [`Cell::heading`].
     pub headings: bool,
@@ -144,29 +148,30 @@ pub struct Cells {
     pub levels: bool,
 }
 
-/// One log entry, block, key or queue position.
+/// A cell that stands for one log entry, block, key or queue position.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cell {
-    /// Its content, in a few characters. Cells without a text are narrow.
+    /// The content, in a few characters. Cells without a text are narrow.
     pub text: Text,
-    /// What it is, for screen readers and the inspector: `entry 4, term 2, committed`.
+    /// A description for screen readers and the inspector, such as `entry 4, term 2, committed`.
     pub description: String,
-    /// Its colour.
+    /// The colour of the cell.
     pub hue: Hue,
-    /// Whether it is final, tentative or empty.
+    /// Whether the content is final, tentative or empty.
     pub fill: Fill,
-    /// What identifies it in its row. A cell that has a key is highlighted when it changes.
+    /// An identifier that is unique within the row. A cell that has one is highlighted when it
+    /// changes.
     pub key: Option<u64>,
-    /// A word above it: `from 2`.
+    /// A word above the cell, such as `from 2`.
     pub heading: Text,
-    /// A small bar below it, from 0 to 1.
+    /// The level of a small bar below the cell, from 0 to 1.
     pub level: Option<f32>,
     /// A problem that the node itself cannot see, such as `stale`.
     pub flag: Option<String>,
 }
 
 impl Cell {
-    /// A cell with a text and a description.
+    /// Creates a cell with a text and a description.
     #[must_use]
     pub fn new(text: impl Into<Text>, hue: Hue, fill: Fill, description: String) -> Self {
         Self {
@@ -185,7 +190,7 @@ impl Cell {
         self
     }
 
-    /// Whether the cell is struck out.
+    /// Returns whether the cell is struck out.
     #[must_use]
     pub fn is_struck_out(&self) -> bool {
         self.fill == Fill::Empty && self.text.tone == Tone::Bad
@@ -204,7 +209,8 @@ pub enum Fill {
     Empty,
 }
 
-/// A colour of the palette that message types use too; it is safe for colour-blind readers.
+/// A colour from the palette that message types also use. The palette is safe for colour-blind
+/// readers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Hue(pub u8);
 
@@ -226,7 +232,8 @@ impl Hue {
     /// Yellow.
     pub const YELLOW: Self = Self(7);
 
-    /// The colour of the request `m{number}`. Those of m1 and m2 are the colours of two conflicting values.
+    /// Returns the colour of the request `m{number}`. The colours of m1 and m2 are also those of
+    /// two conflicting values.
     #[must_use]
     pub const fn of_request(number: u64) -> Self {
         [
@@ -239,7 +246,8 @@ impl Hue {
         ][(number % 6) as usize]
     }
 
-    /// A colour that tells a term, a block or a version from its neighbours; never red or grey.
+    /// Returns a colour that distinguishes a term, a block or a version from its neighbours. The
+    /// colour is never red or grey.
     #[must_use]
     pub const fn nth(number: u64) -> Self {
         Self([7, 0, 1, 3, 4, 2][(number % 6) as usize])
@@ -262,17 +270,17 @@ pub struct Dial {
     pub note: Text,
 }
 
-/// A short text in the main visualization.
+/// A short text on the stage, with an optional shorter form for when space is tight.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
     /// The full text. If it does not fit, clauses after ` · ` are dropped from the end.
     pub full: String,
-    /// A shorter form, used if `full` still does not fit; may be empty.
+    /// A shorter form, which is used if `full` still does not fit. May be empty.
     pub short: String,
     /// The colour of the text.
     pub tone: Tone,
-    /// Whether it shows global state that the node cannot know. Such text gets an eye icon, and is
-    /// hidden in exercises and in a single node's view of the run.
+    /// Whether the text shows global state that the node cannot know. Such text gets an eye icon,
+    /// and is hidden in exercises and in a single node's view of the run.
     pub observed: bool,
 }
 
@@ -304,7 +312,7 @@ impl Text {
         Self { observed, ..self }
     }
 
-    /// Whether it says nothing.
+    /// Returns whether the text is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.full.is_empty()
@@ -341,7 +349,7 @@ pub enum Tone {
     Plain,
     /// Work in progress.
     Active,
-    /// It went well.
+    /// Something went well.
     Good,
     /// Something to look out for.
     Warn,

@@ -1,6 +1,9 @@
-//! The default visualization of a system, derived from node summaries.
+//! The default appearance of a system on the stage, which is derived from the summaries of its
+//! nodes.
+//!
+//! `Staging::DEFAULT` uses these functions, and a system's own staging can call them too.
 
-use super::{Arrangement, Card, HeadlineMetric, Headline, MessageLabel, Row, Text, Tone, Visuals};
+use super::{Arrangement, Card, Headline, HeadlineMetric, MessageLabel, Row, Text, Tone, Visuals};
 use crate::model::protocol::NodeId;
 use crate::t;
 use crate::trace::Transit;
@@ -8,7 +11,7 @@ use crate::world::World;
 use serde_json::Value;
 
 impl dyn World {
-    /// A node's facts as a JSON object, with `_` for the spaces in their names.
+    /// Returns a node's facts as a JSON object, with `_` in place of the spaces in their names.
     #[must_use]
     pub(crate) fn default_state(&self, node: NodeId) -> Value {
         let field = |(name, fact): (&str, String)| {
@@ -16,13 +19,15 @@ impl dyn World {
             let value = number.unwrap_or(Value::String(fact));
             (name.replace(' ', "_"), value)
         };
-        // `collect` would link the standard sort into the page's first download.
+        // Use `extend`, because `collect` would link the standard sort into the page's first
+        // download.
         let mut fields = serde_json::Map::new();
         fields.extend(self.facts(node).into_iter().map(field));
         Value::Object(fields)
     }
 
-    /// The system's title, how many requests were answered, and how many messages are in flight.
+    /// Returns a headline with the system's title, the number of answered requests and the number
+    /// of messages in flight.
     #[must_use]
     pub fn default_headline(&self) -> Headline {
         let membership = &self.scenario().membership;
@@ -41,7 +46,8 @@ impl dyn World {
         }
     }
 
-    /// A node's phase, progress, round and votes; of a client, how many requests were answered.
+    /// Returns a card with a server's phase, progress, round and votes. A client's card shows how
+    /// many requests were answered.
     #[must_use]
     pub fn default_card(&self, node: NodeId) -> Card {
         let spec = self.scenario().spec;
@@ -65,20 +71,21 @@ impl dyn World {
         card
     }
 
-    /// How many requests of these clients were answered.
+    /// Returns a shared card that shows how many requests of these clients were answered.
     #[must_use]
     pub fn default_shared_card(&self, nodes: &[NodeId]) -> Card {
         self.with_requests(self.shared_title(nodes), nodes)
     }
 
-    /// The name of the message's type.
+    /// Returns a label with the name of the message's type.
     #[must_use]
     pub fn default_label(&self, transit: &Transit) -> MessageLabel {
         let kind = self.kinds().get(usize::from(transit.kind));
         MessageLabel::new(kind.map_or("", |kind| t(kind.title)))
     }
 
-    /// A card that counts several nodes of one role, such as `8 clients`, and has no rows yet.
+    /// Returns a card without rows whose title counts several nodes of one role, such as
+    /// `8 clients`.
     #[must_use]
     pub fn shared_title(&self, nodes: &[NodeId]) -> Card {
         let first = nodes.first().copied().unwrap_or_default();
@@ -88,7 +95,8 @@ impl dyn World {
         Card::titled(Text::from(role.counted(count)).or(short))
     }
 
-    /// A node's votes out of those needed for its next step, in the colour of their message type.
+    /// Returns a row that shows how many of the votes for its next step a node holds, in the colour
+    /// of their message type.
     #[must_use]
     pub fn votes_row(&self, node: NodeId) -> Row {
         let summary = self.summary(node);
@@ -112,17 +120,20 @@ impl dyn World {
         }
     }
 
+    /// Returns the remaining fraction of a node's pending timeout, if it has one.
     pub(super) fn timeout_left(&self, node: NodeId) -> Option<f32> {
         let (since, due) = self.node_status(node).pending_timeout?;
         self.now().share_left(since, due)
     }
 
+    /// Returns how many requests of these clients were answered, and how many were issued.
     fn answered(&self, clients: &[NodeId]) -> (u64, u64) {
         let done = clients.iter().map(|node| self.summary(*node).done);
         let asked = clients.iter().map(|node| self.request_count(*node) as u64);
         (done.sum(), asked.sum())
     }
 
+    /// Fills a card with the number of answered requests, and tags it while any is still open.
     fn with_requests(&self, mut card: Card, clients: &[NodeId]) -> Card {
         let (done, asked) = self.answered(clients);
         if asked > done {
@@ -134,7 +145,7 @@ impl dyn World {
     }
 }
 
-/// The default visualization, for a `World` whose typed node state is not accessible.
+/// The default appearance, for a `World` whose typed node state is not accessible.
 impl Visuals for &dyn World {
     fn arrangement(&self) -> Arrangement {
         Arrangement::of_roles(&self.scenario().membership)

@@ -1,25 +1,29 @@
-//! The main value of a node: what is left of its card when it shrinks.
+//! The main value of a node, which the stage shows when there is no room for the node's card.
 
 use super::{Card, Fill, Hue, Row, Text};
 
-/// What a node shows at any size. A small node has the text beside it; a dot has only the rest.
+/// What a node shows at any size. A small node has the text beside it, and a dot shows everything
+/// but the text.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct MainValue {
-    /// The value in a few characters, as on the card: `m1`, `retreat`, `+15 ms`. Its short form has
-    /// at most seven. Mark it as observed always or never: an exercise hides it, and a single gap
-    /// would give the answer away.
+    /// The value in a few characters, as on the card, such as `m1`, `retreat` or `+15 ms`. The
+    /// short form has at most seven characters.
+    ///
+    /// Mark the text as observed either always or never. An exercise hides observed text, and a
+    /// single gap would give the answer away.
     pub text: Text,
-    /// The colour of the value, which also gives the shape; none while the node is idle.
+    /// The colour of the value, which also determines the shape, or `None` while the node is idle.
     pub hue: Option<Hue>,
-    /// How far it is filled, from 0 to 1: its progress with the value, or its load.
+    /// How far the node is filled, from 0 to 1. This shows its progress with the value, or its
+    /// load.
     pub level: f32,
     /// For a clock, how far it is ahead of true time, in turns. Only the observer knows that.
     pub hand: Option<f32>,
 }
 
 impl MainValue {
-    /// A value without a colour.
+    /// Creates a value without a colour.
     #[must_use]
     pub fn plain(text: impl Into<Text>) -> Self {
         Self {
@@ -28,7 +32,7 @@ impl MainValue {
         }
     }
 
-    /// A value in its colour, filled to a level.
+    /// Creates a coloured value that is filled to `level`.
     #[must_use]
     pub fn new(text: impl Into<Text>, hue: Hue, level: f32) -> Self {
         Self {
@@ -38,7 +42,7 @@ impl MainValue {
         }
     }
 
-    /// What a row of a card shrinks to.
+    /// Reduces a row of a card to its main value.
     #[must_use]
     pub fn of_row(row: Row) -> Self {
         match row {
@@ -60,7 +64,7 @@ impl MainValue {
                 ..
             } => Self::new(note, Hue::SKY, level),
             Row::Dial(dial) => Self {
-                hand: dial.truth.map(|it| dial.hand - it),
+                hand: dial.truth.map(|truth| dial.hand - truth),
                 ..Self::plain(dial.note)
             },
             Row::Cells(row) => {
@@ -82,7 +86,7 @@ impl MainValue {
         }
     }
 
-    /// What a card shrinks to by default: its first row.
+    /// Reduces a card to its default main value, which is that of its first row.
     #[must_use]
     pub fn of_card(card: Card) -> Self {
         card.rows
@@ -92,7 +96,8 @@ impl MainValue {
             .unwrap_or_default()
     }
 
-    /// Removes what the node itself cannot know. An observed text takes its colour with it.
+    /// Removes what the node itself cannot know. If the text is marked as observed, the colour and
+    /// level go too.
     pub fn conceal(&mut self) {
         self.hand = None;
         if self.text.observed {

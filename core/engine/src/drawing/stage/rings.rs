@@ -68,7 +68,7 @@ impl Rings {
     }
 }
 
-/// One round of votes at one node.
+/// A ring that shows one round of votes at one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ring {
     /// The kind of message that carries the votes.
@@ -127,7 +127,7 @@ pub enum InputSource {
 }
 
 impl RingInput {
-    /// One empty slot.
+    /// A single empty slot.
     pub const AWAITED: Self = Self::new(' ', Hue::SLATE, InputSource::Awaited);
 
     /// Returns the content of one slot.
@@ -241,7 +241,8 @@ impl Ring {
         } else if self.label.sequence == 0 {
             vote.view == self.label.view
         } else {
-            // A client cannot know the result before the first reply.
+            // A client cannot know the result before the first reply, so an empty ring accepts any
+            // digest.
             let is_matching = self.held == 0 || vote.digest == self.label.digest;
             vote.sequence == self.label.sequence && is_matching
         }

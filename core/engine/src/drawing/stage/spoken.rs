@@ -5,7 +5,8 @@ use crate::base::time::Span;
 use crate::t;
 use crate::text::language::numeral;
 
-/// A duration with two or three significant digits: `0.4 ms`, `310 ms`, `1.9 s`, `12 min`.
+/// Formats a duration with two or three significant digits, such as `0.4 ms`, `310 ms`, `1.9 s` or
+/// `12 min`.
 #[must_use]
 pub fn duration(span: Span) -> String {
     let ms = span.ms();
@@ -37,7 +38,7 @@ fn pair(first: &Text, second: &Text) -> String {
 }
 
 impl Card {
-    /// All that the card shows, in one sentence for each row.
+    /// Returns everything that the card shows as text, with one sentence for each row.
     #[must_use]
     pub fn spoken(&self) -> String {
         let mut all = pair(&self.title, &self.tag);
@@ -49,7 +50,7 @@ impl Card {
 }
 
 impl Row {
-    /// What the widget shows; empty if nothing.
+    /// Returns what the row shows as text, which is empty if it shows nothing.
     #[must_use]
     pub fn spoken(&self) -> String {
         match self {
@@ -73,8 +74,7 @@ impl Row {
 }
 
 impl Cells {
-    /// Screen reader text: the first or last few cells, with repeats collapsed, and a count of the
-    /// rest.
+    /// Describes the first or last few cells, collapsing repeats, and gives a count of the rest.
     fn spoken(&self) -> String {
         const MAX_RUNS: usize = 8;
         let mut runs: Vec<(String, usize)> = Vec::new();
@@ -120,7 +120,7 @@ impl Cell {
 }
 
 impl Headline {
-    /// The title, the figures and the alert.
+    /// Returns the title, the figures and the alert as text.
     #[must_use]
     pub fn spoken(&self) -> String {
         let mut figures = String::new();

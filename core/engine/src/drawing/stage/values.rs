@@ -12,25 +12,27 @@ use crate::world::World;
 /// different values.
 #[derive(Clone, Copy, Debug)]
 pub struct Values {
-    /// The value that a message of this kind and label states; `None` if it is no proposal or vote.
+    /// Returns the value that a message with this kind and label states, or `None` if it is not a
+    /// proposal or a vote.
     pub stated: fn(&EventLog, u8, Label) -> Option<u64>,
-    /// A value's rank and name. Of two conflicting values, the one of lower rank is the first.
-    /// Cells and message labels that show the value have this name as their short text.
+    /// Returns a value's rank and name. Of two conflicting values, the one with the lower rank
+    /// comes first. Cells and message labels that show the value must have this name as their short
+    /// text.
     pub name: fn(&dyn World, u64) -> (u64, Text),
     /// The first and the second value, if they are the same in every run. Each value is then the
     /// index of the kind of message that states it.
     pub fixed: Option<[u64; 2]>,
-    /// What the witness's node with this index did.
+    /// Returns what the node at the given index of a witness did.
     pub decision: fn(&dyn World, &Witness, usize) -> Option<NodeDecision>,
 }
 
-/// What one node of a violation did.
+/// What one of the nodes involved in a violation did.
 #[derive(Clone, Debug)]
 pub struct NodeDecision {
-    /// The value that it acted on.
+    /// The value that the node acted on.
     pub value: u64,
-    /// The decision in a few words: `executed 1: m1`.
+    /// The decision in a few words, such as `executed 1: m1`.
     pub text: String,
-    /// The gauge of the votes that it acted on.
+    /// The gauge of the votes that the node acted on.
     pub votes: Option<Row>,
 }
