@@ -1,9 +1,13 @@
 //! Fault injection: script actions and Byzantine behaviours, described as data.
 //!
-//! A [`Fault`] describes itself: its name, its parameters, their meaning and its effect. The
-//! scenario parser, forms, links and tests all read this description, so a new fault is one file in
-//! `fault/actions/`, and a line each in `fault/names.rs` and [`actions::ALL`]. A [`Behaviour`] does the
-//! same for what a Byzantine node does.
+//! A [`Fault`] is a type of script action, such as a crash, and a [`FaultInjection`] is one use of
+//! it in a script, with arguments and a time. Inputs such as client requests are script actions
+//! too.
+//!
+//! Each fault describes its own name, parameters and effect. The scenario parser, forms, links and
+//! tests all read this description. A new fault therefore needs only one file in `fault/actions/`,
+//! and one line each in `fault/names.rs` and [`actions::ALL`]. A [`Behaviour`] describes in the
+//! same way what a Byzantine node does.
 
 pub mod actions;
 pub mod behaviours;
@@ -32,31 +36,34 @@ pub use sentence::{Sending, sentence};
 /// A type of script action: a fault, or an input such as a request.
 #[derive(Debug)]
 pub struct Fault {
-    /// Its name in the script's `do`.
+    /// The name that selects the action in a script's `do` field.
     pub name: &'static str,
     /// A title for menus.
     pub title: &'static str,
-    /// Its name in the label of a run, as in "Without the crash".
+    /// The noun phrase for the action in the label of a run, as in "Without the crash".
     pub noun: &'static str,
-    /// Its effect on the run, in one sentence.
+    /// The effect of the action on the run, in one sentence.
     pub description: &'static str,
-    /// The sentence for an action with these arguments: a template for
-    /// [`say`](crate::text::template::say). Its fields are the parameters, and a few more that
-    /// [`sentence()`] adds.
+    /// Returns the template of the sentence for an action with these arguments. See
+    /// [`say`](crate::text::template::say). The template's fields are the parameters, and a few
+    /// more that [`sentence()`] adds.
     pub start_template: fn(&Args) -> &'static str,
-    /// The template for the end of such an action; empty if it has no duration.
+    /// Returns the template for the end of such an action, which is empty if the action has no
+    /// duration.
     pub end_template: fn(&Args) -> &'static str,
-    /// Which family it belongs to.
+    /// The family of failure that the action belongs to.
     pub family: Family,
-    /// Its parameters.
+    /// The parameters that the action accepts.
     pub parameters: &'static [Parameter],
-    /// Whether it has a duration, so that it can be given an end time and be healed.
+    /// Whether the action has a duration, so that it can be given an end time and be healed.
     pub has_duration: bool,
-    /// Whether it applies to a system; if not, the parser rejects it and menus hide it.
+    /// Returns whether the action applies to a system. If not, the parser rejects it and menus hide
+    /// it.
     pub applies_to: fn(&Spec) -> bool,
     /// Rejects arguments that are valid individually but not in combination.
     pub check: fn(&Args) -> Result<(), ValidationError>,
-    /// Applies it to the network, and returns what the simulation must do to nodes.
+    /// Applies the action to the network, and returns anything that the simulation must do to
+    /// nodes.
     pub apply: fn(&Scope<'_>, &mut Network) -> Option<NodeAction>,
 }
 
@@ -80,18 +87,19 @@ pub enum Family {
 /// A behaviour of a Byzantine node.
 #[derive(Debug)]
 pub struct Behaviour {
-    /// Its name in the scenario.
+    /// The name of the behaviour in a scenario.
     pub name: &'static str,
     /// A title for menus.
     pub title: &'static str,
     /// What the Byzantine node does, in one sentence.
     pub description: &'static str,
-    /// The sentence with which an ending names this behaviour as a cause: a template in the past
-    /// tense, with the field `who`. If it is empty, the ending gives the title instead.
+    /// The sentence with which a closing caption names this behaviour as a cause. It is a template
+    /// in the past tense, with the field `who`. If it is empty, the caption gives the title
+    /// instead.
     pub misdeed: &'static str,
-    /// Which of the corruptible nodes can have it.
+    /// Which of the corruptible nodes can have the behaviour.
     pub by: NodeFilter,
-    /// Its parameters.
+    /// The parameters that the behaviour accepts.
     pub parameters: &'static [Parameter],
     /// Turns the arguments into a plan that the simulation executes.
     pub plan: fn(&Scope<'_>) -> crate::network::ByzantinePlan,
@@ -112,7 +120,7 @@ impl Fault {
         validator => check: fn(&Args) -> Result<(), ValidationError>,
     }
 
-    /// Whether it is done to a single message.
+    /// Returns whether the action targets a single message.
     #[must_use]
     pub fn targets_message(&self) -> bool {
         self.parameters
@@ -122,7 +130,7 @@ impl Fault {
 }
 
 impl Behaviour {
-    /// A behaviour of servers, to chain the builder methods to.
+    /// Creates a behaviour for servers. Use the builder methods to set the other fields.
     #[must_use]
     pub const fn new(
         name: &'static str,
@@ -139,9 +147,9 @@ impl Behaviour {
         }
     }
 
-    /// A behaviour that replaces the node's algorithm, through
-    /// [`Protocol::adopt_strategy`](crate::model::protocol::Protocol::adopt_strategy). Its messages
-    /// are sent unchanged.
+    /// Creates a behaviour that replaces the node's algorithm, through
+    /// [`Protocol::adopt_strategy`](crate::model::protocol::Protocol::adopt_strategy). The node's
+    /// messages are sent unchanged.
     #[must_use]
     pub const fn strategy(name: &'static str) -> Self {
         Self::new(name, |_| crate::network::ByzantinePlan::default())
@@ -158,7 +166,7 @@ impl Behaviour {
         nodes => by: NodeFilter,
     }
 
-    /// What the Byzantine node does, as a phrase that follows "it".
+    /// Returns what the Byzantine node does, as a phrase that can follow "it".
     #[must_use]
     pub fn predicate_phrase(&self) -> String {
         let first = t(self.description).split(". ").next().unwrap_or_default();
@@ -169,9 +177,9 @@ impl Behaviour {
 /// The context in which a script action is applied.
 #[derive(Clone, Copy, Debug)]
 pub struct Scope<'a> {
-    /// Its arguments.
+    /// The arguments of the action.
     pub args: &'a Args,
-    /// Its index in the script.
+    /// The index of the action in the script.
     pub action_index: u32,
     /// The nodes and their roles.
     pub membership: &'a Membership,
@@ -182,7 +190,8 @@ pub struct Scope<'a> {
 }
 
 impl Scope<'_> {
-    /// The named kinds as a bit mask over their indices; all kinds when none is named.
+    /// Returns the message kinds in the argument `name` as a bit mask over their indices. If it
+    /// lists none, the mask has all kinds.
     #[must_use]
     pub(crate) fn kind_mask(&self, name: &str) -> u64 {
         match self.args.names(name) {
@@ -195,32 +204,33 @@ impl Scope<'_> {
 /// A script action: a fault with its arguments, start time and optional end time.
 #[derive(Clone, Debug)]
 pub struct FaultInjection {
-    /// When it takes effect.
+    /// When the action takes effect.
     pub at: Time,
-    /// When it ends, if ever.
+    /// When the action ends, if ever.
     pub until: Option<Time>,
-    /// Its type.
+    /// The type of the action.
     pub fault: &'static Fault,
-    /// Its arguments. A node in them may be a reference: see [`NodeArgument`].
+    /// The arguments of the action. A node among them may be a reference, as [`NodeArgument`]
+    /// explains.
     pub args: Args,
-    /// Whether it outlasts a change of the settings: it waits for a leader if it names one, and
-    /// moves to another node if its own is removed.
+    /// Whether the action should still take effect after the settings change. If so, it waits for a
+    /// leader if it names one, and moves to another node if its own is removed.
     pub must_act: bool,
-    /// What a run has replaced in its own copy of the action.
+    /// The original values of the parts that a run has replaced in its own copy of the action.
     pub written: WrittenParts,
 }
 
-/// The parts of an action as the document has them, where a run has replaced them.
+/// The parts of an action that a run has replaced, as the scenario document has them.
 #[derive(Clone, Debug, Default)]
 pub struct WrittenParts {
     /// The arguments that named nodes by a word, such as `"leader"`.
     references: Args,
-    /// If it has waited for a leader: its written start, and its real one.
+    /// The written start time and the actual start time, if the action has waited for a leader.
     starts: Option<(Time, Time)>,
 }
 
 impl FaultInjection {
-    /// An action that begins at once, and does not end.
+    /// Creates an action that begins at time zero and does not end.
     #[must_use]
     pub fn new(fault: &'static Fault, args: Args) -> Self {
         Self {
@@ -233,8 +243,8 @@ impl FaultInjection {
         }
     }
 
-    /// Its name in a sentence, in English, such as "the crash". That of a fault of one message says
-    /// what happens to the message.
+    /// Returns the English noun phrase for the action, such as "the crash". For a fault that
+    /// targets one message, the phrase says what happens to the message.
     #[must_use]
     pub fn noun(&self) -> &'static str {
         match (self.fault.name, self.args.name("how")) {
@@ -244,15 +254,17 @@ impl FaultInjection {
         }
     }
 
-    /// The name of the Byzantine behaviour that it gives to `node`, if any.
+    /// Returns the name of the Byzantine behaviour that the action gives to `node`, if any.
     #[must_use]
     pub fn corrupts(&self, node: NodeId) -> Option<&'static str> {
         let behaviour = self.args.name("behaviour")?;
         (self.args.node("node") == Some(node) && self.is_resolved()).then_some(behaviour)
     }
 
-    /// The node that it makes lie in one message. A `dictate` with a number is about a message that
-    /// a puppet holds already.
+    /// Returns the node that the action makes lie in one message, if any.
+    ///
+    /// A `dictate` with a message number does not count, because it concerns a message that a
+    /// puppet, a node under the user's control, already holds.
     #[must_use]
     pub fn liar(&self) -> Option<NodeId> {
         let is_lie = self.fault.name == names::DICTATE && self.args.number("message").is_none();
@@ -263,7 +275,8 @@ impl FaultInjection {
         }
     }
 
-    /// The nodes that it is done to. Of a partition, they are those of its smallest group.
+    /// Returns the nodes that the action is done to. For a partition, these are the nodes of its
+    /// smallest group.
     #[must_use]
     pub fn subjects(&self) -> Vec<NodeId> {
         let groups = self
@@ -271,7 +284,8 @@ impl FaultInjection {
             .groups("groups")
             .iter()
             .filter(|_| self.is_resolved());
-        // Of two halves, that with node 0 has the first leader or the clients' entry.
+        // Of two equal halves, take the one without node 0, which is the first leader or the
+        // clients' entry point.
         match groups.min_by_key(|group| (group.len(), group.contains(&NodeId(0)))) {
             Some(group) => group.clone(),
             None => Vec::from_iter(
@@ -282,18 +296,20 @@ impl FaultInjection {
         }
     }
 
-    /// Whether it corrupts all nodes' messages without a checksum, so that any may seem Byzantine.
+    /// Returns whether the action corrupts the messages of all nodes without a checksum, so that
+    /// any node may seem Byzantine.
     #[must_use]
     pub fn corrupts_all_messages(&self) -> bool {
         self.corrupts_messages() && self.args.node("node").is_none()
     }
 
-    /// Whether it corrupts any messages without a checksum.
+    /// Returns whether the action corrupts any messages without a checksum.
     pub fn corrupts_messages(&self) -> bool {
         self.args.0.contains_key("checksum") && !self.args.flag("checksum")
     }
 
-    /// Whether such messages arrive in a system, and are not just lost.
+    /// Returns whether the action corrupts messages that the given system then delivers, rather
+    /// than just losing them.
     #[must_use]
     pub fn delivers_corruption(&self, spec: &Spec) -> bool {
         self.corrupts_messages() && spec.delivers_corruption()

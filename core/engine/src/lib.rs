@@ -1,9 +1,14 @@
-//! The engine: everything that is needed to run and analyse one scenario, for any system.
+//! The simulation engine, which runs and analyses one scenario of any system.
 //!
-//! A [`scenario::Scenario`] goes in, and a [`world::World`] comes out. The engine names no system;
-//! it looks them up in the [`registry`].
+//! [`world::open`] turns a [`scenario::Scenario`] into a [`world::World`], in which one event queue
+//! and one virtual clock drive the nodes. A run is a pure function of its scenario, so the same
+//! scenario always produces the same trace.
 //!
-//! This crate is internal: programs use `quorumscope_core`.
+//! Good places to start reading are [`model`], which defines what a simulated system implements,
+//! [`world`], which is the interface of a run, and [`simulation`], which holds the event loop. The
+//! engine never names a system, but looks systems up in the [`registry`].
+//!
+//! This crate is internal. Other programs use `quorumscope_core`.
 
 #[forbid(unsafe_code)]
 pub mod analysis;

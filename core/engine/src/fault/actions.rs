@@ -1,4 +1,6 @@
-//! The registry of script actions: one file and one line each.
+//! The script actions that all systems share, and the helpers for defining them.
+//!
+//! Each action is defined in its own file, and listed in [`ALL`].
 
 mod input;
 mod network;
@@ -45,34 +47,34 @@ pub const ALL: &[&Fault] = &[
     &network::heal::HEAL,
 ];
 
-/// The action of this name: one of [`ALL`], or of a loaded system.
+/// Finds the action with this name, among [`ALL`] and the actions of the loaded systems.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Fault> {
     known().find(|fault| fault.name == name)
 }
 
-/// [`ALL`], followed by the system-specific actions of the loaded systems.
+/// Returns [`ALL`], followed by the system-specific actions of the loaded systems.
 pub fn known() -> impl Iterator<Item = &'static Fault> {
     let own = registry::known().into_iter();
     let own = own.flat_map(|spec| spec.actions);
     ALL.iter().chain(own).copied()
 }
 
-/// The names of [`ALL`] and of all system-specific actions, including those of systems not yet
-/// loaded.
+/// Returns the names of [`ALL`] and of all system-specific actions, including those of systems that
+/// are not loaded yet.
 pub fn names() -> impl Iterator<Item = &'static str> {
     let systems = registry::listed_names().iter();
     let own = systems.flat_map(|name| registry::system(name).action_names());
     ALL.iter().map(|fault| fault.name).chain(own.copied())
 }
 
-/// The actions that a system accepts, in menu order: its own come first.
+/// Returns the actions that a system accepts, in menu order, with its own actions first.
 pub fn accepted_by(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
     let shared = ALL.iter().filter(|fault| (fault.applies_to)(spec));
     spec.actions.iter().chain(shared).copied()
 }
 
-/// The node that receives an operator command.
+/// The parameter for the node that receives an operator command.
 const LEADER: Parameter = Parameter::optional(
     "node",
     ParameterType::Node(NodeFilter::Serving),
@@ -91,7 +93,7 @@ const CLIENT: Parameter = Parameter::optional(
     "Which client. Default: the first.",
 );
 
-/// The client that [`CLIENT`] selects; `None` if there are no clients.
+/// Returns the client that [`CLIENT`] selects, or `None` if there are no clients.
 fn client(scope: &Scope<'_>) -> Option<NodeId> {
     let first = scope.membership.matching(NodeFilter::Requesting).next();
     scope.args.node("client").or(first)
@@ -120,12 +122,13 @@ const PER_MILLE: Parameter = Parameter::optional(
     "Fraction of messages affected. Default: all.",
 );
 
-/// The number of an action's message; one that no message has if only a pattern names it.
+/// Returns the number of the message that an action targets. If only a pattern identifies the
+/// message, the result is a number that no message has.
 fn message_number(args: &Args) -> u64 {
     args.number("message").map_or(u64::MAX, i64::unsigned_abs)
 }
 
-/// An action on one message must say which.
+/// Checks that an action on a single message identifies that message, by number or by pattern.
 fn check_message(args: &Args) -> Result<(), ValidationError> {
     let names = ["message", SENDER.name, KIND.name, VIEW.name, SEQUENCE.name];
     if names.iter().any(|name| args.0.contains_key(name)) {
@@ -135,8 +138,8 @@ fn check_message(args: &Args) -> Result<(), ValidationError> {
     Err(ValidationError::new("message", why))
 }
 
-/// A message's sender. With `KIND`, `VIEW` and `SEQUENCE`, it identifies a message whose number has
-/// changed.
+/// The parameter for a message's sender. Together with `KIND`, `VIEW` and `SEQUENCE`, it identifies
+/// a message whose number has changed.
 const SENDER: Parameter = Parameter::optional(
     "from",
     ParameterType::Node(NodeFilter::Any),
@@ -164,7 +167,7 @@ const SEQUENCE: Parameter = Parameter::optional(
     "The message's sequence number or index. Default: any.",
 );
 
-/// The message pattern given by [`SENDER`], [`KIND`], [`VIEW`] and [`SEQUENCE`].
+/// Returns the message pattern given by [`SENDER`], [`KIND`], [`VIEW`] and [`SEQUENCE`].
 fn message_pattern(scope: &Scope<'_>) -> MessagePattern {
     let number = |name| scope.args.number(name).map(i64::unsigned_abs);
     let named = !scope.args.names("kinds").is_empty();
@@ -176,7 +179,7 @@ fn message_pattern(scope: &Scope<'_>) -> MessagePattern {
     }
 }
 
-/// The fraction of messages that an action affects, in thousandths.
+/// Returns the fraction of messages that an action affects, in thousandths.
 fn per_mille(scope: &Scope<'_>) -> u32 {
     scope.args.number("per_mille").unwrap_or(1000) as u32
 }
@@ -191,7 +194,7 @@ fn add_link_rules(scope: &Scope<'_>, network: &mut Network, effect: LinkEffect) 
     }
 }
 
-/// Applies an effect to the links from one endpoint to the other.
+/// Applies an effect to the links from `from` to `to`, where `None` stands for every node.
 fn add_link_rule(
     scope: &Scope<'_>,
     network: &mut Network,
@@ -209,7 +212,8 @@ fn add_link_rule(
     });
 }
 
-/// The check for actions whose parameters need no validation in combination.
+/// Accepts any arguments. This is the check for actions whose parameters need no validation in
+/// combination.
 const fn always_valid(
     _: &crate::model::parameter::Args,
 ) -> Result<(), crate::model::parameter::ValidationError> {

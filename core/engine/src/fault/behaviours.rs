@@ -1,6 +1,7 @@
-//! Protocol-independent Byzantine behaviours, one per file.
+//! The Byzantine behaviours that work with any protocol, each in its own file.
 //!
-//! A [`Spec`](crate::model::spec::Spec) lists those that apply to it, along with its own.
+//! A system's [`Spec`](crate::model::spec::Spec) lists those that apply to it, along with its own
+//! behaviours.
 
 use crate::fault::Scope;
 use crate::model::parameter::{Parameter, ParameterType};
@@ -21,26 +22,27 @@ pub use two_faced::SPLIT_CLIENTS;
 pub use two_faced::TWO_FACED;
 pub use withhold::WITHHOLD;
 
-/// The recipients that a rule applies to.
+/// The parameter that selects the recipients to which a behaviour applies.
 pub const TO: Parameter = Parameter::optional(
     "to",
     ParameterType::Nodes,
     "Affects only these recipients. Default: all.",
 );
-/// The message kinds that a rule applies to.
+/// The parameter that selects the message kinds to which a behaviour applies.
 pub const KINDS: Parameter = Parameter::optional(
     "kinds",
     ParameterType::Kinds,
     "Message types affected. Default: all.",
 );
-/// The fraction of messages that a rule applies to.
+/// The parameter for the fraction of messages to which a behaviour applies.
 pub const PER_MILLE: Parameter = Parameter::optional(
     "per_mille",
     ParameterType::Number { min: 0, max: 1000 },
     "Fraction of messages affected. Default: all.",
 );
 
-/// A plan with one rule, for the packets that [`TO`], [`KINDS`] and [`PER_MILLE`] select.
+/// Returns a plan with a single rule, which applies `act` to the messages that [`TO`], [`KINDS`]
+/// and [`PER_MILLE`] select.
 #[must_use]
 pub fn rule(scope: &Scope<'_>, act: ByzantineAct) -> ByzantinePlan {
     let rule = ByzantineRule {

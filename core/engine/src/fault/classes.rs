@@ -1,15 +1,16 @@
 //! The textbook failure models of nodes and networks.
 //!
 //! The classes are those of Cristian, *Understanding fault-tolerant distributed systems*, CACM
-//! 1991, and Tanenbaum & van Steen, *Distributed systems*, chapter 8. An omission has three causes.
+//! 1991, and Tanenbaum & van Steen, *Distributed systems*, chapter 8. Omission failures are listed
+//! three times, once for each cause.
 
-/// One class of failure.
+/// A class of failure.
 pub struct Failure {
-    /// Its name in textbooks.
+    /// The name of the class in textbooks.
     pub title: &'static str,
     /// A description of the failure.
     pub description: &'static str,
-    /// How other nodes can distinguish it from the other classes, if at all.
+    /// How other nodes can distinguish this class from the others, if at all.
     pub detection: &'static str,
 }
 

@@ -1,31 +1,36 @@
-//! What a script action is to the judgement of a run, and the run without faults.
+//! Classifies script actions by the part that they play in a run, and derives runs without faults.
+//!
+//! A script mixes failures with repairs and ordinary input. To judge a run, it is compared with its
+//! *baseline*: the same scenario with its input and stress, but without its failures, lies and
+//! repairs.
 
 use super::{Family, FaultInjection, names};
 use crate::base::time::{Span, Time};
 use crate::model::workload::PER_CLIENT;
 use crate::scenario::Scenario;
 
-/// The start of an action that is not to begin.
+/// The start time of an action that must never begin, which is past every time limit.
 const POSTPONED: Time = Time(Span::MAX.0);
 
 /// The part that a script action plays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ActionKind {
-    /// A node or the network fails. A restart is one too, since it crashes a running node.
+    /// A node or the network fails. A restart counts as a failure too, since it crashes a running
+    /// node.
     Failure,
-    /// What a traitor sends.
+    /// A traitor sends a chosen message.
     Lie,
-    /// The end of all lasting failures.
+    /// All ongoing failures end.
     Repair,
-    /// No failure, but it can cause one: a load spike, a reconfiguration, a forced timeout, or the
-    /// error that a clock starts with.
+    /// Something that is not a failure but can cause one: a load spike, a reconfiguration, a forced
+    /// timeout, or the error that a clock starts with.
     Stress,
-    /// Work for the system.
+    /// The system is given work.
     Input,
 }
 
 impl FaultInjection {
-    /// The part that it plays.
+    /// Returns the part that this action plays.
     #[must_use]
     pub fn kind(&self) -> ActionKind {
         match self.fault.name {
@@ -40,36 +45,37 @@ impl FaultInjection {
         }
     }
 
-    /// Whether its kind is [`ActionKind::Failure`].
+    /// Returns whether the action is an [`ActionKind::Failure`].
     #[must_use]
     pub fn is_failure(&self) -> bool {
         self.kind() == ActionKind::Failure
     }
 
-    /// Whether it gives the clients more of their workload.
+    /// Returns whether the action extends the workload of the clients.
     #[must_use]
     pub fn prolongs_workload(&self) -> bool {
         self.fault.name == names::REQUEST && self.args.number(PER_CLIENT.name).is_some()
     }
 
-    /// Whether [`Scenario::without_faults_after`] has moved it.
+    /// Returns whether [`Scenario::without_faults_after`] has postponed the action.
     #[must_use]
     pub fn is_postponed(&self) -> bool {
         self.at == POSTPONED
     }
 
-    /// Whether it makes random draws, which depend on its index in the script.
+    /// Returns whether the action makes random draws. Such draws depend on the action's index in
+    /// the script.
     #[must_use]
     pub fn is_random(&self) -> bool {
         let share = self.args.number("per_mille");
-        // For these two, the number is a factor and no probability.
+        // For these two actions, `per_mille` is a factor rather than a probability.
         let is_factor = matches!(self.fault.name, names::WEAKEN | names::SURGE);
         (share.is_some_and(|share| share < 1000) && !is_factor)
             || self.args.span("spread_ms").is_some()
             || matches!(self.fault.name, names::WEAR | names::REORDER)
     }
 
-    /// Whether the run without faults has it.
+    /// Returns whether the action is kept in the [baseline](Scenario::baseline).
     #[must_use]
     pub fn is_in_baseline(&self) -> bool {
         matches!(self.kind(), ActionKind::Stress | ActionKind::Input)
@@ -77,8 +83,10 @@ impl FaultInjection {
 }
 
 impl Scenario {
-    /// The same run, in which no fault or repair begins after an instant. Those that would are
-    /// moved past every time limit, since the draws of a random fault depend on its index.
+    /// Returns a copy of the scenario in which no fault or repair begins after `now`.
+    ///
+    /// Later actions are moved past every time limit rather than removed, because the draws of a
+    /// random fault depend on its index in the script.
     #[must_use]
     pub fn without_faults_after(&self, now: Time) -> Self {
         let mut changed = self.clone();
@@ -94,7 +102,8 @@ impl Scenario {
         changed
     }
 
-    /// The same run without faults, against which their effects are measured.
+    /// Returns the baseline: the same scenario without faults, against which their effects are
+    /// measured.
     #[must_use]
     pub fn baseline(&self) -> Self {
         let mut baseline = self.unannotated();

@@ -1,6 +1,8 @@
-//! The names of the actions in [`actions::ALL`](super::actions::ALL), as a script's `do` gives them.
+//! The names of the actions in [`actions::ALL`](super::actions::ALL), as they appear in a script's
+//! `do` field.
 //!
-//! Compare with these: a misspelt constant does not compile, but a misspelt string never matches.
+//! Compare with these constants rather than with strings. A misspelt constant does not compile,
+//! whereas a misspelt string silently never matches.
 
 /// The action `crash`.
 pub const CRASH: &str = "crash";

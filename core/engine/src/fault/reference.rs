@@ -1,11 +1,11 @@
-//! Node references that are resolved when their action runs, such as `"leader"`.
+//! Node references, such as `"leader"`, which are resolved only when their action begins.
 //!
-//! Until then a reference stands in the arguments as a placeholder: a node number that no node
-//! has. When the action begins, the simulation binds it in its own copy of the scenario: the
-//! argument gets the real nodes, and the value as written is kept beside it.
-//! Documents and comparisons use the values as written, so binding changes neither.
+//! Until then, a reference is stored in the arguments as a *placeholder*, a node number that no
+//! node has. When the action begins, the simulation *binds* the reference in its own copy of the
+//! scenario: the argument gets the real nodes, and the value as written is kept beside it.
+//! Documents and comparisons use the written values, so binding affects neither.
 //!
-//! Only this module knows the placeholders. Other code sees a [`NodeArgument`].
+//! Only this module knows how placeholders are encoded. Other code sees a [`NodeArgument`].
 
 use super::FaultInjection;
 use crate::model::parameter::{Args, Value};
@@ -13,17 +13,18 @@ use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::t;
 
-/// Nodes named by their state at the moment when a script action begins.
+/// A way to name nodes by their state at the moment when a script action begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum NodeReference {
-    /// The running node that leads; of several, the one in the latest round.
+    /// The running leader. If there are several, this is the leader in the latest round.
     Leader,
-    /// The running server with the lowest number that does not lead.
+    /// The lowest-numbered running server that is not a leader.
     Follower,
-    /// Of the nodes that are down, the one that crashed last.
+    /// The node that crashed last, among those that are down.
     Crashed,
-    /// In a list: all servers but the leader, except those that the same field names otherwise.
+    /// All servers except the leader and any that the same field names in another way. Valid only
+    /// in a list.
     Followers,
 }
 
@@ -31,7 +32,7 @@ impl NodeReference {
     /// All references.
     pub const ALL: &[Self] = &[Self::Leader, Self::Follower, Self::Crashed, Self::Followers];
 
-    /// The word that documents use for it, and then its synonyms.
+    /// Returns the word that documents use for this reference, followed by its synonyms.
     #[must_use]
     pub const fn words(self) -> &'static [&'static str] {
         match self {
@@ -42,20 +43,20 @@ impl NodeReference {
         }
     }
 
-    /// The node number that stands for it in the arguments of an action that has not run.
+    /// Returns the node number that stands for this reference until its action begins.
     #[must_use]
     pub const fn placeholder(self) -> NodeId {
         NodeId(u16::MAX - self as u16)
     }
 
-    /// The reference that a node number stands for; `None` for a real node.
+    /// Returns the reference that a node number stands for, or `None` for a real node.
     #[must_use]
     pub fn of(node: NodeId) -> Option<Self> {
         let plain = Self::ALL.get(usize::from(u16::MAX - node.0)).copied();
         plain.or_else(|| follower_index(node).map(|_| Self::Follower))
     }
 
-    /// Its translated name in a sentence, such as "the leader".
+    /// Returns the translated name of this reference for use in a sentence, such as "the leader".
     pub(super) fn phrase(self, spec: &Spec) -> &'static str {
         match (self, spec.words.leads == Some("primary")) {
             (Self::Leader, false) => t!("the leader"),
@@ -69,18 +70,21 @@ impl NodeReference {
     }
 }
 
-/// The placeholders of `followers[0]`, `followers[1]` and so on: more than any system has servers.
+/// The placeholders for `followers[0]`, `followers[1]` and so on. The range is larger than any
+/// system's number of servers.
 const INDEXED_FOLLOWERS: std::ops::Range<u16> = 0xE000..0xF000;
 
-/// Which of the [`NodeReference::Followers`] a placeholder stands for. To all but the binding and the
-/// document, it is a [`NodeReference::Follower`].
+/// Returns the index among the [`NodeReference::Followers`] that a placeholder stands for.
+///
+/// Only binding and the scenario document use the index. Other code sees a plain
+/// [`NodeReference::Follower`].
 pub(crate) fn follower_index(node: NodeId) -> Option<usize> {
     INDEXED_FOLLOWERS
         .contains(&node.0)
         .then(|| usize::from(node.0 - INDEXED_FOLLOWERS.start))
 }
 
-/// The placeholder for a text such as `followers[2]`.
+/// Parses a text such as `followers[2]` into its placeholder.
 pub(crate) fn indexed_follower(text: &str) -> Option<NodeId> {
     let index: u16 = text
         .strip_prefix("followers[")?
@@ -91,12 +95,12 @@ pub(crate) fn indexed_follower(text: &str) -> Option<NodeId> {
     INDEXED_FOLLOWERS.contains(&node).then_some(NodeId(node))
 }
 
-/// The text that [`indexed_follower`] reads.
+/// Formats the text that [`indexed_follower`] parses.
 pub(crate) fn follower_name(index: usize) -> String {
     format!("followers[{index}]")
 }
 
-/// One node in the arguments of a script action.
+/// A node in the arguments of a script action, which is either known or still a reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum NodeArgument {
@@ -113,7 +117,7 @@ impl NodeArgument {
         NodeReference::of(stored).map_or(Self::Fixed(stored), Self::Reference)
     }
 
-    /// The node number that a [`Value`] stores for it.
+    /// Returns the node number that a [`Value`] stores for this argument.
     pub(crate) const fn encode(self) -> NodeId {
         match self {
             Self::Fixed(node) => node,
@@ -121,7 +125,7 @@ impl NodeArgument {
         }
     }
 
-    /// The node, if it is known.
+    /// Returns the node, if it is known.
     #[must_use]
     pub const fn fixed(self) -> Option<NodeId> {
         match self {
@@ -130,7 +134,7 @@ impl NodeArgument {
         }
     }
 
-    /// The reference, if it is one.
+    /// Returns the reference, if the argument is unresolved.
     #[must_use]
     pub const fn reference(self) -> Option<NodeReference> {
         match self {
@@ -141,26 +145,26 @@ impl NodeArgument {
 }
 
 impl Args {
-    /// The node under `name`, unless it is an unresolved `NodeReference`.
+    /// Returns the node in the argument `name`, unless it is an unresolved [`NodeReference`].
     #[must_use]
     pub fn fixed_node(&self, name: &str) -> Option<NodeId> {
         NodeArgument::decode(self.node(name)?).fixed()
     }
 
-    /// The nodes under `name`, skipping any unresolved `NodeReference`.
+    /// Returns the nodes in the argument `name`, skipping any unresolved [`NodeReference`].
     pub fn fixed_nodes(&self, name: &str) -> impl Iterator<Item = NodeId> {
         let stored = self.nodes(name).iter();
         stored.filter_map(|node| NodeArgument::decode(*node).fixed())
     }
 
-    /// The unresolved `NodeReference` under `name`, such as `"leader"`.
+    /// Returns the unresolved [`NodeReference`] in the argument `name`, such as `"leader"`.
     #[must_use]
     pub fn node_reference(&self, name: &str) -> Option<NodeReference> {
         NodeReference::of(self.node(name)?)
     }
 }
 
-/// The nodes in an argument, as lists: one for each group.
+/// Returns the nodes in an argument, as one list for each group.
 pub(crate) fn lists(value: &Value) -> Vec<&[NodeId]> {
     match value {
         Value::Node(node) => vec![std::slice::from_ref(node)],
@@ -170,21 +174,22 @@ pub(crate) fn lists(value: &Value) -> Vec<&[NodeId]> {
     }
 }
 
-/// Whether an argument contains an unresolved `NodeReference`.
+/// Returns whether an argument contains an unresolved [`NodeReference`].
 pub(crate) fn refers(value: &Value) -> bool {
     let mut nodes = lists(value).into_iter().flatten();
     nodes.any(|node| NodeReference::of(*node).is_some())
 }
 
 impl FaultInjection {
-    /// Whether all its nodes are known: it has no [`NodeReference`], or a run has replaced each
-    /// with actual nodes.
+    /// Returns whether all of the action's nodes are known, because it has no [`NodeReference`] or
+    /// a run has bound them all.
     #[must_use]
     pub fn is_resolved(&self) -> bool {
         self.is_bound() || !self.args.0.iter().any(|(_, value)| refers(value))
     }
 
-    /// Whether a run has replaced symbolic names in it, such as `"leader"`, with actual nodes.
+    /// Returns whether a run has replaced references in the action, such as `"leader"`, with actual
+    /// nodes.
     #[must_use]
     pub fn is_bound(&self) -> bool {
         !self.written.references.0.is_empty()
@@ -198,7 +203,7 @@ impl FaultInjection {
         }
     }
 
-    /// A copy of the action as it was written.
+    /// Returns a copy of the action as it was written.
     #[must_use]
     pub fn unbound(&self) -> Self {
         let mut written = self.clone();

@@ -1,9 +1,13 @@
-//! Describes a script action in one sentence, from its fault's template.
+//! Describes a script action in one sentence, by filling in its fault's template.
 //!
-//! The template's fields are the action's arguments, by parameter name. In addition there are `{kind}`,
-//! one message of the first kind named; `{about}`, that message's view and sequence numbers; and
-//! `{settings}`, the arguments of a behaviour. If the message that an action refers to is known,
-//! the sentence gives its sender and those numbers instead of its `{message}` number.
+//! The template's fields are the action's arguments, by parameter name. There are three more:
+//!
+//! - `{kind}` is the noun for one message of the first kind that the action names.
+//! - `{about}` gives that message's view and sequence number.
+//! - `{settings}` lists the arguments of a Byzantine behaviour.
+//!
+//! If the message that an action refers to is known, the sentence gives its sender, view and
+//! sequence number instead of its `{message}` number.
 
 pub(super) mod brief;
 
@@ -23,16 +27,18 @@ use crate::{t, text};
 /// The parts of a sent message that sentences mention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sending {
-    /// The sender.
+    /// The sender of the message.
     pub from: NodeId,
-    /// Index of its kind.
+    /// The index of the message's kind.
     pub kind: u8,
-    /// Its view, sequence number and digest.
+    /// The view, sequence number and digest of the message.
     pub label: Label,
 }
 
-/// Describes a script action, or its end if `over`. `sending` is the message that the action refers
-/// to, if known. Without it, a lie is told as one that is still to come.
+/// Describes the start of a script action, or its end if `over` is set.
+///
+/// `sending` is the message that the action refers to, if known. Without it, a lie is described as
+/// still to come.
 #[must_use]
 pub fn sentence(
     action: &FaultInjection,
@@ -47,8 +53,8 @@ pub fn sentence(
     )
 }
 
-/// The template for the start of a lie. Its node only becomes Byzantine then, and may send the
-/// message much later.
+/// Returns the template for a lie that is still to come. When such an action begins, its node only
+/// becomes Byzantine, and may send the message much later.
 fn planned_lie(action: &FaultInjection) -> Option<&'static str> {
     action.liar()?;
     Some(match action.args.name("choice")? {
@@ -65,6 +71,8 @@ fn planned_lie(action: &FaultInjection) -> Option<&'static str> {
     })
 }
 
+/// Returns the template for the start or end of an action. Corruption that the system cannot
+/// deliver is described as plain loss.
 fn template(action: &FaultInjection, spec: &Spec, over: bool) -> &'static str {
     let mut args = action.args.clone();
     if !action.delivers_corruption(spec) {
@@ -78,6 +86,7 @@ fn template(action: &FaultInjection, spec: &Spec, over: bool) -> &'static str {
     words(&args)
 }
 
+/// Builds the template fields for an action, as listed in the module documentation.
 fn fields<'a>(
     action: &FaultInjection,
     scenario: &'a Scenario,
@@ -95,7 +104,8 @@ fn fields<'a>(
     };
     let mut fields = Fields::new(&scenario.membership);
     let mut settings = Vec::new();
-    // By the end of a fault, its node may have lost the role by which the script has chosen it.
+    // By the end of a fault, its node may have lost the role by which the script chose it, so only
+    // the start mentions that role.
     let written = if over { action } else { &action.unbound() };
     for (name, value) in &written.args.0 {
         let arg = if refers(value) {
@@ -110,7 +120,7 @@ fn fields<'a>(
         }
     }
     if matches!(action.fault.name, names::READ | names::WRITE) && scenario.stores_keys() {
-        // The default key. An explicit key was added earlier and takes precedence.
+        // Add the default key. An explicit key was added earlier and takes precedence.
         fields = fields.text("key", key_name(0));
     }
     let named = |name: &&'static str| spec.kinds.iter().find(|kind| kind.name == *name);
@@ -136,8 +146,8 @@ fn fields<'a>(
     }
 }
 
-/// Describes an argument with symbolic node names, adding the actual nodes once known: `the leader
-/// (server 4)`.
+/// Describes an argument that contains references, adding the actual nodes once they are known, as
+/// in `the leader (server 4)`.
 fn describe_references(written: &Value, bound: Option<&Value>, scenario: &Scenario) -> Arg {
     let bound = bound.filter(|bound| *bound != written).map(lists);
     let group = |(place, entries): (usize, &[NodeId])| {
@@ -170,7 +180,7 @@ fn describe_references(written: &Value, bound: Option<&Value>, scenario: &Scenar
     Arg::Text(groups.join(" | "))
 }
 
-/// The view and sequence number by which an action identifies a single message.
+/// Returns the view and sequence number by which an action identifies a single message.
 fn message_label(action: &FaultInjection) -> Option<Label> {
     let number = |name| action.args.number(name).map(i64::unsigned_abs);
     Some(Label {
@@ -180,8 +190,8 @@ fn message_label(action: &FaultInjection) -> Option<Label> {
     })
 }
 
-/// Describes a message's subject, such as its slot and view; empty for a request, whose client is
-/// unknown here.
+/// Describes a message's subject, such as its slot and view. The result is empty for a request,
+/// whose client is unknown here.
 fn about(scenario: &Scenario, kind: &Kind, label: Label) -> String {
     match kind.about {
         About::Request => String::new(),
@@ -194,7 +204,7 @@ fn about(scenario: &Scenario, kind: &Kind, label: Label) -> String {
     }
 }
 
-/// Formats a parameter's value for a sentence; `None` for an unset flag.
+/// Formats a parameter's value for a sentence, or returns `None` for a flag that is off.
 fn arg(parameter: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
     let spec = scenario.spec;
     let title = |name: &str| {
@@ -241,7 +251,7 @@ fn arg(parameter: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
     })
 }
 
-/// The label of a setting's value, or its identifier in plain words if it has no label.
+/// Returns the label of a setting's value, or its identifier in plain words if it has no label.
 fn choice(spec: &Spec, parameter: &str, name: &str) -> String {
     let label = spec.choice_label(parameter, name);
     if label == capital(t(name)) {
@@ -251,13 +261,13 @@ fn choice(spec: &Spec, parameter: &str, name: &str) -> String {
     }
 }
 
-/// A system's own words for a parameter or a choice.
+/// Returns a system's own phrase for a parameter or a choice, if it has one.
 fn phrase(spec: &Spec, name: &str) -> Option<&'static str> {
     crate::base::table::lookup(spec.phrases, name)
 }
 
-/// A behaviour's argument with its name, unless it is self-explanatory, as `client 5` and the
-/// groups of an equivocation are.
+/// Describes an argument of a behaviour, with its name unless the value is self-explanatory, like
+/// `client 5` or the groups of an equivocation.
 fn describe_setting(action: &FaultInjection, name: &str, arg: &Arg, scenario: &Scenario) -> String {
     let value = arg.text(&scenario.membership);
     let membership = &scenario.membership;
@@ -268,7 +278,8 @@ fn describe_setting(action: &FaultInjection, name: &str, arg: &Arg, scenario: &S
             .is_some_and(|node| membership.role(*node).name == name),
         _ => false,
     };
-    // Two behaviours may give one name different units.
+    // Try the phrase for this behaviour first, since two behaviours may use one name with different
+    // units.
     let own_name = format!(
         "{}.{name}",
         action.args.name("behaviour").unwrap_or_default()
@@ -288,7 +299,7 @@ fn describe_setting(action: &FaultInjection, name: &str, arg: &Arg, scenario: &S
     }
 }
 
-/// Lowercases a title's first letter, for use within a sentence; covers Latin-1 only.
+/// Lowercases a title's first letter, for use within a sentence. Only Latin-1 letters are handled.
 pub(super) fn lower(title: &str) -> String {
     let mut letters = title.chars();
     let first = letters.next().map(|letter| match letter {
@@ -299,7 +310,8 @@ pub(super) fn lower(title: &str) -> String {
     first.into_iter().chain(letters).collect()
 }
 
-/// A scenario identifier as words. Those used in sentences are listed here to be translated.
+/// Turns an identifier from a scenario into words. Identifiers that appear in sentences are listed
+/// here so that they get translated.
 fn plain(name: &str) -> String {
     match name {
         "corruption" => text!("corruption").into(),

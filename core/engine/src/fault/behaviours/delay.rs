@@ -1,4 +1,4 @@
-//! Byzantine behaviour: delaying messages.
+//! The Byzantine behaviour of delaying messages.
 
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::base::time::Span;

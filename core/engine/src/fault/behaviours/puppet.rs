@@ -1,4 +1,4 @@
-//! Byzantine behaviour: controlled by the user, message by message.
+//! The Byzantine behaviour of a puppet, which the user controls message by message.
 
 use super::{KINDS, TO, rule};
 use crate::fault::Behaviour;

@@ -1,4 +1,4 @@
-//! Byzantine behaviour: replaying old messages.
+//! The Byzantine behaviour of replaying old messages.
 
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::base::time::Span;

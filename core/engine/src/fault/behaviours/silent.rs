@@ -1,4 +1,4 @@
-//! Byzantine behaviour: silence.
+//! The Byzantine behaviour of staying silent.
 
 use super::rule;
 use crate::fault::Behaviour;

@@ -1,11 +1,12 @@
-//! Byzantine behaviour: equivocation.
+//! The Byzantine behaviour of equivocation: telling different nodes different things.
 
 use crate::fault::Behaviour;
 use crate::model::parameter::{Parameter, ParameterType};
 use crate::network::ByzantinePlan;
 use crate::primitives::membership::NodeFilter;
 
-/// The name of the argument that gives each group the requests of other clients.
+/// The name of the argument that divides the clients among the groups, so that each group sees
+/// different requests.
 pub const SPLIT_CLIENTS: &str = "split_clients";
 
 /// Shows each group of correct nodes a different but self-consistent behaviour.

@@ -1,4 +1,4 @@
-//! Byzantine behaviour: selective omission.
+//! The Byzantine behaviour of selectively omitting messages.
 
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::fault::Behaviour;

@@ -1,4 +1,7 @@
-//! A script action in the few words of a caption.
+//! Describes a script action in the few words that fit a caption.
+//!
+//! Most actions use the first clause of their full sentence. Those for which even that is too long
+//! have a shorter template here.
 
 use super::{fields, planned_lie, template};
 use crate::fault::{FaultInjection, NodeReference, names};
@@ -6,7 +9,8 @@ use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
 use crate::text::template::say;
 
-/// Describes a script action, or its end if `over`. The `leader` is named as such.
+/// Briefly describes the start of a script action, or its end if `over` is set. If the action is
+/// done to `leader`, the text calls that node the leader.
 #[must_use]
 pub fn brief(
     action: &FaultInjection,
@@ -30,7 +34,7 @@ pub fn brief(
             }
         }
     }
-    // A caption has no room for "the node that crashed last".
+    // A caption has no room for "the node that crashed last", so name the node directly.
     if let (names::RESTART, [node]) = (action.fault.name, &subjects[..])
         && action.is_bound()
     {
@@ -42,7 +46,8 @@ pub fn brief(
     }
 }
 
-/// The template of an action whose narration would be too long even in its first clause.
+/// Returns a shorter template for an action whose full sentence is too long even in its first
+/// clause.
 fn short_template(
     action: &FaultInjection,
     scenario: &Scenario,
@@ -108,7 +113,7 @@ fn short_template(
     Some(template)
 }
 
-/// The template of a slowdown or a link failure that affects both directions.
+/// Returns the template for a slowdown or a link failure that affects both directions.
 fn two_way_template(action: &FaultInjection, is_one_link: bool) -> &'static str {
     let is_slowdown = action.fault.name == names::SLOW;
     if is_slowdown && is_one_link {
@@ -122,12 +127,12 @@ fn two_way_template(action: &FaultInjection, is_one_link: bool) -> &'static str 
     }
 }
 
-/// A narration without the explanation that follows its first statement.
+/// Returns the first statement of a narration, without the explanation that follows it.
 #[must_use]
 pub fn first_clause(text: &str) -> String {
     let end = [": ", "; ", ". "]
         .iter()
-        .filter_map(|it| text.find(it))
+        .filter_map(|separator| text.find(separator))
         .chain(text.rfind(" (").filter(|_| text.ends_with(").")))
         .min();
     end.map_or_else(|| text.into(), |end| format!("{}.", &text[..end]))

@@ -8,7 +8,7 @@ use crate::network::NodeAction;
 use crate::primitives::membership::NodeFilter;
 use crate::t;
 
-/// The most characters in the name of an event or a message.
+/// The maximum number of characters in the name of an event or a message.
 const LONGEST_NAME: usize = 16;
 
 pub(crate) const EVENT: Fault = Fault {
@@ -81,6 +81,7 @@ pub(crate) const EVENT: Fault = Fault {
     },
 };
 
+/// Checks that the recipients, names and arrival times of an event fit together.
 fn check(args: &Args) -> Result<(), ValidationError> {
     let event = ScriptedEvent::of(args);
     let given = |parameter: &str| args.0.contains_key(parameter);
@@ -117,6 +118,7 @@ fn check(args: &Args) -> Result<(), ValidationError> {
     check_names("received_as", &event.received_as)
 }
 
+/// Checks that each name has 1 to [`LONGEST_NAME`] characters, none of them a control character.
 fn check_names(parameter: &'static str, names: &[&str]) -> Result<(), ValidationError> {
     let fits = |name: &&str| {
         (1..=LONGEST_NAME).contains(&name.chars().count()) && !name.contains(char::is_control)

@@ -1,4 +1,4 @@
-//! The `hand-over` action: leadership transfer.
+//! The `hand-over` action, which asks the leader to transfer leadership to another node.
 
 use crate::fault::actions::{LEADER, always_valid};
 use crate::fault::{Family, Fault, names};

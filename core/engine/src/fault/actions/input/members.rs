@@ -1,4 +1,4 @@
-//! The `members` action: a membership change.
+//! The `members` action, which asks the leader to change the membership of the cluster.
 
 use crate::fault::actions::{LEADER, always_valid};
 use crate::fault::{Family, Fault, names};

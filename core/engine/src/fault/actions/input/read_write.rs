@@ -1,4 +1,4 @@
-//! The `read` and `write` actions: one client request for a given key.
+//! The `read` and `write` actions, each of which makes a client send one request for a given key.
 
 use crate::fault::actions::{CLIENT, always_valid, client};
 use crate::fault::{Family, Fault, Scope, names};
@@ -70,8 +70,8 @@ fn request(scope: &Scope<'_>, read: bool) -> Option<NodeAction> {
 }
 
 impl Fault {
-    /// Whether a parameter of this action applies to a system: not all systems have keys or store
-    /// values.
+    /// Returns whether a parameter of this action applies to a system. Not all systems have keys or
+    /// store values.
     #[must_use]
     pub fn uses(&self, parameter: &Parameter, spec: &Spec) -> bool {
         match (self.name, parameter.name) {

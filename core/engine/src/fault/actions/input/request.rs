@@ -1,4 +1,5 @@
-//! The `request` action: one client request in addition to the workload, or more of the workload.
+//! The `request` action, which makes a client send one request in addition to the workload, or
+//! extends the workload of all clients.
 
 use crate::fault::actions::{CLIENT, client};
 use crate::fault::{Family, Fault, names};
@@ -54,6 +55,7 @@ pub(crate) const REQUEST: Fault = Fault {
     },
 };
 
+/// Rejects an action that both extends the workload and gives the details of a single request.
 fn check(args: &Args) -> Result<(), ValidationError> {
     let has_details = args.flag("read")
         || ["client", "key", "work_ms"]

@@ -1,4 +1,5 @@
-//! Byzantine failure: a node starts to deviate from the protocol.
+//! The `corrupt` action, which makes a node Byzantine, so that it starts to deviate from the
+//! protocol.
 
 use crate::fault::{Family, Fault, names};
 use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
@@ -40,9 +41,11 @@ pub(crate) const CORRUPT: Fault = Fault {
     },
 };
 
-/// An equivocating node keeps a full copy of its state for each group, so groups are limited.
+/// The maximum number of groups. An equivocating node keeps a full copy of its state for each
+/// group.
 const MAX_GROUPS: usize = 16;
 
+/// Checks the limits on the behaviour arguments `camps` and `unverified_by`.
 fn check(args: &Args) -> Result<(), ValidationError> {
     let camps = args.groups("camps").len();
     if camps > MAX_GROUPS {

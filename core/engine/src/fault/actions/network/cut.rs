@@ -1,4 +1,4 @@
-//! Link failure: one link, one direction, or all links of a node deliver nothing.
+//! The `cut` action, a link failure. It can affect one link, one direction, or all links of a node.
 
 use crate::fault::actions::{BOTH, FROM, KINDS, TO, add_link_rules, always_valid};
 use crate::fault::{Family, Fault, names};

@@ -1,4 +1,4 @@
-//! Duplication: messages arrive twice.
+//! The `duplicate` action, which makes messages arrive twice.
 
 use crate::base::time::Span;
 use crate::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, add_link_rules, always_valid};

@@ -1,4 +1,4 @@
-//! The `heal` action: ends all ongoing faults.
+//! The `heal` action, which ends all ongoing faults.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};

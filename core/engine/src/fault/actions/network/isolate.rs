@@ -1,4 +1,4 @@
-//! Isolation: a partition between one node and all others.
+//! The `isolate` action, which partitions one node from all others.
 
 use super::partition::isolating;
 use crate::fault::actions::always_valid;

@@ -1,8 +1,8 @@
-//! Omission failure: a node's outgoing or incoming messages are lost.
+//! The `omit` action, an omission failure that loses a node's outgoing or incoming messages.
 //!
-//! With a rate, loss is random. With a finite queue, it depends on load: the node's router queue or
-//! receive buffer has a fixed capacity and serves one message at a time, and messages that find it
-//! full are dropped.
+//! Loss can be modelled in two ways. With a rate, it is random. With a finite queue, it depends on
+//! the load: the node's router queue or receive buffer has a fixed capacity and serves one message
+//! at a time, and messages that find it full are dropped.
 
 use crate::base::json::quoted;
 use crate::fault::actions::{KINDS, PER_MILLE, add_link_rule};
@@ -125,14 +125,17 @@ fn end_template(args: &Args) -> &'static str {
     }
 }
 
-/// Whether corruption goes undetected because there is no checksum.
+/// Returns whether corruption goes undetected because there is no checksum.
 fn unchecked(args: &Args) -> bool {
     args.0.contains_key("checksum") && !args.flag("checksum")
 }
 
 impl Spec {
-    /// Whether a corrupted message can arrive. If none can be parsed, corruption is loss even
-    /// without a checksum. A system of another program need not declare that.
+    /// Returns whether a corrupted message can be delivered in this system.
+    ///
+    /// If the system cannot parse any corrupted message, corruption amounts to loss even without a
+    /// checksum. A system that another program defines need not declare this, and is assumed to
+    /// deliver them.
     #[must_use]
     pub fn delivers_corruption(&self) -> bool {
         self.has_garbled_messages || !registry::system(self.name).is_listed()
@@ -143,6 +146,7 @@ fn receives(args: &Args) -> bool {
     args.name("direction") == Some("receive")
 }
 
+/// Returns the cause of the loss, which by default is the queue in the fault's direction.
 fn cause(args: &Args) -> &'static str {
     let default = if receives(args) { BUFFER } else { ROUTER };
     args.name("cause").unwrap_or(default)
@@ -186,6 +190,7 @@ fn add_queues(scope: &Scope<'_>, network: &mut Network, service: crate::base::ti
     }
 }
 
+/// Checks that the arguments describe either random loss or a finite queue, and not a mixture.
 fn check(args: &Args) -> Result<(), ValidationError> {
     let given = |name| args.0.contains_key(name);
     if given("checksum") && cause(args) != CORRUPTION {

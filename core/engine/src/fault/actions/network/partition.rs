@@ -1,4 +1,4 @@
-//! Network partition: groups of nodes that cannot communicate.
+//! The `partition` action, which splits the network into groups of nodes that cannot communicate.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, Scope, names};
@@ -56,13 +56,14 @@ pub(crate) const PARTITION: Fault = Fault {
     },
 };
 
-/// The partition between a group and all other nodes.
+/// Returns the partition between `group` and all other nodes.
 pub(super) fn isolating(scope: &Scope<'_>, group: &[NodeId]) -> Partition {
     let all = (0..scope.membership.total()).map(NodeId);
     let others = all.filter(|node| !group.contains(node)).collect();
     between(scope, &[group.to_vec(), others])
 }
 
+/// Returns the partition between `groups`, with the action's options `one_way` and `hold`.
 fn between(scope: &Scope<'_>, groups: &[Vec<NodeId>]) -> Partition {
     let one_way = scope.args.flag("one_way");
     let hold = scope.args.flag("hold");

@@ -1,4 +1,4 @@
-//! Reordering: messages overtake one another.
+//! The `reorder` action, which delays messages at random so that they overtake one another.
 
 use crate::base::time::Span;
 use crate::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, add_link_rules, always_valid};

@@ -1,4 +1,4 @@
-//! Timing failure: added message latency.
+//! The `slow` action, a timing failure that adds latency to messages.
 
 use crate::base::time::Span;
 use crate::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, add_link_rules};

@@ -1,4 +1,4 @@
-//! The `tamper` action: drops, delays or duplicates one message in flight.
+//! The `tamper` action, which drops, delays or duplicates one message in flight.
 
 use crate::base::json::MAX_WHOLE;
 use crate::fault::actions::{
@@ -74,6 +74,7 @@ pub(crate) const TAMPER: Fault = Fault {
     },
 };
 
+/// Checks that the action identifies a message, and has `extra_ms` exactly if it is a delay.
 fn check(args: &Args) -> Result<(), ValidationError> {
     check_message(args)?;
     let delays = args.name("how") == Some("delay");

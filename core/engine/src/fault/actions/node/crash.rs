@@ -1,4 +1,4 @@
-//! Fail-stop: a node crashes.
+//! The `crash` action, a fail-stop failure of one node.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};

@@ -1,4 +1,4 @@
-//! The `dictate` action: what a Byzantine node sends in place of one message.
+//! The `dictate` action, which chooses what a Byzantine node sends in place of one message.
 
 use crate::base::json::MAX_WHOLE;
 use crate::fault::actions::{

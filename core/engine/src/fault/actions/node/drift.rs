@@ -1,4 +1,4 @@
-//! Clock drift: a node's clock runs too fast or too slow.
+//! The `drift` action, which makes a node's clock run too fast or too slow.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};

@@ -1,4 +1,4 @@
-//! Timing failure: a process pauses.
+//! The `pause` action, a timing failure in which a node takes no steps for a while.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};

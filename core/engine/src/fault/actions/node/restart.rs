@@ -1,4 +1,4 @@
-//! Fail-restart: a node restarts from the state on its disk.
+//! The `restart` action, which restarts a node from the state on its disk.
 
 use crate::fault::actions::OLD_MESSAGES;
 use crate::fault::{Family, Fault, names};
@@ -8,7 +8,7 @@ use crate::network::NodeAction;
 use crate::primitives::membership::NodeFilter;
 use crate::t;
 
-/// The default number of lost writes.
+/// The number of writes that a stale disk loses by default.
 const LOST_WRITES: u32 = 8;
 
 pub(crate) const RESTART: Fault = Fault {

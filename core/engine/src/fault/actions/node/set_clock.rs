@@ -1,4 +1,4 @@
-//! Clock step: a node's clock jumps forward or back.
+//! The `set-clock` action, which makes a node's clock jump forward or back.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};

@@ -1,4 +1,5 @@
-//! Fail-silent: a node receives and computes, but sends nothing.
+//! The `silence` action, a fail-silent failure in which a node receives and computes, but sends
+//! nothing.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};

@@ -1,4 +1,4 @@
-//! Forced timeout: a node's timer expires early, although nothing has failed.
+//! The `time-out` action, which makes a node's timer expire early, although nothing has failed.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};

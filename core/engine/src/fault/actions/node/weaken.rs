@@ -1,4 +1,4 @@
-//! Timing failure: a slow CPU.
+//! The `weaken` action, a timing failure that slows down a node's CPU.
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};

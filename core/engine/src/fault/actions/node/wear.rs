@@ -1,4 +1,5 @@
-//! Random crashes: repeated fail-restart with a given MTTF and MTTR.
+//! The `wear` action, which crashes and restarts nodes at random, with a given mean time to failure
+//! (MTTF) and mean time to repair (MTTR).
 
 use crate::fault::actions::OLD_MESSAGES;
 use crate::fault::{Family, Fault, names};
