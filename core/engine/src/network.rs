@@ -1,9 +1,15 @@
-//! The network model: the link, clock and machine faults in effect, and the fate of each packet.
+//! The network model, which tracks the faults in effect and decides the fate of each packet.
 //!
-//! Faults install rules here, and the simulation asks for the fate of every packet. All state is
-//! plain data, so a snapshot is a clone. Random draws are keyed by the script action, the link and
-//! the packet's number on that link, so one fault's draws do not depend on another's. Fields and
-//! parameters named `action` or `order` hold the index of an action in the script.
+//! A packet is one copy of a message, addressed to one recipient. When a fault begins, it installs
+//! a rule, a partition or a queue in the [`Network`]. The simulation then calls
+//! [`Network::decide_fate`] when a packet is sent, and [`Network::arrive`] when it reaches a
+//! receive buffer. The `Network` also holds the faults of clocks, machines and load.
+//!
+//! All state is plain data, so a snapshot is a clone. Random draws are keyed by the script action,
+//! the link and the packet's number on that link, so one fault's draws do not depend on another's.
+//!
+//! Throughout this module, a field or parameter named `action` or `order` holds the index of an
+//! action in the script.
 
 use crate::base::time::{Span, Time};
 use crate::network::drop_reason::DropReason;
@@ -38,39 +44,39 @@ use unused::Unused;
 /// A packet whose fate is to be decided.
 #[derive(Clone, Copy, Debug)]
 pub struct Packet {
-    /// Sender.
+    /// The sender.
     pub from: NodeId,
-    /// Recipient.
+    /// The recipient.
     pub to: NodeId,
-    /// Index of its kind.
+    /// The index of the message's kind.
     pub kind: u8,
-    /// How many packets preceded it on this link.
+    /// How many packets preceded this packet on the same link.
     pub count: u32,
 }
 
 /// The fate of a packet, decided when it is sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PacketFate {
-    /// Why it is lost, if it is.
+    /// The reason why the packet is lost, or `None` if it is not lost.
     pub lost: Option<DropReason>,
-    /// Its added delay.
+    /// The delay that faults add to the packet's latency.
     pub extra: Span,
-    /// If it is duplicated, the duplicate's further delay.
+    /// How long after the packet its duplicate arrives, if the packet is duplicated.
     pub duplicate: Option<Span>,
-    /// The script action that holds it until that action ends, if any.
+    /// The script action that holds the packet back until that action ends, if any.
     pub held_by: Option<u32>,
-    /// Random bits to corrupt it with, if it is corrupted undetected.
+    /// The random bits with which to corrupt the packet, if it is corrupted without detection.
     pub garble: Option<u64>,
 }
 
 /// The fate of a packet on arrival.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrival {
-    /// It is delivered now.
+    /// The packet is delivered now.
     Delivered,
-    /// It waits in the receive buffer until this instant.
+    /// The packet waits in the receive buffer until this instant.
     Waits(Time),
-    /// It is lost.
+    /// The packet is lost.
     Lost(DropReason),
 }
 
@@ -78,7 +84,9 @@ pub enum Arrival {
 #[derive(Clone, Debug)]
 pub struct Network {
     seed: u64,
+    /// The cached result of [`Self::is_fault_free`].
     fault_free: bool,
+    /// The cached result of [`Self::buffers`].
     buffers: bool,
     /// Whether `buffers` stays set after the last buffer has ended.
     keeps_buffers: bool,
@@ -88,32 +96,33 @@ pub struct Network {
     /// partition is dropped once it has affected a packet.
     effective_partitions: Vec<Partition>,
     queues: Vec<Queue>,
-    /// Fail-silent nodes: script action and node.
+    /// The fail-silent nodes, each as (script action, node).
     silenced: Vec<(u32, NodeId)>,
-    /// Paused processes: script action and node.
+    /// The paused processes, each as (script action, node).
     pauses: Vec<(u32, NodeId)>,
-    /// Clock drifts: script action, node, and rate in parts per million.
+    /// The clock drifts, each as (script action, node, rate in parts per million).
     drifts: Vec<(u32, NodeId, i64)>,
     /// The lowest speed that any clock has had, as [`Self::speed`] gives it.
     slowest: i64,
     /// The clocks that have ever drifted or been set.
     clocks: Vec<Clock>,
-    /// Slow CPUs: script action, node, and speed in thousandths.
+    /// The slowed CPUs, each as (script action, node, speed in thousandths).
     cpu_slowdowns: Vec<(u32, NodeId, u32)>,
-    /// Load spikes: script action, and arrival rate in thousandths.
+    /// The load spikes, each as (script action, arrival rate in thousandths).
     load_spikes: Vec<(u32, u32)>,
     /// The script actions that are causing random crashes.
     random_crashes: Vec<u32>,
     /// The script actions whose faults have not affected a message or a node yet.
     pub(crate) unused: Unused,
-    /// Faults spare the links of this node and all later ones, unless the sender is silenced.
+    /// The first node whose links faults spare, unless the sender is silenced. All later nodes are
+    /// spared too. A programmable system uses this to keep its client links reliable.
     pub(crate) first_spared: NodeId,
 }
 
 impl Network {
-    /// A network without faults.
+    /// Creates a network without faults.
     #[must_use]
-    pub fn new(seed: u64, _replicas: u16, _nodes: u16) -> Self {
+    pub fn new(seed: u64) -> Self {
         Self {
             seed,
             fault_free: true,
@@ -136,20 +145,21 @@ impl Network {
         }
     }
 
-    /// Whether no fault can affect a packet as it is sent; checked before every multicast.
+    /// Returns whether no fault can affect a packet as it is sent. This is checked before every
+    /// multicast.
     #[inline]
     #[must_use]
     pub const fn is_fault_free(&self) -> bool {
         self.fault_free
     }
 
-    /// Whether no network, clock, machine or load fault is active.
+    /// Returns whether no network, clock, machine or load fault is active.
     #[must_use]
     pub fn quiet(&self) -> bool {
         self.fault_free && self.has_normal_timing() && self.random_crashes.is_empty()
     }
 
-    /// Whether any node has a finite receive buffer; checked before every delivery.
+    /// Returns whether any node has a finite receive buffer. This is checked before every delivery.
     #[inline]
     #[must_use]
     pub const fn buffers(&self) -> bool {
@@ -169,7 +179,7 @@ impl Network {
         self.refresh_flags();
     }
 
-    /// Adds a partition; several may be active at once.
+    /// Adds a partition. Several partitions may be active at once.
     pub fn add_partition(&mut self, partition: Partition) {
         self.unused.add(partition.action);
         self.effective_partitions.push(partition.clone());
@@ -184,7 +194,7 @@ impl Network {
         self.refresh_flags();
     }
 
-    /// Makes a node fail-silent: it sends nothing.
+    /// Makes a node fail-silent, so that it sends nothing.
     pub fn silence(&mut self, action: u32, node: NodeId) {
         self.unused.add(action);
         self.silenced.push((action, node));
@@ -217,13 +227,13 @@ impl Network {
         self.random_crashes.push(action);
     }
 
-    /// Whether a script action still causes random crashes.
+    /// Returns whether a script action still causes random crashes.
     #[must_use]
     pub(crate) fn causes_random_crashes(&self, action: u32) -> bool {
         self.random_crashes.contains(&action)
     }
 
-    /// The speed of a node's machine, in thousandths of its normal speed.
+    /// Returns the speed of a node's machine, in thousandths of its normal speed.
     #[must_use]
     pub(crate) fn cpu_speed(&self, node: NodeId) -> u64 {
         let own = self.cpu_slowdowns.iter().filter(|(_, who, _)| *who == node);
@@ -232,9 +242,13 @@ impl Network {
         })
     }
 
-    /// The arrival rate of requests, relative to the normal one; 0 while the clients pause.
+    /// Returns the arrival rate of requests relative to the normal rate. The result is 0 while the
+    /// clients pause.
     pub(crate) fn arrival_rate(&self) -> f64 {
-        let factors = self.load_spikes.iter().map(|it| f64::from(it.1) / 1000.0);
+        let factors = self
+            .load_spikes
+            .iter()
+            .map(|spike| f64::from(spike.1) / 1000.0);
         factors.product()
     }
 
@@ -247,6 +261,7 @@ impl Network {
         Span(self.load_spikes.iter().fold(distance.0, shorter))
     }
 
+    /// Returns whether faults spare the link between two nodes.
     fn spares(&self, from: NodeId, to: NodeId) -> bool {
         from.max(to) >= self.first_spared
     }
@@ -264,8 +279,9 @@ impl Network {
 
     /// Decides the fate of a packet that is sent now.
     ///
-    /// It passes its sender's router first, then partitions, then link rules in the order in which
-    /// they were added; the first loss decides.
+    /// The packet passes its sender's router first, then the partitions, and then the link rules in
+    /// the order in which they were added. If several faults would lose the packet, the first gives
+    /// the reason.
     pub fn decide_fate(&mut self, now: Time, packet: &Packet) -> PacketFate {
         let mut fate = PacketFate::default();
         if self.silent(packet.from) {
@@ -294,10 +310,12 @@ impl Network {
         while let Some(partition) = self.effective_partitions.get(index) {
             if partition.separates(packet.from, packet.to) {
                 fate.cut_off(partition.action, partition.hold);
+                // A duplicate of an older partition cannot change a packet's fate. It was checked
+                // only to learn whether it affects any packet, so it can now be dropped.
                 if self.unused.remove(partition.action)
                     && self.effective_partitions[..index]
                         .iter()
-                        .any(|it| it.acts_like(partition))
+                        .any(|older| older.acts_like(partition))
                 {
                     self.effective_partitions.remove(index);
                     continue;
@@ -309,9 +327,11 @@ impl Network {
         fate
     }
 
-    /// The first recipient in `to` whose next packet a fault may affect, or the end of the range.
-    /// The sender is skipped and must not be silenced; `count` gives the number of packets that it
-    /// has sent to each recipient.
+    /// Returns the first recipient in `to` whose next packet a fault may affect, or the end of the
+    /// range if there is none.
+    ///
+    /// The sender is skipped, and must not be silenced. `count` returns the number of packets that
+    /// the sender has sent to a recipient.
     #[inline(never)]
     pub(crate) fn first_affected(
         &self,
@@ -342,7 +362,8 @@ impl Network {
         others.find(touched).map_or(to.end, |first| first.0)
     }
 
-    /// The length and capacity of a node's queue at `now`; of several queues, the fullest.
+    /// Returns the length and the capacity of a node's queue at `now`. If the node has several
+    /// queues, this describes the queue with the least room left.
     #[must_use]
     pub fn queue(&self, node: NodeId, at: QueueAt, now: Time) -> Option<(u64, u64)> {
         let own = self.queues.iter().filter(|queue| queue.is_at(node, at));
@@ -350,7 +371,8 @@ impl Network {
         held.min_by_key(|(inside, capacity)| capacity - inside)
     }
 
-    /// Decides the fate of a packet that arrives now; `waited` if it comes out of the buffer.
+    /// Decides the fate of a packet that arrives now. `waited` says that the packet has already
+    /// passed through the receive buffer.
     pub fn arrive(&mut self, now: Time, packet: &Packet, waited: bool) -> Arrival {
         if waited || self.spares(packet.from, packet.to) {
             return Arrival::Delivered;
@@ -370,7 +392,8 @@ impl Network {
         Arrival::Delivered
     }
 
-    /// Whether a partition, a link failure or total loss blocks the link from `from` to `to`.
+    /// Returns whether a partition, a link failure or total loss blocks the link from `from` to
+    /// `to`.
     #[must_use]
     pub fn severed(&self, from: NodeId, to: NodeId) -> bool {
         if self.spares(from, to) {
@@ -382,18 +405,18 @@ impl Network {
             || self.rules.iter().any(|rule| rule.severs(from, to))
     }
 
-    /// Whether there is a partition, or a link on which nothing passes.
+    /// Returns whether there is a partition, or a link on which nothing passes.
     pub(crate) fn is_partitioned(&self) -> bool {
         !self.partitions.is_empty() || self.rules.iter().any(LinkRule::blocks_everything)
     }
 
-    /// The active link faults, oldest first; for partitions see [`Self::side`].
+    /// Returns the active link faults, oldest first. For partitions, see [`Self::side`].
     #[must_use]
     pub fn impairments(&self) -> Vec<Impairment> {
         self.rules.iter().map(LinkRule::impairment).collect()
     }
 
-    /// Whether a node is fail-silent.
+    /// Returns whether a node is fail-silent.
     #[must_use]
     pub fn silent(&self, node: NodeId) -> bool {
         self.silenced.iter().any(|(_, who)| *who == node)
@@ -406,14 +429,14 @@ impl Network {
         }
     }
 
-    /// The minimum delay added to a node's outgoing messages.
+    /// Returns the minimum delay that faults add to a node's outgoing messages.
     #[must_use]
     pub fn added_delay(&self, node: NodeId) -> Span {
         let slowed = self.rules.iter().filter_map(|rule| rule.slows(node));
         slowed.fold(Span::ZERO, |sum, extra| sum + extra)
     }
 
-    /// A node's group in the newest partition that lists it.
+    /// Returns a node's group in the newest partition that lists the node.
     #[must_use]
     pub fn side(&self, node: NodeId) -> Option<u8> {
         let newest_first = self.partitions.iter().rev();
@@ -474,7 +497,8 @@ impl Network {
 }
 
 impl PacketFate {
-    /// Blocks the packet at a partition or failed link; with `hold` it waits until that fault ends.
+    /// Blocks the packet at a partition or a failed link. With `hold`, the packet waits until that
+    /// fault ends instead of being lost.
     const fn cut_off(&mut self, action: u32, hold: bool) {
         if hold && self.held_by.is_none() {
             self.held_by = Some(action);

@@ -1,5 +1,5 @@
-//! What a system supplies to explain its runs: its explainer, the picture of a reason, and the
-//! measures of its work and its timeouts.
+//! What a system supplies so that its runs can be explained: its explainer, the picture for a
+//! reason, and the measures of its work and its timeouts.
 //!
 //! The crate `quorumscope-explain` builds outcomes and stories from these.
 

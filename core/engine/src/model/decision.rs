@@ -1,7 +1,8 @@
-//! The cost of one consensus decision: message complexity and message delays by cluster size.
+//! Measures the cost of one consensus decision, in messages and in message delays.
 //!
-//! A consensus system supplies a fault-free scenario with one decision, and the theoretical message
-//! count. The measured count is the difference between runs with and without the decision.
+//! A consensus system supplies a fault-free scenario for each cluster size, and the message count
+//! that theory predicts. The scenario is run twice, with and without a decision. The measured count
+//! is the difference between the two runs, so messages that would be sent anyway do not count.
 
 use crate::base::time::{Span, Time};
 use crate::scenario::Scenario;
@@ -13,10 +14,10 @@ pub const DELAY: Span = Span::from_ms(10);
 /// How to measure one decision of a system.
 #[derive(Debug)]
 pub struct Decision {
-    /// The JSON of a fault-free scenario with this many nodes, with or without a decision; `None`
-    /// if no such run exists or it would be too long.
+    /// Returns the JSON of a fault-free scenario, given the number of nodes and whether a decision
+    /// is made. Returns `None` if no such run exists or it would be too long.
     pub run: fn(u16, bool) -> Option<String>,
-    /// The theoretical message count for this many nodes.
+    /// Returns the theoretical message count for a number of nodes.
     pub messages: fn(u16) -> f64,
     /// The same count as a formula, for display.
     pub formula: &'static str,
@@ -25,14 +26,15 @@ pub struct Decision {
 /// The measured cost of a decision.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct DecisionCost {
-    /// How many messages it took.
+    /// The number of messages that the decision took.
     pub messages: f64,
-    /// Its latency, in message delays.
+    /// The latency of the decision, in message delays.
     pub delays: f64,
 }
 
 impl Decision {
-    /// The two scenarios to compare, if they exist: with the decision, and without.
+    /// Returns the two scenarios to compare, first with the decision and then without, if they
+    /// exist.
     #[must_use]
     pub fn runs(&self, nodes: u16) -> Option<[Scenario; 2]> {
         let run = |decides| Scenario::parse(&(self.run)(nodes, decides)?).ok();
@@ -64,7 +66,8 @@ impl DecisionCost {
     }
 }
 
-/// The decision's latency: until the client had its response, or else until the run ended.
+/// Returns the latency of the decision: the time until the client had its response, or else until
+/// the run ended.
 fn latency(world: &dyn World) -> Span {
     let asked = &mut world.event_log().requests.iter().flatten();
     let answered = asked.find_map(|asked| Some(asked.response?.0.since(asked.at)));

@@ -10,14 +10,14 @@ use crate::scenario::Scenario;
 /// The names of the first keys; the others are numbered.
 const KEYS: [&str; 3] = ["x", "y", "z"];
 
-/// The display name of a key: `x`, `y`, `z`, then `k3`.
+/// Returns the display name of a key: `x`, `y`, `z`, and then `k3`, `k4` and so on.
 #[must_use]
 pub fn key_name(key: u32) -> String {
     let letter = KEYS.get(key as usize);
     letter.map_or_else(|| format!("k{key}"), |letter| (*letter).into())
 }
 
-/// The key with this display name or number, in any letter case.
+/// Returns the key with this display name or number, in any letter case.
 pub(crate) fn key_named(name: &str) -> Option<u32> {
     let letter = KEYS.iter().position(|key| key.eq_ignore_ascii_case(name));
     let number = name.strip_prefix(['k', 'K']).unwrap_or(name);
@@ -25,7 +25,8 @@ pub(crate) fn key_named(name: &str) -> Option<u32> {
 }
 
 impl Spec {
-    /// Whether its operations are reads and writes of keys, and not pieces of work.
+    /// Returns whether the system's operations are reads and writes of keys, rather than pieces of
+    /// work.
     #[must_use]
     pub fn stores_keys(&self) -> bool {
         self.workload_has(&workload::KEYS)
@@ -33,13 +34,13 @@ impl Spec {
             && !self.is_programmable()
     }
 
-    /// Whether a script may write values to its keys.
+    /// Returns whether a script may write values to the system's keys.
     #[must_use]
     pub fn takes_values(&self) -> bool {
         self.optional_values || self.stores_keys()
     }
 
-    /// Whether its workload has this setting.
+    /// Returns whether the system's workload has this setting.
     #[must_use]
     pub(crate) fn workload_has(&self, parameter: &Parameter) -> bool {
         self.workload.iter().any(|own| own.name == parameter.name)
@@ -47,7 +48,8 @@ impl Spec {
 }
 
 impl Scenario {
-    /// Whether the operations of this run are reads and writes of keys.
+    /// Returns whether the operations of this run are reads and writes of keys. In a system where
+    /// values are optional, this is so only if the script names a key or a value.
     #[must_use]
     pub fn stores_keys(&self) -> bool {
         let names_entry = |action: &FaultInjection| {
@@ -66,7 +68,7 @@ impl WrittenValue {
     /// The maximum length of a text, in characters.
     pub const MAX_CHARACTERS: usize = 16;
 
-    /// The value among the arguments of a script action, if there is one.
+    /// Returns the value among the arguments of a script action, if there is one.
     #[must_use]
     pub fn of(args: &Args) -> Option<Self> {
         match args.0.get("value")? {

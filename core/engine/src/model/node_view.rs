@@ -1,6 +1,11 @@
-//! Observable node state: a cheap summary of every node, and full details of one.
+//! The state of a node as observers see it.
 //!
-//! Both use generic rounds, slots and stages. A system's own terms for them are in its
+//! A protocol's own state is private, so each node describes itself with the types here. A
+//! [`NodeSummary`] is cheap enough to compute for all nodes at once. [`NodeDetails`] adds the log
+//! and the rest of the state, for one node at a time.
+//!
+//! Both types use the generic terms round, slot and stage, so that the same code can display every
+//! system. A system's own words for these, such as "view" or "term", are in its
 //! [`Spec`](crate::model::spec::Spec).
 
 use crate::base::time::Span;
@@ -10,57 +15,61 @@ use serde::Serialize;
 /// The state that the UI shows for all nodes at once; cheap to compute.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct NodeSummary {
-    /// Whether it is currently a leader.
+    /// Whether the node is currently a leader.
     pub leads: bool,
-    /// Its phase in the system's own terms, such as `prepared`; `idle` if none.
+    /// The node's phase in the system's own terms, such as `prepared`, or `idle` if it has none.
     pub phase: &'static str,
     /// The node's current round (view or term), or the one that it is changing to; 0 if the
     /// protocol has no rounds.
     pub round: u32,
-    /// The slot it is working on; 0 when idle.
+    /// The slot on which the node is working, or 0 when it is idle.
     pub slot: u64,
-    /// The matching votes collected for its next step; `None` if it needs none.
+    /// The matching votes that the node has collected for its next step, or `None` if it needs
+    /// none.
     pub votes: Option<Votes>,
-    /// Its last completed slot; for a client, the number of answered requests.
+    /// The last slot that the node has completed. For a client, this is the number of answered
+    /// requests.
     pub done: u64,
-    /// The digest of its state: equal states, equal digests.
+    /// The digest of the node's state. Equal states have equal digests.
     pub state: u64,
-    /// Whether it knows that it lags behind other nodes.
+    /// Whether the node knows that it lags behind other nodes.
     pub behind: bool,
-    /// The node that it believes to be the leader, if any.
+    /// The leader as far as this node knows, if any.
     pub leader: Option<NodeId>,
-    /// The node that it currently suspects and waits to have replaced, if any.
+    /// The node that this node currently suspects and waits to have replaced, if any.
     pub suspects: Option<NodeId>,
-    /// Its queue length: work not yet started; for a client, outstanding requests.
+    /// The number of pieces of work that the node has not started yet. For a client, this is the
+    /// number of outstanding requests.
     pub waiting: u32,
-    /// The total service time of its queued and running work, at normal speed.
+    /// The total service time of the node's queued and running work, at normal speed.
     pub work: Span,
 }
 
 /// A node's progress towards a quorum of matching votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Votes {
-    /// The message kind that carries them, by name; also the name of their row in a [`LogSlot`].
+    /// The name of the message kind that carries the votes, which is also the name of their row in
+    /// a [`LogSlot`].
     pub kind: &'static str,
     /// The number of votes received.
     pub held: u32,
-    /// How many it needs.
+    /// The number of votes that make a quorum.
     pub needed: u32,
 }
 
 /// The full observable state of one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct NodeDetails {
-    /// Its summary.
+    /// The node's summary.
     #[serde(rename = "sketch")]
     pub summary: NodeSummary,
-    /// Its log by slot, oldest first.
+    /// The slots of the node's log, oldest first.
     pub log: Vec<LogSlot>,
-    /// Its pending operations, by name.
+    /// The names of the node's pending operations.
     pub waiting: Vec<String>,
     /// Further state as name-value pairs, in display order.
     pub facts: StateFields,
-    /// The replication progress of its followers, if it is a leader that tracks it.
+    /// The replication progress of each follower, if the node is a leader that tracks this.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[serde(rename = "knows")]
     pub follower_progress: Vec<FollowerProgress>,
@@ -96,25 +105,26 @@ pub fn fact<'a>(facts: &'a [(&'static str, String)], name: &str) -> Option<&'a s
     found.map(|(_, value)| value.as_str())
 }
 
-/// A numeric entry of [`StateFields`].
+/// Returns an entry of [`StateFields`] that holds a number.
 #[must_use]
 #[inline(never)]
 pub fn counted(name: &'static str, count: u64) -> (&'static str, String) {
     (name, count.to_string())
 }
 
-/// The names of pending operations. Takes a `dyn` iterator so that it is compiled only once.
+/// Returns the names of pending operations. The iterator is `dyn` so that this function is compiled
+/// only once.
 #[must_use]
 pub fn op_names(ops: &mut dyn Iterator<Item = Op>) -> Vec<String> {
     ops.map(|op| op.to_string()).collect()
 }
 
-/// One log slot at one node.
+/// The state of one slot in a node's log.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct LogSlot {
-    /// The slot.
+    /// The number of the slot.
     pub slot: u64,
-    /// The slot's display name, if its number is not meaningful: a file, a key.
+    /// The slot's display name, such as a file or a key, if its number has no meaning.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The round of the accepted value.
@@ -122,7 +132,7 @@ pub struct LogSlot {
     /// An index into [`Spec::stages`](crate::model::spec::Spec::stages); `None` until a
     /// value is accepted.
     pub stage: Option<u8>,
-    /// The elapsed fraction of its lifetime, in thousandths, if it expires.
+    /// The elapsed fraction of the slot's lifetime, in thousandths, if the slot expires.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub age: Option<u16>,
     /// Inter-arrival statistics for the node that this slot monitors, if they are measured.
@@ -131,9 +141,10 @@ pub struct LogSlot {
     pub arrival_stats: Option<ArrivalStats>,
     /// The digest of the accepted value, if any.
     pub digest: Option<u64>,
-    /// The value's name; `None` until one is accepted, `null` for a value without operations.
+    /// The name of the accepted value, if any. A value without operations is named `null`.
     pub value: Option<String>,
-    /// Votes by row, such as `prepare` and `commit`: who, and for which digest.
+    /// The votes in rows such as `prepare` and `commit`. Each vote is a voter and the digest for
+    /// which it voted.
     pub votes: Vec<(&'static str, Vec<(NodeId, u64)>)>,
 }
 
@@ -148,7 +159,7 @@ pub struct ArrivalStats {
     pub last: i64,
 }
 
-/// The name of a value: its operations, or `null`.
+/// Returns the name of a value, which lists its operations, or is `null` if there are none.
 #[must_use]
 pub fn value_name(ops: &[Op]) -> String {
     if ops.is_empty() {

@@ -1,8 +1,12 @@
-//! Omissions: the steps at which a removed rule would have acted.
+//! Reports the steps at which a removed rule would have acted.
 //!
-//! A node reports one with [`skips!`](crate::skips), together with the state that decides it. Only
-//! the replays that explain a counterexample have a probe that listens; in every other run the
-//! macro equals [`NodeContext::flawed`](crate::model::protocol::NodeContext::flawed).
+//! A scenario can remove a rule from a protocol to show why the rule is needed. A step in which a
+//! node skips that rule is an *omission*. The node reports it with [`skips!`](crate::skips),
+//! together with the state on which the rule would have decided.
+//!
+//! A [`Probe`] listens to these reports, but only in the replays that explain a counterexample. In
+//! every other run, the macro is equivalent to
+//! [`NodeContext::flawed`](crate::model::protocol::NodeContext::flawed).
 
 use crate::base::time::Span;
 use crate::model::protocol::{NodeId, Op};
@@ -87,15 +91,16 @@ impl<'a> From<&'a str> for OmissionDetail<'a> {
 /// Observes each step at which a node would skip a removed protocol rule, and may enforce the rule
 /// instead.
 pub trait Probe: Debug {
-    /// Whether the node skips the rule. `names` holds the space-separated names of `facts`.
+    /// Returns whether the node should skip the rule in this step. `names` holds the names of the
+    /// `facts`, separated by spaces.
     fn skips(&self, node: NodeId, names: &'static str, facts: &[OmissionDetail<'_>]) -> bool;
 }
 
-/// Whether a node skips a rule in this step: `skips!(context, rule, would_act, [fields])`.
+/// Returns whether a node skips a rule in this step: `skips!(context, rule, would_act, [fields])`.
 ///
 /// `would_act` says whether the rule makes a difference here, and can be left out if it always
-/// does. The fields, written as for [`t!`](crate::t!), fill the rule's sentence `omission`. Neither
-/// is evaluated in an ordinary run.
+/// does. The fields are written as for [`t!`](crate::t!), and fill in the rule's `omission`
+/// sentence. Neither `would_act` nor the fields are evaluated in an ordinary run.
 #[macro_export]
 macro_rules! skips {
     ($context:expr, $rule:expr, [$($fields:tt)*] $(,)?) => {

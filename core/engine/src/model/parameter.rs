@@ -14,24 +14,26 @@ use litemap::LiteMap;
 /// The declaration of one parameter.
 #[derive(Clone, Copy, Debug)]
 pub struct Parameter {
-    /// Its field in the scenario.
+    /// The name of the parameter's field in a scenario.
     pub name: &'static str,
-    /// Its label in forms; if empty, forms use its name.
+    /// The label in forms. If the label is empty, forms use the name.
     pub title: &'static str,
-    /// What it means, and what omitting it means.
+    /// Help text that says what the parameter means, and what omitting it means.
     pub description: &'static str,
-    /// Its type.
+    /// The type of the parameter's values.
     pub value_type: ParameterType,
-    /// Its default.
+    /// The value that applies when the parameter is omitted.
     pub default_value: DefaultValue,
     /// Why setting this flag voids the system's guarantees; empty if it does not.
     pub voids_guarantees: &'static str,
-    /// The labels of those of its choices whose names are not the standard terms.
+    /// Display labels for the choices whose names are not the standard terms, as pairs of name and
+    /// label.
     pub labels: &'static [(&'static str, &'static str)],
 }
 
 impl Parameter {
-    /// A parameter to chain the builder methods to. It is required unless it gets a default value.
+    /// Creates a parameter for the builder methods to complete. The parameter is required unless it
+    /// gets a default value.
     #[must_use]
     pub const fn new(name: &'static str, value_type: ParameterType) -> Self {
         Self::required(name, value_type, "")
@@ -45,7 +47,7 @@ impl Parameter {
         voids_guarantees: &'static str,
     }
 
-    /// Sets [`labels`](field@Self::labels): each a choice and its label.
+    /// Sets [`labels`](field@Self::labels), and panics if a label belongs to an unknown choice.
     #[must_use]
     pub const fn labels(self, labels: &'static [(&'static str, &'static str)]) -> Self {
         let mut unchecked = labels;
@@ -56,7 +58,8 @@ impl Parameter {
         Self { labels, ..self }
     }
 
-    /// In a constant, this keeps a misspelt choice from compiling.
+    /// Panics unless `value` is one of the parameter's choices. In a constant, this turns a
+    /// misspelt choice into a compile error.
     pub(crate) const fn assert_choice(&self, value: &str) {
         let ParameterType::Choice(mut choices) = self.value_type else {
             panic!("this parameter has no choices");
@@ -70,7 +73,7 @@ impl Parameter {
         panic!("this parameter has no such choice");
     }
 
-    /// A required parameter.
+    /// Creates a required parameter.
     #[must_use]
     pub const fn required(
         name: &'static str,
@@ -88,7 +91,7 @@ impl Parameter {
         }
     }
 
-    /// An optional parameter without a default.
+    /// Creates an optional parameter without a default.
     #[must_use]
     pub const fn optional(
         name: &'static str,
@@ -106,7 +109,7 @@ impl Parameter {
         }
     }
 
-    /// A parameter with a title and a default.
+    /// Creates a parameter with a title and a default.
     #[must_use]
     pub const fn setting(
         name: &'static str,
@@ -126,8 +129,8 @@ impl Parameter {
         }
     }
 
-    /// A flag that selects an unsound variant of the protocol, to show why a mechanism is needed.
-    /// It voids all guarantees.
+    /// Creates a flag that selects an unsound variant of the protocol, to show why a mechanism is
+    /// needed. Setting the flag voids all guarantees.
     #[must_use]
     pub const fn breaking(
         name: &'static str,
@@ -147,19 +150,19 @@ impl Parameter {
         }
     }
 
-    /// Sets its label in forms.
+    /// Sets the parameter's label in forms.
     #[must_use]
     pub const fn titled(self, title: &'static str) -> Self {
         Self { title, ..self }
     }
 
-    /// Whether it is required.
+    /// Returns whether the parameter must be given.
     #[must_use]
     pub const fn is_required(&self) -> bool {
         matches!(self.default_value, DefaultValue::Required)
     }
 
-    /// Its default value given the other `args`, if it has one.
+    /// Returns the default value, if there is one. The default may depend on the other `args`.
     #[must_use]
     pub fn default(&self, args: &Args) -> Option<Value> {
         match self.default_value {
@@ -176,15 +179,16 @@ impl Parameter {
 /// The default of a parameter.
 #[derive(Clone, Copy, Debug)]
 pub enum DefaultValue {
-    /// No default: it must be given.
+    /// There is no default, and the parameter must be given.
     Required,
-    /// No default: its absence has a meaning of its own, which the description gives.
+    /// There is no default. Omitting the parameter has a meaning of its own, which the description
+    /// explains.
     Nothing,
     /// A default number.
     Number(i64),
-    /// This many milliseconds.
+    /// A default duration, in milliseconds.
     Ms(u64),
-    /// This boolean.
+    /// A default boolean.
     Flag(bool),
     /// A default choice, by name.
     Name(&'static str),
@@ -197,7 +201,7 @@ pub enum DefaultValue {
 pub enum ParameterType {
     /// A node that passes this filter.
     Node(NodeFilter),
-    /// Any node; `null` for all.
+    /// Any node, or `null` for all nodes.
     NodeOrAll,
     /// A list of distinct nodes.
     Nodes,
@@ -218,7 +222,7 @@ pub enum ParameterType {
         /// The maximum.
         max: i64,
     },
-    /// One or more integers within inclusive bounds.
+    /// A non-empty list of integers within inclusive bounds.
     Numbers {
         /// The minimum.
         min: i64,
@@ -227,9 +231,10 @@ pub enum ParameterType {
     },
     /// A vote count, from 1 to the number of servers; `null` omits it.
     Votes,
-    /// One of these names.
+    /// A name from this list.
     Choice(&'static [&'static str]),
-    /// One of the system's choices for a manually controlled Byzantine node.
+    /// A message that a manually controlled Byzantine node can send, named from the system's
+    /// choices.
     ByzantineChoice,
     /// The disk state after a restart: `everything`, `stale`, one of the system's images,
     /// `nothing`.
@@ -243,18 +248,20 @@ pub enum ParameterType {
 }
 
 impl ParameterType {
-    /// Free text of 1 to [`MAX_CHARACTERS`] characters: a choice that lists no names.
+    /// Free text of 1 to [`MAX_CHARACTERS`] characters, which is encoded as a choice that lists no
+    /// names.
     ///
-    /// Its value is a [`Value::Name`], made by [`Value::text`] and read by [`Args::name`]. A
-    /// `match` must list it before [`ParameterType::Choice`]. Narrower limits belong in the `check` of
-    /// the parameter's owner.
+    /// The value is a [`Value::Name`], made by [`Value::text`] and read by [`Args::name`]. A
+    /// `match` must list this constant before [`ParameterType::Choice`]. Narrower limits belong in
+    /// the `check` of the parameter's owner.
     pub const TEXT: Self = Self::Choice(&[]);
 
-    /// Sequences of small numbers, read by [`Args::sequences`]. Each is a list, or a number whose
-    /// digits are its items.
+    /// Sequences of small numbers, which [`Args::sequences`] reads. Each sequence is written as a
+    /// list, or as a number whose digits are its items.
     ///
-    /// Its value is a [`Value::Numbers`] if all are written as digits, else a [`Value::Groups`]
-    /// whose items are not nodes. A `match` must list it before [`ParameterType::Numbers`].
+    /// The value is a [`Value::Numbers`] if all sequences are written as digits. Otherwise it is a
+    /// [`Value::Groups`], whose items are then numbers rather than nodes. A `match` must list this
+    /// constant before [`ParameterType::Numbers`].
     pub const SEQUENCES: Self = Self::Numbers {
         min: 0,
         max: MAX_DIGITS,
@@ -267,7 +274,7 @@ pub const MAX_CHARACTERS: usize = 2000;
 /// The largest number that encodes a sequence: fifteen digits.
 pub(crate) const MAX_DIGITS: i64 = 999_999_999_999_999;
 
-/// The decimal digits of a number, most significant first; none for 0.
+/// Returns the decimal digits of a number, most significant first. The number 0 has no digits.
 pub(crate) fn digits(mut number: i64) -> Vec<u32> {
     let mut digits = Vec::new();
     while number > 0 {
@@ -280,7 +287,7 @@ pub(crate) fn digits(mut number: i64) -> Vec<u32> {
 /// The validated value of a parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// One node.
+    /// A single node.
     Node(NodeId),
     /// A list of nodes.
     Nodes(Vec<NodeId>),
@@ -290,9 +297,9 @@ pub enum Value {
     Span(Span),
     /// A number.
     Number(i64),
-    /// Numbers, at least one.
+    /// A non-empty list of numbers.
     Numbers(Vec<i64>),
-    /// One name from a list of choices.
+    /// A name from a list of choices.
     Name(&'static str),
     /// Several names from a list of choices.
     Names(Vec<&'static str>),
@@ -301,14 +308,15 @@ pub enum Value {
 }
 
 impl Value {
-    /// The value of a [`ParameterType::TEXT`].
+    /// Creates the value of a [`ParameterType::TEXT`].
     #[must_use]
     pub fn text(text: &str) -> Self {
         Self::Name(interned(text))
     }
 }
 
-/// Values by parameter name; omitted parameters are absent unless a default was filled in.
+/// The values of parameters, by name. An omitted parameter is absent unless its default has been
+/// filled in.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Args(pub LiteMap<&'static str, Value>);
 
@@ -322,7 +330,8 @@ impl Args {
         }
     }
 
-    /// The node under `name`; `None` when absent, which means all for [`ParameterType::NodeOrAll`].
+    /// Returns the node that the parameter `name` holds. `None` means that the parameter is absent,
+    /// which stands for all nodes in a [`ParameterType::NodeOrAll`].
     #[must_use]
     pub fn node(&self, name: &str) -> Option<NodeId> {
         match self.0.get(name) {
@@ -331,7 +340,7 @@ impl Args {
         }
     }
 
-    /// The span under `name`.
+    /// Returns the duration that the parameter `name` holds, if any.
     #[must_use]
     pub fn span(&self, name: &str) -> Option<Span> {
         match self.0.get(name) {
@@ -340,7 +349,7 @@ impl Args {
         }
     }
 
-    /// The number under `name`.
+    /// Returns the number that the parameter `name` holds, if any.
     #[must_use]
     pub fn number(&self, name: &str) -> Option<i64> {
         match self.0.get(name) {
@@ -349,7 +358,7 @@ impl Args {
         }
     }
 
-    /// The numbers under `name`; none when absent.
+    /// Returns the numbers that the parameter `name` holds, or an empty list.
     #[must_use]
     pub fn numbers(&self, name: &str) -> &[i64] {
         match self.0.get(name) {
@@ -358,7 +367,8 @@ impl Args {
         }
     }
 
-    /// The sequences of a [`ParameterType::SEQUENCES`] under `name`; none when absent.
+    /// Returns the sequences that the [`ParameterType::SEQUENCES`] parameter `name` holds, or an
+    /// empty list.
     #[must_use]
     pub fn sequences(&self, name: &str) -> Vec<Vec<u32>> {
         let items = |list: &Vec<NodeId>| list.iter().map(|item| item.0.into()).collect();
@@ -366,7 +376,7 @@ impl Args {
         spelled.chain(self.groups(name).iter().map(items)).collect()
     }
 
-    /// The name under `name`.
+    /// Returns the choice or text that the parameter `name` holds, if any.
     #[must_use]
     pub fn name(&self, name: &str) -> Option<&'static str> {
         match self.0.get(name) {
@@ -375,13 +385,13 @@ impl Args {
         }
     }
 
-    /// The flag under `name`; false when absent.
+    /// Returns whether the flag `name` is present and true.
     #[must_use]
     pub fn flag(&self, name: &str) -> bool {
         matches!(self.0.get(name), Some(Value::Flag(true)))
     }
 
-    /// The names under `name`; none when absent.
+    /// Returns the choices that the parameter `name` holds, or an empty list.
     #[must_use]
     pub fn names(&self, name: &str) -> &[&'static str] {
         match self.0.get(name) {
@@ -390,7 +400,7 @@ impl Args {
         }
     }
 
-    /// The nodes under `name`; none when absent.
+    /// Returns the nodes that the parameter `name` holds, or an empty list.
     #[must_use]
     pub fn nodes(&self, name: &str) -> &[NodeId] {
         match self.0.get(name) {
@@ -399,7 +409,7 @@ impl Args {
         }
     }
 
-    /// The groups under `name`; none when absent.
+    /// Returns the groups of nodes that the parameter `name` holds, or an empty list.
     #[must_use]
     pub fn groups(&self, name: &str) -> &[Vec<NodeId>] {
         match self.0.get(name) {
@@ -409,7 +419,7 @@ impl Args {
     }
 }
 
-/// The defaults of these parameters.
+/// Returns the default values of these parameters.
 #[must_use]
 pub fn defaults(parameters: &[Parameter]) -> Args {
     let mut args = Args::default();
@@ -417,7 +427,11 @@ pub fn defaults(parameters: &[Parameter]) -> Args {
     args
 }
 
-/// Sets one value, or resets it for `None`. Values that were at their defaults are recomputed.
+/// Returns a copy of `args` in which the parameter `name` is set to `value`, or reset to its
+/// default if `value` is `None`.
+///
+/// One default may depend on another parameter, so every value that was at its default is computed
+/// again.
 #[must_use]
 pub fn with(
     parameters: &[Parameter],
@@ -441,17 +455,17 @@ pub fn with(
     changed
 }
 
-/// A value that is inconsistent with the others: which one, and why.
+/// An error for a value that is inconsistent with the other values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValidationError {
-    /// The parameter.
+    /// The name of the parameter that has the value.
     pub parameter: &'static str,
     /// What was expected.
     pub message: String,
 }
 
 impl ValidationError {
-    /// An error for `parameter`.
+    /// Creates an error for `parameter`.
     #[must_use]
     pub fn new(parameter: &'static str, message: impl Into<String>) -> Self {
         Self {

@@ -1,12 +1,16 @@
-//! Systems whose servers run the user's program.
+//! Support for systems whose servers run the user's program.
 //!
-//! Their scenarios have the field `code`, network faults spare their client links, and their message
-//! kinds are known only once a run has met them. Such a run replaces the [`Spec`] of its own scenario
-//! by a copy that lists the kinds so far, in order of appearance.
+//! The scenario of such a system has the field `code`, and network faults spare its client links.
+//! The system supplies a [`Programmable`], through which the rest of the code asks about the
+//! program.
 //!
-//! Services are met in the same way. A run has a few spare nodes, which never start and
-//! which nothing shows. The first message to a service gives it the next of them, and adds it to the
-//! membership of the run's own scenario.
+//! An ordinary system declares its message kinds in advance, but a program's kinds become known
+//! only when the program sends them. The run therefore replaces the [`Spec`] of its own scenario
+//! with a copy that lists the kinds seen so far, in order of appearance.
+//!
+//! The services that a program calls are discovered in the same way. A run has a few spare nodes,
+//! which never start and are never shown. The first message to a service assigns the next spare
+//! node to it, and adds that node to the membership of the run's own scenario.
 
 use crate::base::interning::interned;
 use crate::base::json::{self, Field};
@@ -24,21 +28,23 @@ use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-/// The most kinds in a run, [`OTHER`] included: a fault selects kinds by a mask of this many bits.
+/// The maximum number of message kinds in a run, including [`OTHER`]. A fault selects kinds with a
+/// mask of this many bits.
 pub(crate) const MAX_KINDS: usize = 64;
-/// The kind of all further message types.
+/// The kind of every message whose type is invalid or exceeds [`MAX_KINDS`].
 pub(crate) const OTHER: &str = "other";
-/// The most services in a run.
+/// The maximum number of services in a run.
 const MAX_SERVICES: u16 = 4;
 /// The flag among the settings that withholds the services from a program.
 pub const NO_SERVICES: &str = "no_services";
 /// The longest name of a kind, in bytes.
 const MAX_NAME: usize = 100;
 
-/// The few changes of the servers' states up to a time that explain a run, each as a sentence.
+/// A function that picks the few changes of the servers' states that explain a run up to a given
+/// time. Each change has a time, a node and a sentence.
 pub type Story = fn(&dyn World, Time) -> Vec<(Time, NodeId, String)>;
 
-/// What shows the cause of a property's first violation.
+/// The evidence for what caused the first violation of a property.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Diagnosis {
@@ -50,11 +56,15 @@ pub struct Diagnosis {
     pub may_be_late: bool,
 }
 
-/// What makes a system programmable. The engine calls this module through its fields, so that only
-/// such a system links that code.
+/// The callbacks that make a system programmable.
+///
+/// The engine calls this module only through these function pointers, so that its code is linked
+/// only with a programmable system.
 #[derive(Clone, Copy, Debug)]
 pub struct Programmable {
+    /// The program that runs when the scenario supplies none.
     pub(crate) default_code: &'static str,
+    /// Returns an error if programs cannot run here.
     available: fn() -> Result<(), &'static str>,
     pub(crate) read_code: fn(&Self, &mut Scenario, &Value) -> Result<(), Problem>,
     pub(crate) write_code: fn(&Scenario, bool, &mut Map<String, Value>),
@@ -63,30 +73,34 @@ pub struct Programmable {
     pub(crate) without_kinds: fn(&Spec) -> &'static Spec,
     pub(crate) add_kind: fn(&mut &'static Spec, &str) -> u8,
     pub(crate) add_service: fn(&mut &'static str, &str) -> u16,
-    /// Whether the settings claim that the program tolerates crashes.
+    /// Returns whether the settings claim that the program tolerates crashes.
     pub tolerates_crashes: fn(&Args) -> bool,
-    /// Whether they claim that it tolerates Byzantine nodes.
+    /// Returns whether the settings claim that the program tolerates Byzantine nodes.
     pub tolerates_traitors: fn(&Args) -> bool,
     pub(crate) with_default_files: fn(&Scenario, Code) -> Code,
-    /// How long the program may take to converge.
+    /// Returns how long the program may take to converge.
     pub settling_time: fn(&Args) -> Span,
-    /// The bound on a message's delay, if the program may assume that none is lost.
+    /// Returns the bound on a message's delay, if the program may assume that no message is lost.
     pub reliable_links: fn(&Scenario) -> Option<Span>,
     applies: fn(&Scenario, &Property) -> bool,
     first_unanswered: fn(&dyn World) -> Option<(Time, String)>,
     account: fn(&dyn World) -> Option<(Time, String)>,
     diagnose: fn(&dyn World, usize) -> Option<Diagnosis>,
-    /// How the story of a program's run is told.
+    /// Picks the changes of state that explain a run.
     pub story: Story,
     pub(crate) workload_default: WorkloadDefault,
 }
 
-/// The default of a workload's parameter, if it depends on the scenario or on the major and minor
-/// number of the version that stored it. Without a version, the present default is meant.
+/// A function that returns the default of a workload parameter, if that default depends on the
+/// scenario or on the version that stored the scenario.
+///
+/// The version is given as its major and minor number. Without a version, the function returns the
+/// current default.
 type WorkloadDefault = fn(&Scenario, &str, Option<(u32, u32)>) -> Option<parameter::Value>;
 
 impl Programmable {
-    /// A system with this default program. Its scenarios are rejected unless it is `available`.
+    /// Creates a programmable system with this default program. Scenarios of the system are
+    /// rejected if `available` returns an error.
     #[must_use]
     pub const fn new(
         default_code: &'static str,
@@ -125,14 +139,14 @@ impl Programmable {
         }
     }
 
-    /// Adds changes of the servers' states to the steps of a counterexample.
+    /// Sets the function that adds changes of the servers' states to the steps of a counterexample.
     #[must_use]
     pub const fn with_story(self, story: Story) -> Self {
         Self { story, ..self }
     }
 
-    /// Tells a search, from the settings, whether the program claims to tolerate crashes, and how
-    /// long after the last fault a request must have ended.
+    /// Sets the functions that tell a search whether the program claims to tolerate crashes, and
+    /// how long after the last fault a request must have ended.
     #[must_use]
     pub const fn searched(
         self,
@@ -146,8 +160,9 @@ impl Programmable {
         }
     }
 
-    /// Tells a search whether the program claims to tolerate Byzantine servers, and adds to a
-    /// scenario's code the default files of those in its script.
+    /// Sets the functions for Byzantine servers. The first tells a search whether the program
+    /// claims to tolerate them. The second adds to a scenario's code the default files of the
+    /// Byzantine servers in its script.
     #[must_use]
     pub const fn with_traitors(
         self,
@@ -161,8 +176,8 @@ impl Programmable {
         }
     }
 
-    /// Tells a search whether the program may assume that no message is lost, and if so, by how much
-    /// all faults together may delay one.
+    /// Sets the function that tells a search whether the program may assume that no message is
+    /// lost. If so, the function returns the longest that all faults together may delay a message.
     #[must_use]
     pub const fn with_reliable_links(self, reliable_links: fn(&Scenario) -> Option<Span>) -> Self {
         Self {
@@ -171,13 +186,15 @@ impl Programmable {
         }
     }
 
-    /// Tells a lab what has happened in a run that lacks the violation that it asks for.
+    /// Sets the function that describes a run in which the violation that a lab asks for has not
+    /// occurred.
     #[must_use]
     pub const fn with_account(self, account: fn(&dyn World) -> Option<(Time, String)>) -> Self {
         Self { account, ..self }
     }
 
-    /// Finds the cause of the first violation of the property with an index.
+    /// Sets the function that finds the cause of a property's first violation, given the index of
+    /// the property.
     #[must_use]
     pub const fn with_diagnosis(
         self,
@@ -186,8 +203,8 @@ impl Programmable {
         Self { diagnose, ..self }
     }
 
-    /// Tells a lab which properties apply to a scenario, and which request of a run was the first to
-    /// go unanswered.
+    /// Sets the functions that tell a lab which properties apply to a scenario, and which request
+    /// of a run was the first to go unanswered.
     #[must_use]
     pub const fn tested(
         self,
@@ -202,33 +219,35 @@ impl Programmable {
     }
 }
 
-/// Whether a program's run in this scenario can check a property.
+/// Returns whether a property can be checked when a program runs in this scenario.
 #[must_use]
 pub fn applies(scenario: &Scenario, property: &Property) -> bool {
     let system = scenario.spec.programmable;
     system.is_some_and(|system| (system.applies)(scenario, property))
 }
 
-/// The end and the description of the first request that a program has not answered.
+/// Returns the end time and the description of the first request that a program has not answered.
 #[must_use]
 pub fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
     (world.scenario().spec.programmable?.first_unanswered)(world)
 }
 
-/// A sentence on how a program's run has ended, and the time of that.
+/// Returns a sentence that says how a program's run ended, together with the time that it refers
+/// to.
 #[must_use]
 pub fn account(world: &dyn World) -> Option<(Time, String)> {
     (world.scenario().spec.programmable?.account)(world)
 }
 
-/// The cause of a program's first violation of the property with this index.
+/// Returns the cause of a program's first violation of the property with this index.
 #[must_use]
 pub fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> {
     (world.scenario().spec.programmable?.diagnose)(world, property)
 }
 
 impl Spec {
-    /// Whether its servers run the user's program, so that one step can take long.
+    /// Returns whether the system's servers run the user's program, in which case a single step can
+    /// take a long time.
     #[must_use]
     pub const fn is_programmable(&self) -> bool {
         self.programmable.is_some()
@@ -236,12 +255,13 @@ impl Spec {
 }
 
 impl Scenario {
-    /// The number of nodes for which a run has room: its own, and the spare ones for services.
+    /// Returns the number of nodes for which a run has room, which includes the spare nodes for
+    /// services.
     pub(crate) const fn node_capacity(&self) -> u16 {
         self.total_nodes() + MAX_SERVICES * self.spec.is_programmable() as u16
     }
 
-    /// The same scenario, in which a program may use no service.
+    /// Returns the same scenario with the services withheld from its program.
     #[must_use]
     pub fn without_services(mut self) -> Self {
         if self.spec.is_programmable() {
@@ -253,7 +273,8 @@ impl Scenario {
     }
 }
 
-/// The index of a service among the lines of `names`, to which it is added if it is new.
+/// Returns the index of a service in `names`, which has one name on each line. A new service is
+/// appended first.
 fn add_service(names: &mut &'static str, name: &str) -> u16 {
     let index = names.lines().position(|known| known == name);
     index.unwrap_or_else(|| {
@@ -262,6 +283,7 @@ fn add_service(names: &mut &'static str, name: &str) -> u16 {
     }) as u16
 }
 
+/// Reads a scenario's field `code` into its settings. The default program is not stored.
 fn read_code(system: &Programmable, scenario: &mut Scenario, value: &Value) -> Result<(), Problem> {
     (system.available)().map_err(|why| Problem::new("protocol", t(why)))?;
     if !value.is_null() {
@@ -278,6 +300,7 @@ fn read_code(system: &Programmable, scenario: &mut Scenario, value: &Value) -> R
     Ok(())
 }
 
+/// Adds the field `code` to a scenario's JSON. The `brief` form omits the default program.
 fn write_code(scenario: &Scenario, brief: bool, fields: &mut Map<String, Value>) {
     let system = scenario.spec.programmable;
     if let Some(system) = system.filter(|_| !brief || scenario.settings.name(FIELD).is_some()) {
@@ -286,6 +309,8 @@ fn write_code(scenario: &Scenario, brief: bool, fields: &mut Map<String, Value>)
     }
 }
 
+/// Reads a non-empty list of message types. Any valid name is accepted, because a program's types
+/// are not known in advance.
 fn read_kinds(field: &Field<'_>) -> Result<parameter::Value, Problem> {
     let mut names = Vec::new();
     for entry in field.clone().list(MAX_KINDS)? {
@@ -312,16 +337,19 @@ fn read_body(field: &Field<'_>) -> Result<parameter::Value, Problem> {
     }
 }
 
+/// Returns whether a text is valid as the name of a message kind.
 fn is_kind(name: &str) -> bool {
     (1..=MAX_NAME).contains(&name.len()) && !name.contains(char::is_control)
 }
 
-/// The index of the kind of a message type, which is added to `spec` if it is new.
+/// Returns the index of the kind with this name. If the kind is new, `spec` is replaced with a copy
+/// that includes it.
 fn add_kind(spec: &mut &'static Spec, name: &str) -> u8 {
     let names = spec.kinds.iter().map(|kind| kind.name);
     if let Some(index) = names.clone().position(|known| known == name) {
         return index as u8;
     }
+    // The last place is reserved for `OTHER`.
     let is_full = names.clone().filter(|known| *known != OTHER).count() == MAX_KINDS - 1;
     if name != OTHER && (is_full || !is_kind(name)) {
         return add_kind(spec, OTHER);
@@ -330,7 +358,7 @@ fn add_kind(spec: &mut &'static Spec, name: &str) -> u8 {
     spec.kinds.len() as u8 - 1
 }
 
-/// A copy of `spec` with these kinds. Each distinct copy is made once and never freed.
+/// Returns a copy of `spec` with these kinds. Each distinct copy is made once and never freed.
 fn with_kinds(spec: &Spec, names: Vec<&'static str>) -> &'static Spec {
     static COPIES: Mutex<BTreeMap<(&str, Vec<&str>), &Spec>> = Mutex::new(BTreeMap::new());
     let mut copies = COPIES.lock().unwrap_or_else(PoisonError::into_inner);
@@ -345,7 +373,8 @@ fn with_kinds(spec: &Spec, names: Vec<&'static str>) -> &'static Spec {
         })
 }
 
-/// A kind whose title and letter have no character that is markup in an export format.
+/// Creates the kind for one of a program's message types. The title and the letter avoid every
+/// character that is markup in some export format.
 fn kind(name: &'static str) -> Kind {
     let title = interned(&name.replace(
         |sign: char| !sign.is_alphanumeric() && !"-.".contains(sign),

@@ -1,12 +1,17 @@
-//! The sans-I/O interface between a protocol and the simulator.
+//! The interface between a protocol and the simulator.
 //!
-//! A protocol is a state machine: it receives an [`Input`], updates its own state, and emits
-//! [`Effect`]s. It gets its clock reading and its randomness from a [`Moment`] and does no I/O, so
-//! it can be replayed, cloned and run in two copies at once.
+//! A [`Protocol`] is a state machine without I/O. In each step, it receives an [`Input`], updates
+//! its own state, and emits [`Effect`]s, such as messages to send and timers to set. The step gets
+//! its clock reading and its randomness from a [`Moment`]. Because a node has no other contact with
+//! the outside, it can be replayed, cloned and run in two copies at once.
 //!
-//! Signatures are modelled by types. An [`AuthenticatedSender`] for another node comes only from
-//! the simulation; a [`Signed`] body needs the signer's own [`NodeContext`]; a set of [`Voters`]
-//! accepts only authenticated senders. So no protocol code can forge a certificate, only omit it.
+//! Signatures are modelled by types rather than by cryptography. Only the simulation can create an
+//! [`AuthenticatedSender`] for another node. A [`Signed`] body needs the signer's own
+//! [`NodeContext`], and a set of [`Voters`] accepts only authenticated senders. Protocol code can
+//! therefore omit a certificate, but never forge one.
+//!
+//! Most items of [`Protocol`] have defaults. Many of them concern only drawing, Byzantine behaviour
+//! or users' programs, so start with [`Protocol::new`] and [`Protocol::step`].
 
 use crate::base::time::Time;
 use crate::drawing::stage::{MainValue, Observer, RingSource, Staging};
@@ -41,41 +46,45 @@ mod scripted;
 
 /// A message of a protocol.
 pub trait Message: Clone + Debug + 'static {
-    /// Its kind, an index into [`Spec::kinds`].
+    /// Returns the message's kind, as an index into [`Spec::kinds`].
     fn kind(&self) -> usize;
-    /// In a programmable system, the name of its kind, which [`Effects::send`] uses in place of
-    /// [`Self::kind`].
+    /// Returns the name of the message's kind in a programmable system. [`Effects::send`] then uses
+    /// this name in place of [`Self::kind`].
     fn kind_name(&self) -> Option<&str> {
         None
     }
-    /// In a programmable system, the name of the service that it goes to, whichever node
-    /// [`Effects::send`] is given.
+    /// Returns the name of the service to which the message goes, in a programmable system.
+    /// [`Effects::send`] then ignores the node that it is given.
     fn service(&self) -> Option<&str> {
         None
     }
-    /// Its view, sequence number and digest; by default none.
+    /// Returns the view, sequence number and digest that the message is about. The default is an
+    /// empty label.
     fn label(&self) -> Label {
         Label::default()
     }
-    /// Its full contents as JSON, for inspection; by default its `Debug` text.
+    /// Returns the message's full contents as JSON, for inspection. The default is the `Debug`
+    /// text.
     fn contents(&self) -> serde_json::Value {
         format!("{self:?}").into()
     }
-    /// This message after undetected corruption, as on a link without checksums; `bits` are random.
+    /// Returns this message after undetected corruption, as on a link without checksums. `bits` are
+    /// random.
     ///
-    /// `None`, the default, if no corrupted form would parse as a message.
+    /// The default is `None`, which means that no corrupted form would parse as a message.
     fn garbled(&self, _bits: u64) -> Option<Self> {
         None
     }
-    /// The client whose request it carries or forwards, if any.
+    /// Returns the client whose request the message carries or forwards, if any.
     fn client(&self) -> Option<NodeId> {
         None
     }
-    /// Its size in bytes, in a system whose workload has `request_bytes`.
+    /// Returns the message's size in bytes. The size matters only in a system whose workload has
+    /// `request_bytes`.
     fn size(&self, _sizes: &Sizes) -> u64 {
         HEADER
     }
-    /// The operations that its label's digest stands for, if it carries them.
+    /// Returns the operations that the label's digest stands for, if the message carries them.
     fn value(&self) -> Option<&Rc<[Op]>> {
         None
     }
@@ -111,11 +120,11 @@ pub enum Input<'a, P: Protocol> {
 /// The destination of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum To {
-    /// One node; a message to the sender itself is discarded.
+    /// A single node. A message to the sender itself is discarded.
     One(NodeId),
     /// All nodes of the role at this index, except the sender.
     Role(u8),
-    /// These nodes, except the sender.
+    /// The listed nodes, except the sender.
     These(Rc<[NodeId]>),
 }
 
@@ -124,7 +133,7 @@ pub enum To {
 pub enum Resource {
     /// A CPU core.
     Core,
-    /// Its disk.
+    /// The machine's disk.
     Disk,
 }
 
@@ -136,24 +145,25 @@ impl<P: Protocol> Clone for Input<'_, P> {
 
 impl<P: Protocol> Copy for Input<'_, P> {}
 
-/// A fast path for message delivery; returns whether it handled the message.
+/// A fast path for the delivery of a message, which returns whether it has handled the message.
 ///
-/// It may do so only if [`Protocol::step`] would emit no effect, and must then make the same state
-/// change. Otherwise it must leave the node unchanged, and the normal step follows.
+/// The function may handle a message only if [`Protocol::step`] would emit no effect, and must then
+/// make the same change of state. Otherwise it must leave the node unchanged, and the normal step
+/// follows.
 pub type Absorb<P> = fn(&mut P, AuthenticatedSender, &<P as Protocol>::Msg) -> bool;
 
-/// A protocol: one state machine for replicas and clients alike.
+/// The state machine that every node of a system runs, whether the node is a server or a client.
 ///
 /// Snapshots hold clones of all nodes. A node whose state is behind an `Rc` adds no cost to a
 /// snapshot until its next step.
 pub trait Protocol: Clone + Debug + 'static {
-    /// Its messages.
+    /// The messages that the nodes exchange.
     type Msg: Message;
-    /// Its timer identifiers.
+    /// The identifiers of a node's timers.
     type Timer: Copy + Ord + Debug + 'static;
-    /// Its settings, parsed once at the start of a run.
+    /// The protocol's settings, which are parsed once at the start of a run.
     type Settings: Clone + Debug + 'static;
-    /// Its static description, for parsers, menus, charts and tests.
+    /// The static description of the system, for parsers, menus, charts and tests.
     const SPEC: &'static Spec;
 
     /// An optional fast path for high-volume messages that rarely have effects, such as votes.
@@ -162,21 +172,21 @@ pub trait Protocol: Clone + Debug + 'static {
     /// How the UI draws the system: node cards, their layout, message labels and headline numbers.
     const STAGING: Staging<Self> = Staging::DEFAULT;
 
-    /// The outcome of a run that has come to rest, as a sentence without its full stop. With
-    /// `None`, the reason counts the requests instead.
+    /// Returns the outcome of a run that has come to rest, as a sentence without its full stop. If
+    /// this returns `None`, the explanation of the outcome counts the requests instead.
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = |_| None;
 
-    /// The main value of a node's card, which it keeps at any size; with `None`, the first row.
-    /// The page asks for that of every node in every frame.
+    /// Returns the main value of a node's card, which is shown at every size of the card. `None`
+    /// selects the card's first row. The page calls this for every node in every frame.
     const MAIN_VALUE: fn(&Observer<'_, Self>, NodeId) -> Option<MainValue> = |_, _| None;
 
     /// The votes that each node counts. A system that has these gets round nodes, with a ring for
     /// each round of votes, and a node's card opens only when the node is selected.
     const RINGS: Option<RingSource<Self>> = None;
 
-    /// The fraction that is left of a node's most urgent timeout, if it is not one of the
-    /// [`timeouts`](Spec::timeouts): a deadline in a queue, or the silence of a peer. The page asks for
-    /// that of every running node in every frame.
+    /// Returns the fraction that is left of a node's most urgent timeout, if that timeout is not
+    /// one of the [`timeouts`](Spec::timeouts). Examples are a deadline in a queue and the silence
+    /// of a peer. The page calls this for every running node in every frame.
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |_, _| None;
 
     /// Converts a scenario's settings, which have their defaults filled in.
@@ -185,22 +195,28 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Adds the workload's parameters to the settings, if nodes need them.
     fn read_workload(_settings: &mut Self::Settings, _workload: &Args) {}
 
-    /// Adds to the settings what is drawn once for all nodes, such as random identifiers.
+    /// Adds to the settings any values that are drawn once for all nodes, such as random
+    /// identifiers.
     fn read_seed(_settings: &mut Self::Settings, _seed: u64) {}
 
-    /// Whether a timer is a deadline for messages: one that arrives exactly then is in time. If one
-    /// is still to arrive when the time is up, the node restarts the timer with a span of zero.
+    /// Returns whether a timer is a deadline for messages, so that a message which arrives at that
+    /// exact instant is still in time.
+    ///
+    /// If such a message is still to be delivered when the time is up, the timer is restarted with
+    /// a span of zero.
     fn is_deadline(&self, _timer: Self::Timer) -> bool {
         false
     }
 
-    /// The initial state of the node that `context` identifies.
+    /// Creates the initial state of the node that `context` identifies.
     fn new(context: NodeContext<Self::Settings>) -> Self;
 
-    /// The transition function: handles one input and emits effects to `out`.
+    /// Handles one input, and emits the resulting effects to `out`. This is the transition function
+    /// of the state machine.
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>);
 
-    /// The step for an `event` action. The default takes one [`Input::Event`] for each recipient.
+    /// Handles the script action `event`. The default takes one step with an [`Input::Event`] for
+    /// each recipient, or a single step for a local event.
     fn step_scripted(&mut self, event: &ScriptedEvent, moment: &Moment, out: &mut Out<Self>) {
         let local = event.recipients.is_empty().then_some(None);
         for to in event.recipients.iter().copied().map(Some).chain(local) {
@@ -208,7 +224,7 @@ pub trait Protocol: Clone + Debug + 'static {
         }
     }
 
-    /// The step for one of the system's own [actions](Spec::actions), by its name.
+    /// Handles one of the system's own [actions](Spec::actions), given by its name.
     fn perform(&mut self, _action: &str, _args: &Args, _moment: &Moment, _out: &mut Out<Self>) {}
 
     /// Called after each step of a programmable system, with the true time for the node's log.
@@ -217,25 +233,28 @@ pub trait Protocol: Clone + Debug + 'static {
         false
     }
 
-    /// [`Self::end_step`] for one of all `nodes`, which a system replaces to limit their total work.
+    /// Calls [`Self::end_step`] on one of the `nodes`. A system overrides this to limit the total
+    /// work of all its nodes.
     fn end_step_among(nodes: &mut [Self], node: NodeId, now: Time) -> bool {
         nodes[node.index()].end_step(now)
     }
 
     /// Called on the copy of a programmable system's node that becomes the twin with this index.
+    /// See [`Self::step_as_twin`].
     fn become_twin(&mut self, _index: u8) {}
 
-    /// Precedes [`Self::end_step`] for a Byzantine node, whose step may have been that of a `twin`.
-    /// Returns facts for the checkers.
+    /// Called before [`Self::end_step`] on a Byzantine node, with the `twin` that took the step, if
+    /// any. Returns facts for the checkers.
     fn end_byzantine_step(&mut self, _twin: Option<&mut Self>, _now: Time) -> Vec<Box<dyn Any>> {
         Vec::new()
     }
 
-    /// The node's state after a restart, recovered from what its disk retained.
+    /// Returns the node's state after a restart, recovered from what its disk retained.
     #[must_use]
     fn rebooted(&self, kept: DiskState) -> Self;
 
-    /// The summary that the UI shows for all nodes at once; by default that of an idle node.
+    /// Returns the summary that the UI shows for all nodes at once. The default describes an idle
+    /// node.
     fn sketch(&self) -> NodeSummary {
         NodeSummary {
             phase: "idle",
@@ -243,7 +262,7 @@ pub trait Protocol: Clone + Debug + 'static {
         }
     }
 
-    /// The node's full observable state; by default only its summary.
+    /// Returns the node's full observable state. The default holds only the summary.
     fn details(&self) -> NodeDetails {
         NodeDetails {
             summary: self.sketch(),
@@ -251,29 +270,31 @@ pub trait Protocol: Clone + Debug + 'static {
         }
     }
 
-    /// Only `NodeDetails::facts`. Override it to avoid building the logs of thousands of nodes.
+    /// Returns only `NodeDetails::facts`. Override this to avoid building the logs of thousands of
+    /// nodes.
     fn facts(&self) -> StateFields {
         self.details().facts
     }
 
-    /// The approximate heap size of its state in bytes: what a snapshot retains once the node has
-    /// changed.
+    /// Returns the approximate heap size of the node's state, in bytes. A snapshot retains this
+    /// much once the node has changed.
     fn bytes(&self) -> usize {
         4096
     }
 
-    /// What the node adds to its machine's clock, in microseconds, if it synchronizes that clock.
-    /// The simulation then tracks its
+    /// Returns what the node adds to its machine's clock, in microseconds, if the node synchronises
+    /// that clock. The simulation then tracks its
     /// [`World::worst_clock_error`](crate::world::World::worst_clock_error).
     fn clock_correction(&self) -> Option<i64> {
         None
     }
 
     /// Tells a node with a [`Self::clock_correction`] how many microseconds its clock is ahead of
-    /// true time, before and after each of its steps and each script action. For charts only.
+    /// true time. This is called before and after each of the node's steps and each script action,
+    /// and is meant only for charts.
     fn observe_clock(&mut self, _now: Time, _ahead: i64) {}
 
-    /// The display name of a timer or a piece of work; by default `unnamed`.
+    /// Returns the display name of a timer or a piece of work. The default is `unnamed`.
     fn timer_name(_timer: Self::Timer) -> &'static str {
         "unnamed"
     }
@@ -283,16 +304,19 @@ pub trait Protocol: Clone + Debug + 'static {
     /// attacker's algorithm, which [`Self::rebooted`] must keep. Its timers keep running.
     fn adopt_strategy(&mut self, _behaviour: &str, _args: &Args) {}
 
-    /// Whether the adopted strategy has done something that the protocol would not. Reports list a
-    /// strategy that never has under `no_effect`. By default, its first step counts.
+    /// Returns whether the adopted strategy has done something that the protocol would not do. By
+    /// default, a strategy deviates in its first step.
+    ///
+    /// Reports list a strategy that has never deviated under `no_effect`.
     fn strategy_has_deviated(&self) -> bool {
         true
     }
 
-    /// What a Byzantine node sends to `to` in place of `msg`; it cannot impersonate a correct node.
+    /// Returns the messages that a Byzantine node sends to `to` in place of `msg`. The node cannot
+    /// impersonate a correct node.
     ///
-    /// An empty result withholds the message. `bits` are random, or a number configured for the
-    /// lie. The default sends `msg` unchanged.
+    /// An empty result withholds the message. `bits` are random, or a number that is configured for
+    /// the lie. The default sends `msg` unchanged.
     fn false_messages(
         &self,
         _lie: &str,
@@ -304,7 +328,8 @@ pub trait Protocol: Clone + Debug + 'static {
         vec![msg.clone()]
     }
 
-    /// Another message that a Byzantine node could sign in place of `msg`, by choice name.
+    /// Returns another message that a Byzantine node could sign in place of `msg`, given the name
+    /// of a choice. `None` means that the choice does not apply to `msg`.
     fn alternative(
         &self,
         _choice: &str,
@@ -314,38 +339,42 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
-    /// Whether a message proposes a value on which the nodes then vote.
+    /// Returns whether a message proposes a value on which the nodes then vote.
     fn is_proposal(_msg: &Self::Msg) -> bool {
         false
     }
 
-    /// A vote like `vote`, but for `proposal`; `None` if `vote` is no vote. It is the choice
-    /// [`RIVAL_VOTE`](crate::model::spec::Choice::RIVAL_VOTE).
+    /// Returns a vote like `vote`, but for `proposal`, or `None` if `vote` is not a vote. This
+    /// implements the choice [`RIVAL_VOTE`](crate::model::spec::Choice::RIVAL_VOTE).
     fn vote_for(_vote: &Self::Msg, _proposal: &Self::Msg) -> Option<Self::Msg> {
         None
     }
 
-    /// A message that a correct node does not send after this step, although recipients would count
-    /// it. Only a Byzantine node's [`Self::false_messages`] or [`Self::alternative`] for it is ever sent.
+    /// Returns a message that a correct node does not send after this step, although recipients
+    /// would count it.
+    ///
+    /// The message itself is never sent. A Byzantine node may send its [`Self::false_messages`] or
+    /// its [`Self::alternative`].
     fn unsent(&self, _input: Input<'_, Self>) -> Option<(To, Self::Msg)> {
         None
     }
 
-    /// The step of an equivocating node's second copy (its twin), which sends valid but conflicting
-    /// messages to another group of nodes.
+    /// Handles an input as the *twin* of an equivocating node. The twin is a second copy of the
+    /// node, which sends valid but conflicting messages to another group of nodes.
     ///
-    /// The default behaves like the first copy.
+    /// By default, the twin behaves like the first copy.
     fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         self.step(input, moment, out);
     }
 
-    /// The timer that a Byzantine node fires early to disrupt the others, if any.
+    /// Returns the timer that a Byzantine node fires early to disrupt the others, if any.
     fn disruptive_timer() -> Option<Self::Timer> {
         None
     }
 
-    /// For dynamic membership: each configuration that currently needs a quorum for progress, with
-    /// the size of that quorum. Empty if the scenario's own quorum applies.
+    /// Returns each configuration that currently needs a quorum for progress, with the size of that
+    /// quorum. This is for systems with dynamic membership. An empty list means that the scenario's
+    /// own quorum applies.
     #[must_use]
     fn configurations(_nodes: &[Self]) -> Vec<(Rc<[NodeId]>, usize)> {
         Vec::new()

@@ -1,5 +1,9 @@
-//! Removable rules: the setting `broken` runs a protocol without one of its rules, to show why
-//! that rule is needed.
+//! Rules that a user can remove from a protocol, to see why they are needed.
+//!
+//! A system lists its [`RemovableRule`]s, and the setting `broken` names the rule to remove. Where
+//! the rule would act, the node's code checks for its removal with [`skips!`](crate::skips). Each
+//! rule also names the property that it protects, and comes with a scenario in which that property
+//! is then violated.
 
 use crate::base::setters::setters;
 use crate::check::property::Property;
@@ -24,16 +28,18 @@ pub struct RemovableRule {
     pub title: &'static str,
     /// The rule of the correct protocol, in one sentence.
     pub rule: &'static str,
-    /// What a node does in a step at which the rule would have acted: a template with the field
-    /// `who`, and those that the node gives to [`skips!`](crate::skips).
+    /// A sentence template for what a node does in a step at which the rule would have acted. The
+    /// template can use the field `who`, and the fields that the node passes to
+    /// [`skips!`](crate::skips).
     pub omission: &'static str,
     /// The paper and section that state the rule.
     pub source: &'static str,
     /// The URL of a public report of such a bug; empty if none is known.
     pub bug: &'static str,
-    /// The property that can be violated without the rule; others may be too.
+    /// The name of a property that can be violated without the rule. Other properties may be
+    /// violated too.
     pub property: &'static str,
-    /// A hint for violating it by hand.
+    /// A hint on how to violate that property by hand.
     pub hint: &'static str,
     /// The fields of a scenario under which the rule matters, as a JSON object; empty if it matters
     /// by default.
@@ -46,7 +52,7 @@ pub struct RemovableRule {
 }
 
 impl RemovableRule {
-    /// A rule that protects `property`, with no special `setup` and no bug report.
+    /// Creates a rule that protects `property`, with no special `setup` and no bug report.
     #[must_use]
     pub const fn new(name: &'static str, property: &Property) -> Self {
         Self {
@@ -65,8 +71,8 @@ impl RemovableRule {
         }
     }
 
-    /// An alternative to `name` in the `broken` setting: the hyphenated `term`, as in
-    /// `election-restriction`.
+    /// Returns the hyphenated `term`, such as `election-restriction`, which the `broken` setting
+    /// accepts in place of `name`.
     #[must_use]
     pub fn alias(&self) -> String {
         alias(self.term)
@@ -86,7 +92,7 @@ impl RemovableRule {
     }
 }
 
-/// A term in lower case, with hyphens between its words.
+/// Converts a term to lower case, with hyphens between its words.
 pub(crate) fn alias(term: &str) -> String {
     let spell = |sign: char| match sign {
         ' ' | '_' => '-',
@@ -110,7 +116,7 @@ pub const fn parameter(values: &'static [&'static str]) -> Parameter {
     }
 }
 
-/// The name of the rule that these settings remove, if any.
+/// Returns the name of the rule that these settings remove, if any.
 #[must_use]
 pub fn removed(settings: &Args) -> Option<&'static str> {
     settings.name(SETTING).filter(|name| *name != NONE)

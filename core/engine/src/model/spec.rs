@@ -1,7 +1,12 @@
-//! The static description of a system, for parsers, menus, charts, narration and tests.
+//! The static description of a system.
 //!
-//! A [`Spec`] is data. Code that parses or serializes a scenario, or draws or narrates a run,
-//! consults it and refers to no system by name.
+//! A [`Spec`] is plain data: the roles, message kinds, rules, settings, Byzantine behaviours and
+//! properties of one system. Code that parses a scenario, or draws or narrates a run, consults the
+//! `Spec` and never refers to a system by name. That code therefore works unchanged for a new
+//! system.
+//!
+//! The struct is large, but almost every field has a default. A system starts from [`Spec::bare`],
+//! and chains builder methods for the fields that it needs.
 
 mod actions;
 mod builder;
@@ -36,98 +41,104 @@ pub use words::{Sentences, Words};
 
 /// The description of one system: everything except its state machine.
 pub struct Spec {
-    /// Its name in scenarios.
+    /// The system's name in scenarios.
     pub name: &'static str,
-    /// Its name on screen.
+    /// The system's name on screen.
     pub title: &'static str,
     /// A one-sentence description.
     pub description: &'static str,
-    /// The question that it answers, shown when choosing a system.
+    /// The question that the system answers, which is shown when choosing a system.
     pub question: &'static str,
-    /// The paper or the manual that it follows.
+    /// The paper or the manual that the implementation follows.
     pub source: &'static str,
-    /// Its roles, in node ID order; pure clients come last.
+    /// The roles of the nodes, in the order of their IDs. Pure clients come last.
     pub roles: &'static [Role],
-    /// Its message kinds, in the order in which an operation uses them.
+    /// The message kinds, in the order in which an operation uses them.
     pub kinds: &'static [Kind],
     /// The message kinds of the normal case (no faults), by name.
     pub normal_path: &'static [&'static str],
-    /// Its rules, in the order in which an operation triggers them.
+    /// The protocol's rules, in the order in which an operation triggers them.
     pub rules: &'static [&'static Rule],
-    /// The timers that are timeouts, by name: their expiry is narrated. Other timers only schedule
-    /// routine work.
+    /// The names of the timers that are timeouts, whose expiry is narrated. Other timers only
+    /// schedule routine work.
     pub timeouts: &'static [&'static str],
     /// The states that a log slot passes through, in order; the first means that a value is
     /// proposed.
     pub stages: &'static [Stage],
-    /// Its terms for generic concepts, such as round and leader.
+    /// The system's terms for generic concepts, such as round and leader.
     pub words: Words,
-    /// Its narration templates for generic events.
+    /// The system's narration templates for generic events.
     pub sentences: Sentences,
-    /// Its settings.
+    /// The settings that a scenario can give to the system.
     pub parameters: &'static [Parameter],
-    /// The effective value of an omitted setting, if it depends on the membership.
+    /// Returns the effective value of an omitted setting, if that value depends on the membership.
     pub derived_default: fn(&str, &Args, &Membership) -> Option<Value>,
     /// Rejects settings that are valid individually but inconsistent together. It is also called
     /// for each path that a behaviour lists, with `node` and `path` added to the settings.
     pub check: fn(&Args, &Membership) -> Result<(), ValidationError>,
-    /// Its quorum sizes, if it decides by voting.
+    /// Returns the quorum sizes, if the system decides by voting.
     pub quorums: Option<fn(&Args, &Membership) -> Quorums>,
-    /// Its Byzantine behaviours, in menu order.
+    /// The Byzantine behaviours that the system supports, in menu order.
     pub behaviours: &'static [&'static Behaviour],
-    /// Why its Byzantine nodes cannot send false messages; empty if they can.
+    /// The reason why the system's Byzantine nodes cannot send false messages, or empty if they
+    /// can.
     pub why_no_false_messages: &'static str,
-    /// Its properties, in report order.
+    /// The properties that are checked, in report order.
     pub properties: &'static [&'static Property],
-    /// Its workload settings; empty if no role issues requests.
+    /// The workload settings. The list is empty if no role issues requests.
     pub workload: &'static [Parameter],
-    /// Its operation types.
+    /// The types of operation that clients can request.
     pub operation_types: &'static [Verb],
-    /// The simulator features that its nodes use; some faults have no effect without them.
+    /// The simulator features that the nodes use. Some faults have no effect without them.
     pub uses: Uses,
-    /// The machine that a node runs on.
+    /// Returns the machine on which a node runs.
     pub machine: fn(&Scenario, NodeId) -> Machine,
     /// The names of the numeric `NodeDetails::facts` that reports include for each node.
     pub reported: &'static [&'static str],
-    /// The bound on response time with a quorum, in a run in which liveness is guaranteed.
+    /// Returns the bound on the response time while a quorum is available, for a run in which
+    /// liveness is guaranteed.
     pub response_bound: fn(&Scenario) -> Option<Span>,
     /// What a manually controlled Byzantine node can send in place of a message.
     pub choices: &'static [Choice],
-    /// The choices that the exhaustive adversary search explores.
+    /// Returns the choices that the exhaustive adversary search explores.
     pub adversary_choices: fn(&Args, &Membership) -> &'static [&'static str],
     /// The disk images that a restart can recover, besides `everything`, `stale` and `nothing`.
     pub disks: &'static [Choice],
-    /// The display name of a slot, if its number is not meaningful.
+    /// Returns the display name of a slot, if its number has no meaning.
     pub slot_name: fn(u64) -> Option<String>,
-    /// How to measure one decision, if it is a consensus system.
+    /// How to measure one decision, if this is a consensus system.
     pub decision: Option<&'static Decision>,
-    /// Its own script actions, each made from [`ACTION`]. Their names are unique among all systems.
+    /// The system's own script actions, each made from [`ACTION`]. Action names are unique among
+    /// all systems.
     pub actions: &'static [&'static Fault],
-    /// Rejects one of those actions if it names a node of the wrong role. It is also called with
-    /// `node` alone, to find the nodes that can perform the action.
+    /// Rejects one of the system's own actions if it names a node of the wrong role. This is also
+    /// called with `node` alone, to find the nodes that can perform the action.
     pub check_action: fn(&Args, &Membership) -> Result<(), ValidationError>,
     /// Like `check_action`, for limits that depend on the settings, which are its second argument.
     pub check_action_settings: fn(&Args, &Args, &Membership) -> Result<(), ValidationError>,
-    /// Whether the messages of an action at the first node go to the second. `arrives_ms` lists the
-    /// times of these recipients only.
+    /// Returns whether the messages of an action at the first node go to the second node.
+    /// `arrives_ms` lists the times of these recipients only.
     pub is_recipient: fn(&Scenario, NodeId, NodeId) -> bool,
-    /// Set if the `value` of a `write` is the argument of a call: rejects one that is unsuitable.
+    /// Rejects an unsuitable argument of a call. This is set only if the `value` of a `write` is
+    /// such an argument.
     pub check_argument: Option<ArgumentCheck>,
-    /// Rejects a scenario whose fields are valid one by one, such as an algorithm and a latency.
+    /// Rejects a scenario whose fields are valid one by one but do not fit together, such as an
+    /// algorithm and a latency.
     pub check_scenario: fn(&Scenario) -> Result<(), Problem>,
     /// Amends the fault assumptions of a run, for guarantees that depend on what has happened in it.
     pub assumptions: fn(&dyn World, &mut FaultAssumptions),
-    /// The property that a scenario gives up for the sake of its subject, as hedged requests do
-    /// with duplicate work. Its violation is listed, but never leads the verdict.
+    /// Returns the property that a scenario deliberately gives up, as hedged requests do by causing
+    /// duplicate work. A violation of that property is listed, but never leads the verdict.
     pub trade_off: fn(&Scenario) -> Option<&'static str>,
-    /// What a run is about, where the gravest property would say little.
+    /// Returns what a run is about, for systems in which the most serious property would say
+    /// little.
     pub focus: fn(&dyn World) -> Focus,
-    /// The settings that nodes get, if one follows from the script. A fork keeps its nodes, so only
-    /// the actions at time zero may count.
+    /// Returns the settings that the nodes get, for a system in which some setting follows from the
+    /// script. A forked run keeps its nodes, so only the actions at time zero may count.
     pub node_settings: fn(&Scenario) -> Args,
     /// Names the nodes that the scenario leaves unnamed.
     pub node_names: Option<NodeNames>,
-    /// Whether channels are FIFO with these settings, unless the scenario says otherwise.
+    /// Returns whether channels are FIFO with these settings, unless the scenario says otherwise.
     pub fifo: fn(&Args) -> bool,
     /// Whether the system accepts the `time-out` action. At a node with no pending timeout but with
     /// [`waiting`](crate::model::node_view::NodeSummary::waiting) work, it is handled as a system-specific
@@ -137,53 +148,57 @@ pub struct Spec {
     /// and the message delay (the maximum latency, or the 99.9th percentile if unbounded). `None`
     /// for other settings. The `Parameter` itself declares the value for the default scenario.
     pub default_timeout: fn(&str, &Args, Span) -> Option<Span>,
-    /// The name of the value that a label's digest stands for: `{value}` in sentences.
+    /// Returns the name of the value that a label's digest stands for, which is `{value}` in
+    /// sentences.
     pub value_name: fn(u64) -> Option<String>,
-    /// The diagram label for a `Claim::Reached`, given its index into `Spec::stages`.
+    /// Returns the diagram label for a `Claim::Reached`, given its index into `Spec::stages`.
     pub mark: fn(u8, Label) -> Option<String>,
-    /// The cuts that diagrams draw, if it records any.
+    /// The cuts that diagrams draw, if the system records any.
     pub cuts: Option<CutDefinition>,
     /// The intervals that diagrams draw as bars, such as stays in a critical section.
     pub stays: Option<Stays>,
-    /// The values that its messages state, if they can conflict.
+    /// The values that the system's messages state, if those values can conflict.
     pub values: Option<&'static Values>,
-    /// Set if colours stand for values. Kinds of message then have no colour of their own.
+    /// Returns the colour of a message, in a system whose colours stand for values. If this is set,
+    /// message kinds have no colour of their own.
     pub value_hue: Option<ValueHue>,
-    /// Its own picture for the stage.
+    /// The system's own picture for the stage.
     pub illustration: Option<Illustrate>,
-    /// A picture of its mechanism, for the runs that it suits.
+    /// A picture of the system's mechanism, for the runs that it suits.
     pub schematic: Option<Schematic>,
-    /// A panel beside the ordinary stage, if it has no illustration.
+    /// A panel beside the ordinary stage, for a system without an illustration.
     pub node_panel: Option<NodePanel>,
-    /// How many rows of a node's `Card` are shown until it is expanded; two by default. The number
-    /// must not change during a run.
+    /// Returns how many rows of a node's `Card` are shown until the card is expanded. The default
+    /// is two, and the number must not change during a run.
     pub summary_rows: fn(&Card) -> usize,
-    /// Whether any of its messages has a [`garbled`](crate::model::protocol::Message::garbled) form.
+    /// Whether any message has a [`garbled`](crate::model::protocol::Message::garbled) form.
     pub has_garbled_messages: bool,
-    /// Whether it declares votings. The stage leaves room for their tally before they have loaded.
+    /// Whether the system declares votings. The stage then leaves room for their count of votes
+    /// before they have loaded.
     pub has_votings: bool,
-    /// Whether its requests are numbered across all clients, as `m3`.
+    /// Whether requests are numbered across all clients, as in `m3`.
     pub numbers_requests: bool,
-    /// Whether its service becomes a key-value store in a run whose script names a key or a value.
+    /// Whether the service becomes a key-value store in a run whose script names a key or a value.
     pub optional_values: bool,
     /// Whether a search also draws its faults view by view. Node 0 must lead the first view, and a
     /// server must report each later one with `Claim::Entered`.
     pub view_schedules: bool,
     /// Whether a label with the digest 0 names a position in a log, rather than a no-op.
     pub labels_positions: bool,
-    /// How sentences word a parameter of its behaviours, such as `every {value}`, or a choice.
+    /// The phrases that sentences use for the parameters and choices of the system's behaviours, by
+    /// name. An example is `every {value}`.
     pub phrases: &'static [(&'static str, &'static str)],
-    /// The optional choices of its actions that a search always draws.
+    /// The optional parameters of the system's actions for which a search always draws a choice.
     pub varied_choices: &'static [&'static str],
-    /// Those that a search draws from the first two only, so that actions often share one. For
-    /// a text, these are A and B.
+    /// The parameters for which a search draws only from the first two choices, so that actions
+    /// often share a choice. For a text, the two choices are A and B.
     pub conflicting_choices: &'static [&'static str],
     /// The setting that says how many servers are members at first, if not all are.
     pub members_setting: Option<&'static str>,
-    /// Set if its servers run the user's program.
+    /// The callbacks of a system whose servers run the user's program.
     pub programmable: Option<&'static Programmable>,
-    /// The names of those timers, kinds of work and node facts whose identifiers are not the standard
-    /// terms: each identifier, and its name in lower case.
+    /// Display names for the timers, kinds of work and node facts whose identifiers are not the
+    /// standard terms. Each pair is an identifier and its name in lower case.
     pub labels: &'static [(&'static str, &'static str)],
     /// Starts a run.
     pub start: Start,
@@ -192,20 +207,20 @@ pub struct Spec {
 /// A state that a log slot passes through at a node, such as prepared or committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stage {
-    /// Its name, such as `prepared`.
+    /// The stage's identifier, such as `prepared`.
     pub name: &'static str,
-    /// Its name on screen, in lower case.
+    /// The stage's name on screen, in lower case.
     pub title: &'static str,
-    /// The narration when nodes reach it: a template for
-    /// [`say`](crate::text::template::say) with `{who}`, `{slot}`, `{round}` and `{votes}`,
-    /// the number of supporting votes.
+    /// The narration when nodes reach the stage. This is a template for
+    /// [`say`](crate::text::template::say) with the fields `{who}`, `{slot}`, `{round}` and
+    /// `{votes}`, the number of supporting votes.
     pub description: &'static str,
     /// Whether a value at this stage is final.
     pub is_final: bool,
 }
 
 impl Stage {
-    /// A stage that is not final, to chain the builder methods to.
+    /// Creates a stage that is not final, for the builder methods to complete.
     #[must_use]
     pub const fn new(name: &'static str) -> Self {
         Self {
@@ -226,21 +241,21 @@ impl Stage {
 /// Computes names by node number from valid settings, the number of nodes and the seed.
 type NodeNames = fn(&Args, u16, u64) -> Vec<String>;
 
-/// The colour of the value that a message carries, if it carries one.
+/// Returns the colour of the value that a message carries, if it carries one.
 type ValueHue = fn(&Scenario, &EventLog, &Transit) -> Option<Hue>;
 
 /// Checks the arguments of an action, which come first, against the settings.
 type ArgumentCheck = fn(&Args, &Args) -> Result<(), ValidationError>;
 
-/// What a run is about so far, and so what its verdict says while all is well.
+/// What a run is about so far, which decides what its verdict says while all is well.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Focus {
-    /// The gravest property that holds.
+    /// The most serious property that holds.
     #[default]
     Gravest,
     /// The property with this name, once it has been checked.
     Property(&'static str),
-    /// That no request has failed, once one has its response.
+    /// The fact that no request has failed, once some request has had its response.
     Requests,
 }
 
@@ -257,9 +272,9 @@ pub struct CutDefinition {
 /// An operation type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verb {
-    /// Its name, such as `write`.
+    /// The name of the operation type, such as `write`.
     pub name: &'static str,
-    /// Whether it is read-only.
+    /// Whether the operation is read-only.
     pub reads: bool,
 }
 
@@ -307,13 +322,13 @@ impl Uses {
 /// The machine that executes a node's work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Machine {
-    /// How many pieces of work it runs in parallel; the rest are queued.
+    /// How many pieces of work the machine runs in parallel. Further pieces are queued.
     pub cores: u16,
-    /// Its speed, in thousandths of normal speed.
+    /// The machine's speed, in thousandths of normal speed.
     pub speed_per_mille: u32,
 }
 
-/// One core of normal speed.
+/// Returns a machine with one core of normal speed.
 #[must_use]
 pub(crate) const fn default_machine(_: &Scenario, _: NodeId) -> Machine {
     Machine {
@@ -322,23 +337,24 @@ pub(crate) const fn default_machine(_: &Scenario, _: NodeId) -> Machine {
     }
 }
 
-/// An option: its identifier in scenarios and its label.
+/// An option that a user can choose, such as a Byzantine message or a disk image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// Its name in the scenario.
+    /// The option's name in scenarios.
     pub name: &'static str,
-    /// Its label in menus.
+    /// The option's label in menus.
     pub title: &'static str,
 }
 
 impl Choice {
-    /// A traitor votes for what a traitor has proposed to other nodes.
+    /// The choice in which a traitor votes for what a traitor has proposed to other nodes.
     pub const RIVAL_VOTE: Self = Self::new("rival-vote", "a vote for the rival proposal");
 
-    /// A traitor sends its message, and with it the vote for which it would have to await a quorum.
+    /// The choice in which a traitor sends its message together with the next vote, without waiting
+    /// for the quorum that this vote requires.
     pub const EXTRA_VOTE: Self = Self::new("extra-vote", "an early vote for the next phase");
 
-    /// An option with its name in scenarios and its label in menus.
+    /// Creates an option from its name in scenarios and its label in menus.
     #[must_use]
     pub const fn new(name: &'static str, title: &'static str) -> Self {
         Self { name, title }
@@ -360,24 +376,25 @@ impl fmt::Debug for Spec {
 }
 
 impl Spec {
-    /// The index of the role whose size is `n`: the first of the server roles that can grow most.
+    /// Returns the index of the role whose size is `n`. This is the server role with the highest
+    /// maximum size, or the first such role if several tie.
     #[must_use]
     pub fn main_role(&self) -> usize {
-        let servers = self.roles.iter().enumerate().filter(|it| it.1.serves);
+        let servers = self.roles.iter().enumerate().filter(|role| role.1.serves);
         servers
             .rev()
             .max_by_key(|server| server.1.bounds.1)
             .map_or(0, |server| server.0)
     }
 
-    /// The default settings.
+    /// Returns the default settings.
     #[must_use]
     pub fn defaults(&self) -> Args {
         parameter::defaults(self.parameters)
     }
 
-    /// Sets one setting, or resets it for `None`. Settings that were at their defaults are
-    /// recomputed.
+    /// Returns a copy of `args` with one setting changed, or reset if `value` is `None`. Settings
+    /// that were at their defaults are computed again.
     #[must_use]
     pub fn with(&self, args: &Args, name: &'static str, value: Option<Value>) -> Args {
         parameter::with(self.parameters, args, name, value)
@@ -392,20 +409,21 @@ impl Spec {
         fields.label(about, label)
     }
 
-    /// The colour of a kind of message: grey where colours stand for values.
+    /// Returns the colour of a message kind, which is grey in a system whose colours stand for
+    /// values.
     #[must_use]
     pub fn kind_hue(&self, kind: u8) -> Hue {
         let own = self.kinds.get(usize::from(kind)).and_then(|own| own.hue);
         (self.value_hue).map_or(own.unwrap_or(Hue(kind)), |_| Hue::SLATE)
     }
 
-    /// The stage of a slot; `None` until a value is accepted.
+    /// Returns the stage of a slot, or `None` until a value is accepted.
     #[must_use]
     pub fn stage(&self, cell: &LogSlot) -> Option<&'static Stage> {
         self.stages.get(usize::from(cell.stage?))
     }
 
-    /// The Byzantine behaviour of this name, if the system supports it.
+    /// Returns the Byzantine behaviour with this name, if the system supports it.
     #[must_use]
     pub fn behaviour(&self, name: &str) -> Option<&'static Behaviour> {
         self.behaviours
@@ -414,7 +432,8 @@ impl Spec {
             .find(|behaviour| behaviour.name == name)
     }
 
-    /// The names that a parameter of this type accepts; empty if it takes no names.
+    /// Returns the names that a parameter of this type accepts. The list is empty if the type takes
+    /// no names.
     #[must_use]
     pub fn names(&self, value_type: ParameterType) -> Vec<&'static str> {
         match value_type {
@@ -429,7 +448,7 @@ impl Spec {
         }
     }
 
-    /// The display title of the named Byzantine choice or disk state, if there is one.
+    /// Returns the display title of the named Byzantine choice or disk state, if there is one.
     #[must_use]
     pub fn title_of(&self, name: &str) -> Option<&'static str> {
         let mut all = self.choices.iter().chain(self.disks);
@@ -437,7 +456,7 @@ impl Spec {
             .map(|choice| choice.title)
     }
 
-    /// The names of all disk states that a node can restart with.
+    /// Returns the names of all disk states with which a node can restart.
     pub fn disk_names(&self) -> impl Iterator<Item = &'static str> + '_ {
         let images = self.disks.iter().map(|disk| disk.name);
         [text!("everything"), text!("stale")]
@@ -446,7 +465,7 @@ impl Spec {
             .chain([text!("nothing")])
     }
 
-    /// The named message kinds as a bit mask over their indices; unknown names are ignored.
+    /// Returns the named message kinds as a bit mask over their indices. Unknown names are ignored.
     #[must_use]
     pub fn mask_of(&self, names: &[&str]) -> u64 {
         let bit = |name: &&str| self.kinds.iter().position(|kind| kind.name == *name);

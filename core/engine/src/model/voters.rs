@@ -1,4 +1,8 @@
-//! Vote sets: bit sets of replicas that accept only authenticated senders.
+//! Sets of voters, for counting votes towards a quorum.
+//!
+//! A [`Voters`] set has one bit for each replica, so a replica that votes twice counts once. The
+//! set accepts only an [`AuthenticatedSender`], so protocol code cannot add a vote that was never
+//! cast. A set with a quorum can therefore serve as a certificate.
 
 use crate::model::protocol::{AuthenticatedSender, NodeId};
 
@@ -9,7 +13,7 @@ pub struct Voters {
     count: u32,
 }
 
-/// One bit per replica; the first 128 need no allocation.
+/// A bit set with one bit for each replica. The first 128 bits need no allocation.
 #[derive(Clone, Debug)]
 enum Bits {
     Few([u64; 2]),
@@ -23,7 +27,7 @@ impl Default for Bits {
 }
 
 impl Voters {
-    /// The heap size of a set for `n` replicas, in bytes.
+    /// Returns the heap size of a set for `n` replicas, in bytes.
     pub const fn bytes_among(n: u32) -> usize {
         if n > 128 {
             n.next_power_of_two() as usize / 8
@@ -32,7 +36,7 @@ impl Voters {
         }
     }
 
-    /// Counts a vote; false if this replica has voted already.
+    /// Counts a vote. Returns `false` if this replica has already voted.
     #[inline(always)]
     pub fn insert(&mut self, who: AuthenticatedSender) -> bool {
         let index = who.sender().index();
@@ -43,8 +47,9 @@ impl Voters {
         };
         let before = *word;
         *word |= 1u64 << (index % 64);
-        // Not `before & bit == 0`: rustc has miscompiled a comparison with a constant that is
-        // counted and then branched on (rust-lang/rust#158206).
+        // The obvious test, `before & bit == 0`, is avoided on purpose. rustc has miscompiled a
+        // comparison with a constant whose result is both counted and branched on
+        // (rust-lang/rust#158206).
         let new = *word != before;
         self.count += u32::from(new);
         new
@@ -58,6 +63,7 @@ impl Voters {
         }
     }
 
+    /// Grows the set so that it has a bit for `who`, and then counts the vote.
     #[cold]
     #[inline(never)]
     fn insert_beyond(&mut self, who: AuthenticatedSender) -> bool {
@@ -67,7 +73,7 @@ impl Voters {
         self.insert(who)
     }
 
-    /// Counts the votes of a certificate too.
+    /// Adds all voters of another set, such as a certificate.
     pub fn merge(&mut self, other: &Self) {
         if let (Bits::Few(own), Bits::Few(others)) = (&mut self.bits, &other.bits) {
             *own = [own[0] | others[0], own[1] | others[1]];
@@ -79,13 +85,13 @@ impl Voters {
         }
     }
 
-    /// How many different replicas voted.
+    /// Returns how many different replicas have voted.
     #[must_use]
     pub const fn count(&self) -> u32 {
         self.count
     }
 
-    /// Whether `who` is among them.
+    /// Returns whether `who` has voted.
     #[must_use]
     pub fn contains(&self, who: NodeId) -> bool {
         let word = who.index() / 64;
@@ -98,9 +104,10 @@ impl Voters {
         *self = Self::default();
     }
 
-    /// The voters, lowest first.
+    /// Returns the voters in ascending order of their IDs.
     pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.words().iter().enumerate().flat_map(|(word, &bits)| {
+            // `bits & (bits - 1)` clears the lowest set bit, so each step yields the next voter.
             let left = std::iter::successors(Some(bits), |bits| Some(bits & bits.wrapping_sub(1)));
             left.take_while(|bits| *bits != 0)
                 .map(move |bits| NodeId(word as u16 * 64 + bits.trailing_zeros() as u16))

@@ -1,8 +1,13 @@
-//! Workload generation: the arrival process, and each operation's type, key and service time.
+//! Generates the requests that clients issue.
 //!
-//! An operation's verb, key, work and ticket are drawn from (seed, client, number), so a retry is
-//! the same operation. A system that needs a random choice for an operation mixes the ticket with a
-//! value that identifies the choice.
+//! This module declares the workload settings of a scenario. A [`Workload`] turns them into arrival
+//! times, and into each operation's type, key and service time. Arrivals form either a closed loop,
+//! in which a client waits for each response, or an open loop, in which requests arrive at a set
+//! rate.
+//!
+//! All attributes of an operation are drawn from (seed, client, number), so a retry is the same
+//! operation. A system that needs its own random choice for an operation takes the operation's
+//! `random_bits`, also called its ticket, and mixes in a value that identifies the choice.
 
 use crate::base::distributions::exponential;
 use crate::base::rng::{Rng, Stream, below};
@@ -165,7 +170,7 @@ pub const CONCURRENCY: Parameter = Parameter::setting(
     DefaultValue::Number(1),
 );
 
-/// Whether a system with these workload settings gives its messages sizes.
+/// Returns whether a system with these workload settings gives its messages sizes.
 #[must_use]
 pub const fn has_sizes(workload: &[Parameter]) -> bool {
     match workload {
@@ -220,7 +225,7 @@ pub fn check(args: &Args) -> Result<(), ValidationError> {
     Ok(())
 }
 
-/// Whether a workload parameter has an effect given the others.
+/// Returns whether a workload parameter has any effect, given the other parameters.
 #[must_use]
 pub fn applies(args: &Args, name: &str) -> bool {
     let closed = args.name(ARRIVALS.name) == Some("closed");
@@ -261,7 +266,8 @@ pub struct ServiceTime {
 }
 
 impl ServiceTime {
-    /// The distribution of a workload whose defaults are filled in; zero if it has no service time.
+    /// Reads the distribution from workload settings whose defaults are filled in. A workload
+    /// without a service time gives zero.
     #[must_use]
     pub fn new(args: &Args) -> Self {
         let span = |parameter: &Parameter| args.span(parameter.name).unwrap_or_default();
@@ -293,7 +299,7 @@ impl ServiceTime {
         }
     }
 
-    /// The mean, in microseconds.
+    /// Returns the mean service time, in microseconds.
     #[must_use]
     pub const fn mean(self) -> f64 {
         let work = self.work.0 as f64;
@@ -337,7 +343,7 @@ enum Attribute {
 }
 
 impl Workload {
-    /// The workload of a scenario, whose defaults are filled in.
+    /// Creates the workload from a scenario's settings, whose defaults must be filled in.
     #[must_use]
     pub fn new(args: &Args, verbs: &'static [Verb], clients: u32, seed: u64) -> Self {
         let number = |parameter: &Parameter| args.number(parameter.name).unwrap_or(0) as u32;
@@ -360,11 +366,13 @@ impl Workload {
         }
     }
 
+    /// Returns the random bits for one attribute of a client's operation `number`.
     fn bits(&self, client: NodeId, of: Attribute, number: u32) -> u64 {
         self.rng.draw(client.0.into(), of as u32, number.into())
     }
 
-    /// A client's operation `number`; `read` overrides the random choice of read or write.
+    /// Returns a client's operation `number`. If `read` is given, it overrides the random choice
+    /// between a read and a write.
     #[must_use]
     pub fn op(&self, client: NodeId, number: u32, read: Option<bool>) -> Op {
         let bits = |of| self.bits(client, of, number);
@@ -379,7 +387,7 @@ impl Workload {
         }
     }
 
-    /// A random verb among the reads, or among the writes.
+    /// Draws the index of a verb from among the reads, or from among the writes.
     fn verb(&self, read: bool, bits: u64) -> u8 {
         let fitting = || {
             (0..)
@@ -391,6 +399,7 @@ impl Workload {
         chosen.map_or(0, |(index, _)| index)
     }
 
+    /// Draws a key according to its popularity.
     fn key(&self, bits: u64) -> u32 {
         match self.popularity.last() {
             None => below(bits, self.keys.into()) as u32,
@@ -401,7 +410,8 @@ impl Workload {
         }
     }
 
-    /// The time of the first request of the client with index `place` among the clients.
+    /// Returns the time of a client's first request. `place` is the client's index among the
+    /// clients, which staggers the clients at a constant rate.
     #[must_use]
     pub fn first(&self, client: NodeId, place: u32) -> Span {
         match self.arrivals {
@@ -411,7 +421,8 @@ impl Workload {
         }
     }
 
-    /// The inter-arrival time before a client's request `number`; `None` in a closed loop.
+    /// Returns the time between a client's previous request and its request `number`, or `None` in
+    /// a closed loop.
     #[must_use]
     pub(crate) fn inter_arrival_time(&self, client: NodeId, number: u32) -> Option<Span> {
         let clients = u64::from(self.clients.max(1));
@@ -431,7 +442,8 @@ impl Workload {
     }
 }
 
-/// Cumulative Zipf weights, in millionths of the first key's weight; empty if uniform.
+/// Returns the cumulative Zipf weights of the keys, in millionths of the first key's weight. The
+/// list is empty if all keys are equally popular.
 fn popularity(keys: u32, skew_per_mille: u32) -> Rc<[u64]> {
     if skew_per_mille == 0 || keys < 2 {
         return Rc::new([]);

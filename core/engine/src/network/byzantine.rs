@@ -1,4 +1,8 @@
-//! Byzantine plans: protocol-independent rules for how a node deviates.
+//! Protocol-independent rules for how a Byzantine node deviates.
+//!
+//! A Byzantine node usually runs the protocol's ordinary code. Its [`ByzantinePlan`] tells the
+//! simulation what to do with the messages that this code sends, such as withholding, delaying or
+//! falsifying them.
 
 use crate::base::time::Span;
 use crate::primitives::node::NodeId;
@@ -6,31 +10,31 @@ use crate::primitives::node::NodeId;
 /// How a Byzantine node deviates, independent of the protocol.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ByzantinePlan {
-    /// The rules for its outgoing packets; the first match applies.
+    /// The rules for the node's outgoing packets. The first rule that matches applies.
     pub rules: Vec<ByzantineRule>,
-    /// The groups between which it equivocates, if it does.
+    /// The groups between which the node equivocates, if it does.
     ///
-    /// An empty list stands for two halves of the correct replicas: only the simulation knows which
-    /// are correct.
+    /// An empty list stands for two halves of the correct replicas, because only the simulation
+    /// knows which replicas are correct.
     pub groups: Option<Vec<Vec<NodeId>>>,
-    /// The period at which its disruptive timer is fired early.
+    /// The period at which the node's disruptive timer is fired early.
     pub disruption_period: Option<Span>,
-    /// Whether it sends each unicast message to all servers.
+    /// Whether the node sends each unicast message to all servers.
     pub broadcasts: bool,
-    /// The client whose requests it ignores.
+    /// The client whose requests the node ignores.
     pub ignores: Option<NodeId>,
 }
 
 /// What a Byzantine node does with some of its packets.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ByzantineRule {
-    /// The recipients affected; empty means all.
+    /// The recipients that are affected. An empty list means all recipients.
     pub to: Vec<NodeId>,
     /// Bit mask of the message kinds affected.
     pub kinds: u64,
     /// The sequence number affected; `None` for all.
     pub sequence: Option<u64>,
-    /// The probability, in thousandths.
+    /// The probability that the rule applies to a matching packet, in thousandths.
     pub per_mille: u32,
     /// The action applied to matching messages.
     pub act: ByzantineAct,
@@ -49,6 +53,6 @@ pub enum ByzantineAct {
     Lie(&'static str),
     /// Like `Lie`, but passes this number to `Protocol::false_messages` instead of random bits.
     LieWith(&'static str, u64),
-    /// Holds it until the user decides what to send.
+    /// Holds the message until the user decides what to send.
     Await,
 }

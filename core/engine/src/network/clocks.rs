@@ -1,4 +1,9 @@
-//! The nodes' own clocks, which drift or are set.
+//! The nodes' own clocks, which faults can make drift or jump.
+//!
+//! A node's clock shows true time until a fault affects it. From then on, the clock is stored as
+//! its reading at some instant, and later readings are extrapolated at the clock's current rate.
+//! Whenever the rate changes or the clock is set, the clock is *rebased*: its stored reading is
+//! brought up to the present.
 
 use super::Network;
 use crate::base::time::{Span, Time};
@@ -13,12 +18,12 @@ pub(super) struct Clock {
     node: NodeId,
     since: Time,
     reading: i64,
-    /// The sum of the offsets by which it was set.
+    /// The sum of the offsets by which the clock has been set, in microseconds.
     set: i64,
 }
 
 impl Clock {
-    /// Its reading at `now`, given a rate in microseconds per second.
+    /// Returns the clock's reading at `now`, given its rate in microseconds per second.
     const fn reading(&self, now: Time, speed: i64) -> i64 {
         let passed = now.0.saturating_sub(self.since.0) as i128 * speed as i128 / 1_000_000;
         self.reading.saturating_add(passed as i64)
@@ -26,19 +31,20 @@ impl Clock {
 }
 
 impl Network {
-    /// Makes a node's clock run fast by `millionths` from now on; slow if negative.
+    /// Makes a node's clock run fast by `millionths` from now on. A negative value makes it run
+    /// slow.
     pub fn drift(&mut self, action: u32, node: NodeId, millionths: i64, now: Time) {
         self.rebase(node, now, 0);
         self.drifts.push((action, node, millionths));
         self.update_slowest();
     }
 
-    /// Sets a node's clock forward by `ahead` microseconds; back if negative.
+    /// Sets a node's clock forward by `ahead` microseconds. A negative value sets it back.
     pub fn set_clock(&mut self, node: NodeId, ahead: i64, now: Time) {
         self.rebase(node, now, ahead);
     }
 
-    /// The reading of a node's own clock, in microseconds.
+    /// Returns the reading of a node's own clock, in microseconds.
     #[inline]
     #[must_use]
     pub fn reading(&self, node: NodeId, now: Time) -> i64 {
@@ -46,7 +52,8 @@ impl Network {
         clock.map_or(now.0 as i64, |clock| clock.reading(now, self.speed(node)))
     }
 
-    /// A node's clock reading, and that of a monotonic clock: same rate, but never set.
+    /// Returns the readings of a node's own clock and of its monotonic clock, which has the same
+    /// rate but is never set.
     #[inline(always)]
     pub(crate) fn readings(&self, node: NodeId, now: Time) -> (i64, i64) {
         if self.clocks.is_empty() {
@@ -62,7 +69,7 @@ impl Network {
         (local, local.saturating_sub(self.set_ahead(node)))
     }
 
-    /// The sum of the offsets by which a node's clock was set, in microseconds.
+    /// Returns the sum of the offsets by which a node's clock has been set, in microseconds.
     pub fn set_ahead(&self, node: NodeId) -> i64 {
         let clock = self.clocks.iter().find(|clock| clock.node == node);
         clock.map_or(0, |clock| clock.set)
@@ -81,19 +88,21 @@ impl Network {
         });
     }
 
-    /// The rate of a node's clock, in local microseconds per true second.
+    /// Returns the rate of a node's clock, in local microseconds per true second.
     pub(crate) fn speed(&self, node: NodeId) -> i64 {
         let own = self.drifts.iter().filter(|(_, who, _)| *who == node);
         let fast: i64 = own.map(|(_, _, millionths)| millionths).sum();
         (TRUE_SPEED + fast).max(1)
     }
 
+    /// Lowers the record of the slowest speed so far, if some clock is now slower.
     pub(super) fn update_slowest(&mut self) {
         let speeds = self.drifts.iter().map(|(_, node, _)| self.speed(*node));
         self.slowest = speeds.fold(self.slowest, i64::min);
     }
 
-    /// The real time that a timer of this length takes if it was set on the slowest clock so far.
+    /// Returns the true time that a timer of this length takes if it is set on the slowest clock so
+    /// far.
     pub(crate) fn by_slowest_clock(&self, span: Span) -> Span {
         Span(span.0.saturating_mul(1_000_000) / self.slowest.unsigned_abs()).max(span)
     }
@@ -122,7 +131,7 @@ impl Network {
             .for_each(|node| self.rebase(node, now, 0));
     }
 
-    /// The nodes whose clocks have ever drifted or been set, each with its [`Self::speed`].
+    /// Returns the nodes whose clocks have ever drifted or been set, each with its [`Self::speed`].
     pub(crate) fn clock_speeds(&self) -> Vec<(NodeId, i64)> {
         let nodes = self.clocks.iter().map(|clock| clock.node);
         nodes.map(|node| (node, self.speed(node))).collect()

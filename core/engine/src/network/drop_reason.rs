@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// Why a message was lost; the names are those of reports and scenarios.
+/// The reason why a message was lost. Reports and scenarios use the same names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DropReason {
@@ -14,13 +14,13 @@ pub enum DropReason {
     Partition,
     /// The router's queue was full.
     RouterQueueOverflow,
-    /// It was corrupted, and the checksum detected it.
+    /// The message was corrupted, and the checksum detected the corruption.
     Corruption,
     /// The recipient's buffer was full.
     ReceiveBufferOverflow,
     /// A script action dropped this specific message.
     Chosen,
-    /// A Byzantine sender withheld it.
+    /// A Byzantine sender withheld the message.
     Withheld,
 }
 
@@ -37,7 +37,7 @@ impl DropReason {
         Self::Withheld,
     ];
 
-    /// Where along the link such a loss occurs: 0 at the sender, 1 at the recipient.
+    /// Returns where along the link such a loss occurs, from 0 at the sender to 1 at the recipient.
     #[must_use]
     pub const fn place(self) -> f32 {
         match self {
@@ -47,7 +47,7 @@ impl DropReason {
         }
     }
 
-    /// Its name in reports.
+    /// Returns the name of the reason in reports.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

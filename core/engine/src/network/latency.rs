@@ -1,8 +1,9 @@
-//! Latency models: distributions of message delay, sampled in integer microseconds.
+//! Latency models, which decide how long a message takes when no fault affects it.
 //!
-//! A draw turns 64 random bits into a span. Logarithms and the like come from `libm`, so that every
-//! platform draws the same values. Published links depend on these exact numbers: the golden
-//! vectors in the tests must never change.
+//! A model is a probability distribution, and a draw turns 64 random bits into a whole number of
+//! microseconds. Logarithms and similar functions come from `libm`, so that every platform draws
+//! the same values. Published links depend on these exact numbers, so the golden vectors in the
+//! tests must never change.
 
 pub mod scale;
 
@@ -27,9 +28,9 @@ pub enum Latency {
     Constant(Span),
     /// Uniform between two spans, both included.
     Uniform {
-        /// Minimum.
+        /// The minimum latency.
         min: Span,
-        /// Maximum.
+        /// The maximum latency.
         max: Span,
     },
     /// Normal, truncated at zero.
@@ -41,18 +42,18 @@ pub enum Latency {
     },
     /// A minimum plus an exponentially distributed part.
     Exponential {
-        /// Minimum.
+        /// The minimum latency.
         min: Span,
         /// Mean of the exponential part.
         mean: Span,
     },
-    /// Pareto, a heavy tail: a few messages take much longer than most.
+    /// A Pareto distribution, which has a heavy tail: a few messages take much longer than most.
     Pareto {
-        /// Minimum.
+        /// The minimum latency.
         min: Span,
-        /// The shape parameter, in thousandths; the lower, the heavier the tail.
+        /// The shape parameter, in thousandths. A lower value gives a heavier tail.
         shape: u32,
-        /// Maximum; longer draws are clamped to it.
+        /// The maximum latency, to which longer draws are clamped.
         max: Span,
     },
     /// Half the round-trip time between the regions of the two nodes.
@@ -60,7 +61,7 @@ pub enum Latency {
 }
 
 impl Default for Latency {
-    /// Uniform between 20 and 60 ms.
+    /// Returns the uniform distribution between 20 and 60 ms.
     fn default() -> Self {
         Self::Uniform {
             min: Span::from_ms(20),
@@ -69,7 +70,7 @@ impl Default for Latency {
     }
 }
 
-/// A uniform sample from `min` to `max`, both included.
+/// Samples uniformly from `min` to `max`, both included.
 #[inline(always)]
 pub(crate) const fn uniform(min: Span, max: Span, bits: u64) -> Span {
     Span(min.0 + below(bits, max.0 - min.0 + 1))
@@ -90,7 +91,7 @@ impl Latency {
         }
     }
 
-    /// The latency of every message, if it is constant.
+    /// Returns the latency of every message, if it is constant.
     #[must_use]
     pub fn constant(&self) -> Option<Span> {
         match self {
@@ -100,7 +101,7 @@ impl Latency {
         }
     }
 
-    /// The upper bound on latency without faults; `None` if it is unbounded.
+    /// Returns the upper bound on latency without faults, or `None` if the latency is unbounded.
     #[must_use]
     pub fn upper_bound(&self) -> Option<Span> {
         match self {
@@ -111,13 +112,14 @@ impl Latency {
         }
     }
 
-    /// Whether every message takes equally long.
+    /// Returns whether every message takes equally long.
     #[must_use]
     pub fn is_constant(&self) -> bool {
         self.constant().is_some()
     }
 
-    /// The mean delay, estimated by sampling. It sets the scale of a run's playback and pictures.
+    /// Estimates the mean latency by sampling. The mean sets the scale of a run's playback and
+    /// pictures.
     #[must_use]
     pub fn sampled_mean(&self) -> Span {
         const SAMPLES: u64 = 64;

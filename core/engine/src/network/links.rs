@@ -1,4 +1,8 @@
-//! Link faults: loss, delay, duplication, corruption and link failure.
+//! Faults on links: loss, delay, duplication, corruption and link failure.
+//!
+//! A script action installs a [`LinkRule`], which selects packets by their sender, recipient and
+//! kind, and applies an effect to them with some probability. Observers see a simpler description
+//! of each rule, called an [`Impairment`].
 
 use super::{Packet, PacketFate};
 use crate::base::distributions::{exponential, pareto};
@@ -10,7 +14,7 @@ use crate::primitives::node::NodeId;
 /// The effect of one script action on a set of links.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct LinkRule {
-    /// The index of the script action that added it; the rule ends with that action.
+    /// The index of the script action that added the rule. The rule ends with that action.
     pub action: u32,
     /// The sender affected; `None` for all.
     pub from: Option<NodeId>,
@@ -18,7 +22,7 @@ pub(crate) struct LinkRule {
     pub to: Option<NodeId>,
     /// Bit mask of the message kinds affected.
     pub kinds: u64,
-    /// The probability, in thousandths.
+    /// The probability that the rule affects a matching packet, in thousandths.
     pub per_mille: u32,
     /// The effect on matching packets.
     pub effect: LinkEffect,
@@ -27,14 +31,14 @@ pub(crate) struct LinkRule {
 /// What a link rule does to a packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LinkEffect {
-    /// Drops it.
+    /// Drops the packet.
     Lose(DropReason),
-    /// Fails the link; with `hold`, packets wait until it recovers.
+    /// Fails the link. With `hold`, packets wait until the link recovers.
     Cut {
         /// Whether packets wait instead of being lost.
         hold: bool,
     },
-    /// Delays it.
+    /// Delays the packet.
     Delay {
         /// The fixed added delay.
         extra: Span,
@@ -45,7 +49,7 @@ pub(crate) enum LinkEffect {
     },
     /// Delivers a duplicate within this span.
     Duplicate(Span),
-    /// Delivers it corrupted.
+    /// Delivers the packet corrupted.
     Corrupt,
 }
 
@@ -60,7 +64,7 @@ pub struct Impairment {
     pub kind: LinkFaultKind,
     /// Bit mask of the message kinds affected.
     pub kinds: u64,
-    /// Whether it loses or holds every message of those kinds.
+    /// Whether the fault loses or holds every message of those kinds.
     pub blocks: bool,
 }
 
@@ -80,7 +84,7 @@ pub enum LinkFaultKind {
 }
 
 impl Impairment {
-    /// Whether it affects the link from one node to another.
+    /// Returns whether the fault affects the link from one node to another.
     #[must_use]
     pub fn joins(&self, from: NodeId, to: NodeId) -> bool {
         self.from.is_none_or(|node| node == from) && self.to.is_none_or(|node| node == to)
@@ -111,7 +115,8 @@ impl Tail {
 }
 
 impl LinkRule {
-    /// The rule's random bits for a packet, if it affects that packet.
+    /// Returns the rule's random bits for a packet, or `None` if the rule does not affect the
+    /// packet.
     #[inline(always)]
     pub(super) fn hits(&self, rng: Rng, packet: &Packet) -> Option<u64> {
         if !self.joins(packet.from, packet.to) || self.kinds >> packet.kind & 1 == 0 {
@@ -125,11 +130,12 @@ impl LinkRule {
         happens(bits, self.per_mille).then_some(bits)
     }
 
+    /// Returns whether the rule covers the link from one node to another.
     pub(super) fn joins(&self, from: NodeId, to: NodeId) -> bool {
         self.from.is_none_or(|node| node == from) && self.to.is_none_or(|node| node == to)
     }
 
-    /// The rule as observers see it.
+    /// Describes the rule for observers.
     pub(super) fn impairment(&self) -> Impairment {
         // A link that stops only some kinds of message still connects its nodes.
         let is_filter = self.kinds != u64::MAX;
@@ -152,17 +158,17 @@ impl LinkRule {
         }
     }
 
-    /// Whether it fails this link, or drops everything on it.
+    /// Returns whether the rule fails this link, or drops everything on it.
     pub(super) fn severs(&self, from: NodeId, to: NodeId) -> bool {
         self.blocks_everything() && self.joins(from, to)
     }
 
-    /// The same, for every kind of message.
+    /// Like [`Self::severs`], but only if the rule covers every kind of message.
     pub(super) fn takes_down(&self, from: NodeId, to: NodeId) -> bool {
         self.kinds == u64::MAX && self.severs(from, to)
     }
 
-    /// Whether no packet passes the links that it affects.
+    /// Returns whether the rule fails the links that it covers, or drops everything on them.
     pub(super) const fn blocks_everything(&self) -> bool {
         match self.effect {
             LinkEffect::Cut { .. } => true,
@@ -171,7 +177,8 @@ impl LinkRule {
         }
     }
 
-    /// The minimum delay that it adds to a node's messages, if it covers all recipients.
+    /// Returns the minimum delay that the rule adds to a node's messages, if the rule covers all
+    /// recipients.
     pub(super) fn slows(&self, node: NodeId) -> Option<Span> {
         match self.effect {
             LinkEffect::Delay { extra, .. } if self.from == Some(node) && self.to.is_none() => {
@@ -181,7 +188,7 @@ impl LinkRule {
         }
     }
 
-    /// Applies the rule to a packet's fate; returns whether it affects that packet.
+    /// Applies the rule to a packet's fate, and returns whether the rule affects the packet.
     pub(super) fn apply(&self, rng: Rng, packet: &Packet, fate: &mut PacketFate) -> bool {
         let Some(bits) = self.hits(rng, packet).map(mix) else {
             return false;

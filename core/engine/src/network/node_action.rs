@@ -1,4 +1,8 @@
-//! Effects of script actions on nodes and single messages, which the simulation applies.
+//! The effects of script actions on nodes and on single messages.
+//!
+//! A fault that only concerns the network changes the `Network` directly. An action that needs the
+//! nodes or the event queue, such as a crash, instead returns a [`NodeAction`] for the simulation
+//! to carry out.
 
 use super::ByzantinePlan;
 use crate::base::time::Span;
@@ -19,11 +23,11 @@ pub enum NodeAction {
     Request {
         /// The client.
         client: NodeId,
-        /// Whether it is a read.
+        /// Whether the request is a read.
         read: bool,
-        /// Its key; `None` for a random one.
+        /// The key of the request, or `None` for a random key.
         key: Option<u32>,
-        /// Its service time; `None` for that of the workload.
+        /// The service time of the request, or `None` to draw it from the workload.
         work: Option<Span>,
     },
     /// Triggers a scripted event at a node.
@@ -35,7 +39,7 @@ pub enum NodeAction {
     },
     /// Forces a node's pending timeout to expire.
     Expire(NodeId),
-    /// Gives an operator command to a node; to the leader if none is named.
+    /// Gives an operator's command to a node, or to the leader if no node is named.
     Command(Option<NodeId>, Command),
     /// Starts random crashes and repairs.
     RandomCrashes {
@@ -58,7 +62,7 @@ pub enum NodeAction {
         to: NodeId,
         /// A pattern that the message must match.
         pattern: MessagePattern,
-        /// What to do with it.
+        /// What to do with the message.
         how: Tampering,
     },
     /// Decides what a user-controlled Byzantine node sends to one recipient.
@@ -75,7 +79,7 @@ pub enum NodeAction {
 }
 
 impl NodeAction {
-    /// The node at which it causes a step, if it names one.
+    /// Returns the node at which the action causes a step, if the action names one.
     pub(crate) const fn stepping_node(&self) -> Option<NodeId> {
         match *self {
             Self::Request { client: node, .. } | Self::Event { node, .. } | Self::Expire(node) => {
@@ -87,30 +91,31 @@ impl NodeAction {
     }
 }
 
-/// Attributes of a message that a script action refers to by number.
+/// The attributes of a message that a script action refers to by number.
 ///
-/// A number is specific to one run: if anything earlier changes, it may belong to another message,
-/// or to none. The pattern lets the action find the intended message again.
+/// A message's number is specific to one run. If anything earlier changes, the number may belong to
+/// another message, or to none. The pattern lets the action find the intended message again. A
+/// field that is `None` matches every message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessagePattern {
-    /// Its sender.
+    /// The message's sender.
     pub from: Option<NodeId>,
     /// The message kind, as a bit mask over kind indices.
     pub kinds: Option<u64>,
-    /// Its view.
+    /// The view in the message's label.
     pub view: Option<u32>,
-    /// Its sequence number.
+    /// The sequence number in the message's label.
     pub sequence: Option<u64>,
 }
 
 impl MessagePattern {
-    /// Whether the pattern is empty, so that only the number identifies the message.
+    /// Returns whether the pattern is empty, so that only the number identifies the message.
     #[must_use]
     pub fn is_blank(&self) -> bool {
         *self == Self::default()
     }
 
-    /// Whether a message matches.
+    /// Returns whether a message matches the pattern.
     #[must_use]
     pub fn matches(&self, from: NodeId, kind: u8, label: Label) -> bool {
         self.from.is_none_or(|wanted| wanted == from)
@@ -123,10 +128,10 @@ impl MessagePattern {
 /// What can be done to one message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tampering {
-    /// Drop it.
+    /// Drops the message.
     Drop,
-    /// Delay it by this span.
+    /// Delays the message by this span.
     Delay(Span),
-    /// Deliver it twice.
+    /// Delivers the message twice.
     Duplicate,
 }

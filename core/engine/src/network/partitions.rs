@@ -1,11 +1,12 @@
-//! Network partitions: groups of nodes that cannot communicate.
+//! Network partitions, which split the nodes into groups that cannot communicate with each other.
 
 use crate::primitives::node::NodeId;
 use std::rc::Rc;
 
+/// The entry in `Partition::sides` for a node that is in no group.
 const NO_GROUP: u8 = u8::MAX;
 
-/// A partition; nodes in none of its groups reach everyone.
+/// A split of the nodes into groups. A node that is in none of the groups can reach every node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Partition {
     pub(super) action: u32,
@@ -13,7 +14,7 @@ pub struct Partition {
     sides: Rc<[u8]>,
     /// Whether earlier groups still reach later ones.
     one_way: bool,
-    /// Whether messages between groups are held until it ends.
+    /// Whether messages between groups are held until the partition ends, instead of being lost.
     pub(super) hold: bool,
 }
 
@@ -21,9 +22,9 @@ impl Partition {
     /// The most groups that one partition may have.
     pub(crate) const MAX_GROUPS: usize = 64;
 
-    /// A partition into `groups`, in a run of `nodes` nodes.
+    /// Creates a partition into `groups`, in a run of `nodes` nodes.
     ///
-    /// With `one_way`, messages from an earlier group to a later one pass; only the opposite
+    /// With `one_way`, messages from an earlier group to a later group pass, and only the opposite
     /// direction is blocked.
     #[must_use]
     pub fn new(action: u32, nodes: u16, groups: &[Vec<NodeId>], one_way: bool, hold: bool) -> Self {
@@ -43,7 +44,7 @@ impl Partition {
         }
     }
 
-    /// Whether it blocks messages from `from` to `to`.
+    /// Returns whether the partition blocks messages from `from` to `to`.
     pub(super) fn separates(&self, from: NodeId, to: NodeId) -> bool {
         match (self.side(from), self.side(to)) {
             (Some(from), Some(to)) if self.one_way => from > to,
@@ -52,12 +53,12 @@ impl Partition {
         }
     }
 
-    /// Whether both partitions have the same effect on every packet.
+    /// Returns whether both partitions have the same effect on every packet.
     pub(super) fn acts_like(&self, other: &Self) -> bool {
         (self.one_way, self.hold) == (other.one_way, other.hold) && self.sides == other.sides
     }
 
-    /// A node's group, if it is in one.
+    /// Returns the index of a node's group, if the node is in a group.
     pub(super) fn side(&self, node: NodeId) -> Option<u8> {
         let side = self.sides.get(node.index()).copied();
         side.filter(|side| *side != NO_GROUP)

@@ -1,4 +1,4 @@
-//! Which processes are paused.
+//! Tracks which nodes are paused. A paused node takes no steps until its pause ends.
 
 use super::Network;
 use crate::primitives::node::NodeId;
@@ -14,7 +14,7 @@ impl Network {
         self.pauses.iter().any(|(_, paused)| *paused == node)
     }
 
-    /// Notes that a paused node would have taken a step.
+    /// Notes that a paused node would have taken a step, so that its pause has had an effect.
     pub(crate) fn use_pause(&mut self, node: NodeId) {
         for (action, _) in self.pauses.iter().filter(|(_, paused)| *paused == node) {
             self.unused.remove(*action);

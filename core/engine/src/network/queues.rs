@@ -1,4 +1,7 @@
-//! Queues of messages. Finite router queues and receive buffers drop under load, not at random.
+//! Finite queues of messages: router queues and receive buffers.
+//!
+//! Unlike a lossy link, a queue does not drop messages at random. It delays them as the load grows,
+//! and drops them only when it is full.
 
 use crate::base::time::{Span, Time};
 use crate::primitives::node::NodeId;
@@ -6,25 +9,26 @@ use crate::primitives::node::NodeId;
 /// The location of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QueueAt {
-    /// The node's router, which outgoing messages pass.
+    /// The node's router, through which outgoing messages pass.
     Egress,
-    /// The node's receive buffer, which incoming messages pass.
+    /// The node's receive buffer, through which incoming messages pass.
     Ingress,
 }
 
-/// The work that one server has accepted, and does first come, first served.
+/// The work that the server of a queue has accepted and does in order of arrival. Only the time at
+/// which the server becomes idle is stored.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct ServerBacklog {
     idle_at: Time,
 }
 
 impl ServerBacklog {
-    /// How long it stays busy from `now`.
+    /// Returns how long the server stays busy after `now`.
     pub(crate) fn left(self, now: Time) -> Span {
         self.idle_at.since(now)
     }
 
-    /// Accepts work at `now`, and returns when that is done.
+    /// Accepts work at `now`, and returns when that work will be done.
     pub(crate) fn add(&mut self, now: Time, work: Span) -> Time {
         self.idle_at = self.idle_at.max(now) + work;
         self.idle_at
@@ -46,7 +50,7 @@ pub struct Queue {
 }
 
 impl Queue {
-    /// A queue for at most `capacity` messages, the one being served included.
+    /// Creates a queue for at most `capacity` messages, including the message that is being served.
     #[must_use]
     pub const fn new(action: u32, node: NodeId, at: QueueAt, service: Span, capacity: u64) -> Self {
         Self {
@@ -61,18 +65,18 @@ impl Queue {
         }
     }
 
-    /// Whether this is the queue of `node` at `at`.
+    /// Returns whether this is the queue of `node` at the location `at`.
     pub(super) fn is_at(&self, node: NodeId, at: QueueAt) -> bool {
         self.node == node && self.at == at
     }
 
-    /// Its length at `now`, and its capacity.
+    /// Returns the queue's length at `now`, and its capacity.
     pub(super) fn occupancy(&self, now: Time) -> (u64, u64) {
         let inside = self.backlog.left(now).0.div_ceil(self.service.0.max(1));
         (inside.min(self.capacity), self.capacity)
     }
 
-    /// Enqueues a message at `now`; returns its departure time, or `None` if the queue is full.
+    /// Enqueues a message at `now`, and returns its departure time, or `None` if the queue is full.
     pub(super) fn enqueue(&mut self, now: Time) -> Option<Time> {
         let (inside, capacity) = self.occupancy(now);
         if inside >= capacity {
@@ -83,7 +87,7 @@ impl Queue {
 }
 
 impl super::Network {
-    /// How long the last packet in a node's router queue stays there from `now`.
+    /// Returns how much longer the last packet in a node's router queue stays there.
     pub(crate) fn router_wait(&self, node: NodeId, now: Time) -> Span {
         let last = self
             .queues

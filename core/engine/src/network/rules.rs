@@ -1,4 +1,8 @@
-//! The active link rules. Equivalent rules are grouped, so that a packet is checked once per group.
+//! The set of active link rules.
+//!
+//! Every packet must be checked against the rules, and a script can add many rules. Rules that
+//! match the same packets and have no random part are therefore merged into a group, so that a
+//! packet is checked only once for each group.
 
 use super::{LinkEffect, LinkRule, Packet, PacketFate, Unused};
 use crate::base::rng::{Rng, Stream, mix};
@@ -12,11 +16,12 @@ pub(super) struct Rules {
     all: Vec<(u32, Rc<LinkRule>)>,
     /// The script action and serial number of each rule, ascending.
     by_action: Vec<(u32, u32)>,
-    /// In the order of their oldest rules, because the first loss decides.
+    /// The groups, in the order of their oldest rules. The order matters because the first loss
+    /// decides a packet's fate.
     groups: Vec<RuleGroup>,
 }
 
-/// Rules that act as one; see [`combine`].
+/// A group of rules that act as a single rule. See [`combine`].
 #[derive(Clone, Debug)]
 struct RuleGroup {
     /// The serial number of the oldest rule.
@@ -24,7 +29,7 @@ struct RuleGroup {
     /// The oldest rule, with the delays of the others added.
     rule: LinkRule,
     rng: Rng,
-    /// The number of its rules.
+    /// The number of rules in the group.
     size: u32,
     /// The script actions whose rules joined this group since it last affected a packet.
     joined: Vec<u32>,
@@ -35,11 +40,12 @@ impl Rules {
         self.all.is_empty()
     }
 
-    /// All rules, oldest first.
+    /// Returns all rules, oldest first.
     pub(super) fn iter(&self) -> impl Iterator<Item = &LinkRule> {
         self.all.iter().map(|(_, rule)| &**rule)
     }
 
+    /// Adds a rule, which joins an existing group if it can.
     pub(super) fn add(&mut self, seed: u64, rule: LinkRule) {
         let serial = self.all.last().map_or(0, |last| last.0 + 1);
         match self
@@ -70,18 +76,24 @@ impl Rules {
     /// Removes the rules of a script action.
     pub(super) fn remove(&mut self, seed: u64, action: u32) {
         let place = self.place((action, 0));
-        while self.by_action.get(place).is_some_and(|it| it.0 == action) {
+        while self
+            .by_action
+            .get(place)
+            .is_some_and(|entry| entry.0 == action)
+        {
             let (_, serial) = self.by_action.remove(place);
             self.remove_rule(seed, serial);
         }
     }
 
+    /// Returns the position in `by_action` at which `key` is, or would be inserted.
     fn place(&self, key: (u32, u32)) -> usize {
-        self.by_action.partition_point(|it| *it < key)
+        self.by_action.partition_point(|entry| *entry < key)
     }
 
+    /// Removes the rule with this serial number, and updates its group.
     fn remove_rule(&mut self, seed: u64, serial: u32) {
-        let index = self.all.partition_point(|it| it.0 < serial);
+        let index = self.all.partition_point(|entry| entry.0 < serial);
         let (_, rule) = self.all.remove(index);
         let has_rule = |group: &RuleGroup| group.serial == serial || combine(&rule, &group.rule);
         let Some(place) = self.groups.iter().position(has_rule) else {
@@ -95,18 +107,25 @@ impl Rules {
         if let LinkEffect::Delay { extra, .. } = &mut group.rule.effect {
             *extra = *extra - fixed_delay(&rule).unwrap_or_default();
         }
+        // If the group has lost its oldest rule, the next oldest takes over. The group is then put
+        // back in the order of its new serial number.
         if group.serial == serial
-            && let Some((serial, next)) = self.all[index..].iter().find(|it| combine(&rule, &it.1))
+            && let Some((serial, next)) = self.all[index..]
+                .iter()
+                .find(|entry| combine(&rule, &entry.1))
         {
             group.serial = *serial;
             group.rule.action = next.action;
             group.rng = rng(seed, next.action);
         }
-        let older = self.groups.iter().filter(|it| it.serial < group.serial);
+        let older = self
+            .groups
+            .iter()
+            .filter(|other| other.serial < group.serial);
         self.groups.insert(older.count(), group);
     }
 
-    /// Whether any rule affects a packet.
+    /// Returns whether any rule affects a packet.
     #[inline(always)]
     pub(super) fn affect(&self, packet: &Packet) -> bool {
         self.groups
@@ -126,12 +145,12 @@ impl Rules {
     }
 }
 
-/// The random number generator of a script action.
+/// Returns the random number generator of a script action.
 fn rng(seed: u64, action: u32) -> Rng {
     Rng::new(mix(seed ^ mix(u64::from(action) + 1)), Stream::Loss)
 }
 
-/// A rule's delay, if it has no random part.
+/// Returns a rule's delay, if the delay has no random part.
 const fn fixed_delay(rule: &LinkRule) -> Option<Span> {
     match rule.effect {
         LinkEffect::Delay {
@@ -143,8 +162,8 @@ const fn fixed_delay(rule: &LinkRule) -> Option<Span> {
     }
 }
 
-/// Whether two rules can be merged: they match the same packets, and are both fixed delays or have
-/// the same other effect.
+/// Returns whether two rules can be merged. They must always affect the same packets, and either
+/// both be fixed delays or have the same effect.
 fn combine(one: &LinkRule, other: &LinkRule) -> bool {
     one.per_mille >= 1000
         && other.per_mille >= 1000
@@ -220,7 +239,7 @@ mod tests {
     fn fixed_delays_on_the_same_links_are_one_group() {
         let mut rules = Rules::default();
         let all = (0..1000).map(random_rule);
-        for rule in all.filter(|it| it.per_mille == 1000 && fixed_delay(it).is_some()) {
+        for rule in all.filter(|rule| rule.per_mille == 1000 && fixed_delay(rule).is_some()) {
             rules.add(7, rule);
         }
         assert_eq!(rules.groups.len(), 2);

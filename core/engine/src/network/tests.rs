@@ -36,7 +36,7 @@ fn groups(groups: &[&[u16]]) -> Vec<Vec<NodeId>> {
 }
 
 fn fresh() -> Network {
-    Network::new(7, 4, 5)
+    Network::new(7)
 }
 
 #[test]

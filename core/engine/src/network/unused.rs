@@ -1,6 +1,10 @@
-//! The set of active faults that have not affected a message or a node yet.
+//! Tracks the faults that have not yet affected a message or a node.
+//!
+//! A fault is added when it begins and removed on its first effect, so that reports can point out
+//! faults that made no difference.
 
-/// Indices of script actions, ascending. It is usually empty, so that a removal is one comparison.
+/// The indices of script actions, in ascending order. The set is usually empty, so a removal
+/// usually costs one comparison.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Unused(Vec<u32>);
 
@@ -11,7 +15,7 @@ impl Unused {
         }
     }
 
-    /// Returns whether the action was in the set.
+    /// Marks an action as having had an effect, and returns whether it was in the set.
     #[inline]
     pub(crate) fn remove(&mut self, action: u32) -> bool {
         let index = self.0.binary_search(&action);

@@ -1,4 +1,8 @@
-//! What a system supplies to explain the outcomes of its runs.
+//! The hooks through which a system helps to explain the outcomes of its runs.
+//!
+//! Explaining a run is mostly the same for all systems. An [`Explainer`] supplies the parts that
+//! differ, such as who is waiting, whose votes are needed, and the [`Reason`] why a property failed
+//! or held.
 
 use super::figure::{Figure, VoteCounts};
 use super::timeouts::Timeout;
@@ -15,74 +19,81 @@ use crate::text::template::{Fields, say};
 use crate::trace::{Event, EventKind};
 use crate::world::World;
 
-/// A reason that a replay is working out.
+/// A reason that is still being computed, because it may need a replay.
 pub type Explaining<'a> = Sliced<'a, Option<Reason>>;
 
-/// A system's part in the explanation of a run. A function that returns `None` leaves the
-/// explanation to the sentences that fit all systems.
+/// A system's part in the explanation of a run.
+///
+/// A function that returns `None` leaves the explanation to the general sentences that fit all
+/// systems.
 #[derive(Clone, Copy, Debug)]
 pub struct Explainer {
-    /// Whether its work ends with its decisions, and all its properties but `progress` are about safety.
+    /// Whether the system's work ends with its decisions, and all its properties except `progress`
+    /// are about safety.
     pub is_consensus: bool,
-    /// Its timeouts that a high latency makes expire.
+    /// The system's timeouts that can expire because of high latency.
     pub timeouts: &'static [Timeout],
-    /// The settings that state its task. A run with other values answers another question.
+    /// The settings that define the system's task. A run with other values answers a different
+    /// question.
     pub task: &'static [&'static str],
-    /// The correct, running nodes that wait for work to finish.
+    /// Returns the correct, running nodes that are waiting for work to finish.
     pub waiting: fn(&dyn World) -> Vec<NodeId>,
-    /// Whether work is left for which no running node waits.
+    /// Returns whether work is left for which no running node is waiting.
     pub is_incomplete: fn(&dyn World) -> bool,
-    /// The groups of which each needs a quorum for progress.
+    /// Returns the groups of voters. Progress needs a quorum in each group.
     pub electorates: fn(&dyn World) -> Vec<Electorate>,
-    /// Whether a waiting node collects the votes itself, and not through a leader.
+    /// Whether a waiting node collects the votes itself, rather than through a leader.
     pub collects_votes: bool,
-    /// The round of the first leader; `None` if leaders are not replaced.
+    /// The round of the first leader, or `None` if leaders are never replaced.
     pub first_round: Option<u32>,
-    /// Set if each slot counts its rounds anew.
+    /// How to follow the leaders, if each slot counts its rounds anew.
     pub slots: Option<Slots>,
-    /// What an event means for leadership. The run is just after the event's step.
+    /// Returns what an event means for leadership. The run is positioned just after the event's
+    /// step.
     pub leadership: fn(&dyn World, &Event) -> Option<Leadership>,
-    /// The reason for a violation. An empty `cause` stands for the assumption that has failed.
+    /// Computes the reason for a violation. If the reason's `cause` is empty, the assumption that
+    /// failed is given instead.
     pub violated: for<'a> fn(&'a dyn World, &'a Property, &'a Witness) -> Explaining<'a>,
-    /// Why all properties held in a run that has finished its work.
+    /// Computes why all properties held in a run that has finished its work.
     pub held: fn(&dyn World) -> Explaining<'_>,
-    /// What a run with work left waits for, in a sentence.
+    /// Returns a sentence that says what a run with work left is waiting for.
     pub awaited: fn(&dyn World) -> Option<String>,
-    /// What stops all further work although a quorum may answer, in a sentence.
+    /// Returns a sentence that says what stops all further work, even though a quorum may answer.
     pub obstacle: fn(&dyn World) -> Option<String>,
-    /// What a run has achieved, in a sentence.
+    /// Returns a sentence that says what a run has achieved.
     pub achieved: fn(&dyn World) -> String,
 }
 
-/// The part of an [`Explainer`] that tells whether work is left, and who votes on it. It links none
-/// of its sentences.
+/// The part of an [`Explainer`] that says whether work is left, and who votes on it. Code that uses
+/// only this part links none of the explainer's sentences.
 #[derive(Clone, Copy, Debug)]
 pub struct Backlog {
     waiting: fn(&dyn World) -> Vec<NodeId>,
     is_incomplete: fn(&dyn World) -> bool,
-    /// The groups of nodes whose votes the work needs.
+    /// Returns the groups of nodes whose votes the work needs.
     pub electorates: fn(&dyn World) -> Vec<Electorate>,
 }
 
 impl Backlog {
-    /// That of a system's own explainer, or else of the general one.
+    /// Extracts the backlog from a system's own explainer, or from [`Explainer::GENERAL`] if it has
+    /// none.
     #[must_use]
     pub const fn of(explainer: Option<&Explainer>) -> Self {
         let (waiting, is_incomplete) = match explainer {
-            Some(it) => (it.waiting, it.is_incomplete),
+            Some(own) => (own.waiting, own.is_incomplete),
             None => const { (Explainer::GENERAL.waiting, Explainer::GENERAL.is_incomplete) },
         };
         Self {
             waiting,
             is_incomplete,
             electorates: match explainer {
-                Some(it) => it.electorates,
+                Some(own) => own.electorates,
                 None => const { Explainer::GENERAL.electorates },
             },
         }
     }
 
-    /// Whether a run has work left.
+    /// Returns whether a run has work left.
     pub fn remains(self, world: &dyn World) -> bool {
         let has_work = || {
             !(self.waiting)(world).is_empty() || (self.is_incomplete)(world) || are_abandoned(world)
@@ -93,7 +104,8 @@ impl Backlog {
 }
 
 impl Explainer {
-    /// For servers that vote, and clients that wait for responses; a base for struct updates.
+    /// The explainer for servers that vote and clients that wait for responses. Use it as the base
+    /// of a struct update.
     pub const PLAIN: Self = Self {
         timeouts: &[],
         task: &[],
@@ -116,7 +128,8 @@ impl Explainer {
         },
     };
 
-    /// For a system that declares none: its stage tells what it has achieved, and why it stalls.
+    /// The explainer for a system that declares none. It reads from the system's stage what the run
+    /// has achieved, and why it stalls.
     pub const GENERAL: Self = Self {
         is_consensus: false,
         is_incomplete: |world| match work::answered(world) {
@@ -129,7 +142,8 @@ impl Explainer {
         ..Self::PLAIN
     };
 
-    /// A system's own explainer, or else the general one, without the code of its reasons.
+    /// Returns a system's own explainer, or else the general one, without the functions that
+    /// compute reasons.
     #[must_use]
     pub const fn without_reasons(explainer: Option<&Self>) -> Self {
         Self {
@@ -148,9 +162,9 @@ impl Explainer {
 /// How to follow the leaders of a system in which each slot counts its rounds anew.
 #[derive(Clone, Copy, Debug)]
 pub struct Slots {
-    /// The slot of an event that means something for leadership.
+    /// Returns the slot of an event that matters for leadership.
     pub of: fn(&Event) -> u64,
-    /// The highest round that a correct node has entered, in any slot.
+    /// Returns the highest round that a correct node has entered, in any slot.
     pub highest_round: fn(&dyn World) -> Option<u32>,
 }
 
@@ -165,26 +179,26 @@ pub enum Leadership {
     Rotated(u32, NodeId),
 }
 
-/// Two sentences and a picture.
+/// The explanation of an outcome: what happened, why, and an optional picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reason {
-    /// What happened.
+    /// A sentence that says what happened.
     pub fact: String,
-    /// Why; empty if there is nothing to explain.
+    /// A sentence that says why, which is empty if there is nothing to explain.
     pub cause: String,
-    /// A further sentence, which is told if there is room.
+    /// A further sentence, which is shown if there is room.
     pub details: String,
-    /// The picture.
+    /// The picture that illustrates the reason.
     pub figure: Option<Figure>,
     /// The voters for each of two conflicting values.
     pub quorums: Option<[Vec<NodeId>; 2]>,
-    /// The traitors whose misdeed the `fact` tells, if it tells one. An ending then has the `fact`
-    /// in place of its general sentence about these traitors.
+    /// The traitors whose misdeed `fact` describes, if any. A closing caption then uses `fact` in
+    /// place of its general sentence about these traitors.
     pub traitors: Vec<NodeId>,
 }
 
 impl Reason {
-    /// A reason without a picture.
+    /// Creates a reason without a picture.
     #[must_use]
     pub const fn new(fact: String, cause: String) -> Self {
         Self {
@@ -197,7 +211,7 @@ impl Reason {
         }
     }
 
-    /// Declares that the `fact` tells what these traitors did.
+    /// Declares that `fact` describes what these traitors did.
     #[must_use]
     pub fn about_traitors(self, traitors: Vec<NodeId>) -> Self {
         Self { traitors, ..self }
@@ -212,8 +226,10 @@ impl Reason {
         }
     }
 
-    /// The reason for a violation in which two values each got a quorum. Row `k` of the table holds
-    /// the votes for value `k`; who is in both quorums tells why.
+    /// Creates the reason for a violation in which two values each got a quorum.
+    ///
+    /// Row `k` of `table` must hold the votes for value `k`. The cause depends on who is in both
+    /// quorums: no one, only traitors, or nodes that lost their state in between.
     #[must_use]
     pub fn two_quorums(world: &dyn World, fact: String, table: VoteCounts) -> Self {
         let table = table.marking_overlap(t!("in both quorums"));
@@ -225,7 +241,9 @@ impl Reason {
         let sizes = world.scenario().votes();
         let is_sized = world.scenario().quorums().is_some()
             && sizes.overlap() > 0
-            && quorums.iter().all(|it| it.len() >= sizes.quorum as usize);
+            && quorums
+                .iter()
+                .all(|voters| voters.len() >= sizes.quorum as usize);
         let template = if table.marked.is_empty() {
             "The two quorums share no {one}, so nobody had to choose between {first} and {second}."
         } else if correct.is_empty() && is_sized {
@@ -256,14 +274,14 @@ impl Reason {
     }
 }
 
-/// The fields that every sentence may use: `one` and `many` for the voters' noun, and `term` and
-/// `leader` for the system's words for a round and its leader.
+/// Returns the template fields that every sentence may use: `one` and `many` for the voters' noun,
+/// and `term` and `leader` for the system's words for a round and its leader.
 #[must_use]
 pub fn fields(world: &dyn World) -> Fields<'_> {
     scenario_fields(world.scenario())
 }
 
-/// [`fields`], without a run.
+/// Returns the same fields as [`fields`], given only a scenario.
 #[must_use]
 pub fn scenario_fields(setup: &Scenario) -> Fields<'_> {
     let role = setup.membership.role(NodeId(0));
@@ -275,7 +293,7 @@ pub fn scenario_fields(setup: &Scenario) -> Fields<'_> {
         .maybe("leader", words.leads)
 }
 
-/// The sentence for a node's use of a rule.
+/// Returns the sentence that describes a node applying a rule.
 #[must_use]
 pub fn applied(world: &dyn World, node: NodeId, rule: &Rule, label: Label) -> String {
     let scenario = world.scenario();
@@ -294,15 +312,19 @@ pub fn applied(world: &dyn World, node: NodeId, rule: &Rule, label: Label) -> St
     say(rule.description, &fields).text
 }
 
-/// The servers as one electorate, if the system uses quorums.
+/// Returns all servers as a single electorate, or no electorate if the system uses no quorums.
 #[must_use]
 pub fn all_servers(world: &dyn World) -> Vec<Electorate> {
     let scenario = world.scenario();
     let servers = Vec::from_iter((0..scenario.servers()).map(NodeId));
-    Vec::from_iter(scenario.quorums().map(|it| (servers, it.quorum as usize)))
+    Vec::from_iter(
+        scenario
+            .quorums()
+            .map(|quorums| (servers, quorums.quorum as usize)),
+    )
 }
 
-/// What a node's claim means for leadership.
+/// Returns what a node's claim means for leadership, if anything.
 #[must_use]
 pub const fn claimed_leadership(event: &Event) -> Option<Leadership> {
     match event.kind {

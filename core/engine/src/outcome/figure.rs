@@ -1,55 +1,56 @@
-//! The picture of a reason, as data: a table of votes, a roll call or a timeline.
+//! The picture that accompanies the reason for an outcome, as data: a table of votes, a roll call
+//! or a timeline.
 
 pub use crate::analysis::voters::{Presence, VoterRoll};
 use crate::base::time::Time;
 use crate::model::protocol::NodeId;
 use crate::world::World;
 
-/// The picture of a reason.
+/// The picture that illustrates a reason.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Figure {
-    /// Who voted for which value.
+    /// A table of who voted for which value.
     Votes(VoteCounts),
-    /// Who answers, against the size of a quorum.
+    /// A roll call of the voters that answer, compared with the size of a quorum.
     Roll(VoterRoll),
-    /// What took longer than the time allowed.
+    /// A timeline of what took longer than the time allowed.
     Timeline(DeadlineBars),
 }
 
 /// A table with a column for each voter, and a row for each count of their votes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct VoteCounts {
-    /// Which votes these are.
+    /// The heading, which says which votes these are.
     pub heading: String,
-    /// The names of the values; votes are indices into this list.
+    /// The names of the values. A vote is an index into this list.
     pub values: Vec<String>,
     /// All voters, in ascending order.
     pub voters: Vec<NodeId>,
-    /// The Byzantine ones among them.
+    /// The voters that are Byzantine.
     pub traitors: Vec<NodeId>,
-    /// Those who count as faulty for another reason, such as a crash.
+    /// The voters that count as faulty for another reason, such as a crash.
     pub faulty: Vec<NodeId>,
-    /// The counts.
+    /// The counts, one per row.
     pub rows: Vec<VoteRow>,
-    /// The voters on whom the reason turns, such as those in both quorums.
+    /// The voters that matter to the reason, such as those in both quorums.
     pub marked: Vec<NodeId>,
     /// What the marked voters have in common.
     pub mark: String,
 }
 
-/// One count of votes.
+/// A row of the table, which shows one count of votes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct VoteRow {
-    /// Whose count it is.
+    /// The heading, which says whose count this is.
     pub heading: String,
-    /// Each vote: its voter and its value.
+    /// The votes, each as a voter and the index of a value.
     pub votes: Vec<(NodeId, usize)>,
     /// What follows from the count.
     pub result: String,
 }
 
 impl VoteRow {
-    /// A row in which all of `voters` vote for one value.
+    /// Creates a row in which all of `voters` vote for the same value.
     #[must_use]
     pub fn unanimous(heading: String, voters: &[NodeId], value: usize, result: String) -> Self {
         Self {
@@ -59,22 +60,22 @@ impl VoteRow {
         }
     }
 
-    /// The values for which a node has voted.
+    /// Returns the values for which `voter` has voted.
     pub fn votes_of(&self, voter: NodeId) -> impl Iterator<Item = usize> + '_ {
         let own = self.votes.iter().filter(move |(node, _)| *node == voter);
         own.map(|(_, value)| *value)
     }
 
-    /// Those who have voted for a value.
+    /// Returns the nodes that have voted for `value`.
     #[must_use]
     pub fn voters_for(&self, value: usize) -> Vec<NodeId> {
-        let votes = self.votes.iter().filter(|(_, it)| *it == value);
+        let votes = self.votes.iter().filter(|(_, chosen)| *chosen == value);
         votes.map(|(voter, _)| *voter).collect()
     }
 }
 
 impl VoteCounts {
-    /// A table of the nodes of a run's first role, with no voter marked.
+    /// Creates a table whose voters are the nodes of the run's first role. No voter is marked.
     #[must_use]
     pub fn new(
         world: &dyn World,
@@ -97,7 +98,7 @@ impl VoteCounts {
         }
     }
 
-    /// Marks the voters who pass a test.
+    /// Marks the voters that pass `test`. `mark` says what they have in common.
     #[must_use]
     pub fn marking(mut self, mark: &str, test: impl Fn(&[VoteRow], NodeId) -> bool) -> Self {
         let voters = self.voters.iter().copied();
@@ -106,7 +107,7 @@ impl VoteCounts {
         self
     }
 
-    /// Marks the voters who have a vote in every row.
+    /// Marks the voters that have a vote in every row.
     #[must_use]
     pub fn marking_overlap(self, mark: &str) -> Self {
         self.marking(mark, |rows, voter| {
@@ -115,24 +116,24 @@ impl VoteCounts {
     }
 }
 
-/// Intervals of time, against a deadline.
+/// A timeline that compares intervals of time with a deadline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeadlineBars {
-    /// The intervals, one to a line.
+    /// The intervals, each on its own line.
     pub bars: Vec<Bar>,
-    /// The deadline.
+    /// The instant of the deadline.
     pub deadline: Time,
-    /// What the deadline is.
+    /// The label of the deadline.
     pub deadline_title: String,
 }
 
 /// An interval of a timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bar {
-    /// What takes this time.
+    /// The label, which says what takes this time.
     pub title: String,
-    /// Its start.
+    /// The start of the interval.
     pub from: Time,
-    /// Its end.
+    /// The end of the interval.
     pub to: Time,
 }

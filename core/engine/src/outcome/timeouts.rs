@@ -1,12 +1,17 @@
-//! How a system's timeouts relate to the latency.
+//! Relates a system's timeouts to the latency.
+//!
+//! A timeout that is too short for the latency expires although nothing has failed. Each system
+//! declares how many message delays its timeouts must cover. From that, this module computes how
+//! much room the timeouts have, and by how much to raise them.
 
 use crate::base::time::Span;
 use crate::model::parameter::Value;
 use crate::network::latency::Latency;
 use crate::scenario::Scenario;
 
-/// A timeout setting, with the longest that its timer runs in a run without faults: `slowest`
-/// times the greatest latency, less `fastest` times the least.
+/// A timeout setting, together with the longest time that its timer runs without faults.
+///
+/// That time is `slowest` times the greatest latency, minus `fastest` times the least.
 #[derive(Clone, Copy, Debug)]
 pub struct Timeout {
     setting: &'static str,
@@ -15,8 +20,8 @@ pub struct Timeout {
 }
 
 impl Timeout {
-    /// A timeout that waits for this many messages in a row; 0 if it only has to grow with the
-    /// others.
+    /// Declares a timeout that waits for `delays` consecutive messages. Use 0 for a timeout that
+    /// only has to grow along with the others.
     #[must_use]
     pub const fn new(setting: &'static str, delays: u64) -> Self {
         Self {
@@ -26,16 +31,18 @@ impl Timeout {
         }
     }
 
-    /// The timer starts only when the first of these messages arrives, which the other nodes may
-    /// receive later.
+    /// Declares that the timer starts only when the first of those messages arrives, which the
+    /// other nodes may receive later.
     #[must_use]
     pub const fn after_first(self) -> Self {
         Self { fastest: 1, ..self }
     }
 }
 
-/// By what factor, in thousandths, the latency can grow before a timer can expire in a run without
-/// faults. `None` if it never does: the timeouts are off, or follow the latency.
+/// Returns the factor, in thousandths, by which the latency can grow before a timer may expire
+/// without faults.
+///
+/// Returns `None` if that never happens, because the timeouts are off or follow the latency.
 #[must_use]
 pub fn headroom(scenario: &Scenario, timeouts: &[Timeout]) -> Option<u64> {
     let latency = &scenario.latency;
@@ -54,34 +61,37 @@ pub fn headroom(scenario: &Scenario, timeouts: &[Timeout]) -> Option<u64> {
     timeouts.iter().filter_map(factor).min()
 }
 
-/// Whether no timer can expire within the time limit, so that only the script times the run.
+/// Returns whether no timer can expire within the time limit, so that only the script determines
+/// the run's timing.
 #[must_use]
 pub fn are_off(scenario: &Scenario, timeouts: &[Timeout]) -> bool {
     let waiting = timeouts.iter().filter(|timeout| timeout.slowest > 0);
     let shortest = waiting
-        .filter_map(|it| scenario.settings.span(it.setting))
+        .filter_map(|timeout| scenario.settings.span(timeout.setting))
         .min();
     shortest.is_some_and(|span| span.0 > scenario.until.0)
 }
 
-/// The power of two by which the timeouts must grow to exceed the longest wait without faults by half.
+/// Returns the power of two by which the timeouts must grow to reach 1.5 times the longest wait
+/// without faults. The factor is at least 2.
 #[must_use]
 pub fn fitting_factor(scenario: &Scenario, timeouts: &[Timeout]) -> u64 {
     let headroom = headroom(scenario, timeouts).unwrap_or(1000).max(1);
     1500u64.div_ceil(headroom).next_power_of_two().max(2)
 }
 
-/// The scenario with all timeouts multiplied by the [`fitting_factor`].
+/// Returns the scenario with all timeouts multiplied by the [`fitting_factor`].
 #[must_use]
 pub fn raised(scenario: &Scenario, timeouts: &[Timeout]) -> Scenario {
     scaled(scenario, timeouts, fitting_factor(scenario, timeouts))
 }
 
-/// The scenario with all timeouts multiplied.
+/// Returns the scenario with all timeouts multiplied by `factor`.
 #[must_use]
 pub fn scaled(scenario: &Scenario, timeouts: &[Timeout], factor: u64) -> Scenario {
     let mut raised = scenario.clone();
-    // A list of fixed timeouts times the script, so it grows only if the latency demands it.
+    // The script's timing depends on any list of fixed timeouts, so such a list grows only if the
+    // latency demands it.
     let is_tight = headroom(scenario, timeouts).is_some_and(|headroom| headroom < 1000);
     for Timeout { setting, .. } in timeouts {
         if let Some(span) = scenario.settings.span(setting) {

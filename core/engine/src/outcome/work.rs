@@ -1,4 +1,8 @@
-//! What a run was asked to do, and how much of it is done.
+//! Determines what a run was asked to do, and how much of it is done.
+//!
+//! Work takes the form of clients' requests, or of a decision that the nodes must reach. The
+//! default explainers use these functions to tell whether a run finished, and to say what it
+//! achieved.
 
 use crate::analysis::requests::Requests;
 use crate::analysis::situation::obstacle;
@@ -9,12 +13,12 @@ use crate::t;
 use crate::text::template::{Fields, say};
 use crate::world::World;
 
-/// Whether an ended run has work left.
+/// Returns whether a run that has ended has work left.
 pub fn is_unfinished(world: &dyn World, explainer: &Explainer) -> bool {
     Backlog::of(Some(explainer)).remains(world)
 }
 
-/// The violation of the property `progress`, if there is one.
+/// Returns the first violation of the property `progress`, if there is one.
 pub fn late_response(world: &dyn World) -> Option<&Witness> {
     let mut all = world.properties().iter();
     all.find(|status| status.promise.name == PROGRESS.name)?
@@ -22,19 +26,21 @@ pub fn late_response(world: &dyn World) -> Option<&Witness> {
         .first()
 }
 
-/// The property that the nodes reach their decision, if the system has it.
+/// Returns the status of the property `termination`, which says that the nodes reach a decision, if
+/// the system has it.
 pub fn termination(world: &dyn World) -> Option<&PropertyStatus> {
     let mut all = world.properties().iter();
     all.find(|status| status.promise.name == "termination")
 }
 
-/// Whether the run ended before the nodes had decided.
+/// Returns whether the run ended before the nodes had decided.
 pub(crate) fn is_undecided(world: &dyn World) -> bool {
     let is_cut = world.now() >= world.scenario().until;
-    termination(world).is_some_and(|it| !it.holds() || is_cut && !it.checked)
+    termination(world).is_some_and(|status| !status.holds() || is_cut && !status.checked)
 }
 
-/// The requests that count. Those of a program include probes, and may fail by design.
+/// Returns the requests that count as the run's work. A programmable system has none, because its
+/// requests include probes and may fail by design.
 pub fn requests(world: &dyn World) -> Requests {
     if world.scenario().spec.is_programmable() {
         Requests::default()
@@ -43,7 +49,8 @@ pub fn requests(world: &dyn World) -> Requests {
     }
 }
 
-/// How many requests got a response, as a sentence; `None` if there are no requests.
+/// Returns a sentence that says how many requests got a response, or `None` if there are no
+/// requests.
 pub fn answered(world: &dyn World) -> Option<String> {
     let Requests {
         answered: count,
@@ -74,19 +81,26 @@ pub fn answered(world: &dyn World) -> Option<String> {
     })
 }
 
-/// The system's own account of why it makes no progress now, as a sentence.
+/// Returns the system's own explanation of why it currently makes no progress, as a sentence.
 pub fn alert(world: &dyn World) -> Option<String> {
     Some(sentence(world, obstacle(world)?.full))
 }
 
-/// The result that the stage states at rest, as a sentence.
+/// Returns the sentence that states the result of a run at rest.
+///
+/// The system's own conclusion is preferred, then the number of answered requests, and then a
+/// property that held.
 pub fn conclusion(world: &dyn World) -> String {
-    let own = world.visuals().conclusion().map(|it| sentence(world, it));
+    let own = world
+        .visuals()
+        .conclusion()
+        .map(|clause| sentence(world, clause));
     let result = own.or_else(|| answered(world)).or_else(|| kept(world));
     result.unwrap_or_else(|| t!("No property could be checked.").into())
 }
 
-/// The most specific property that was checked and holds. Those of every program are listed first.
+/// Returns a sentence about the most specific property that was checked and holds. That is the last
+/// such property, since those common to all programs are listed first.
 fn kept(world: &dyn World) -> Option<String> {
     let mut all = world.properties().iter();
     let property = all.rfind(|status| status.is_satisfied())?.promise;
@@ -97,7 +111,7 @@ fn kept(world: &dyn World) -> Option<String> {
     ))
 }
 
-/// A clause as a sentence. A node's name keeps its case.
+/// Turns a clause into a sentence, with a capital and a full stop. A node's name keeps its case.
 pub fn sentence(world: &dyn World, clause: String) -> String {
     say(
         "{What}.",

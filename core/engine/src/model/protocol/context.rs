@@ -1,4 +1,9 @@
 //! A node's identity and configuration, and the types that model authentication and signatures.
+//!
+//! The simulation gives each node a [`NodeContext`] when it creates the node. The context holds
+//! what the node knows from the start, and also acts as the node's private key, since it can sign
+//! only in that node's name. The fields of [`AuthenticatedSender`] and [`Signed`] are private, so
+//! the compiler ensures that one node cannot impersonate another.
 
 use super::NodeId;
 use crate::base::quorum::Quorums;
@@ -11,30 +16,31 @@ use crate::primitives::membership::Membership;
 use crate::scenario::Scenario;
 use std::rc::Rc;
 
-/// The authenticated sender of a message: proof of who sent it.
+/// Proof of which node sent a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AuthenticatedSender(NodeId);
 
 impl AuthenticatedSender {
-    /// Crate-private, so that a protocol cannot forge another node's identity.
+    /// Vouches for a sender. This is private to the crate, so that a protocol cannot forge another
+    /// node's identity.
     pub(crate) const fn new(sender: NodeId) -> Self {
         Self(sender)
     }
 
-    /// Any node's identity, for unit tests of a single node.
+    /// Forges any node's identity, for unit tests of a single node.
     #[cfg(feature = "test-support")]
     pub const fn forged(sender: NodeId) -> Self {
         Self(sender)
     }
 
-    /// Who sent it.
+    /// Returns the node that sent the message.
     #[must_use]
     pub const fn sender(self) -> NodeId {
         self.0
     }
 }
 
-/// A body with its author's signature; any node may forward it, and none can alter it.
+/// A body with its author's signature. Any node may forward the body, but no node can alter it.
 #[derive(Clone, Debug)]
 pub struct Signed<T> {
     by: NodeId,
@@ -42,13 +48,13 @@ pub struct Signed<T> {
 }
 
 impl<T> Signed<T> {
-    /// Who signed it.
+    /// Returns the node that signed the body.
     #[must_use]
     pub const fn by(&self) -> NodeId {
         self.by
     }
 
-    /// What was signed.
+    /// Returns the body that was signed.
     #[must_use]
     pub fn body(&self) -> &T {
         &self.body
@@ -70,7 +76,8 @@ pub struct NodeContext<S> {
     /// Whether the operations of the run are reads and writes of keys.
     pub stores_keys: bool,
     concurrency: u16,
-    /// The nodes' regions, if any: a node is given its distance to others and does not measure it.
+    /// The nodes' regions, if the latency model has any. A node is told its distance to the others,
+    /// and does not measure it.
     regions: Option<Rc<Regions>>,
     /// The rule that is removed from the protocol, if any.
     flaw: Option<&'static str>,
@@ -86,7 +93,7 @@ const fn is_same(one: &str, other: &str) -> bool {
 }
 
 impl<S> NodeContext<S> {
-    /// The context of node `id` in a run of `scenario`; the simulation creates one per node.
+    /// Creates the context of node `id` in a run of `scenario`.
     pub(crate) fn new(id: NodeId, scenario: &Scenario, settings: S) -> Self {
         Self {
             id,
@@ -108,7 +115,8 @@ impl<S> NodeContext<S> {
         }
     }
 
-    /// The context of node `id` among `nodes` nodes of the first role, for single-node tests.
+    /// Creates the context of node `id` among `nodes` nodes of the first role, for tests of a
+    /// single node.
     #[cfg(feature = "test-support")]
     pub fn among(id: u16, nodes: u16, settings: S) -> Self {
         let default = Scenario::default();
@@ -119,13 +127,15 @@ impl<S> NodeContext<S> {
         Self::new(NodeId(id), &scenario, settings)
     }
 
-    /// How many identities each client has.
+    /// Returns how many identities each client has, which is how many requests it may have
+    /// outstanding.
     #[must_use]
     pub const fn concurrency(&self) -> u16 {
         self.concurrency
     }
 
-    /// For how long these bytes occupy a server's uplink, rounded down; zero without a limit.
+    /// Returns how long this many bytes occupy a server's uplink, rounded down. The time is zero if
+    /// bandwidth is unlimited.
     #[must_use]
     pub fn transmission_time(&self, bytes: u64) -> Span {
         Span(
@@ -135,20 +145,21 @@ impl<S> NodeContext<S> {
         )
     }
 
-    /// This node's ID.
+    /// Returns this node's ID.
     #[must_use]
     pub const fn id(&self) -> NodeId {
         self.id
     }
 
-    /// The minimum latency to another node; zero unless the latency model has regions.
+    /// Returns the minimum latency to another node, which is zero unless the latency model has
+    /// regions.
     #[must_use]
     pub fn latency_to(&self, to: NodeId) -> Span {
         let regions = self.regions.as_ref();
         regions.map_or(Span::ZERO, |regions| regions.one_way_latency(self.id, to))
     }
 
-    /// This node as an authenticated sender, for counting its own votes.
+    /// Returns this node as an authenticated sender, so that it can count its own votes.
     #[must_use]
     pub const fn sender(&self) -> AuthenticatedSender {
         AuthenticatedSender(self.id)
@@ -163,7 +174,8 @@ impl<S> NodeContext<S> {
         }
     }
 
-    /// Whether the named rule is removed: by the setting `broken`, or by a test.
+    /// Returns whether the named rule has been removed, either by the setting `broken` or by a
+    /// test.
     #[must_use]
     #[inline]
     pub const fn flawed(&self, name: &str) -> bool {
@@ -173,12 +185,13 @@ impl<S> NodeContext<S> {
         }
     }
 
-    /// Whether a `Probe` observes the steps that skip a removed rule; for [`skips!`](crate::skips).
+    /// Returns whether a `Probe` observes the steps that skip a removed rule. This exists for
+    /// [`skips!`](crate::skips).
     pub const fn is_probed(&self) -> bool {
         self.probe.is_some()
     }
 
-    /// Asks the `Probe` whether this node may skip the removed rule now; for
+    /// Asks the `Probe` whether this node may skip the removed rule now. This exists for
     /// [`skips!`](crate::skips).
     #[cold]
     #[inline(never)]
@@ -187,7 +200,7 @@ impl<S> NodeContext<S> {
         probe.is_none_or(|probe| probe.skips(self.id, names, facts))
     }
 
-    /// Whether this node is a server, that is, not a pure client.
+    /// Returns whether this node is a server, rather than a pure client.
     #[must_use]
     pub const fn serves(&self) -> bool {
         !self.membership.is_client(self.id)

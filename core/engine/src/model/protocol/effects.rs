@@ -1,32 +1,36 @@
 //! The effects of a protocol step, and the write-only sink that receives them.
+//!
+//! A node acts on the world only by calling the methods of [`Effects`] on the `out` argument of its
+//! step. The engine implements that trait by carrying out each effect. A `Vec<Effect<P>>`
+//! implements it by recording the effects, so that they can be inspected or replayed later.
 
 use super::{Claim, Label, NodeId, Protocol, Resource, Rule, To};
 use crate::base::time::Span;
 use crate::trace::annotation::Annotation;
 
-/// An output of a step; effects are applied in the order emitted.
+/// An output of a step. Effects are applied in the order in which they are emitted.
 #[derive(Clone, Debug)]
 pub enum Effect<P: Protocol> {
-    /// Send a message, one copy to each recipient.
+    /// Sends a copy of the message to each recipient.
     Send(To, P::Msg),
-    /// Start or restart this timer.
+    /// Starts or restarts the timer.
     SetTimer(P::Timer, Span),
-    /// Cancel this timer, if it is running.
+    /// Cancels the timer, if it is running.
     CancelTimer(P::Timer),
-    /// Work that occupies a resource for this long at normal speed.
+    /// Submits work that occupies a resource for this long at normal speed.
     Work(P::Timer, Span, Resource),
-    /// Report a state change to the property checkers.
+    /// Reports a change of state to the property checkers.
     Claim(Claim),
-    /// The rule that caused the step, and what it was applied to.
+    /// Records the rule that caused the step, and what the rule was applied to.
     RecordRule(&'static Rule, Label),
-    /// An annotation for whole-run charts; it does not affect the run.
+    /// Records an annotation for charts of the whole run. The annotation does not affect the run.
     Note(Annotation),
 }
 
 /// The sink for a step's effects: the engine executes them, and a `Vec<Effect<P>>` records them.
 pub type Out<'a, P> = dyn Effects<P> + 'a;
 
-/// The actions available to a node; each emits one [`Effect`].
+/// The actions that are available to a node during a step.
 pub trait Effects<P: Protocol> {
     /// Sends `msg` to the destination `to`.
     fn send_to(&mut self, to: To, msg: P::Msg);

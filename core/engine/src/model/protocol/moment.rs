@@ -18,7 +18,7 @@ pub struct Moment {
 }
 
 impl Moment {
-    /// The environment for a node's step number `step`.
+    /// Creates the environment for a node's step number `step`.
     pub(crate) const fn new(local: i64, monotonic: i64, rng: Rng, node: NodeId, step: u64) -> Self {
         Self {
             local,
@@ -29,25 +29,27 @@ impl Moment {
         }
     }
 
-    /// The node's local clock, in microseconds. It can be negative.
+    /// Returns the node's local clock, in microseconds. The reading can be negative.
     #[must_use]
     pub const fn local(&self) -> i64 {
         self.local
     }
 
-    /// The node's monotonic clock, in microseconds: it is never set, so use it for durations.
+    /// Returns the node's monotonic clock, in microseconds. This clock is never set, so use it to
+    /// measure durations.
     #[must_use]
     pub const fn monotonic(&self) -> i64 {
         self.monotonic
     }
 
-    /// The `k`-th 64 random bits of this step.
+    /// Returns the `k`-th draw of this step, as 64 random bits. Within one step, the same `k`
+    /// always gives the same bits.
     #[must_use]
     pub const fn bits(&self, k: u32) -> u64 {
         self.rng.draw(self.node.0 as u32, k, self.step)
     }
 
-    /// A uniformly random span in `min..=max`, from the `k`-th draw of this step.
+    /// Returns a uniformly random span in `min..=max`, from the `k`-th draw of this step.
     #[must_use]
     pub const fn between(&self, min: Span, max: Span, k: u32) -> Span {
         let width = max.0.saturating_sub(min.0).saturating_add(1);

@@ -8,36 +8,38 @@ use serde::Serialize;
 /// A message type, with its names for the UI and reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Kind {
-    /// Its name in reports, such as `pre-prepare`.
+    /// The name in reports, such as `pre-prepare`.
     pub name: &'static str,
-    /// Its name in sentences, such as `PRE-PREPARE`.
+    /// The name in sentences, such as `PRE-PREPARE`.
     pub title: &'static str,
-    /// Its name with the indefinite article: `a PRE-PREPARE`.
+    /// The name with its indefinite article, such as `a PRE-PREPARE`.
     pub one: &'static str,
-    /// The letter that stands for it on screen.
+    /// The letter that stands for the kind on screen.
     pub letter: char,
-    /// What it does, in a sentence that starts with a verb.
+    /// What a message of this kind does, as a sentence that starts with a verb.
     #[serde(rename = "story")]
     pub description: &'static str,
-    /// How to interpret its label.
+    /// What the label of such a message refers to.
     pub about: About,
-    /// The narration for beginners when it is sent; empty if it is not narrated.
+    /// The narration for beginners when such a message is sent, or empty if it is not narrated.
     ///
-    /// A template for [`say`](crate::text::template::say): `{who}` are the senders and
-    /// `{to}` the recipients, except in a broadcast; `{slot}` and `{round}` come from the label,
-    /// and `{value}` is the value in that slot, if known.
+    /// This is a template for [`say`](crate::text::template::say). `{who}` are the senders, and
+    /// `{to}` the recipients, except in a broadcast. `{slot}` and `{round}` come from the label,
+    /// and `{value}` is the value in that slot, if it is known.
     #[serde(rename = "news")]
     pub narration: &'static str,
-    /// Its colour, if not the usual one for its place among the kinds.
+    /// The kind's colour. With `None`, the colour follows from the kind's index.
     #[serde(skip)]
     pub hue: Option<Hue>,
-    /// Its shape likewise, as the place of the kind that usually has it, or as [`CROSS`](crate::drawing::shape::CROSS).
+    /// The kind's shape, given as the index of the kind that usually has that shape, or as
+    /// [`CROSS`](crate::drawing::shape::CROSS). With `None`, the shape follows from the kind's own
+    /// index.
     #[serde(skip)]
     pub shape: Option<u8>,
 }
 
 impl Kind {
-    /// A kind without narration.
+    /// Creates a kind without narration.
     #[must_use]
     pub const fn new(
         name: &'static str,
@@ -66,14 +68,14 @@ impl Kind {
         with_article => one: &'static str,
     }
 
-    /// Gives it a colour, such as that of the value that it carries.
+    /// Sets the kind's colour, for example to that of the value that it carries.
     #[must_use]
     pub const fn hue(mut self, hue: Hue) -> Self {
         self.hue = Some(hue);
         self
     }
 
-    /// Gives it a shape, so that a request keeps one along its way.
+    /// Sets the kind's shape, so that a request can keep one shape along its way.
     #[must_use]
     pub const fn shape(mut self, shape: u8) -> Self {
         self.shape = Some(shape);

@@ -1,27 +1,31 @@
-//! Scripted events: the names, recipients and arrival times of an `event` action.
+//! The arguments of the script action `event`.
+//!
+//! This action makes a node perform a local event or send a message. The script can name the
+//! events, and can fix when the message arrives at each recipient.
 
 use super::NodeId;
 use crate::base::time::{Span, Time};
 use crate::model::parameter::Args;
 
-/// The values of an `event` action.
+/// The parsed arguments of an `event` action.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ScriptedEvent {
     /// The name of the event.
     pub name: Option<&'static str>,
-    /// The recipients of its message; none for a local event.
+    /// The recipients of the event's message. A local event has none.
     pub recipients: Vec<NodeId>,
-    /// The name of its message, which by default is that of the event.
+    /// The name of the event's message, which by default is the name of the event.
     pub message_name: Option<&'static str>,
     /// The names of the receive events, in the order of the recipients; empty if they have none.
     pub received_as: Vec<&'static str>,
-    /// One arrival time for all recipients or one for each; empty if the network decides.
+    /// The arrival times: either one for all recipients, or one for each. The list is empty if the
+    /// network decides.
     pub arrivals: Vec<Time>,
 }
 
 impl ScriptedEvent {
-    /// Reads the values of an `event` action.
+    /// Reads the arguments of an `event` action.
     #[must_use]
     pub fn of(args: &Args) -> Self {
         let several = args.nodes("recipients").iter().copied();
@@ -38,13 +42,13 @@ impl ScriptedEvent {
         }
     }
 
-    /// The name of the receive event at a recipient.
+    /// Returns the name of the receive event at a recipient, if the script gives one.
     #[must_use]
     pub fn receive_name(&self, recipient: NodeId) -> Option<&'static str> {
         self.received_as.get(self.place(recipient)?).copied()
     }
 
-    /// When the message arrives at a recipient, if the script says so.
+    /// Returns when the message arrives at a recipient, if the script says so.
     #[must_use]
     pub fn arrival(&self, recipient: NodeId) -> Option<Time> {
         let own = self.arrivals.get(self.place(recipient)?);

@@ -1,4 +1,7 @@
 //! A system's own script actions, and the names that it gives to nodes.
+//!
+//! The engine defines the actions that all systems share, such as a crash. A system can add its own
+//! in `Spec::actions`. The methods here check which nodes may perform such an action.
 
 use crate::base::interning::interned;
 use crate::fault::{Family, Fault};
@@ -33,14 +36,14 @@ pub const ACTION: Fault = Fault {
 };
 
 impl Spec {
-    /// Whether an action is one of this system's own.
+    /// Returns whether an action is one of this system's own.
     #[must_use]
     pub fn owns(&self, action: &Fault) -> bool {
         let mut own = self.actions.iter();
-        own.any(|it| it.name == action.name)
+        own.any(|own_action| own_action.name == action.name)
     }
 
-    /// Checks the arguments of one of its own actions against the nodes and the settings.
+    /// Checks the arguments of one of the system's own actions against the nodes and the settings.
     pub fn check_own_action(
         &self,
         args: &Args,
@@ -51,7 +54,8 @@ impl Spec {
         (self.check_action_settings)(args, settings, membership)
     }
 
-    /// The membership with the system's node names, if it has any and the settings are valid.
+    /// Returns the membership with the system's node names, if the system has any and the settings
+    /// are valid.
     pub(crate) fn name_nodes(
         &self,
         membership: Membership,
@@ -67,7 +71,8 @@ impl Spec {
         }
     }
 
-    /// Whether a node's role can perform an action; true for all that are not the system's own.
+    /// Returns whether a node's role can perform an action. This is always true for an action that
+    /// is not the system's own.
     #[must_use]
     pub fn lets_perform(&self, action: &Fault, node: NodeId, membership: &Membership) -> bool {
         let mut args = Args::default();
@@ -89,7 +94,8 @@ impl Scenario {
                 .is_ok()
     }
 
-    /// Recomputes the system's node names, which an edit of the settings or the seed outdates.
+    /// Recomputes the system's node names. Call this after an edit of the settings or the seed, on
+    /// which the names depend.
     pub(crate) fn with_node_names(mut self) -> Self {
         self.membership = self
             .spec

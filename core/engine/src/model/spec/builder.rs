@@ -1,4 +1,7 @@
-//! Builds a [`Spec`] in a constant expression.
+//! The builder methods of a [`Spec`].
+//!
+//! Every method is `const`, so a system can declare its `Spec` as a constant and set only the
+//! fields that differ from the defaults.
 
 use super::{
     ArgumentCheck, Choice, CutDefinition, Focus, Machine, NodeNames, Sentences, Stage, Uses,
@@ -25,7 +28,7 @@ use crate::scenario::Scenario;
 use crate::world::{Start, World};
 
 impl Spec {
-    /// The defaults of every field, for [`Spec::bare`].
+    /// Returns a `Spec` in which every other field has its default, for [`Spec::bare`].
     pub(crate) const fn with_defaults(name: &'static str, start: Start) -> Self {
         Self {
             name,
@@ -160,7 +163,8 @@ impl Spec {
         self
     }
 
-    /// Leaves room for a tally on the stage.
+    /// Declares that the system has votings, so that the stage leaves room for their count of
+    /// votes.
     #[must_use]
     pub const fn with_votings(mut self) -> Self {
         self.has_votings = true;

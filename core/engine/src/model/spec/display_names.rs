@@ -9,7 +9,8 @@ use crate::text::language::t;
 use crate::text::template::capital;
 
 impl Spec {
-    /// The translated label of a parameter's value: `Power of two choices` for `two-choices`.
+    /// Returns the translated label of a parameter's value, such as `Power of two choices` for
+    /// `two-choices`.
     #[must_use]
     pub fn choice_label(&self, parameter: &str, value: &str) -> String {
         let mut all = self.parameters.iter().chain(self.workload);
@@ -18,14 +19,16 @@ impl Spec {
         capital(t(label.unwrap_or(value)))
     }
 
-    /// The English name of a stage, a timer, a kind of work or a fact, by its identifier.
+    /// Returns the English name of a stage, a timer, a kind of work or a fact, given its
+    /// identifier.
     #[must_use]
     pub fn word<'a>(&self, name: &'a str) -> &'a str {
         let stage = self.stages.iter().find(|stage| stage.name == name);
         (lookup(self.labels, name).or(stage.map(|stage| stage.title))).unwrap_or(name)
     }
 
-    /// The English name of what its nodes enter: a round, unless the label `entered-round` says otherwise.
+    /// Returns the English name of what the system's nodes enter. This is the word for a round,
+    /// unless the label `entered-round` says otherwise.
     #[must_use]
     pub fn entered_word(&self) -> Option<&'static str> {
         lookup(self.labels, "entered-round").or(self.words.round)

@@ -1,4 +1,8 @@
-//! A system's terms and sentences for what all systems have.
+//! A system's own words for the concepts and events that all systems share.
+//!
+//! The engine knows only generic terms, such as round and slot, but a caption should say "view" for
+//! pBFT and "term" for Raft. [`Words`] holds such terms, and [`Sentences`] holds the templates that
+//! narrate generic events.
 
 use crate::model::protocol::About;
 use crate::text;
@@ -8,20 +12,20 @@ use crate::text;
 pub struct Words {
     /// The system's word for a period with one leader, such as `view` or `term`.
     pub round: Option<&'static str>,
-    /// A position in the log: `number`, `index`.
+    /// The word for a position in the log, such as `number` or `index`.
     pub slot: Option<&'static str>,
-    /// The leader: `primary`, `leader`.
+    /// The word for the leader, such as `primary` or `leader`.
     pub leads: Option<&'static str>,
-    /// A node that is not the leader, if there is a term for it: `backup`, `follower`.
+    /// The word for a node that is not the leader, such as `backup` or `follower`.
     pub follows: Option<&'static str>,
-    /// The final state of a value at a node: `executed`, `applied`.
+    /// The word for the final state of a value at a node, such as `executed` or `applied`.
     pub done: &'static str,
-    /// Whether sentences call its requests jobs.
+    /// Whether sentences call the system's requests jobs.
     pub jobs: bool,
 }
 
 impl Words {
-    /// No rounds, no log, no leader.
+    /// The terms of a system without rounds, a log or a leader.
     pub const NONE: Self = Self {
         round: None,
         slot: None,
@@ -32,9 +36,10 @@ impl Words {
     };
 }
 
-/// Narration of generic events: templates for [`say`](crate::text::template::say).
+/// The templates that narrate generic events, for [`say`](crate::text::template::say).
 ///
-/// `{who}` are the nodes. A field has no value if the run does not provide one.
+/// The comment on each template describes its event, and names the fields that it can use. In all
+/// templates, `{who}` are the nodes that act. A field has no value if the run does not provide one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sentences {
     /// A client issues the operation `{op}`.
@@ -119,7 +124,7 @@ impl Sentences {
         applied_no_op: None,
     };
 
-    /// The template for the subject of a message or a rule.
+    /// Returns the template for the subject of a message or a rule.
     #[must_use]
     pub const fn about(&self, about: About) -> &'static str {
         match about {

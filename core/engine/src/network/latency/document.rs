@@ -63,10 +63,12 @@ pub(crate) fn read(field: Field<'_>, nodes: u16) -> Result<Latency, Problem> {
     }
 }
 
+/// Reads the required field `name` as milliseconds.
 fn span(from: &Object<'_>, name: &str) -> Result<Span, Problem> {
     from.need(name, "a number of milliseconds")?.span()
 }
 
+/// Returns `span`, or an error for the field `name` if `span` is less than `min`.
 fn at_least(from: &Object<'_>, name: &str, span: Span, min: Span) -> Result<Span, Problem> {
     if span >= min {
         return Ok(span);
@@ -79,6 +81,7 @@ fn at_least(from: &Object<'_>, name: &str, span: Span, min: Span) -> Result<Span
     Err(Problem::new(from.path_to(name), message))
 }
 
+/// Reads a Pareto model. The shape is stored in thousandths, so it may have at most three decimals.
 fn read_pareto(from: &Object<'_>) -> Result<Latency, Problem> {
     from.only(&["model", "min_ms", "shape", "max_ms"])?;
     let min = span(from, "min_ms")?;
@@ -98,11 +101,13 @@ fn read_pareto(from: &Object<'_>) -> Result<Latency, Problem> {
     })
 }
 
-/// The default maximum of a Pareto model.
+/// Returns the default maximum of a Pareto model, which is 100 times its minimum.
 fn default_pareto_max(min: Span) -> Span {
     Span(min.0.saturating_mul(100).min(Span::MAX.0))
 }
 
+/// Reads a model of regions. The table of round-trip times may be omitted if all regions are built
+/// in.
 fn read_regions(from: &Object<'_>, nodes: u16) -> Result<Latency, Problem> {
     from.only(&["model", "places", "of", "round_trip_ms", "jitter_ms"])?;
     let names = read_region_names(from)?;
@@ -126,6 +131,7 @@ fn read_regions(from: &Object<'_>, nodes: u16) -> Result<Latency, Problem> {
     })))
 }
 
+/// Reads the field `places`, a non-empty list of distinct names.
 fn read_region_names(from: &Object<'_>) -> Result<Vec<String>, Problem> {
     let field = from.need("places", "a list of names")?;
     let path = field.path.clone();
@@ -146,6 +152,7 @@ fn read_region_names(from: &Object<'_>) -> Result<Vec<String>, Problem> {
     Ok(places)
 }
 
+/// Reads the region of each node, which may be given by name or by index.
 fn read_assignment(field: Field<'_>, places: &[String], nodes: u16) -> Result<Vec<u16>, Problem> {
     let place = |entry: Field<'_>| {
         let named = entry.value.as_str();
@@ -167,12 +174,13 @@ fn read_assignment(field: Field<'_>, places: &[String], nodes: u16) -> Result<Ve
     field.list(nodes.into())?.into_iter().map(place).collect()
 }
 
+/// Reads the square table of round-trip times.
 fn read_table(field: Field<'_>, places: usize) -> Result<Vec<Vec<Span>>, Problem> {
     let row = |field| entries(field, places)?.iter().map(Field::span).collect();
     entries(field, places)?.into_iter().map(row).collect()
 }
 
-/// A list with one entry per region.
+/// Reads a list that must have exactly one entry for each region.
 fn entries(field: Field<'_>, places: usize) -> Result<Vec<Field<'_>>, Problem> {
     let path = field.path.clone();
     let entries = field.list(MAX_REGIONS)?;
@@ -186,7 +194,7 @@ fn entries(field: Field<'_>, places: usize) -> Result<Vec<Field<'_>>, Problem> {
     Err(Problem::new(path, message))
 }
 
-/// The model as scenario JSON; `brief` omits defaults.
+/// Converts the model to scenario JSON. With `brief`, fields that have their defaults are omitted.
 pub(crate) fn write(latency: &Latency, brief: bool) -> Value {
     match latency {
         Latency::Constant(span) => json!({ "model": "constant", "ms": ms(*span) }),
@@ -243,6 +251,7 @@ fn write_regions(regions: &Regions, brief: bool) -> Value {
     document
 }
 
+/// Sets a field of the document, unless the field is to be left out.
 fn put(document: &mut Value, name: &str, value: Value, left_out: bool) {
     if !left_out {
         document[name] = value;

@@ -1,4 +1,6 @@
 //! Histograms and percentiles of a latency model, estimated by sampling.
+//!
+//! The samples use a fixed seed, so the same model always gives the same estimates.
 
 use super::Latency;
 use crate::base::rng::{Rng, Stream};
@@ -8,6 +10,7 @@ use crate::primitives::node::NodeId;
 use std::cell::Cell;
 use std::collections::BinaryHeap;
 
+/// The number of samples behind each estimate.
 const DRAWS: u64 = 8192;
 
 thread_local! {
@@ -17,9 +20,10 @@ thread_local! {
 }
 
 impl Latency {
-    /// A histogram of this model: evenly spaced bin centres, and the fraction of messages in each.
+    /// Returns a histogram of this model, as evenly spaced bin centres with the fraction of
+    /// messages in each bin.
     ///
-    /// It ends at the 99th percentile. A constant model has a single bin.
+    /// The histogram ends at the 99th percentile. A constant model has a single bin.
     #[must_use]
     pub fn histogram(&self, points: usize) -> Vec<(Span, f64)> {
         let samples = ascending(self.samples().into_iter());
@@ -43,7 +47,7 @@ impl Latency {
         shares.into_iter().enumerate().map(point).collect()
     }
 
-    /// The 99.9th percentile of the latency.
+    /// Returns the 99.9th percentile of the latency.
     #[must_use]
     pub fn p999(&self) -> Span {
         let known = LAST_P999.take().filter(|(model, _)| model == self);
@@ -52,6 +56,7 @@ impl Latency {
         span
     }
 
+    /// Estimates the 99.9th percentile, without using the cache.
     fn sampled_p999(&self) -> Span {
         let mut samples = BinaryHeap::from(self.samples());
         let slower = DRAWS - 1 - DRAWS * 999 / 1000;
@@ -59,7 +64,7 @@ impl Latency {
         Span(max.unwrap_or_default())
     }
 
-    /// Samples in microseconds, over all pairs of distinct nodes.
+    /// Returns samples in microseconds, spread over all pairs of distinct nodes.
     fn samples(&self) -> Vec<u64> {
         let rng = Rng::new(0, Stream::Latency);
         let draw = |k: u64| {
@@ -70,7 +75,8 @@ impl Latency {
         (0..DRAWS).map(draw).collect()
     }
 
-    /// The `k`-th pair of distinct nodes, cycling through all pairs whose latencies may differ.
+    /// Returns the `k`-th pair of distinct nodes, cycling through all pairs whose latencies may
+    /// differ.
     #[must_use]
     pub fn pair(&self, k: u64) -> (NodeId, NodeId) {
         let nodes = match self {

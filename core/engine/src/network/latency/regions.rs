@@ -1,4 +1,8 @@
-//! Latency by region: half the round-trip time from a table, plus jitter.
+//! The latency model in which nodes are placed in geographic regions.
+//!
+//! A message takes half the round-trip time between the regions of its sender and its recipient,
+//! plus a random jitter. A scenario can give its own table of round-trip times, or name regions
+//! from a built-in table.
 
 use crate::base::rng::below;
 use crate::base::time::Span;
@@ -18,7 +22,8 @@ pub struct Regions {
 }
 
 impl Regions {
-    /// The first `count` of [`KNOWN_REGIONS`], with nodes assigned round robin.
+    /// Creates a model with the first `count` of [`KNOWN_REGIONS`], to which nodes are assigned
+    /// round robin.
     #[must_use]
     pub fn known(count: usize, jitter: Span) -> Self {
         let names: Vec<String> = KNOWN_REGIONS
@@ -34,7 +39,7 @@ impl Regions {
         }
     }
 
-    /// The minimum one-way latency between two nodes: half the round-trip time.
+    /// Returns the minimum one-way latency between two nodes, which is half the round-trip time.
     #[must_use]
     pub fn one_way_latency(&self, from: NodeId, to: NodeId) -> Span {
         let row = self.round_trip.get(self.region_of(from));
@@ -42,7 +47,7 @@ impl Regions {
         Span(round_trip.map_or(0, |span| span.0 / 2))
     }
 
-    /// The maximum one-way latency between any two regions, jitter included.
+    /// Returns the maximum one-way latency between any two regions, including jitter.
     pub(super) fn upper_bound(&self) -> Span {
         let ways = self.round_trip.iter().flatten().map(|span| span.0 / 2);
         Span(ways.max().unwrap_or(0) + self.jitter.0)
@@ -57,7 +62,7 @@ impl Regions {
         self.of[node.index()] = place;
     }
 
-    /// The index of a node's region.
+    /// Returns the index of a node's region.
     #[must_use]
     pub fn region_of(&self, node: NodeId) -> usize {
         let given = self.of.get(node.index()).map(|place| usize::from(*place));
@@ -97,7 +102,7 @@ const ROUND_TRIPS: [[u64; 8]; 8] = [
     [198, 140, 312, 256, 288, 152, 106, 1],
 ];
 
-/// The round-trip times between these regions, if all are built in.
+/// Returns the round-trip times between these regions, if all of them are built in.
 pub(super) fn known_round_trips(places: &[String]) -> Option<Vec<Vec<Span>>> {
     let index = |place: &String| KNOWN_REGIONS.iter().position(|known| known == place);
     let at: Option<Vec<usize>> = places.iter().map(index).collect();

@@ -1,10 +1,12 @@
-//! Latency as one number: the mean of any model.
+//! Reads and changes the mean of any latency model, so that latency can be treated as a single
+//! number.
 
 use crate::base::time::Span;
 use crate::network::latency::Latency;
 use std::rc::Rc;
 
-/// The mean one-way delay; sampled, to a tenth of a millisecond, where the model does not state it.
+/// Returns the mean one-way latency. If the model does not state its mean, the mean is sampled and
+/// rounded to a tenth of a millisecond.
 #[must_use]
 pub fn mean(latency: &Latency) -> Span {
     match latency {
@@ -15,7 +17,7 @@ pub fn mean(latency: &Latency) -> Span {
     }
 }
 
-/// The same model, scaled to another mean.
+/// Returns the same kind of model, scaled so that its mean is `target`.
 #[must_use]
 pub fn with_mean(latency: &Latency, target: Span) -> Latency {
     if mean(latency) == target {
@@ -35,7 +37,7 @@ pub fn with_mean(latency: &Latency, target: Span) -> Latency {
         Latency::Constant(span) => scale(span),
         Latency::Uniform { min, max } => {
             scale(min);
-            // Whole milliseconds, unless that changes the spread by much.
+            // Round the minimum to whole milliseconds, unless that would change the spread by much.
             let unit = if target - *min >= Span::from_ms(4) {
                 1000
             } else {
