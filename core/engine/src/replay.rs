@@ -1,4 +1,4 @@
-//! Runs a scenario again, to answer what the run at hand cannot tell.
+//! Runs a scenario again, to answer questions that the current run cannot answer.
 //!
 //! A run is a pure function of its scenario, so a second run can recover events that the first did
 //! not keep. This module reads those events in bounded memory. [`trials`] runs changed scenarios
@@ -19,11 +19,12 @@ use trials::SLICE;
 /// How many events may pile up before they are discarded.
 const MAX_KEPT: usize = 1 << 14;
 
-/// Gets the replayed run just after each step, and the events of that step.
+/// A callback that receives the replayed run just after each step, together with the events of that
+/// step.
 pub type Reader<'a> = dyn FnMut(&dyn World, &[Event]) -> ControlFlow<()> + 'a;
 
-/// Replays a run up to its present, or until `read` breaks. Returns the replayed run, which knows
-/// the values behind the digests that it has met.
+/// Replays a run up to its current event, or until `read` breaks. Returns the replayed run, which
+/// knows the values behind the digests that have occurred in it.
 pub async fn replay(world: &dyn World, read: &mut Reader<'_>) -> Box<dyn World> {
     replay_from_start(world.scenario(), world.events(), read).await
 }
@@ -49,7 +50,8 @@ pub async fn replay_from_start(
             break;
         }
         if events.len() > MAX_KEPT {
-            // A permanent limit could evict a step's events before they are read.
+            // Discard the old events by lowering the limit for a moment. A permanent limit could
+            // evict a step's events before they are read.
             again.set_event_limit(1);
             again.set_event_limit(usize::MAX);
         }
@@ -57,7 +59,8 @@ pub async fn replay_from_start(
     again
 }
 
-/// Continues a replay until a condition holds.
+/// Returns the result with which a [`Reader`] stops the replay if `is_done`, and continues it
+/// otherwise.
 pub const fn until(is_done: bool) -> ControlFlow<()> {
     if is_done {
         ControlFlow::Break(())

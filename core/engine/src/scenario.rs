@@ -1,32 +1,36 @@
-//! The scenario document: the JSON input that fully determines a run.
+//! The scenario: the JSON document that fully determines a run.
 //!
-//! | field | means | left out |
+//! [`Scenario::parse`] validates a document and fills in its defaults, so a [`Scenario`] can always
+//! be run. [`Scenario::to_value`] and [`Scenario::canonical`] write a scenario back as JSON. A
+//! document has these fields:
+//!
+//! | Field | Meaning | Default |
 //! |---|---|---|
-//! | `version` | of the document: 1 | 1 |
-//! | `protocol` | the system's name | `pbft` |
-//! | `cast` | how many nodes play each role, by the role's plural; numbered in the order of the roles | as the system says |
-//! | `nodes` | short for the main role, such as pBFT's replicas, 1 to 1024 | 4 |
-//! | `clients` | short for the clients, 0 to 64; they come after all others | 1 |
-//! | `seed` | the random seed, 0 to 2^53-1 | 1 |
-//! | `quorum` | the votes that decide, 1 to n, in place of those of theory; a setting, for systems that have it | `null` |
-//! | `latency` | how long messages take: see `network/latency/document.rs` | uniform, 20 to 60 ms |
-//! | `fifo` | whether each channel delivers in the order of sending | as the system says; mostly `false` |
-//! | `processing_ms` | how long a server takes to handle one received message | 0 |
-//! | `bandwidth_mbit` | the bandwidth of a server's uplink, in systems whose messages have sizes | unlimited |
-//! | `workload` | what is asked: those parameters of `model/workload.rs` that the system takes | as the parameters say |
-//! | `settings` | what may be set about the system: its parameters, which `quorumscope describe` prints | as the parameters say |
-//! | `code` | the program of the system `own`: see [`code`] | an echo server |
-//! | `script` | what is done to the run: see `fault/actions/` | nothing |
-//! | `script[].at_ms` | when it is done | 0 |
-//! | `script[].do` | what is done; its own fields stand beside it | |
-//! | `script[].until_ms` | when it ends, if it is something that lasts | never |
-//! | `until_ms` | when the run ends at the latest | 20000 |
-//! | `title`, `description`, `notes` | the author's [`Commentary`], which does not affect the run | none |
-//! | `names` | display names of nodes, which do not affect the run either | none |
-//! | `request_names` | display names of the requests m1, m2 and so on | none |
+//! | `version` | The version of the document format. | 1 |
+//! | `protocol` | The name of the system. | `pbft` |
+//! | `cast` | The number of nodes in each role, by the role's plural. Nodes are numbered in the order of the roles. | set by the system |
+//! | `nodes` | Shorthand for the size of the main role, such as pBFT's replicas, from 1 to 1024. | 4 |
+//! | `clients` | Shorthand for the number of clients, from 0 to 64. Clients are numbered last. | 1 |
+//! | `seed` | The random seed, from 0 to 2^53 - 1. | 1 |
+//! | `quorum` | A quorum size from 1 to n, in place of the theoretical one. Only some systems have this setting. | `null` |
+//! | `latency` | How long messages take. See `network/latency/document.rs`. | uniform, 20 to 60 ms |
+//! | `fifo` | Whether each channel delivers in the order of sending. | set by the system, mostly `false` |
+//! | `processing_ms` | How long a server takes to handle one received message. | 0 |
+//! | `bandwidth_mbit` | The bandwidth of a server's uplink, in systems whose messages have sizes. | unlimited |
+//! | `workload` | What the clients request, using the parameters of `model/workload.rs` that the system accepts. | set by each parameter |
+//! | `settings` | The system's own parameters, which `quorumscope describe` prints. | set by each parameter |
+//! | `code` | The program of the system `own`. See [`code`]. | an echo server |
+//! | `script` | The timed actions, such as faults. See `fault/actions/`. | empty |
+//! | `script[].at_ms` | When the action begins. | 0 |
+//! | `script[].do` | The name of the action. Its arguments are further fields of the same object. | required |
+//! | `script[].until_ms` | When the action ends, if it has a duration. | never |
+//! | `until_ms` | The time limit of the run. | 20000 |
+//! | `title`, `description`, `notes` | The author's [`Commentary`], which does not affect the run. | none |
+//! | `names` | The display names of nodes, which do not affect the run either. | none |
+//! | `request_names` | The display names of the requests m1, m2 and so on. | none |
 //!
-//! Times are milliseconds with up to three decimals. Anything else is rejected. Every later version
-//! of the parser must accept this version.
+//! Times are in milliseconds, with up to three decimals. Anything else is rejected. Every later
+//! version of the parser must accept documents of this version.
 
 use crate::base::json;
 use crate::base::problem::Problem;
@@ -71,7 +75,7 @@ pub use seed::{parse_seed, seed_of_text};
 pub use top_level::TOP_LEVEL_FIELDS;
 pub use traitors::Traitors;
 
-/// The version of the document that is written.
+/// The version of the document format that this code writes.
 pub const VERSION: i64 = 1;
 
 /// The setting that names a scenario's demo.
@@ -82,7 +86,7 @@ pub(crate) const DEMO: &str = "demo";
 pub struct Scenario {
     /// The system that runs.
     pub spec: &'static Spec,
-    /// How many nodes play each of its roles.
+    /// How many nodes play each of the system's roles.
     pub membership: Membership,
     /// The random seed; at most 2^53 - 1, so that every JSON parser represents it exactly.
     pub seed: u64,
@@ -96,7 +100,7 @@ pub struct Scenario {
     pub script: Vec<FaultInjection>,
     /// When the run ends at the latest.
     pub until: Time,
-    /// Whether channels are FIFO, if that is not the system's default: see [`Self::is_fifo`].
+    /// Whether channels are FIFO, if that differs from the system's default. See [`Self::is_fifo`].
     pub fifo: Option<bool>,
     /// What the author says about the run.
     pub commentary: Commentary,
@@ -112,7 +116,7 @@ impl Default for Scenario {
 }
 
 impl Scenario {
-    /// The default scenario of a system.
+    /// Returns the default scenario of a system.
     #[must_use]
     pub fn of(spec: &'static Spec) -> Self {
         Self {
@@ -132,42 +136,42 @@ impl Scenario {
         .with_node_names()
     }
 
-    /// Reads a document.
+    /// Parses a scenario from the text of a JSON document.
     ///
     /// # Errors
-    /// Rejects invalid JSON or an invalid scenario, and names the field.
+    /// Returns a [`Problem`] that names the field if the JSON or the scenario is invalid.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         Self::from_value(&json::parse(text)?)
     }
 
-    /// Reads a document that is JSON already.
+    /// Reads a scenario from a JSON value.
     ///
     /// # Errors
-    /// Rejects an invalid scenario, and names the field.
+    /// Returns a [`Problem`] that names the field if the scenario is invalid.
     pub fn from_value(document: &Value) -> Result<Self, Problem> {
         read::scenario(document)
     }
 
-    /// The document with its defaults filled in, as reports print it.
+    /// Returns the scenario as a document with its defaults filled in, as reports print it.
     #[must_use]
     pub fn to_value(&self) -> Value {
         write::scenario(self, false)
     }
 
-    /// The canonical document, without defaults: equal scenarios give equal text.
+    /// Returns the canonical document, which omits defaults. Equal scenarios give equal text.
     #[must_use]
     pub fn canonical(&self) -> Value {
         write::scenario(self, true)
     }
 
-    /// The properties that its run checks, in the order of `World::properties`: those of its
-    /// system, and then those of the audit.
+    /// Returns the properties that a run of this scenario checks, in the order of
+    /// `World::properties`: the system's own, followed by those of the audit.
     pub fn properties(&self) -> impl DoubleEndedIterator<Item = &'static Property> + Clone + use<> {
-        let audited = registry::accountability_of(self).map_or(&[][..], |it| it.properties);
+        let audited = registry::accountability_of(self).map_or(&[][..], |audit| audit.properties);
         self.spec.properties.iter().chain(audited).copied()
     }
 
-    /// The quorum sizes in force, if the system uses quorums.
+    /// Returns the quorum sizes in force, or `None` if the system uses no quorums.
     #[must_use]
     pub fn quorums(&self) -> Option<Quorums> {
         self.spec
@@ -175,17 +179,19 @@ impl Scenario {
             .map(|count| count(&self.settings, &self.membership))
     }
 
-    /// The quorum sizes given to the nodes; unanimity if the system uses no quorums.
+    /// Returns the quorum sizes that the nodes are given. In a system without quorums, a quorum is
+    /// all servers.
     #[must_use]
     pub fn votes(&self) -> Quorums {
         let all = || Quorums::unanimous(self.servers().into());
         self.quorums().unwrap_or_else(all)
     }
 
-    /// A node's Byzantine behaviour, if the script has given it one by an instant.
+    /// Returns the name of a node's Byzantine behaviour, if the script has given it one by the
+    /// instant `by`.
     ///
-    /// Of several behaviours, one other than `silent` is preferred. A node that only lies in single
-    /// messages has the behaviour `dictate`.
+    /// If the node has several behaviours, one other than `silent` is preferred. A node that only
+    /// lies in single messages has the behaviour `dictate`.
     #[must_use]
     pub fn behaviour_of(&self, node: NodeId, by: Time) -> Option<&'static str> {
         let mut actions = self.script.iter().filter(|action| action.at <= by);
@@ -198,26 +204,28 @@ impl Scenario {
         Some(behaviours.find(|name| *name != "silent").unwrap_or(first))
     }
 
-    /// The nodes that the script has made Byzantine by an instant, in ascending order.
+    /// Returns the nodes that the script has made Byzantine by the instant `by`, in ascending
+    /// order.
     pub fn byzantine_by(&self, by: Time) -> impl Iterator<Item = NodeId> + '_ {
         let nodes = (0..self.total_nodes()).map(NodeId);
         let traitors = Traitors::of(self);
         nodes.filter(move |node| traitors.includes(*node, by))
     }
 
-    /// The number of servers, that is, of nodes other than clients; they are numbered first.
+    /// Returns the number of servers. All nodes other than clients are servers, and they are
+    /// numbered first.
     #[must_use]
     pub const fn servers(&self) -> u16 {
         self.membership.servers()
     }
 
-    /// The number of clients.
+    /// Returns the number of clients.
     #[must_use]
     pub const fn clients(&self) -> u16 {
         self.membership.clients()
     }
 
-    /// The total number of nodes.
+    /// Returns the total number of nodes.
     #[must_use]
     pub const fn total_nodes(&self) -> u16 {
         self.membership.total()

@@ -1,4 +1,8 @@
-//! `Claim`, which a node reports to the property checkers, and operator commands to a cluster.
+//! The claims that a node makes about itself, and the commands that an operator gives to a cluster.
+//!
+//! The engine cannot look inside a protocol's state. A node therefore reports each important
+//! change, such as executing a value or starting a round, as a [`Claim`]. The property checkers and
+//! the narration both work from these claims.
 
 use super::label::Label;
 use super::node::NodeId;
@@ -7,9 +11,9 @@ use crate::base::time::Span;
 use smallvec::SmallVec;
 use std::rc::Rc;
 
-/// A fact that a node asserts about itself; checkers evaluate the claims of correct nodes.
+/// A fact that a node asserts about itself. Checkers evaluate the claims of correct nodes.
 ///
-/// Narration is generated from claims, so each carries all the data that its sentence needs.
+/// Narration is generated from claims, so each claim carries all the data that its sentence needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
     /// A log slot reached a protocol state, such as prepared or committed, at this node.
@@ -18,47 +22,48 @@ pub enum Claim {
         stage: u8,
         /// The slot, and the value there.
         label: Label,
-        /// How many nodes voted for it, itself included.
+        /// How many nodes voted for the value, including this node.
         votes: u32,
     },
     /// The node executed the value at a slot. An empty `ops` is a no-op.
     Applied {
-        /// Round in which it was decided, slot, digest.
+        /// The round in which the value was decided, its slot and its digest.
         label: Label,
         /// What was executed, in order.
         ops: Rc<[Op]>,
         /// The results, in the same order.
         results: Results,
     },
-    /// It installed the state at a slot by state transfer, instead of executing up to it.
+    /// The node installed the state at a slot by state transfer, instead of executing up to that
+    /// slot.
     StateTransferred {
         /// Last slot that the state contains, and the state's digest.
         label: Label,
     },
     /// The node lost its executions after a slot.
     RolledBack {
-        /// The last slot that it retains.
+        /// The last slot that the node retains.
         to: u64,
     },
-    /// It abandoned its round and requested a later one, as in a view change.
+    /// The node abandoned its round and requested a later round, as in a view change.
     RoundChangeRequested {
         /// The requested round.
         round: u32,
-        /// Whether its own timer expired; otherwise it joined other nodes.
+        /// Whether the node's own timer expired. Otherwise the node joined other nodes.
         timed_out: bool,
     },
     /// The node started a new round (view or term).
     Entered {
         /// The round.
         round: u32,
-        /// The node that it believes to be the leader, if any.
+        /// The leader as far as the node knows, if any.
         leader: Option<NodeId>,
     },
-    /// It accepted the result of its own request.
+    /// The client accepted the result of its own request.
     Answered {
         /// The operation.
         op: Op,
-        /// The result it accepted.
+        /// The accepted result.
         result: u64,
         /// The number of matching replies.
         by: u32,
@@ -69,15 +74,15 @@ pub enum Claim {
     Failed {
         /// The operation.
         op: Op,
-        /// Whether it used a fallback response; otherwise it gave up.
+        /// Whether the client used a fallback response. Otherwise the client gave up.
         degraded: bool,
     },
-    /// It processed an operation.
+    /// The node processed an operation.
     Worked {
         /// The operation.
         op: Op,
     },
-    /// It set its clock; readings are in microseconds.
+    /// The node set its clock. The readings are in microseconds.
     SetClock {
         /// The clock's value before the adjustment.
         before: i64,
@@ -86,21 +91,21 @@ pub enum Claim {
         /// The error bound of the new reading, if the node knows it.
         within: Option<Span>,
     },
-    /// It started or stopped suspecting a node.
+    /// The node started or stopped suspecting another node.
     Suspects {
-        /// The node.
+        /// The suspected node.
         node: NodeId,
         /// True if the suspicion starts, false if it ends.
         on: bool,
     },
-    /// It votes for a leader.
+    /// The node voted for a leader.
     Voted {
         /// The round of the election.
         round: u32,
-        /// The candidate that it votes for.
+        /// The candidate that got the vote.
         candidate: NodeId,
     },
-    /// It truncated its log from a slot on.
+    /// The node truncated its log from a slot on.
     Truncated {
         /// Round, slot and digest of the first deleted entry.
         label: Label,

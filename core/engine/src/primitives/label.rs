@@ -1,4 +1,5 @@
-//! The label of a message: what faults, traces and captions can read of it in any protocol.
+//! The label of a message, which is the part that faults, traces and captions can read in any
+//! protocol.
 
 use serde::Serialize;
 
@@ -8,11 +9,11 @@ use serde::Serialize;
 /// encoding is part of the trace, so it cannot change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Label {
-    /// View, round or term.
+    /// The view, round or term.
     pub view: u32,
-    /// Sequence number or slot; for a client's request, its number.
+    /// The sequence number or slot. For a client's request, this is the request's number.
     pub sequence: u64,
-    /// The digest of the value that it refers to; 0 is the null request or none.
+    /// The digest of the value that the message refers to. 0 means the null request, or no value.
     pub digest: u64,
 }
 

@@ -1,4 +1,11 @@
-//! Cluster membership: the roles of a system and the number of nodes in each.
+//! The nodes of a cluster: their roles, their IDs and their names.
+//!
+//! A system declares its [`Role`]s, such as replica and client, and a scenario says how many nodes
+//! each role has. The [`Membership`] assigns consecutive IDs in the order of the roles, so the
+//! servers come first and the clients follow.
+//!
+//! A `Membership` is `Copy`, and every node holds one. To allow this, each list of names is stored
+//! as a single interned string with one name on each line.
 
 use crate::base::interning::interned;
 use crate::base::setters::setters;
@@ -12,38 +19,40 @@ pub(crate) const MAX_ROLES: usize = 6;
 /// A role that nodes can have, such as replica or client.
 #[derive(Clone, Copy, Debug)]
 pub struct Role {
-    /// Its identifier, such as `replica`; people see [`Role::noun`].
+    /// The role's identifier, such as `replica`. Text for people uses [`Role::noun`].
     pub name: &'static str,
-    /// Its plural label in the UI, such as `Replicas`.
+    /// The role's plural label in the UI, such as `Replicas`.
     pub title: &'static str,
-    /// The field of the scenario that counts them; people see [`Role::nouns`].
+    /// The name of the scenario field that gives the number of nodes. Text for people uses
+    /// [`Role::nouns`].
     pub plural: &'static str,
     /// The prefix of short node names, such as `R` in `R2`, unless [`Role::prefix`] overrides it.
     pub letter: char,
-    /// Its position in the layout.
+    /// Where the role's nodes stand in the layout.
     pub place: Place,
     /// The minimum and maximum number of nodes.
     pub bounds: (u16, u16),
     /// The default number of nodes.
     pub default_count: u16,
-    /// Whether it issues the requests of the workload.
+    /// Whether the role's nodes issue the requests of the workload.
     pub issues_requests: bool,
-    /// Whether it is a server, that is, not a pure client. Clients are numbered after all servers.
+    /// Whether the role's nodes are servers, rather than pure clients. Clients are numbered after
+    /// all servers.
     pub serves: bool,
-    /// Whether it can be made Byzantine.
+    /// Whether the role's nodes can be made Byzantine.
     pub corruptible: bool,
-    /// What its nodes are called, if its identifiers are not the standard terms.
+    /// What the role's nodes are called, if its identifiers are not the standard terms.
     pub shown: Option<RoleName>,
 }
 
 /// What the nodes of one role are called.
 #[derive(Clone, Copy, Debug)]
 pub struct RoleName {
-    /// The singular in a sentence: `load balancer`.
+    /// The singular in a sentence, such as `load balancer`.
     pub one: &'static str,
     /// The plural.
     pub many: &'static str,
-    /// The prefix of a node's number: `LB` for `LB0`.
+    /// The prefix of a node's number, such as `LB` in `LB0`.
     pub prefix: &'static str,
 }
 
@@ -53,7 +62,8 @@ impl Role {
         issues_requests: bool,
     }
 
-    /// A server role that can be made Byzantine; override its names, place and counts.
+    /// A server role that can be made Byzantine. Use it as a base, and override its names, place
+    /// and counts.
     pub const SERVES: Self = Self {
         name: text!("node"),
         title: "Nodes",
@@ -68,7 +78,7 @@ impl Role {
         shown: None,
     };
 
-    /// Pure clients: they only issue requests.
+    /// The role of pure clients, which only issue requests.
     pub const CLIENT: Self = Self {
         name: text!("client"),
         title: "Clients",
@@ -83,7 +93,8 @@ impl Role {
         shown: None,
     };
 
-    /// A node that the user's program has called, such as `lin-kv`. No system lists this role.
+    /// The role of a service that the user's program has called, such as `lin-kv`. No system lists
+    /// this role.
     pub const SERVICE: Self = Self {
         name: text!("service node"),
         title: "Services",
@@ -93,7 +104,7 @@ impl Role {
         ..Self::CLIENT
     };
 
-    /// Whether its nodes pass the filter.
+    /// Returns whether the role's nodes pass the filter.
     #[must_use]
     pub const fn allows(&self, among: NodeFilter) -> bool {
         match among {
@@ -104,19 +115,19 @@ impl Role {
         }
     }
 
-    /// What one node is called in a sentence: `load balancer`.
+    /// Returns what one node is called in a sentence, such as `load balancer`.
     #[must_use]
     pub fn noun(&self) -> &'static str {
         self.shown.map_or(self.name, |name| name.one)
     }
 
-    /// What several are called in a sentence: `load balancers`.
+    /// Returns what several nodes are called in a sentence, such as `load balancers`.
     #[must_use]
     pub fn nouns(&self) -> &'static str {
         self.shown.map_or(self.plural, |name| name.many)
     }
 
-    /// The prefix of a node's number in its short name: `LB`.
+    /// Returns the prefix of a node's number in its short name, such as `LB`.
     #[must_use]
     pub fn prefix(&self) -> String {
         (self.shown).map_or_else(|| self.letter.into(), |name| name.prefix.into())
@@ -149,7 +160,8 @@ pub enum Place {
     Tier(u8),
 }
 
-/// The number of nodes in each role; node IDs are assigned in role order.
+/// The number of nodes in each role, together with the names of the nodes. Node IDs are assigned in
+/// the order of the roles.
 #[derive(Clone, Copy, Debug)]
 pub struct Membership {
     roles: &'static [Role],
@@ -161,8 +173,8 @@ pub struct Membership {
     /// The system's names for unnamed nodes, in the same format. They follow from the rest of the
     /// scenario, so they are neither compared nor written.
     default_names: &'static str,
-    /// The names of the services, one per line. They are a result of the run, so
-    /// they too are neither compared nor written.
+    /// The names of the services, one on each line. These names are a result of the run, so they
+    /// are neither compared nor written.
     pub(crate) service_names: &'static str,
     /// The scenario's names for the requests m1, m2 and so on, one per line.
     request_names: &'static str,
@@ -170,7 +182,8 @@ pub struct Membership {
     pub(crate) processing: u32,
     /// The bandwidth of a server's uplink in kbit/s; 0 if it is unlimited.
     pub(crate) bandwidth: u32,
-    /// Whether only crashed and Byzantine nodes count as faulty. No document holds it.
+    /// Whether checkers count only crashed and Byzantine nodes as faulty, as they did before
+    /// version 0.17.0. This flag is not part of any document.
     pub(crate) has_former_fault_model: bool,
 }
 
@@ -199,7 +212,7 @@ impl Membership {
         has_former_fault_model: false,
     };
 
-    /// The default number of nodes in each role.
+    /// Creates a membership with the default number of nodes in each role.
     #[must_use]
     pub fn with_default_counts(roles: &'static [Role]) -> Self {
         let mut counts = [0; MAX_ROLES];
@@ -222,9 +235,10 @@ impl Membership {
         }
     }
 
-    /// Sets the node count of the role at `index`; an index out of range changes nothing.
+    /// Returns a copy with `count` nodes in the role at `index`. An index out of range changes
+    /// nothing.
     ///
-    /// Nodes that remain keep their names.
+    /// The nodes that remain keep their names, even if their IDs change.
     #[must_use]
     pub fn with(self, index: usize, count: u16) -> Self {
         let mut counts = self.counts;
@@ -271,7 +285,7 @@ impl Membership {
         }
     }
 
-    /// The entries of the scenario's field `request_names`, each with its request's number.
+    /// Returns the entries of the scenario's field `request_names`, each with its request's number.
     pub fn request_names(&self) -> impl Iterator<Item = (u64, &'static str)> + use<> {
         (1..).zip(self.request_names.lines())
     }
@@ -284,23 +298,24 @@ impl Membership {
         }
     }
 
-    /// The name that the system gives to a node, such as `N8` for the identifier 8.
+    /// Returns the name that the system gives to a node, such as `N8` for the identifier 8.
     pub(crate) fn default_name(&self, node: NodeId) -> Option<&'static str> {
         line(self.default_names, node).or_else(|| self.address(node))
     }
 
-    /// The name that the scenario, or else the system, gives to a node.
+    /// Returns the name that the scenario, or else the system, gives to a node.
     #[must_use]
     pub fn given_name(&self, node: NodeId) -> Option<&'static str> {
         self.explicit_name(node).or_else(|| self.default_name(node))
     }
 
-    /// A node's entry in the scenario's field `names`.
+    /// Returns a node's entry in the scenario's field `names`.
     pub fn explicit_name(&self, node: NodeId) -> Option<&'static str> {
         line(self.names, node)
     }
 
-    /// Maelstrom's address of a node, such as `c0`, if the roles have its letters. Each role counts from 0.
+    /// Returns a node's address in the style of Maelstrom, such as `c0`, where each role counts
+    /// from 0. Returns `None` unless the roles have Maelstrom's letters, `n` and `c`.
     fn address(&self, node: NodeId) -> Option<&'static str> {
         let [Role { letter: 'n', .. }, Role { letter: 'c', .. }] = self.roles else {
             return None;
@@ -312,7 +327,7 @@ impl Membership {
         Some(interned(&format!("{}{number}", self.role(node).letter)))
     }
 
-    /// The named nodes with their names, in ascending order.
+    /// Returns the named nodes with their names, in ascending order of ID.
     pub fn given_names(&self) -> impl Iterator<Item = (NodeId, &'static str)> + use<> {
         let this = *self;
         let mut explicit = self.names.split('\n');
@@ -334,51 +349,53 @@ impl Membership {
             .flatten()
     }
 
-    /// The first name that is this number after some letters, such as `N7` or `P7` for 7.
+    /// Returns the first name that consists of some letters and this number, such as `N7` or `P7`
+    /// for 7.
     pub fn name_with_number(&self, digits: &str) -> Option<&'static str> {
         let mut names = self.given_names().map(|(_, name)| name);
         names
             .find(|name| name.trim_start_matches(|sign: char| sign.is_ascii_alphabetic()) == digits)
     }
 
-    /// The entries of the scenario's field `names`.
+    /// Returns the entries of the scenario's field `names`.
     pub(crate) fn explicit_names(&self) -> impl Iterator<Item = (NodeId, &'static str)> + use<> {
         let all = (0..).map(NodeId).zip(self.names.split('\n'));
         all.filter(|(_, name)| !name.is_empty())
     }
 
-    /// The roles.
+    /// Returns the system's roles.
     #[must_use]
     pub const fn roles(&self) -> &'static [Role] {
         self.roles
     }
 
-    /// The number of nodes in the role at `index`.
+    /// Returns the number of nodes in the role at `index`.
     #[must_use]
     pub fn count(&self, index: usize) -> u16 {
         self.counts.get(index).copied().unwrap_or(0)
     }
 
-    /// Whether each role has as many nodes as in `other`. Unlike `==`, it ignores names and costs.
+    /// Returns whether each role has as many nodes as in `other`. Unlike `==`, this ignores names,
+    /// processing time and bandwidth.
     #[must_use]
     pub fn has_sizes_of(&self, other: &Self) -> bool {
         self.counts == other.counts
     }
 
-    /// The node IDs of the role at `index`.
+    /// Returns the node IDs of the role at `index`.
     #[must_use]
     pub fn nodes_of(&self, index: usize) -> Range<u16> {
         let first: u16 = self.counts.iter().take(index).sum();
         first..first + self.count(index)
     }
 
-    /// Each role with its node IDs.
+    /// Returns each role with its node IDs.
     pub fn role_ranges(&self) -> impl Iterator<Item = (&'static Role, Range<u16>)> + '_ {
         let nodes = (0..self.roles.len()).map(|index| self.nodes_of(index));
         self.roles.iter().zip(nodes)
     }
 
-    /// The node IDs of the largest server role; the last such role in a tie.
+    /// Returns the node IDs of the largest server role, or of the last such role if several tie.
     #[must_use]
     pub fn peers(&self) -> Range<u16> {
         let serving = self.role_ranges().filter(|(role, _)| role.serves);
@@ -386,40 +403,43 @@ impl Membership {
         max.unwrap_or_default()
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     #[must_use]
     pub const fn total(&self) -> u16 {
         self.total
     }
 
-    /// The node IDs of the services that a run has met, in order of first use. They follow all
-    /// other nodes, are not in [`Self::total`], and pass no filter, so no action can name them.
+    /// Returns the node IDs of the services that a run has used so far, in order of first use.
+    ///
+    /// Services follow all other nodes and do not count towards [`Self::total`]. No filter accepts
+    /// a service, so no action can name one.
     #[must_use]
     pub fn services(&self) -> Range<u16> {
         let ends = self.service_names.bytes().filter(|byte| *byte == b'\n');
         self.total..self.total + ends.count() as u16
     }
 
-    /// The number of servers: nodes that are not pure clients. They have the lowest IDs.
+    /// Returns the number of servers, which are the nodes that are not pure clients. Servers have
+    /// the lowest IDs.
     #[must_use]
     pub const fn servers(&self) -> u16 {
         self.servers
     }
 
-    /// The number of pure clients.
+    /// Returns the number of pure clients.
     #[must_use]
     pub const fn clients(&self) -> u16 {
         self.total - self.servers
     }
 
-    /// The index of a node's role; the last role for an ID out of range.
+    /// Returns the index of a node's role. An ID out of range gets the last role.
     #[must_use]
     pub fn role_index(&self, node: NodeId) -> usize {
         let found = (0..self.roles.len()).find(|index| self.nodes_of(*index).contains(&node.0));
         found.unwrap_or(self.roles.len().saturating_sub(1))
     }
 
-    /// The role of a node.
+    /// Returns the role of a node.
     #[must_use]
     pub fn role(&self, node: NodeId) -> &'static Role {
         if self.services().contains(&node.0) {
@@ -429,7 +449,8 @@ impl Membership {
         }
     }
 
-    /// The ID of a node in the resized membership `to`, if it still exists there.
+    /// Returns the ID that a node has in the resized membership `to`, if the node still exists
+    /// there.
     #[must_use]
     pub fn moved(&self, node: NodeId, to: &Self) -> Option<NodeId> {
         let role = self.role_index(node);
@@ -438,13 +459,13 @@ impl Membership {
         (place < to.count(role)).then(|| NodeId(nodes.start + place))
     }
 
-    /// Whether a node is a pure client, or a service of the user's program.
+    /// Returns whether a node is a pure client, or a service of the user's program.
     #[must_use]
     pub const fn is_client(&self, node: NodeId) -> bool {
         node.0 >= self.servers
     }
 
-    /// A node's lane in a space-time diagram: clients come first, as papers draw them.
+    /// Returns a node's lane in a space-time diagram. Clients come first, as papers draw them.
     #[must_use]
     pub const fn lane(&self, node: NodeId) -> u16 {
         match node.0.checked_sub(self.servers) {
@@ -454,26 +475,27 @@ impl Membership {
         }
     }
 
-    /// All nodes in the row order of diagrams: clients, then servers, then services.
+    /// Returns all nodes in the row order of diagrams: clients, then servers, then services.
     pub fn lanes(&self) -> impl Iterator<Item = NodeId> + use<> {
         let clients = self.servers..self.total();
         (clients.chain(0..self.servers).chain(self.services())).map(NodeId)
     }
 
-    /// Whether a node exists and passes the filter.
+    /// Returns whether a node exists and passes the filter.
     #[must_use]
     pub fn allows(&self, node: NodeId, among: NodeFilter) -> bool {
         node.0 < self.total() && self.role(node).allows(among)
     }
 
-    /// The nodes that pass the filter.
+    /// Returns the nodes that pass the filter.
     pub fn matching(&self, among: NodeFilter) -> impl Iterator<Item = NodeId> + '_ {
         (0..self.total())
             .map(NodeId)
             .filter(move |node| self.allows(*node, among))
     }
 
-    /// The singular and plural noun for the servers: `node` and `nodes` if they have several roles.
+    /// Returns the singular and the plural noun for the servers. If the servers have several roles,
+    /// the nouns are `node` and `nodes`.
     #[must_use]
     pub fn serving(&self) -> (&'static str, &'static str) {
         let mut serving = self.roles.iter().filter(|role| role.serves);
@@ -483,13 +505,14 @@ impl Membership {
         }
     }
 
-    /// What a node is called where its role is clear: `2`, or its given name.
+    /// Returns what a node is called where its role is clear: its given name, or else its number,
+    /// such as `2`.
     pub fn bare_name(&self, node: NodeId) -> String {
         self.given_name(node)
             .map_or_else(|| node.to_string(), String::from)
     }
 
-    /// A node's short name: `R2`, or its given name.
+    /// Returns a node's short name: its given name, or else a name such as `R2`.
     #[must_use]
     pub fn short(&self, node: NodeId) -> String {
         let numbered = || format!("{}{node}", self.role(node).prefix());
@@ -497,7 +520,7 @@ impl Membership {
     }
 }
 
-/// A node's line in a list of names, unless it is empty.
+/// Returns a node's line in a list of names, unless that line is empty.
 fn line(names: &'static str, node: NodeId) -> Option<&'static str> {
     let name = names.split('\n').nth(node.index());
     name.filter(|name| !name.is_empty())

@@ -3,13 +3,13 @@
 use serde::Serialize;
 use std::fmt;
 
-/// A node's ID: servers are 0..n, and clients follow.
+/// The ID of a node. The servers have the IDs `0..n`, and the clients follow.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct NodeId(pub u16);
 
 impl NodeId {
-    /// This node's index in per-node lists.
+    /// Returns this node's index in lists that have an entry for each node.
     #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
@@ -27,9 +27,9 @@ impl fmt::Display for NodeId {
 pub enum DiskState {
     /// All writes survive.
     Everything,
-    /// All but this many of its most recent writes.
+    /// All writes survive, except for this many of the most recent.
     AllBut(u32),
-    /// Its latest saved image of this name, such as a checkpoint.
+    /// The node's latest saved image with this name, such as a checkpoint.
     Image(&'static str),
     /// An empty disk.
     Nothing,

@@ -5,27 +5,27 @@ use crate::base::time::Span;
 use serde::Serialize;
 use std::fmt;
 
-/// One operation of one client: its name is `c<client>#<number>`.
+/// An operation that a client requests. An operation is displayed as `c<client>#<number>`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Op {
-    /// The client that issues it.
+    /// The client that issues the operation.
     pub client: NodeId,
-    /// Its timestamp: increases with each request of that client, from 1.
+    /// The operation's timestamp, which starts at 1 and increases with each request of the client.
     pub number: u32,
-    /// Whether it is read-only.
+    /// Whether the operation is read-only.
     pub read: bool,
     /// The operation type: an index into
     /// [`Spec::operation_types`](crate::model::spec::Spec::operation_types).
     #[serde(skip)]
     pub verb: u8,
-    /// Its key, if operations have keys.
+    /// The key that the operation accesses, if operations have keys.
     #[serde(skip)]
     pub key: u32,
-    /// Its service time on a machine of normal speed, if the system models work.
+    /// The operation's service time on a machine of normal speed, if the system models work.
     #[serde(skip)]
     pub work: Span,
-    /// Random bits fixed per operation. To make a random choice for it, mix them with a value that
-    /// identifies the choice.
+    /// Random bits that are fixed for this operation. To make a random choice for the operation,
+    /// mix these bits with a value that identifies the choice.
     #[serde(skip)]
     pub random_bits: u64,
     /// Distinguishes operations that a Byzantine client gave the same number; 0 for a correct
@@ -36,7 +36,8 @@ pub struct Op {
     /// correct client.
     #[serde(skip)]
     pub unverified_by: u16,
-    /// Which of its client's identities issues it; 0 unless the workload has a `concurrency`.
+    /// Which of the client's identities issues the operation. This is 0 unless the workload has a
+    /// `concurrency`.
     #[serde(skip)]
     pub identity: u16,
     /// The argument that the script gave to this call, in a system whose calls take one.
@@ -48,7 +49,8 @@ impl Op {
     /// How many nodes, from ID 0, [`Op::unverified_by`] can mark.
     pub const MARKED: u16 = 16;
 
-    /// An operation without key, service time or random bits, for tests and simple uses.
+    /// Creates an operation without a key, a service time or random bits, for tests and simple
+    /// uses.
     #[must_use]
     pub const fn plain(client: NodeId, number: u32, read: bool) -> Self {
         Self {
@@ -66,21 +68,22 @@ impl Op {
         }
     }
 
-    /// The key of its client and identity. A session has one request outstanding at a time.
+    /// Returns a key for the operation's session, which is its client together with its identity. A
+    /// session has one request outstanding at a time.
     #[inline]
     #[must_use]
     pub fn session(&self) -> u32 {
         u32::from(self.client.0) << 16 | u32::from(self.identity)
     }
 
-    /// Whether `node` can authenticate the request as its client's.
+    /// Returns whether `node` can verify that the request comes from its client.
     #[must_use]
     pub const fn verified_by(&self, node: NodeId) -> bool {
         node.0 >= Self::MARKED || self.unverified_by >> node.0 & 1 == 0
     }
 
-    /// This call with an argument. That also replaces the lower half of its random bits, on which
-    /// the traces of stored links depend.
+    /// Returns this call with an argument. The argument also replaces the lower half of the random
+    /// bits, which the traces of stored links depend on.
     pub(crate) const fn with_argument(self, argument: u32) -> Self {
         Self {
             random_bits: self.random_bits >> 32 << 32 | argument as u64,

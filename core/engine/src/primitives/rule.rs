@@ -9,23 +9,24 @@ use serde::Serialize;
 pub struct Rule {
     /// A short name that never changes, such as `prepared`.
     pub name: &'static str,
-    /// The narration when a node applies it: a template for
-    /// [`say`](crate::text::template::say). `{who}` is the node; `{slot}`, `{round}` and
-    /// `{op}` come from the label. In a voting system, `{quorum}` is the quorum size, `{prepares}`
-    /// one fewer, and `{weak}` is f + 1.
+    /// The narration when a node applies the rule, as a template for
+    /// [`say`](crate::text::template::say).
+    ///
+    /// `{who}` is the node, and `{slot}`, `{round}` and `{op}` come from the label. In a voting
+    /// system, `{quorum}` is the quorum size, `{prepares}` is one fewer, and `{weak}` is f + 1.
     #[serde(rename = "says")]
     pub description: &'static str,
-    /// Paper and section.
+    /// The paper and the section that state the rule.
     pub source: &'static str,
-    /// How to interpret its label.
+    /// What the label of the rule's application refers to.
     pub about: About,
-    /// Whether it is narrated for beginners; `{who}` may then be several nodes.
+    /// Whether the rule is narrated for beginners. `{who}` may then be several nodes.
     #[serde(rename = "news")]
     pub narrated: bool,
 }
 
 impl Rule {
-    /// A rule to chain the builder methods to.
+    /// Creates a rule for the builder methods to complete.
     #[must_use]
     pub const fn new(name: &'static str, about: About) -> Self {
         Self {

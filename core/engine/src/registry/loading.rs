@@ -29,7 +29,8 @@ pub enum LoadState {
     Complete,
 }
 
-/// One download of a system: some of its fields, and the state that the system reaches with them.
+/// A separately downloaded part of a system: some of its fields, and the state that the system
+/// reaches with them.
 ///
 /// Build a part in a constant. The compiler then keeps only the fields that the part holds, whereas
 /// a call at run time would link the whole [`System`].
@@ -103,6 +104,7 @@ pub(super) fn latest(name: &str) -> Option<(&'static System, LoadState)> {
     latest_among(&PARTS.read().unwrap_or_else(PoisonError::into_inner), name)
 }
 
+/// Like [`latest`], for a caller that already holds the lock on [`PARTS`].
 fn latest_among(parts: &[&'static Part], name: &str) -> Option<(&'static System, LoadState)> {
     if let Some(part) = parts.iter().rfind(|part| part.system.spec.name == name) {
         return Some((&part.system, part.state));
@@ -171,7 +173,7 @@ pub(crate) fn accountability_of(scenario: &Scenario) -> Option<&'static Accounta
 /// Rejects an audited scenario until the auditor is loaded, so that no run goes unaudited.
 ///
 /// # Errors
-/// Names the part to load.
+/// Returns a problem that names the part to load.
 pub fn require_auditor(scenario: &Scenario) -> Result<(), Problem> {
     match absent_auditor().filter(|_| audit::is_on(&scenario.settings)) {
         None => Ok(()),
@@ -182,7 +184,8 @@ pub fn require_auditor(scenario: &Scenario) -> Result<(), Problem> {
     }
 }
 
-/// Returns the auditor if it is not loaded. One part holds it, with the declarations of all systems.
+/// Returns what must be loaded to get the auditor, or `None` if the auditor is loaded. A single
+/// download holds the auditor and the audit declarations of all systems.
 #[must_use]
 pub fn absent_auditor() -> Option<Absent> {
     let audited = AUDITED.read().unwrap_or_else(PoisonError::into_inner);

@@ -92,7 +92,7 @@ macro_rules! system_fields {
             }
 
             deferred {
-                /// The point of each preset.
+                /// The point of each preset, which is what its run is meant to show.
                 points: &'static [PresetPoint] = &[],
                 /// The rules that the setting `broken` can remove.
                 removable: &'static [RemovableRule] = &[],
@@ -104,17 +104,19 @@ macro_rules! system_fields {
                 votings: &'static [Voting] = &[],
                 /// Finds the condition on the settings that the algorithm needs, such as n ≥ 3f + 1.
                 bound: fn(&Scenario) -> Option<Bound> = |_| None,
-                /// The two metrics that report a move of a main setting: its gain and its price.
-                /// `messages` needs no metric. Without them, the page compares the runs at the
-                /// instant of the rest.
+                /// The two metrics that report the benefit and the cost of changing a main setting.
+                /// `messages` may be used without declaring a metric. If this is `None`, the page
+                /// compares the runs at the instant where playback pauses to show the outcome.
                 figures: Option<[&'static str; 2]> = None,
                 /// The system's demos. The first is its opening run.
                 demos: &'static [Demo] = &[],
-                /// The written accounts of runs. The first that fits a run is shown.
+                /// The hand-written accounts, each of which explains a run in a few captioned
+                /// steps. The first account that fits a run is shown.
                 accounts: &'static [WrittenAccount] = &[],
                 /// The one-click experiments. The page offers the first three that fit the run.
                 experiments: &'static [Experiment] = &[],
-                /// The system's own reasons for outcomes, if those for all systems say too little.
+                /// The system's own explanations of outcomes, if the generic explanations say too
+                /// little.
                 explainer: Option<&'static Explainer> = None,
                 /// Finds the facts of a violation of a property. With `None`, the page shows the
                 /// values of the witness.
@@ -138,8 +140,9 @@ macro_rules! system_fields {
                 charts: &'static [&'static Chart] = &[],
             }
 
-            // These fields get no method, and `loading.rs` says when they arrive. The vocabulary is
-            // read table by table, and the accountability belongs to the auditor's part.
+            // The fields of this group get no method, and `loading.rs` says when they arrive. The
+            // vocabulary is read table by table, and the accountability belongs to the auditor's
+            // download.
             mixed {
                 /// The words that stand in the system's declarations.
                 vocabulary: Vocabulary = Vocabulary::NONE,

@@ -1,6 +1,10 @@
-//! Warnings about what a scenario states, and its run ignores in whole or in part.
+//! Finds the inputs of a scenario that its run ignores, in whole or in part.
 //!
-//! They follow from the scenario. Whole actions that did nothing are in
+//! A setting often has an effect only together with another setting. Systems declare such
+//! conditions as *needs*, and this module turns each unmet need into a warning. It also warns of a
+//! fault that misses messages because it is listed too late in the script.
+//!
+//! These warnings follow from the scenario alone. Whole actions that did nothing are reported by
 //! [`no_effect`](crate::analysis::no_effect), because only the run can tell.
 
 use crate::base::rng::mix;
@@ -14,26 +18,28 @@ use crate::t;
 use crate::world::open;
 use litemap::LiteMap;
 
-/// The most faults whose place in the script is examined, and the most steps for each.
+/// The maximum number of faults whose place in the script is examined.
 const MAX_REPLAYS: usize = 10;
+/// The maximum number of steps in each of those replays.
 const MAX_STEPS: u64 = 200_000;
 
-/// An input without its full effect.
+/// An input that does not have its full effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Ignored {
-    /// Its path in the scenario, such as `settings.lease_ms` or `script[2].timestamp`.
+    /// The path of the input in the scenario, such as `settings.lease_ms` or `script[2].timestamp`.
     pub path: String,
-    /// What it lacks, as a sentence.
+    /// A sentence that says what the input lacks in order to have its effect.
     pub reason: String,
 }
 
-/// Every input of a scenario that is ignored: the settings, the workload, the sizes, the script.
+/// Returns every ignored input of a scenario, from its settings, its workload, the sizes of its
+/// roles and its script.
 #[must_use]
 pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
     let own = registry::system(scenario.spec.name).needs();
     let has_subject = |need: &&Need| {
-        let mut subjects = need.any.iter().filter_map(|it| it.subject());
+        let mut subjects = need.any.iter().filter_map(|condition| condition.subject());
         subjects.all(|name| needs::lookup(scenario, name).is_some())
     };
     let shared: Vec<Need> = needs::OF_WORKLOADS
@@ -49,6 +55,7 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
     ];
     for (section, args, shared) in sections {
         for (name, reason) in unmet(scenario, [own, shared], "", args) {
+            // Warn only about the values that the scenario states.
             let path = match (stated[section].get(name), stated.get(name)) {
                 (Some(_), _) => format!("{section}.{name}"),
                 (None, Some(_)) => name.into(),
@@ -57,6 +64,7 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
             found.push(Ignored { path, reason });
         }
     }
+    // Check the number of nodes in each role, where it differs from the default.
     let mut sizes = Args::default();
     for (role, nodes) in scenario.membership.role_ranges() {
         if nodes.len() != usize::from(role.default_count) {
@@ -89,7 +97,7 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
     found
 }
 
-/// Whether a setting has what it needs for an effect, even if the scenario does not state it.
+/// Returns whether a setting's needs are met, even if the scenario does not state that setting.
 #[must_use]
 pub fn has_effect(scenario: &Scenario, setting: &str) -> bool {
     let Some(value) = scenario.settings.0.get(setting) else {
@@ -104,7 +112,8 @@ pub fn has_effect(scenario: &Scenario, setting: &str) -> bool {
     needs.iter().all(is_met)
 }
 
-/// The arguments whose needs are not met, each with the first reason.
+/// Returns the names of the arguments that have an unmet need, each with the reason for the first
+/// such need.
 fn unmet(
     scenario: &Scenario,
     needs: [&[Need]; 2],
@@ -116,14 +125,20 @@ fn unmet(
         let mut own = needs.into_iter().flatten();
         let failed = own.find(|need| {
             need.input.is(prefix, name, value)
-                && !need.any.iter().any(|it| it.holds(scenario, value))
+                && !need
+                    .any
+                    .iter()
+                    .any(|condition| condition.holds(scenario, value))
         });
         found.extend(failed.map(|need| (*name, need.reason(scenario))));
     }
     found
 }
 
-/// The faults that miss a message because an action of the same instant sends it before they begin.
+/// Finds the faults that miss a message because an earlier action of the same instant sends it.
+///
+/// To test a fault, this moves it before that action, and checks whether the fate of any message
+/// changes.
 fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
     let script = &scenario.script;
     let is_fault = |action: &FaultInjection| {
@@ -158,15 +173,16 @@ fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
     candidates.take(MAX_REPLAYS).filter_map(missed).collect()
 }
 
-/// A checksum of where and when the messages that are sent at an instant will arrive.
+/// Returns a checksum of where and when the messages that are sent at an instant will arrive.
+/// Returns `None` if the run takes too many steps to reach that instant.
 fn in_flight(scenario: &Scenario, at: Time) -> Option<u64> {
     let mut world = open(scenario);
     let mut sum = 0u64;
     world.run_until(at, MAX_STEPS).then_some(())?;
-    world.in_flight(&mut |it| {
-        let link = u64::from(it.transit.from.0) << 16 | u64::from(it.transit.to.0);
-        let fate = mix(it.arrives_at.0 ^ u64::from(it.lost.is_some()) << 63);
-        if it.transit.sent == at {
+    world.in_flight(&mut |message| {
+        let link = u64::from(message.transit.from.0) << 16 | u64::from(message.transit.to.0);
+        let fate = mix(message.arrives_at.0 ^ u64::from(message.lost.is_some()) << 63);
+        if message.transit.sent == at {
             sum = sum.wrapping_add(mix(link ^ fate));
         }
     });

@@ -1,5 +1,8 @@
-//! Long computations in slices. They are futures that wait for nothing: each poll does one slice,
-//! so the page can paint in between, and the result does not depend on who polls when.
+//! Divides a long computation into slices, so that the page can paint in between.
+//!
+//! Such a computation is written as an `async` function that awaits [`pause`] from time to time.
+//! The future never waits for anything, so it needs no runtime, and each poll simply does one
+//! slice. The result does not depend on who polls the future, or when.
 
 use std::pin::Pin;
 use std::task::{Context, Poll, Waker};
@@ -7,7 +10,7 @@ use std::task::{Context, Poll, Waker};
 /// A computation in progress.
 pub type Sliced<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
 
-/// Does one slice, and returns the result if that was the last.
+/// Does one slice of the work, and returns the result if that was the last slice.
 pub fn advance<T>(work: &mut Sliced<'_, T>) -> Poll<T> {
     work.as_mut().poll(&mut Context::from_waker(Waker::noop()))
 }

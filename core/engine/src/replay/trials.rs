@@ -1,4 +1,8 @@
-//! Trial runs of changed scenarios, within a budget of events.
+//! Runs variations of a scenario within a budget of events.
+//!
+//! An outcome is explained by trying changes, such as removing a fault, and comparing the runs.
+//! Because a run can be very long, all trials for one question draw on a shared budget, [`Trials`].
+//! The budget counts events rather than real time, so the answer is the same on every machine.
 
 use super::slices::pause;
 use crate::base::time::{Span, Time};
@@ -6,15 +10,15 @@ use crate::scenario::Scenario;
 use crate::world::{World, open};
 use std::cell::Cell;
 
-/// The events that all replays for one outcome may take.
+/// The total number of events that the replays for one outcome may take.
 const BUDGET: u64 = 2_000_000;
 /// A run with more events than this is not replayed at all.
 pub const LONGEST_RUN: u64 = BUDGET / 4;
-/// What the start of a run is charged.
+/// The cost of starting a run, in events.
 const START_COST: u64 = 500;
-/// What an event of a user's program is charged.
+/// The cost of one event of a user's program, in events of a built-in system.
 const PROGRAM_COST: u64 = 200;
-/// The steps of one slice.
+/// The number of steps in one slice.
 pub const SLICE: u64 = 1_000;
 
 /// The budget of a series of trial runs.
@@ -31,7 +35,7 @@ impl Default for Trials {
 }
 
 impl Trials {
-    /// A budget of this many events.
+    /// Creates a budget of this many events.
     #[must_use]
     pub const fn with_budget(events: u64) -> Self {
         Self {
@@ -40,22 +44,25 @@ impl Trials {
         }
     }
 
-    /// The budget for explaining a run.
+    /// Creates the budget for explaining a run. The budget is empty if the run is too long to
+    /// replay.
     pub fn of(world: &dyn World) -> Self {
         Self::with_budget(if cost(world) > LONGEST_RUN { 0 } else { BUDGET })
     }
 
-    /// The budget for one replay of a run's beginning.
+    /// Creates the budget for one replay of a run's beginning.
     pub const fn of_one_run() -> Self {
         Self::with_budget(LONGEST_RUN)
     }
 
-    /// Whether a replay was refused or given up.
+    /// Returns whether a replay has been refused or abandoned for lack of budget.
     #[must_use]
     pub const fn is_exceeded(&self) -> bool {
         self.is_exceeded.get()
     }
 
+    /// Deducts a number of events from the budget. Returns `None` if the budget does not cover
+    /// them.
     fn spend(&self, events: u64) -> Option<()> {
         let left = self.left.get().checked_sub(events);
         self.left.set(left.unwrap_or(0));
@@ -63,17 +70,18 @@ impl Trials {
         left.map(drop)
     }
 
-    /// Pays for one replay of a run; false if the budget does not allow it.
+    /// Pays for one replay of a run. Returns `false` if the budget does not allow the replay.
     pub fn afford(&self, world: &dyn World) -> bool {
         self.spend(START_COST + cost(world)).is_some()
     }
 
-    /// The whole run of a scenario, unless it exceeds the budget.
+    /// Runs a scenario to its end. Returns `None` if the run exceeds the budget.
     pub async fn run(&self, scenario: &Scenario) -> Option<Box<dyn World>> {
         self.run_until(scenario, Time::NEVER, &|_| false).await
     }
 
-    /// The run up to the first step after which `is_ready` holds, if there is one.
+    /// Runs a scenario until `is_ready` holds, checking after every step. Returns `None` if the run
+    /// or the budget ends first.
     pub async fn run_to_first(
         &self,
         scenario: &Scenario,
@@ -89,7 +97,8 @@ impl Trials {
         Some(world)
     }
 
-    /// The run up to an instant, or up to the first slice after which `is_enough` holds.
+    /// Runs a scenario up to the instant `end`, or up to the first slice after which `is_enough`
+    /// holds. Returns `None` if the run exceeds the budget.
     pub async fn run_until(
         &self,
         scenario: &Scenario,
@@ -110,7 +119,7 @@ impl Trials {
     }
 }
 
-/// The cost of simulating one event, relative to that of a built-in system.
+/// Returns the cost of simulating one event, relative to an event of a built-in system.
 pub fn event_cost(scenario: &Scenario) -> u64 {
     if scenario.spec.is_programmable() {
         PROGRAM_COST
@@ -123,7 +132,7 @@ fn cost(world: &dyn World) -> u64 {
     world.events() * event_cost(world.scenario())
 }
 
-/// The scenario with its time limit multiplied.
+/// Returns the scenario with its time limit multiplied by `factor`.
 #[must_use]
 pub fn longer(scenario: &Scenario, factor: u64) -> Scenario {
     let length = scenario.until.since(Time::ZERO).times(factor);

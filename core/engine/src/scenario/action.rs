@@ -1,4 +1,7 @@
-//! Reads and writes script actions, driven by each fault's description.
+//! Reads and writes the actions of a script.
+//!
+//! No action has a parser of its own. Each [`Fault`] lists its parameters, and this module reads
+//! the fields of an action by their declared types, and then checks that they fit together.
 
 use super::key_value::Writes;
 use super::parameter::{read_argument, write_value};
@@ -16,17 +19,17 @@ use crate::primitives::membership::Membership;
 use crate::{t, text};
 use serde_json::{Map, Value};
 
-/// What script actions may refer to: the nodes and the system's specification.
+/// The nodes and the system's specification, which are what script actions may refer to.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ParseContext {
     pub(super) membership: Membership,
     pub(super) spec: &'static Spec,
 }
 
-/// Reads one script action for a scenario, such as one entered on the page.
+/// Reads one script action for the scenario `of`, such as an action entered on the page.
 ///
 /// # Errors
-/// Rejects what the scenario parser would reject; paths begin with `path`.
+/// Rejects whatever the scenario parser would reject. The field paths in errors begin with `path`.
 pub fn action_from_value(
     value: &Value,
     of: &Scenario,
@@ -43,7 +46,8 @@ pub fn action_from_value(
     read_action(Field::new(value, path), &context, &of.settings, &earlier)
 }
 
-/// Reads an action that follows the `earlier` writes in the script.
+/// Reads and validates one action. `earlier` holds the writes that precede it in the script, whose
+/// values it must not repeat.
 pub(super) fn read_action(
     field: Field<'_>,
     context: &ParseContext,
@@ -52,6 +56,8 @@ pub(super) fn read_action(
 ) -> Result<FaultInjection, Problem> {
     let from = field.object()?;
     let what = from.need("do", "the action, such as \"crash\"")?;
+    // Accept any known action name first, so that an action of another system gets a more helpful
+    // error than an unknown name.
     let mut names: Vec<_> = actions::names().collect();
     for own in context.spec.actions {
         names.extend((!names.contains(&own.name)).then_some(own.name));
@@ -125,7 +131,8 @@ fn check_behaviour_role(
     let node = match args.node_reference("node") {
         None => node,
         Some(NodeReference::Crashed) => return Ok(()),
-        // Any server may lead or follow.
+        // Any server may turn out to be the leader or a follower, so check a server that can have
+        // the behaviour.
         Some(_) => {
             let mut able = context.membership.matching(behaviour.by);
             let server = able.find(|node| !context.membership.is_client(*node));
@@ -151,7 +158,7 @@ fn refuse_early_arrival(from: &Object<'_>, args: &Args, at: Time) -> Result<(), 
     Err(Problem::new(from.path_to("arrives_ms"), message))
 }
 
-/// Rejects a path that no message of the Byzantine node can take with these settings.
+/// Rejects a message path that no message of the Byzantine node can take with these settings.
 fn refuse_paths(
     from: &Object<'_>,
     args: &Args,
@@ -185,6 +192,8 @@ fn refuse_paths(
     Ok(())
 }
 
+/// Rejects any field that is not in `known`, with a special error for an end time on an action that
+/// has no duration.
 fn reject_unknown_fields(
     from: &Object<'_>,
     fault: &Fault,
@@ -203,6 +212,7 @@ fn reject_unknown_fields(
     from.only(known)
 }
 
+/// Reads the end time of an action, which must be later than its start `at`.
 fn end(field: &Field<'_>, at: Time) -> Result<Time, Problem> {
     let until = Time::ZERO + field.span()?;
     if until > at {
@@ -211,7 +221,7 @@ fn end(field: &Field<'_>, at: Time) -> Result<Time, Problem> {
     Err(field.refuse(t!("must be later than at_ms, which is {at}", at)))
 }
 
-/// The arguments of a script action while they are parsed.
+/// The state of parsing the arguments of one script action.
 struct ArgumentParser<'a> {
     from: &'a Object<'a>,
     context: &'a ParseContext,
@@ -223,7 +233,8 @@ struct ArgumentParser<'a> {
 }
 
 impl ArgumentParser<'_> {
-    /// Reads these parameters, and those of the behaviour that one of them names.
+    /// Reads the given parameters. If one of them names a Byzantine behaviour, that behaviour's
+    /// parameters are read too.
     fn read(&mut self, parameters: &[Parameter]) -> Result<(), Problem> {
         for parameter in parameters {
             self.known.push(parameter.name);
@@ -268,7 +279,7 @@ impl ArgumentParser<'_> {
     }
 }
 
-/// A script action as scenario JSON.
+/// Converts a script action to scenario JSON, with its node references as they were written.
 #[must_use]
 pub fn action_to_value(action: &FaultInjection) -> Value {
     let action = action.unbound();

@@ -1,7 +1,7 @@
-//! The field `code`: the program that the servers of a programmable system run.
+//! The field `code`, which holds the program that the servers of a programmable system run.
 //!
-//! Like `quorum`, it is a setting that is written at the top level. Its value is its JSON text, and
-//! is absent for the default program.
+//! Like `quorum`, the program is stored as a setting but written at the top level of the document.
+//! The setting holds the field's JSON text, and is absent for the default program.
 
 use super::Scenario;
 use crate::base::json::{Field, clipped, quoted, unknown};
@@ -29,13 +29,14 @@ impl Code {
     pub const MAX_FILES: usize = 100;
     const MAX_NAME_BYTES: usize = 100;
 
-    /// A program of one file, [`Self::MAIN`].
+    /// Creates a program with a single file, named [`Self::MAIN`].
     #[must_use]
     pub fn single(text: &str) -> Self {
         Self::new(Self::MAIN, vec![(Self::MAIN.into(), text.into())])
     }
 
-    /// A program that starts with the file `main`. [`Scenario::with_code`] validates it.
+    /// Creates a program that starts with the file `main`. The program is validated only in
+    /// [`Scenario::with_code`].
     #[must_use]
     pub fn new(main: &str, mut files: Vec<(String, String)>) -> Self {
         if let Some(index) = files.iter().position(|(name, _)| name == main) {
@@ -48,19 +49,19 @@ impl Code {
         }
     }
 
-    /// The name of the file that a server starts with.
+    /// Returns the name of the file that a server starts with.
     #[must_use]
     pub fn main(&self) -> &str {
         &self.main
     }
 
-    /// The name and text of each file, the main one first.
+    /// Returns the name and text of each file, with the main file first.
     #[must_use]
     pub fn files(&self) -> &[(String, String)] {
         &self.files
     }
 
-    /// The value of the field `code`.
+    /// Returns the program as the value of the field `code`.
     #[must_use]
     pub fn to_json(&self) -> Value {
         if let [(name, text)] = &self.files[..]
@@ -79,7 +80,8 @@ impl Code {
     /// Reads the value of the field `code`.
     ///
     /// # Errors
-    /// Rejects a program that is too large, lacks its main file, or has a path that leaves it.
+    /// Rejects a program that is too large, lacks its main file, or has a file path that leads
+    /// outside the program.
     pub(crate) fn from_json(value: &Value) -> Result<Self, Problem> {
         let field = Field::new(value, FIELD);
         let code = match value {
@@ -97,6 +99,7 @@ impl Code {
         Ok(code)
     }
 
+    /// Reads a program that is given as an object with `main` and `files`.
     fn read_files(field: Field<'_>) -> Result<Self, Problem> {
         let from = field.object()?;
         from.only(&["main", "files"])?;
@@ -118,13 +121,15 @@ impl Code {
                 .split('/')
                 .any(|part| part.trim_matches(['.', ' ']).is_empty())
                 || name.len() > Self::MAX_NAME_BYTES
-                || name.contains(|it: char| it.is_control() || matches!(it, '\\' | ':'))
+                || name.contains(|character: char| {
+                    character.is_control() || matches!(character, '\\' | ':')
+                })
             {
                 return Err(file.refuse(t!("needs a short relative path, such as lib/log.js")));
             }
             files.push((name.clone(), file.text()?.into()));
         }
-        let main = from.or("main", Self::MAIN, |it| it.text())?;
+        let main = from.or("main", Self::MAIN, |field| field.text())?;
         if !all.contains_key(main) {
             let names: Vec<&str> = all.keys().map(String::as_str).collect();
             return Err(Problem::new(
@@ -135,7 +140,7 @@ impl Code {
         Ok(Self::new(main, files))
     }
 
-    /// The program in a scenario's settings, or else the one with the `default` text.
+    /// Returns the program in a scenario's settings, or else a single file with the text `default`.
     #[must_use]
     pub fn of(settings: &parameter::Args, default: &str) -> Self {
         let given = settings
@@ -146,8 +151,8 @@ impl Code {
 }
 
 impl Scenario {
-    /// The program that its servers run, if its system is programmable. It includes a default file
-    /// that the script needs and the field `code` lacks.
+    /// Returns the program that the servers run, if the system is programmable. The program
+    /// includes any default file that the script needs and the field `code` lacks.
     #[must_use]
     pub fn code(&self) -> Option<Code> {
         let system = self.spec.programmable?;
@@ -155,10 +160,10 @@ impl Scenario {
         Some((system.with_default_files)(self, given))
     }
 
-    /// The same scenario with another program.
+    /// Returns a copy of the scenario with another program.
     ///
     /// # Errors
-    /// Rejects an invalid program, and a system that is not programmable.
+    /// Fails if the program is invalid, or the system is not programmable.
     pub fn with_code(&self, code: &Code) -> Result<Self, Problem> {
         let mut changed = self.clone();
         read(&mut changed, &code.to_json())?;
@@ -166,7 +171,7 @@ impl Scenario {
     }
 }
 
-/// Sets a scenario's program; `null` keeps it.
+/// Sets a scenario's program from the field `code`. A `null` value keeps the current program.
 pub(super) fn read(scenario: &mut Scenario, value: &Value) -> Result<(), Problem> {
     match scenario.spec.programmable {
         Some(system) => (system.read_code)(system, scenario, value),

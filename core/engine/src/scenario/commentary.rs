@@ -1,6 +1,6 @@
 //! The author's commentary on a run: its title, description and timed notes.
 //!
-//! The simulation never reads it.
+//! The simulation never reads the commentary, so it cannot affect the run.
 
 use super::Scenario;
 use super::parameter::free_text;
@@ -12,9 +12,9 @@ use serde_json::Map;
 /// What the author of a scenario says about it. All of it is plain text, and is never translated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Commentary {
-    /// The title; empty if there is none.
+    /// The title, which is empty if there is none.
     pub title: String,
-    /// What the run shows; empty if there is no description.
+    /// A description of what the run shows, which is empty if there is none.
     pub description: String,
     /// The notes, in order of time.
     pub notes: Vec<Note>,
@@ -23,11 +23,11 @@ pub struct Commentary {
 /// A caption for one moment of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// When it appears.
+    /// When the note appears.
     pub at: Time,
-    /// Its text.
+    /// The text of the note.
     pub text: String,
-    /// Whether playback pauses there.
+    /// Whether playback pauses at the note.
     pub pause: bool,
 }
 
@@ -35,7 +35,7 @@ impl Note {
     /// The maximum length of a note, in characters.
     pub const MAX_CHARACTERS: usize = 500;
 
-    /// A note at a moment.
+    /// Creates a note for the instant `at`.
     #[must_use]
     pub fn new(at: Time, text: &str, pause: bool) -> Self {
         let text = text.into();
@@ -74,13 +74,13 @@ impl Commentary {
     /// The maximum number of notes.
     pub const MAX_NOTES: usize = 100;
 
-    /// Whether there is no title, description or note.
+    /// Returns whether there is no title, description or note.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.title.is_empty() && self.description.is_empty() && self.notes.is_empty()
     }
 
-    /// Adds a note, after all notes that are not later.
+    /// Inserts a note in order of time, after any other notes for the same instant.
     pub fn add_note(&mut self, note: Note) {
         let place = self.notes.partition_point(|other| other.at <= note.at);
         self.notes.insert(place, note);
@@ -122,30 +122,31 @@ impl Commentary {
 }
 
 impl Scenario {
-    /// The author's title; empty if there is none.
+    /// Returns the author's title, which is empty if there is none.
     #[must_use]
     pub fn title(&self) -> String {
         self.commentary.title.clone()
     }
 
-    /// The author's description; empty if there is none.
+    /// Returns the author's description, which is empty if there is none.
     #[must_use]
     pub fn description(&self) -> String {
         self.commentary.description.clone()
     }
 
-    /// The author's notes, in order of time.
+    /// Returns the author's notes, in order of time.
     #[must_use]
     pub fn notes(&self) -> Vec<Note> {
         self.commentary.notes.clone()
     }
 
-    /// The times of the notes, in order.
+    /// Returns the times of the notes, in order.
     pub fn note_times(&self) -> impl Iterator<Item = Time> {
         self.commentary.notes.iter().map(|note| note.at)
     }
 
-    /// The same scenario without commentary and display names: the part that determines the run.
+    /// Returns the scenario without commentary and display names, which leaves the part that
+    /// determines the run.
     #[must_use]
     pub fn unannotated(&self) -> Self {
         let mut plain = self.clone();
@@ -154,7 +155,7 @@ impl Scenario {
         plain
     }
 
-    /// The same run without its title and notes, but with its names.
+    /// Returns the scenario without its commentary, but with its display names.
     #[must_use]
     pub fn without_commentary(&self) -> Self {
         let mut plain = self.clone();
@@ -162,7 +163,8 @@ impl Scenario {
         plain
     }
 
-    /// Its notes as the run reaches them: one beyond the time limit comes at the end.
+    /// Returns the notes with the times at which the run reaches them. A note beyond the time limit
+    /// is moved to the end of the run.
     #[must_use]
     pub fn reached_notes(&self) -> Vec<Note> {
         let mut notes = self.notes();

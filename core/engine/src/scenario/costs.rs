@@ -1,6 +1,7 @@
-//! What a message costs a server: the fields `processing_ms` and `bandwidth_mbit`.
+//! The fields `processing_ms` and `bandwidth_mbit`, which say what a message costs a server.
 //!
-//! They describe the servers, so they are stored in the [`Membership`](crate::primitives::membership::Membership).
+//! Both fields describe the servers, so they are stored in the
+//! [`Membership`](crate::primitives::membership::Membership).
 
 use super::Scenario;
 use crate::base::json::{Field, Object, ms};
@@ -21,66 +22,70 @@ pub const BANDWIDTH: &str = "bandwidth_mbit";
 pub const MAX: u32 = 1_000_000;
 
 impl Scenario {
-    /// How long a server takes to handle one received message.
+    /// Returns how long a server takes to handle one received message.
     #[must_use]
     pub const fn processing(&self) -> Span {
         Span(self.membership.processing as u64)
     }
 
-    /// Sets that time, up to 1,000 seconds.
+    /// Sets the processing time per message, capped at 1,000 seconds.
     pub fn set_processing(&mut self, time: Span) {
         self.membership.processing = time.0.min(u64::from(MAX) * 1000) as u32;
     }
 
-    /// The bandwidth of a server's uplink in kbit/s; `None` if it is unlimited.
+    /// Returns the bandwidth of a server's uplink in kbit/s, or `None` if it is unlimited.
     #[must_use]
     pub fn bandwidth_kbit(&self) -> Option<u32> {
-        Some(self.membership.bandwidth).filter(|it| *it > 0)
+        Some(self.membership.bandwidth).filter(|bandwidth| *bandwidth > 0)
     }
 
-    /// Sets that bandwidth. Documents allow one only in systems whose messages have sizes.
+    /// Sets the bandwidth of a server's uplink in kbit/s. Documents allow a limit only in systems
+    /// whose messages have sizes.
     pub fn set_bandwidth_kbit(&mut self, bandwidth: Option<u32>) {
         self.membership.bandwidth = bandwidth.unwrap_or(0);
     }
 
-    /// Whether messages can queue for a server's processor or uplink.
+    /// Returns whether messages can queue for a server's processor or uplink.
     #[must_use]
     pub const fn has_message_costs(&self) -> bool {
         self.membership.processing > 0 || self.membership.bandwidth > 0
     }
 
-    /// Whether a node spends time on work or on messages, which a slow CPU would lengthen.
+    /// Returns whether a node spends time on work or on messages, so that a slow CPU would affect
+    /// it.
     #[must_use]
     pub fn uses_cpu(&self, node: NodeId) -> bool {
         self.spec.uses.work || self.membership.processing > 0 && !self.membership.is_client(node)
     }
 
-    /// How many requests a client may have in flight.
+    /// Returns how many requests a client may have in flight.
     #[must_use]
     pub fn concurrency(&self) -> u16 {
         self.workload.number(CONCURRENCY.name).unwrap_or(1).max(1) as u16
     }
 
-    /// The wait for a processor that timeouts and checkers allow for: two messages from each node.
+    /// Returns the wait for a processor that timeouts and checkers allow for, which is the time to
+    /// handle two messages from each node.
     pub(crate) fn queue_allowance(&self) -> Span {
         self.processing().times(2 * u64::from(self.total_nodes()))
     }
 
-    /// The longest time until a message is handled, unless a server is overloaded; `None` if the
-    /// latency has no bound.
+    /// Returns the longest time until a message is handled, unless a server is overloaded. Returns
+    /// `None` if the latency has no bound.
     #[must_use]
     pub fn max_delay(&self) -> Option<Span> {
         Some(self.latency.upper_bound()? + self.queue_allowance())
     }
 
-    /// Like [`Self::max_delay`], with the 99.9th percentile of the latency.
+    /// Works like [`Self::max_delay`], but uses the 99.9th percentile of the latency.
     #[must_use]
     pub fn p999_delay(&self) -> Span {
         self.latency.p999() + self.queue_allowance()
     }
 }
 
-/// Rejects the fields that only some systems have, and names those systems.
+/// Rejects the fields that only systems with message sizes support, with an error that lists those
+/// systems.
 pub(super) fn check_support(document: &Value, spec: &Spec) -> Result<(), Problem> {
     let given = [
         ("", document, BANDWIDTH),
@@ -100,18 +105,20 @@ pub(super) fn check_support(document: &Value, spec: &Spec) -> Result<(), Problem
     Ok(())
 }
 
+/// Reads the processing time and the bandwidth into a scenario, if the document gives them.
 pub(super) fn read(scenario: &mut Scenario, from: &Object<'_>) -> Result<(), Problem> {
-    let given = |name| from.get(name).filter(|it| !it.is_null());
+    let given = |name| from.get(name).filter(|field| !field.is_null());
     if let Some(field) = given(PROCESSING) {
         scenario.membership.processing = thousandths(&field, 0)?;
     }
-    if let Some(field) = given(BANDWIDTH).filter(|it| it.value != "unlimited") {
+    if let Some(field) = given(BANDWIDTH).filter(|field| field.value != "unlimited") {
         scenario.membership.bandwidth = thousandths(&field, 1)?;
     }
     Ok(())
 }
 
-/// Reads a number with up to three decimals, in thousandths.
+/// Reads a number with up to three decimals, and returns it in thousandths. The result must be at
+/// least `least`.
 fn thousandths(field: &Field<'_>, least: u32) -> Result<u32, Problem> {
     let number = field
         .span()

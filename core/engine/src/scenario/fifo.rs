@@ -1,15 +1,16 @@
-//! The field `fifo`: whether every channel delivers its messages in the order of sending.
+//! The field `fifo`, which says whether every channel delivers its messages in the order of
+//! sending.
 
 use super::Scenario;
 
 impl Scenario {
-    /// Whether channels are FIFO.
+    /// Returns whether channels are FIFO.
     #[must_use]
     pub fn is_fifo(&self) -> bool {
         self.fifo.unwrap_or_else(|| self.is_fifo_by_default())
     }
 
-    /// Whether channels are FIFO in this system, with these settings, if `fifo` is left out.
+    /// Returns whether channels are FIFO by default, for this system and these settings.
     #[must_use]
     pub fn is_fifo_by_default(&self) -> bool {
         (self.spec.fifo)(&self.settings)

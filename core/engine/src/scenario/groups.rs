@@ -1,4 +1,6 @@
-//! The members of a group such as `servers` or `followers`, for readers that repeat an action.
+//! Expands a group such as `servers` or `followers` into its members.
+//!
+//! This serves readers of documents that repeat an action for each member of a group.
 
 use super::action::ParseContext;
 use super::node::NodeParser;
@@ -10,12 +12,12 @@ use crate::model::spec::Spec;
 use crate::primitives::membership::NodeFilter;
 use serde_json::Value;
 
-/// The groups of one document.
+/// Resolves the names of groups within one scenario document.
 #[derive(Clone, Copy, Debug)]
 pub struct Groups(ParseContext);
 
 impl Groups {
-    /// Reads only the sizes and names of a document; `None` if they are invalid.
+    /// Reads only the role sizes and node names of a document. Returns `None` if they are invalid.
     #[must_use]
     pub fn of(document: &Value, spec: &'static Spec) -> Option<Self> {
         let from = Field::new(document, "").object().ok()?;
@@ -23,7 +25,8 @@ impl Groups {
         Some(Self(ParseContext { membership, spec }))
     }
 
-    /// A name for each member; `None` if the text is no group.
+    /// Returns a name for each member of the group that `text` names, or `None` if it names no
+    /// group.
     #[must_use]
     pub fn members(&self, text: &str) -> Option<Vec<String>> {
         let nodes = self
@@ -35,21 +38,29 @@ impl Groups {
             let count = usize::from(self.0.membership.servers().max(2) - 1);
             return Some((0..count).map(follower_name).collect());
         }
-        // A bare number could be mistaken for an identifier, and would get a warning.
-        (nodes.len() > 1).then(|| nodes.iter().map(|it| format!("node {}", it.0)).collect())
+        // Write `node 3`, because a bare number could be mistaken for an identifier and would get a
+        // warning.
+        (nodes.len() > 1).then(|| {
+            nodes
+                .iter()
+                .map(|node| format!("node {}", node.0))
+                .collect()
+        })
     }
 
-    /// Whether a text names one member of `followers`.
+    /// Returns whether `text` names a single member of `followers`, such as `followers[2]`.
     #[must_use]
     pub fn is_follower(text: &str) -> bool {
         indexed_follower(text).is_some()
     }
 
-    /// Whether two values name the same node, however they spell it.
+    /// Returns whether two values name the same node, however they spell it.
     #[must_use]
     pub fn are_same(&self, one: &Value, other: &Value) -> bool {
-        let node = |it| self.parser().node(&Field::new(it, "")).ok();
-        !one.is_null() && !other.is_null() && node(one).is_some_and(|it| Some(it) == node(other))
+        let node = |value| self.parser().node(&Field::new(value, "")).ok();
+        !one.is_null()
+            && !other.is_null()
+            && node(one).is_some_and(|first| Some(first) == node(other))
     }
 
     const fn parser(&self) -> NodeParser<'_> {

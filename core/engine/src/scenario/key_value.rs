@@ -17,7 +17,7 @@ pub(super) fn key(field: &Field<'_>) -> Result<Value, Problem> {
         .ok_or_else(expected)
 }
 
-/// Reads a whole number, also in quotes, or a short text.
+/// Reads a value to write: a whole number, which may be in quotes, or a short text.
 pub(super) fn value(field: &Field<'_>) -> Result<Value, Problem> {
     let max = WrittenValue::MAX_CHARACTERS;
     let text = field.value.as_str().unwrap_or_default().trim();
@@ -56,7 +56,7 @@ pub(super) fn refuse_unused(from: &Object<'_>, fault: &Fault, spec: &Spec) -> Re
     Ok(())
 }
 
-/// The pairs of a key and a value in the actions that have been read so far, in ascending order.
+/// The key and value of each action that has been read so far, in ascending order.
 #[derive(Default)]
 pub(super) struct Writes(Vec<(i64, WrittenValue)>);
 
@@ -70,8 +70,8 @@ impl Writes {
         }
     }
 
-    /// Rejects a write of a value that an earlier action writes to the same key: the consistency
-    /// checks need to know which write a read returned.
+    /// Rejects a write of a value that an earlier action writes to the same key. Values must be
+    /// unique, because the consistency checks need to know which write a read returned.
     pub(super) fn refuse_repeated(
         &self,
         from: &Object<'_>,
@@ -90,7 +90,7 @@ impl Writes {
     }
 }
 
-/// The key and the value of an action, if it has a value.
+/// Returns the key and the value of an action, if it has a value.
 fn entry(action: &FaultInjection) -> Option<(i64, WrittenValue)> {
     let value = WrittenValue::of(&action.args)?;
     Some((action.args.number("key").unwrap_or(0), value))

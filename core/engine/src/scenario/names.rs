@@ -12,9 +12,11 @@ use serde_json::{Map, Value};
 /// The maximum length of a node's name, in characters.
 pub const MAX_NAME_CHARACTERS: usize = 24;
 
-/// The field that names requests, its most entries, and the most characters of each.
+/// The name of the field that holds the display names of requests.
 pub(super) const REQUESTS: &str = "request_names";
+/// The maximum number of request names.
 const MAX_REQUESTS: usize = 20;
+/// The maximum length of a request's name, in characters.
 const MAX_REQUEST_CHARACTERS: usize = 12;
 
 /// Reads the names of the requests m1, m2 and so on.
@@ -46,7 +48,8 @@ pub(super) fn read_requests(
     Ok(membership.with_request_names(&names))
 }
 
-/// Reads a list of names by node number, or an object whose keys are node numbers.
+/// Reads the field `names`, which is either a list in order of node number, or an object whose keys
+/// are node numbers.
 pub(super) fn read(from: &Object<'_>, membership: Membership) -> Result<Membership, Problem> {
     let Some(field) = from.get("names") else {
         return Ok(membership);
@@ -66,6 +69,7 @@ pub(super) fn read(from: &Object<'_>, membership: Membership) -> Result<Membersh
     Ok(membership.named(&names))
 }
 
+/// Returns each entry of the field `names` with its node number, whichever form the field has.
 fn entries(field: Field<'_>, nodes: usize) -> Result<Vec<(usize, Field<'_>)>, Problem> {
     let Some(by_number) = field.value.as_object() else {
         return Ok(field.list(nodes)?.into_iter().enumerate().collect());
@@ -82,6 +86,7 @@ fn entries(field: Field<'_>, nodes: usize) -> Result<Vec<(usize, Field<'_>)>, Pr
     Ok(entries)
 }
 
+/// Reads one node's name, and rejects a name that a script would read as something else.
 fn name<'a>(field: &Field<'a>) -> Result<&'a str, Problem> {
     let name = free_text(field, MAX_NAME_CHARACTERS)?.trim();
     if name.contains(char::is_control) {
@@ -106,7 +111,8 @@ fn name<'a>(field: &Field<'a>) -> Result<&'a str, Problem> {
     Ok(name)
 }
 
-/// Writes the names as a list, with `null` for an unnamed node before the last named one.
+/// Writes the names of nodes and requests as lists. An unnamed node before the last named one is
+/// written as `null`.
 pub(super) fn write(membership: &Membership, fields: &mut Map<String, Value>) {
     let mut names = Vec::new();
     for (node, name) in membership.explicit_names() {
@@ -116,7 +122,10 @@ pub(super) fn write(membership: &Membership, fields: &mut Map<String, Value>) {
     if !names.is_empty() {
         fields.insert("names".into(), names.into());
     }
-    let requests: Vec<Value> = membership.request_names().map(|it| it.1.into()).collect();
+    let requests: Vec<Value> = membership
+        .request_names()
+        .map(|entry| entry.1.into())
+        .collect();
     if !requests.is_empty() {
         fields.insert(REQUESTS.into(), requests.into());
     }

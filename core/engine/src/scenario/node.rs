@@ -1,6 +1,11 @@
-//! Reads nodes: by number, by name, by role, or as a [`NodeReference`].
+//! Parses the ways in which a scenario can name nodes.
 //!
-//! Names are those of the English page, whatever the current language.
+//! A node can be given by number (`2`, `S2`, `server 2`), by the name that the scenario gives it,
+//! by its role, or as a [`NodeReference`] such as `leader`. Names are always those of the English
+//! page, whatever the current language.
+//!
+//! Much of this module builds error messages, which list the valid nodes and suggest what the
+//! author may have meant.
 
 use super::action::ParseContext;
 use crate::base::json::{Field, closest, quoted};
@@ -17,9 +22,9 @@ use std::ops::Range;
 #[derive(Clone, Copy)]
 pub(super) struct NodeParser<'a> {
     pub(super) context: &'a ParseContext,
-    /// Which nodes it accepts.
+    /// Which nodes the field accepts.
     pub(super) among: NodeFilter,
-    /// Whether it accepts references that are resolved during the run.
+    /// Whether the field accepts references that are resolved during the run.
     pub(super) references: bool,
 }
 
@@ -29,7 +34,8 @@ impl NodeParser<'_> {
         self.entry(field, false).map(|nodes| nodes[0])
     }
 
-    /// Reads a list of distinct nodes, none of which is in `taken` already.
+    /// Reads a non-empty list of distinct nodes, and adds them to `taken`. A node that is already
+    /// in `taken` is an error.
     pub(super) fn nodes(
         self,
         field: Field<'_>,
@@ -55,7 +61,8 @@ impl NodeParser<'_> {
         }
     }
 
-    /// The nodes that one JSON value names: exactly one, or at least one if `in_list`.
+    /// Returns the nodes that one JSON value names. This is exactly one node, unless `in_list`
+    /// allows several.
     pub(super) fn entry(self, field: &Field<'_>, in_list: bool) -> Result<Vec<NodeId>, Problem> {
         let membership = &self.context.membership;
         let text = field.value.as_str().map(str::trim);
@@ -81,13 +88,14 @@ impl NodeParser<'_> {
         }
     }
 
-    /// The error for a number that it does not accept, with the name that has this number, if any.
+    /// Returns the error for a node number that is not accepted. If an acceptable node has that
+    /// number in its name, the error suggests it.
     fn out_of_range(self, field: &Field<'_>, node: NodeId) -> Problem {
         let membership = &self.context.membership;
         let expected = self.expected(field);
         let name = membership.name_with_number(&node.to_string());
         let fits = |name: &&str| {
-            given(membership, name).is_some_and(|it| membership.allows(it, self.among))
+            given(membership, name).is_some_and(|named| membership.allows(named, self.among))
         };
         let Some(meant) = name.filter(fits).map(quoted) else {
             return expected;
@@ -100,7 +108,7 @@ impl NodeParser<'_> {
     fn reference(self, field: &Field<'_>, text: &str, in_list: bool) -> Result<NodeId, Problem> {
         let ParseContext { membership, spec } = self.context;
         let mut all = NodeReference::ALL.iter().copied();
-        let found = all.find(|it| it.words().iter().any(|word| alike(word, text)));
+        let found = all.find(|reference| reference.words().iter().any(|word| alike(word, text)));
         let indexed = indexed_follower(text);
         let found = found.or(indexed.map(|_| NodeReference::Follower));
         let own_word = spec.words.leads.filter(|word| alike(word, text));
@@ -126,14 +134,14 @@ impl NodeParser<'_> {
         Err(field.refuse(t!("{why}: {nodes}", why, nodes)))
     }
 
-    /// The roles that it accepts, with their nodes.
+    /// Returns the roles that the field accepts, with their nodes.
     fn parts(self) -> Vec<(&'static Role, Range<u16>)> {
         let parts = self.context.membership.role_ranges();
         let fitting = parts.filter(|(role, nodes)| role.allows(self.among) && !nodes.is_empty());
         fitting.collect()
     }
 
-    /// Describes the accepted roles and their nodes: `replicas are 0 to 3; 4 is the client`.
+    /// Describes the accepted roles and their nodes, as in `replicas are 0 to 3; 4 is the client`.
     fn listed(self) -> String {
         let part = |(role, nodes): &(&'static Role, Range<u16>)| match nodes.len() {
             1 => t!(
@@ -151,7 +159,7 @@ impl NodeParser<'_> {
         self.parts().iter().map(part).collect::<Vec<_>>().join("; ")
     }
 
-    /// The error that says which nodes it accepts.
+    /// Returns an error that says which nodes the field accepts.
     fn expected(self, field: &Field<'_>) -> Problem {
         match (self.among, self.parts().as_slice()) {
             (NodeFilter::Requesting, []) => {
@@ -173,14 +181,15 @@ impl NodeParser<'_> {
         }
     }
 
-    /// The error for an unknown node name, with the closest match or valid examples.
+    /// Returns the error for an unknown node name, with the closest match or some valid examples.
     fn unknown(self, field: &Field<'_>, text: &str) -> Problem {
         let ParseContext { membership, spec } = self.context;
         let mut known = Vec::new();
         let mut examples = Vec::new();
         if self.references && self.among != NodeFilter::Requesting {
-            let possible =
-                |it: &&NodeReference| spec.words.leads.is_some() || **it == NodeReference::Crashed;
+            let possible = |reference: &&NodeReference| {
+                spec.words.leads.is_some() || **reference == NodeReference::Crashed
+            };
             for reference in NodeReference::ALL.iter().filter(possible) {
                 known.extend(reference.words());
                 if *reference != NodeReference::Followers {
@@ -191,7 +200,7 @@ impl NodeParser<'_> {
         known.extend(membership.given_names().map(|(_, name)| name));
         for (role, nodes) in self.parts() {
             examples.push(quoted(&membership.short(NodeId(nodes.start))));
-            // A text that ends in a number means one node, and no role.
+            // A text that ends in a number means a single node, so do not suggest a role for it.
             if !text.ends_with(|sign: char| sign.is_ascii_digit()) {
                 known.extend([role.name, role.noun(), role.plural, role.nouns()]);
             }
@@ -215,7 +224,7 @@ impl NodeParser<'_> {
     }
 }
 
-/// Whether two names are equal apart from letter case, spaces, hyphens and underscores.
+/// Returns whether two names are equal apart from letter case, spaces, hyphens and underscores.
 fn alike(one: &str, other: &str) -> bool {
     fn letters(name: &str) -> impl Iterator<Item = u8> {
         let letters = name.bytes().filter(|byte| !b" -_".contains(byte));
@@ -224,7 +233,7 @@ fn alike(one: &str, other: &str) -> bool {
     letters(one).eq(letters(other))
 }
 
-/// The node to which the scenario gives this name.
+/// Returns the node to which the scenario gives the name `text`, preferring an exact match of case.
 fn given(membership: &Membership, text: &str) -> Option<NodeId> {
     let wanted = capital(text);
     let exact = membership.given_names().find(|(_, name)| *name == text);
@@ -233,7 +242,7 @@ fn given(membership: &Membership, text: &str) -> Option<NodeId> {
     found.map(|(node, _)| node)
 }
 
-/// The node that a text names by number: `2`, `S2`, `server 2` or `node 2`.
+/// Returns the node that `text` names by number, as in `2`, `S2`, `server 2` or `node 2`.
 fn numbered(membership: &Membership, text: &str) -> Option<NodeId> {
     let word = text.trim_end_matches(|sign: char| sign.is_ascii_digit());
     let node = NodeId(text[word.len()..].parse().ok()?);
@@ -247,7 +256,8 @@ fn numbered(membership: &Membership, text: &str) -> Option<NodeId> {
     (word.is_empty() || words.iter().any(|known| alike(known, word))).then_some(node)
 }
 
-/// The nodes of the role that a text names, if it names one. Only a plural in a list means several.
+/// Returns the nodes of the role that `text` names, if it names one. Only a plural within a list
+/// may stand for several nodes.
 fn role(
     field: &Field<'_>,
     membership: &Membership,

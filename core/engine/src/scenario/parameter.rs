@@ -77,7 +77,8 @@ pub(super) fn read_argument(
     })
 }
 
-/// A text that is not blank, not too long, and has no control characters but white space.
+/// Reads a text that is not blank, has at most `max` characters, and has no control characters
+/// except white space.
 pub(super) fn free_text<'a>(field: &Field<'a>, max: usize) -> Result<&'a str, Problem> {
     let text = field.text()?;
     let length = text.chars().count();
@@ -118,10 +119,10 @@ fn reject_unsupported_behaviour(field: &Field<'_>, spec: &Spec) -> Result<(), Pr
     )))
 }
 
-/// The maximum length of a list: one number per node.
+/// The maximum length of a list of numbers, which allows one number per node.
 const MAX_NUMBERS: usize = 1024;
 
-/// One number, or a list of them.
+/// Reads either a single number or a non-empty list of numbers, each from `min` to `max`.
 fn numbers(field: Field<'_>, min: i64, max: i64) -> Result<Vec<i64>, Problem> {
     if !field.value.is_array() {
         return Ok(vec![field.whole(min, max)?]);
@@ -137,7 +138,7 @@ fn numbers(field: Field<'_>, min: i64, max: i64) -> Result<Vec<i64>, Problem> {
     Ok(numbers)
 }
 
-/// The most items of a sequence that is written as a list.
+/// The maximum number of items in a sequence that is written as a list.
 const MAX_ITEMS: usize = 100;
 
 /// Reads sequences of numbers, each written as a list (`[1, 2]`) or as digits (`12`).
@@ -162,10 +163,11 @@ fn sequences(field: Field<'_>) -> Result<Value, Problem> {
     Ok(Value::Groups(sequences))
 }
 
-/// The most message paths in a list.
+/// The maximum number of message paths in a list.
 const MAX_PATHS: usize = 1024;
 
-/// Reads lists of nodes: disjoint groups, or `paths`, which may overlap.
+/// Reads a list of node lists. The lists must be disjoint groups, unless `paths` is set, in which
+/// case they may overlap.
 fn groups(
     field: Field<'_>,
     position: NodeParser<'_>,
@@ -192,6 +194,7 @@ fn groups(
     }
 }
 
+/// Reads a non-empty list of the system's message kinds.
 fn kinds(field: Field<'_>, context: &ParseContext) -> Result<Vec<&'static str>, Problem> {
     let known: Vec<&'static str> = context.spec.kinds.iter().map(|kind| kind.name).collect();
     let empty = field.refuse(t!("is empty: leave it out for all message types"));
@@ -205,7 +208,7 @@ fn kinds(field: Field<'_>, context: &ParseContext) -> Result<Vec<&'static str>, 
     Ok(kinds)
 }
 
-/// A parameter value as scenario JSON.
+/// Converts a parameter value to scenario JSON.
 #[must_use]
 pub fn write_value(value: &Value) -> serde_json::Value {
     match value {

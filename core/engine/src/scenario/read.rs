@@ -1,4 +1,8 @@
-//! Reads a scenario document, version 1.
+//! Reads and validates a scenario document of version 1.
+//!
+//! Later fields depend on earlier ones. The system determines the roles, the roles determine the
+//! nodes, and the settings and the script refer to those nodes. Defaults that depend on several
+//! fields, such as timeouts, are derived last.
 
 use super::action::{ParseContext, read_action};
 use super::key_value::Writes;
@@ -19,11 +23,13 @@ use crate::registry;
 use crate::{t, text};
 use serde_json::Value;
 
-/// The only setting that is written at the top level, where version 1 put it. It is also read in
-/// `settings`.
+/// The name of the only setting that is written at the top level, where version 1 put it. It is
+/// also accepted in `settings`.
 pub(super) const AT_TOP: &str = "quorum";
+/// The maximum number of actions in a script.
 const MAX_ACTIONS: usize = 10_000;
 
+/// Reads a whole document, and stops at the first invalid field.
 pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     let from = Field::new(document, "").object()?;
     version(&from)?;
@@ -65,6 +71,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     Ok(scenario)
 }
 
+/// Looks up the system that the field `protocol` names, which must already be loaded.
 fn system(field: &Field<'_>) -> Result<&'static Spec, Problem> {
     let names = registry::names();
     let name = field.name(text!("protocol"), names.iter().copied())?;
@@ -116,7 +123,7 @@ pub(super) fn membership(from: &Object<'_>, spec: &'static Spec) -> Result<Membe
     }
 }
 
-/// The top-level shorthand field in which a role's node count is written, if there is one.
+/// Returns the top-level shorthand field in which a role's node count is written, if there is one.
 pub(super) fn short_form(spec: &Spec, index: usize) -> Option<&'static str> {
     let role = spec.roles.get(index)?;
     let servers = spec.roles.iter().filter(|role| role.serves).count();
@@ -127,7 +134,8 @@ pub(super) fn short_form(spec: &Spec, index: usize) -> Option<&'static str> {
     }
 }
 
-/// Rejects a document of a newer version with its own error, not as an invalid one.
+/// Checks the field `version`. A document of a newer version gets an error that asks for a newer
+/// program, instead of being called invalid.
 fn version(from: &Object<'_>) -> Result<(), Problem> {
     let Some(field) = from.get("version") else {
         return Ok(());
@@ -150,9 +158,11 @@ fn workload(from: &Object<'_>, context: &ParseContext) -> Result<Args, Problem> 
     Ok(args)
 }
 
-/// Reads an object's parameters and fills in defaults; `at_top` is the value of [`AT_TOP`] outside it.
+/// Reads the parameters in an object, and fills in defaults. `at_top` is the value of [`AT_TOP`]
+/// outside the object.
 ///
-/// Settings come with the `seed`, so that their node lists can use names that earlier settings determine.
+/// For settings, the caller passes the `seed`, so that their node lists can use names that earlier
+/// settings determine.
 fn parameters(
     given: Option<&Object<'_>>,
     parameters: &[Parameter],
@@ -223,6 +233,7 @@ fn refuse(
     Problem::new(path, t(&error.message))
 }
 
+/// Reads and validates the system's settings, including a `quorum` at the top level.
 fn settings(from: &Object<'_>, context: &ParseContext, seed: u64) -> Result<Args, Problem> {
     let spec = context.spec;
     let given = from.get("settings").map(Field::object).transpose()?;

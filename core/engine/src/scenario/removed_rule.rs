@@ -8,7 +8,7 @@ use crate::model::spec::Spec;
 use crate::registry;
 use crate::text;
 
-/// Reads which protocol rule to disable. The error for an unknown rule lists the textbook terms.
+/// Reads which protocol rule to remove. The error for an unknown rule lists the textbook terms.
 pub(super) fn read(
     field: &Field<'_>,
     parameter: &Parameter,
@@ -24,7 +24,11 @@ pub(super) fn read(
     let mut known = vec![NONE];
     known.extend(aliases.iter().map(String::as_str));
     let given = alias(text);
-    if let Some((_, name)) = known.iter().zip(&names).find(|(it, _)| **it == given) {
+    if let Some((_, name)) = known
+        .iter()
+        .zip(&names)
+        .find(|(known_alias, _)| **known_alias == given)
+    {
         return Ok(Value::Name(name));
     }
     known.extend(closest(text, &names));

@@ -1,4 +1,9 @@
-//! Resizes the cluster and adapts the script.
+//! Changes the number of nodes in a scenario, and adapts the rest of the scenario to fit.
+//!
+//! Nodes are numbered role by role, so resizing one role renumbers the nodes of all later roles.
+//! The script, some settings and the regions of the latency model refer to nodes, and must follow.
+//! An action on a removed node is moved to another node or dropped, and the caller learns which
+//! actions were lost.
 
 use super::Scenario;
 use crate::base::time::Time;
@@ -9,7 +14,7 @@ use crate::network::latency::Latency;
 use crate::primitives::membership::Membership;
 use std::rc::Rc;
 
-/// The effect of removing nodes on an action, with its original script index.
+/// What removing nodes did to an action, which is identified by its original index in the script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScriptLoss {
     /// The action is removed.
@@ -18,7 +23,7 @@ pub enum ScriptLoss {
     Reduced(usize),
 }
 
-/// Whether an action makes a server Byzantine from the start.
+/// Returns whether an action makes a server Byzantine from the start.
 #[must_use]
 pub fn is_initial_corruption(action: &FaultInjection, membership: &Membership) -> bool {
     let node = action
@@ -28,11 +33,12 @@ pub fn is_initial_corruption(action: &FaultInjection, membership: &Membership) -
     action.args.name("behaviour").is_some() && action.at == Time::ZERO && node.is_some()
 }
 
-/// The same scenario with these nodes, and the actions that this removes or reduces.
+/// Returns the scenario with the nodes of `membership`, and the actions that this removes or
+/// reduces.
 ///
-/// Nodes of later roles are renumbered in the script. A removed node's initial Byzantine behaviour
-/// moves to another node, and so do its actions with `must_act`; its other actions are dropped. The
-/// settings in `weight_lists` get one entry for each server.
+/// Nodes of later roles are renumbered in the script. If a node is removed, its initial Byzantine
+/// behaviour and its actions with `must_act` move to another node, and its other actions are
+/// dropped. The settings named in `weight_lists` get one entry for each server.
 #[must_use]
 pub fn resized(
     scenario: &Scenario,
@@ -72,14 +78,16 @@ pub fn resized(
     (changed, lost)
 }
 
-/// The scenario with its invalid settings, other than `kept`, at their defaults; `None` if that does
-/// not make it valid.
+/// Makes a scenario valid by resetting its invalid settings to their defaults, except the setting
+/// `kept`. Returns `None` if that is not enough.
 ///
-/// `sizes` are a role's old and new size. An invalid list with one number for each of its nodes is
-/// first truncated, or padded with its last entry.
+/// `sizes` holds a role's old and new size. An invalid list with one number for each of that role's
+/// nodes is first truncated, or padded with its last entry.
 #[must_use]
 pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> Option<Scenario> {
     let spec = scenario.spec;
+    // Each pass repairs the one parameter that the parser rejects. A parameter needs at most two
+    // passes: one to resize it and one to reset it.
     for _ in 0..=2 * (spec.parameters.len() + spec.workload.len()) {
         let Err(problem) = Scenario::from_value(&scenario.to_value()) else {
             return Some(scenario);
@@ -113,9 +121,9 @@ fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
     };
     let min_servers = old.servers().min(new.servers());
     if old.servers() != new.servers() && regions.of.len() > min_servers.into() {
-        // In a demo, the k-th node of a role is added beside the k-th client. This belongs to the
-        // format of links, such as `?preset=caching&edges=2`, which are read before a system's
-        // declarations have loaded.
+        // In a demo, the k-th node of a role is added in the region of the k-th client. This rule
+        // is part of the link format, because links such as `?preset=caching&edges=2` are read
+        // before a system's declarations have loaded.
         let is_demo = scenario.settings.name(super::DEMO).is_some();
         let client = |node: NodeId| {
             let rank = node.0 - new.nodes_of(new.role_index(node)).start;
@@ -146,6 +154,8 @@ fn renumber_script(
     let mut lost = Vec::new();
     let mut kept: Vec<Option<FaultInjection>> = Vec::new();
     let stand_ins = stand_ins(script, membership, new, moved);
+    // First renumber or relocate each action. Initial corruptions of removed nodes are reassigned
+    // afterwards, once it is known which nodes are free.
     for (index, action) in script.iter().enumerate() {
         let action = renumber_action(action, moved).or_else(|| relocate(action, &stand_ins, moved));
         match &action {
@@ -168,7 +178,7 @@ fn renumber_script(
     (kept.into_iter().flatten().collect(), lost)
 }
 
-/// The nodes that a failure is done to, with the other end of a link.
+/// Returns the nodes that a failure affects, including the other end of a link.
 fn victims(action: &FaultInjection) -> Vec<NodeId> {
     let action = action.unbound();
     let mut nodes = action.subjects();
@@ -178,8 +188,11 @@ fn victims(action: &FaultInjection) -> Vec<NodeId> {
     nodes
 }
 
-/// For each removed node of an action that must act, the last unharmed node of its role, or else
-/// the last one that only other actions harm.
+/// Chooses a replacement for each removed node of an action with `must_act`, and returns the pairs
+/// of old and new node.
+///
+/// The replacement is the last unharmed node of the same role, or else the last that only actions
+/// without `must_act` harm.
 fn stand_ins(
     script: &[FaultInjection],
     old: Membership,
@@ -208,7 +221,7 @@ fn stand_ins(
     pairs
 }
 
-/// Moves an action that must act to the stand-ins of its removed nodes.
+/// Moves an action with `must_act` from its removed nodes to their stand-ins.
 fn relocate(
     action: &FaultInjection,
     stand_ins: &[(NodeId, NodeId)],
@@ -224,7 +237,7 @@ fn relocate(
     Some((action, false))
 }
 
-/// Moves the behaviour to the highest-numbered correct server.
+/// Moves an initial Byzantine behaviour to the highest-numbered server that is still correct.
 fn reassign_byzantine(
     action: &FaultInjection,
     nodes: u16,
@@ -247,7 +260,8 @@ fn reassign_byzantine(
     .map(|(action, _)| action)
 }
 
-/// Renumbers an action's nodes and reports whether any were removed; `None` if no target remains.
+/// Renumbers an action's nodes, and returns the action and whether it lost any nodes. Returns
+/// `None` if no target remains.
 fn renumber_action(
     action: &FaultInjection,
     moved: &impl Fn(NodeId) -> Option<NodeId>,

@@ -1,18 +1,23 @@
-//! Default timeouts that are derived from the latency.
+//! Derives default timeouts from the latency.
+//!
+//! A timeout that the document does not set follows the latency, also when the latency is edited
+//! later.
 
 use super::Scenario;
 use crate::base::time::Span;
 use crate::model::parameter::Value;
 
 impl Scenario {
-    /// The default of a setting in this scenario, if it is derived from the latency.
+    /// Returns the default of the named setting in this scenario, if that default is derived from
+    /// the latency.
     #[must_use]
     pub fn default_timeout(&self, name: &str) -> Option<Value> {
         let derive = self.spec.default_timeout;
-        // The percentile is costly, and few settings need it.
+        // First check that the setting is derived at all, because computing the percentile is
+        // costly.
         derive(name, &self.settings, Span::ZERO)?;
         let delay = self.max_delay().unwrap_or_else(|| self.p999_delay());
-        derive(name, &self.settings, delay).map(|it| Value::Span(it.min(Span::MAX)))
+        derive(name, &self.settings, delay).map(|timeout| Value::Span(timeout.min(Span::MAX)))
     }
 
     /// Recomputes the latency-derived timeouts after an edit of the scenario `before`. Timeouts
@@ -27,7 +32,7 @@ impl Scenario {
         self
     }
 
-    /// Resets the derived timeouts whose names pass the test.
+    /// Resets to its derived default each timeout whose name passes `is_default`.
     pub fn derive_timeouts(&mut self, is_default: impl Fn(&str) -> bool) {
         for parameter in self
             .spec

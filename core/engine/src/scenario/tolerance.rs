@@ -1,7 +1,8 @@
-//! Configures an algorithm for its traitors, if it must be told how many to tolerate.
+//! Configures an algorithm that must be told how many traitors to tolerate.
 //!
-//! `Spec::derived_default` gives the default of a setting. Where that default differs once the system is told
-//! the number of traitors, the setting follows them, unless the scenario has a value for it.
+//! `Spec::derived_default` gives the default of a setting. If that default changes once the system
+//! is told the number of traitors, the setting follows that number, unless the scenario gives it a
+//! value.
 
 use super::Scenario;
 use super::action::ParseContext;
@@ -12,10 +13,12 @@ use crate::base::problem::Problem;
 use crate::model::parameter::{Parameter, Value};
 use crate::t;
 
-/// The entry beside the settings that tells `Spec::derived_default` the number of traitors.
+/// The name of the extra entry in the settings that tells `Spec::derived_default` the number of
+/// traitors.
 pub const TRAITORS: &str = "traitor_count";
 
-/// The setting whose default is too low for `count` traitors, and the value that they need.
+/// Finds the setting whose default is too low for `count` traitors, and returns it with the value
+/// that they need.
 fn needed(scenario: &Scenario, count: usize) -> Option<(&'static Parameter, Value)> {
     let spec = scenario.spec;
     spec.parameters.iter().find_map(|setting| {
@@ -27,10 +30,10 @@ fn needed(scenario: &Scenario, count: usize) -> Option<(&'static Parameter, Valu
     })
 }
 
-/// The scenario, configured for `count` traitors.
+/// Returns the scenario configured to tolerate `count` traitors.
 ///
 /// # Errors
-/// Says which limit of the system the setting would exceed.
+/// Fails if the setting would exceed a limit of the system, and says which.
 pub fn raised(scenario: &Scenario, count: usize) -> Result<Scenario, Problem> {
     let spec = scenario.spec;
     let membership = scenario.membership;
@@ -46,12 +49,12 @@ pub fn raised(scenario: &Scenario, count: usize) -> Result<Scenario, Problem> {
         )?;
         changed.settings = spec.with(&scenario.settings, setting.name, Some(value));
         (spec.check)(&changed.settings, &membership)
-            .map_err(|it| Problem::new(it.parameter, t(&it.message)))?;
+            .map_err(|error| Problem::new(error.parameter, t(&error.message)))?;
     }
     Ok(changed)
 }
 
-/// The scenario without the value that [`raised`] gives it for its initial traitors.
+/// Undoes [`raised`], by removing the value that it gives for the scenario's initial traitors.
 #[must_use]
 pub fn lowered(scenario: &Scenario) -> Scenario {
     let mut changed = scenario.clone();
@@ -63,7 +66,8 @@ pub fn lowered(scenario: &Scenario) -> Scenario {
             plans.push(plan);
         }
     }
-    // Traitors with plans of their own were written by hand, and so was the setting.
+    // If the traitors have different plans, they were written by hand and so was the setting, which
+    // therefore stays.
     if !plans.is_empty()
         && plans.iter().all(|plan| *plan == plans[0])
         && let Some((setting, value)) = needed(scenario, plans.len())
@@ -74,8 +78,8 @@ pub fn lowered(scenario: &Scenario) -> Scenario {
     changed
 }
 
-/// A scenario after an edit of another setting, such as its algorithm: if it was configured for its
-/// traitors before, it is so again.
+/// Adapts a scenario after an edit of another setting, such as its algorithm. If `before` was
+/// configured for its traitors, then so is the result.
 #[must_use]
 pub fn following(before: &Scenario, edited: Scenario) -> Scenario {
     let count = before
@@ -84,7 +88,7 @@ pub fn following(before: &Scenario, edited: Scenario) -> Scenario {
         .filter(|action| is_initial_corruption(action, &before.membership))
         .count();
     let plain = lowered(before);
-    if raised(&plain, count).is_ok_and(|it| it.settings != before.settings) {
+    if raised(&plain, count).is_ok_and(|automatic| automatic.settings != before.settings) {
         return edited;
     }
     let mut changed = edited.clone();

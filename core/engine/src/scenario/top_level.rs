@@ -1,5 +1,7 @@
-//! The table of a scenario's top-level fields, which links, files, the schema, sweeps, forms, causes
-//! and goals read.
+//! The table of a scenario's top-level fields.
+//!
+//! Links, files, the schema, sweeps, forms, the causes of outcomes and the goals of exercises all
+//! read this table.
 
 use super::Scenario;
 use super::costs::{BANDWIDTH, PROCESSING};
@@ -35,35 +37,36 @@ pub enum FieldType {
     Section,
 }
 
-/// What a field does to a run.
+/// What part a field plays in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// It configures the system. It can be the cause of an outcome, and a goal can allow it.
+    /// The field configures the system. It can be the cause of an outcome, and a goal can allow
+    /// changing it.
     SetUp,
-    /// It affects the run in another way.
+    /// The field affects the run in another way.
     Input,
-    /// It is only shown.
+    /// The field is only displayed.
     Annotation,
-    /// It describes the document.
+    /// The field describes the document itself.
     Format,
 }
 
 /// The declaration of a top-level field.
 #[derive(Clone, Copy, Debug)]
 pub struct TopLevelField {
-    /// Its key in a document.
+    /// The key of the field in a document.
     pub name: &'static str,
-    /// Its type.
+    /// How the field's value is written.
     pub value_type: FieldType,
-    /// What it does to a run.
+    /// What part the field plays in a run.
     pub purpose: Purpose,
-    /// Its parameters in a link, the usual one first.
+    /// The names of the field's parameter in a link, starting with the usual one.
     pub words: &'static [&'static str],
-    /// Other names for the first of those.
+    /// Other names for the first of `words`.
     pub aliases: &'static [&'static str],
-    /// Its label, not translated; empty if it has none, or the system gives it one.
+    /// The untranslated label of the field. Empty if the field has none, or the system supplies it.
     pub title: &'static str,
-    /// The values of a first sweep, unless they depend on the scenario.
+    /// The values that a sweep over this field tries first, unless they depend on the scenario.
     pub sweep: &'static str,
 }
 
@@ -122,7 +125,7 @@ pub static ALL: &[TopLevelField] = &[
     field("$schema", Text, Format),
 ];
 
-/// The names of all fields. Reading them links nothing else of the table.
+/// The names of all fields. Using this list links nothing else from the table.
 pub const TOP_LEVEL_FIELDS: &[&str] = &{
     let mut names = [""; ALL.len()];
     let mut at = 0;
@@ -133,14 +136,16 @@ pub const TOP_LEVEL_FIELDS: &[&str] = &{
     names
 };
 
-/// The field with this name, link parameter or alias.
+/// Finds the field with this name, link parameter or alias.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static TopLevelField> {
-    ALL.iter()
-        .find(|it| it.name == name || it.words.contains(&name) || it.aliases.contains(&name))
+    ALL.iter().find(|field| {
+        field.name == name || field.words.contains(&name) || field.aliases.contains(&name)
+    })
 }
 
-/// The dotted path at which a system's documents have a field: `nodes` may be written in `cast`.
+/// Returns the dotted path at which a system's documents hold a field. For example, `nodes` may be
+/// written inside `cast`.
 #[must_use]
 pub fn written_path(path: &str, spec: &Spec) -> String {
     let main = spec.main_role();
@@ -160,16 +165,16 @@ impl TopLevelField {
             sweep: &'static str,
     }
 
-    /// The index of the role whose size it is, if any.
+    /// Returns the index of the role whose size this field gives, if any.
     #[must_use]
     pub fn role(&self, spec: &Spec) -> Option<usize> {
         match self.name {
             "nodes" => Some(spec.main_role()),
-            name => (0..spec.roles.len()).find(|it| short_form(spec, *it) == Some(name)),
+            name => (0..spec.roles.len()).find(|index| short_form(spec, *index) == Some(name)),
         }
     }
 
-    /// Whether a system accepts it.
+    /// Returns whether a system accepts this field.
     #[must_use]
     pub fn applies_to(&self, spec: &Spec) -> bool {
         match self.name {
@@ -184,7 +189,8 @@ impl TopLevelField {
         }
     }
 
-    /// Its value in a scenario, even where documents leave it out; `null` if it has none.
+    /// Returns the field's value in a scenario, even if documents leave it out, or `null` if it has
+    /// none.
     #[must_use]
     pub fn value_in(&self, scenario: &Scenario) -> Value {
         if let Some(role) = self.role(scenario.spec) {

@@ -9,12 +9,12 @@ use crate::base::time::Time;
 use crate::model::protocol::NodeId;
 use crate::primitives::membership::NodeFilter;
 
-/// The nodes that a script makes Byzantine, each with the earliest instant at which it does.
+/// The nodes that a script makes Byzantine, each with the earliest instant at which that happens.
 #[derive(Clone, Debug)]
 pub struct Traitors(Vec<(NodeId, Time)>);
 
 impl Traitors {
-    /// Reads the script of a scenario.
+    /// Collects the traitors from a scenario's script.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let can_lie = |node: &NodeId| scenario.membership.allows(*node, NodeFilter::Corruptible);
@@ -33,7 +33,7 @@ impl Traitors {
         Self(found)
     }
 
-    /// Whether the script has made a node Byzantine by an instant.
+    /// Returns whether the script has made `node` Byzantine by the instant `by`.
     #[must_use]
     pub fn includes(&self, node: NodeId, by: Time) -> bool {
         let mut all = self.0.iter();

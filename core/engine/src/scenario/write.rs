@@ -1,4 +1,7 @@
-//! Writes a scenario document, version 1.
+//! Writes a scenario as a document of version 1.
+//!
+//! There are two forms. The full form spells out defaults, for reports. The *brief* form omits
+//! them, and is the canonical document.
 
 use super::parameter::write_value;
 use super::read::{AT_TOP, short_form};
@@ -38,6 +41,7 @@ impl Writer {
     }
 }
 
+/// Writes a whole scenario, omitting default values if `brief` is set.
 pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     let default = Scenario::of(of.spec);
     let until = |time: Time| ms(time.since(Time::ZERO));
@@ -90,7 +94,7 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     to.done()
 }
 
-/// A script action; `brief` omits defaults.
+/// Writes a script action, omitting default values if `brief` is set.
 fn entry(of: &FaultInjection, brief: bool) -> Value {
     let mut entry = action_to_value(of);
     if let Some(fields) = entry.as_object_mut()
@@ -115,7 +119,8 @@ fn parameters(of: &Scenario, parameters: &[Parameter], args: &Args, brief: bool)
             .default_timeout(parameter.name)
             .or_else(|| of.workload_default(parameter.name, None))
             .or_else(|| parameter.default(args));
-        // A setting that takes away guarantees or services is written only if it is changed.
+        // A setting that removes guarantees or services is written only if it differs from its
+        // default.
         let takes_away = !parameter.voids_guarantees.is_empty() || parameter.name == NO_SERVICES;
         if takes_away && is == default.as_ref() {
             continue;

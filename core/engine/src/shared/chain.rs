@@ -7,7 +7,7 @@
 use std::fmt::{self, Debug};
 use std::rc::Rc;
 
-/// A list indexed from 1, or from a later index if it was started there.
+/// A persistent list that is indexed from 1, or from a later index if it was started there.
 pub struct Chain<T>(Option<Rc<ChainLink<T>>>);
 
 struct ChainLink<T> {
@@ -48,12 +48,12 @@ impl<T> Default for Chain<T> {
 }
 
 impl<T> Chain<T> {
-    /// One without entries.
+    /// Creates an empty chain.
     pub const fn new() -> Self {
         Self(None)
     }
 
-    /// A chain that starts at `index`, without the elements before it.
+    /// Creates a chain that starts with `value` at `index`, without the entries before it.
     pub fn from(index: u64, value: T) -> Self {
         Self(Some(Rc::new(ChainLink {
             value,
@@ -63,17 +63,17 @@ impl<T> Chain<T> {
         })))
     }
 
-    /// The last index; 0 if the chain is empty.
+    /// Returns the last index, or 0 if the chain is empty.
     pub fn len(&self) -> u64 {
         self.0.as_ref().map_or(0, |link| link.index)
     }
 
-    /// Whether it has no entries.
+    /// Returns whether the chain has no entries.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The last entry, if any.
+    /// Returns the last entry, if any.
     pub fn last(&self) -> Option<&T> {
         self.0.as_ref().map(|link| &link.value)
     }
@@ -81,6 +81,8 @@ impl<T> Chain<T> {
     /// Appends an entry.
     pub fn push(&mut self, value: T) {
         let previous = std::mem::take(self);
+        // If the two previous jumps have equal length, the new jump spans both. Otherwise it leads
+        // to the predecessor.
         let jump = match &previous.0 {
             Some(link)
                 if link.index - link.jump.len() == link.jump.len() - link.jump.jump_target() =>
@@ -100,12 +102,12 @@ impl<T> Chain<T> {
         })));
     }
 
-    /// The index that the last link's jump pointer leads to.
+    /// Returns the index to which the last link's jump pointer leads.
     fn jump_target(&self) -> u64 {
         self.0.as_ref().map_or(0, |link| link.jump.len())
     }
 
-    /// The prefix up to and including an index.
+    /// Returns the prefix up to and including `index`.
     pub fn upto(&self, index: u64) -> &Self {
         let mut at = self;
         while let Some(link) = at.0.as_ref().filter(|link| link.index > index) {
@@ -114,13 +116,14 @@ impl<T> Chain<T> {
         at
     }
 
-    /// The element at an index.
+    /// Returns the entry at `index`, if the chain has it.
     pub fn get(&self, index: u64) -> Option<&T> {
         let link = self.upto(index).0.as_ref()?;
         (link.index == index).then_some(&link.value)
     }
 
-    /// The index of the last element for which `later` is false; it must be true for just a suffix.
+    /// Returns the index of the last entry for which `later` is false. `later` must be true for a
+    /// suffix of the chain, and false before it.
     pub fn last_before(&self, later: impl Fn(&T) -> bool) -> u64 {
         let mut at = self;
         while let Some(link) = at.0.as_ref().filter(|link| later(&link.value)) {

@@ -1,4 +1,8 @@
-//! A deadline queue that multiplexes all of a node's timeouts onto one timer.
+//! A queue of deadlines that lets all of a node's timeouts share one timer.
+//!
+//! A node adds and cancels deadlines, and then calls [`Deadlines::arm`] to set the timer for the
+//! earliest. When the timer expires, the node calls [`Deadlines::fired`], and then
+//! [`Deadlines::due`] until no deadline is left to handle.
 //!
 //! Deadlines are measured on the node's local clock.
 
@@ -9,7 +13,7 @@ use crate::model::protocol::{Out, Protocol};
 /// Pending deadlines, each with a key that identifies its purpose.
 #[derive(Clone, Debug)]
 pub struct Deadlines<K> {
-    /// Each with the span for which it was set.
+    /// The deadlines by due time and key, each with the span for which it was set.
     all: SortedMap<(i64, K), Span>,
     /// The deadline for which the timer is set, if any.
     armed: Option<i64>,
@@ -22,7 +26,7 @@ impl<K: Ord + Copy> Default for Deadlines<K> {
 }
 
 impl<K: Ord + Copy> Deadlines<K> {
-    /// One without entries.
+    /// Creates an empty queue.
     pub const fn new() -> Self {
         Self {
             all: SortedMap::new(),
@@ -42,21 +46,24 @@ impl<K: Ord + Copy> Deadlines<K> {
         self.all.remove((due, key));
     }
 
-    /// Handles the timer's expiry and returns the time to pass to [`Self::due`]. The deadline that
-    /// the timer was set for is due, whatever the clock says.
+    /// Handles the timer's expiry, and returns the time to pass to [`Self::due`].
+    ///
+    /// The deadline for which the timer was set counts as due, whatever the clock says.
     pub fn fired(&mut self, now: i64) -> i64 {
         let armed = self.armed.take();
         armed.map_or(now, |armed| armed.max(now))
     }
 
-    /// The deadline that the timer is set for and its key, unless that was cancelled.
+    /// Returns the deadline for which the timer is set and its key, unless that deadline was
+    /// cancelled.
     #[must_use]
     pub fn awaited(&self) -> Option<(i64, K)> {
         let (due, key) = self.all.first()?;
         (due <= self.armed?).then_some((due, key))
     }
 
-    /// The fraction that is left of the earliest deadline whose key is `wanted`, for the stage.
+    /// Returns the remaining fraction of the earliest deadline whose key is `wanted`, for display
+    /// on the stage.
     #[must_use]
     pub fn left(&self, now: i64, wanted: impl Fn(K) -> bool) -> Option<f32> {
         let ((due, _), span) = self.all.iter().find(|((_, key), _)| wanted(*key))?;
@@ -73,7 +80,8 @@ impl<K: Ord + Copy> Deadlines<K> {
         Some(key)
     }
 
-    /// Like [`Self::arm`], but the timer never expires for a cancelled deadline.
+    /// Works like [`Self::arm`], but resets the timer so that it never expires for a cancelled
+    /// deadline.
     pub(crate) fn arm_exactly<P: Protocol>(&mut self, now: i64, timer: P::Timer, out: &mut Out<P>) {
         if self.all.first().is_some() && self.awaited().is_none() {
             self.armed = None;

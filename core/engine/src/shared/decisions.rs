@@ -16,9 +16,9 @@ use crate::text::template::{Fields, say};
 pub struct DecisionValue {
     /// The value's name in the description of a violation.
     pub name: &'static str,
-    /// The stage of a node that starts with this value.
+    /// The stage that a node reports when it starts with this value.
     pub initial_stage: u8,
-    /// The stage of a node that has decided this value.
+    /// The stage that a node reports when it has decided this value.
     pub decided_stage: u8,
 }
 
@@ -32,7 +32,7 @@ pub fn decided(values: &[DecisionValue], claim: &Claim) -> Option<(u64, usize)> 
     Some((label.sequence, position))
 }
 
-/// The explanation shown for a property that is unchecked because no node has decided yet.
+/// Returns the explanation for a property that is unchecked because no node has decided yet.
 pub fn no_decision() -> String {
     t!("No correct node has decided.").into()
 }
@@ -43,12 +43,12 @@ pub struct AgreementChecker {
     values: &'static [DecisionValue],
     /// The template of the violation message, with both nodes and their values.
     template: &'static str,
-    /// Each decision: its slot, its node and its value.
+    /// The slot, node and value of each decision so far.
     decisions: Vec<(u64, NodeId, usize)>,
 }
 
 impl AgreementChecker {
-    /// A checker for decisions among these values, which words a violation by `template`.
+    /// Creates a checker for decisions among `values`, which describes a violation with `template`.
     pub const fn new(values: &'static [DecisionValue], template: &'static str) -> Self {
         let decisions = Vec::new();
         Self {
@@ -110,15 +110,17 @@ pub struct Unanimity {
     template: &'static str,
     /// The initial values. A value paired with a node is ignored once that node is faulty.
     initial_values: Vec<(Option<NodeId>, usize)>,
-    /// Whether a decision followed equal initial values, and whether one followed mixed ones.
+    /// Whether any decision has followed equal initial values.
     checked: bool,
+    /// Whether the initial values differ, so that any decision is allowed.
     mixed: bool,
     /// Whether any Byzantine node has deviated.
     is_attacked: bool,
 }
 
 impl Unanimity {
-    /// `inputs` are initial values that count even if their nodes are faulty.
+    /// Creates a checker for decisions among `values`. `inputs` lists initial values that count
+    /// even if their nodes are faulty.
     pub fn new(values: &'static [DecisionValue], template: &'static str, inputs: &[usize]) -> Self {
         Self {
             values,
@@ -130,6 +132,7 @@ impl Unanimity {
         }
     }
 
+    /// Records a node's initial value, if `claim` reports one.
     fn record_input(&mut self, node: NodeId, claim: &Claim) {
         if let Some((stage, _)) = claimed(claim)
             && let Some(value) = self
@@ -168,7 +171,7 @@ impl Checker for Unanimity {
         // Traitors that follow the protocol may win the vote with their own initial value.
         let is_outvoted = value != wanted
             && !self.is_attacked
-            && self.initial_values.iter().any(|it| it.1 == value);
+            && self.initial_values.iter().any(|initial| initial.1 == value);
         self.mixed = is_outvoted || initial_values.any(|other| other != wanted);
         self.checked |= !self.mixed;
         if self.mixed || value == wanted {

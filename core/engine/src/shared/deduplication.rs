@@ -28,13 +28,14 @@ impl Deduplicator {
         at(&mut self.received, from).insert(number)
     }
 
-    /// The state after a restart: all numbers are kept, because old duplicates may still arrive.
+    /// Returns the state after a restart. All numbers are kept, because old duplicates may still
+    /// arrive.
     pub fn rebooted(&self) -> Self {
         self.clone()
     }
 }
 
-/// The entry of a node, created if it is missing.
+/// Returns a node's entry in `list`, creating it if it is missing.
 fn at<T: Clone + Default>(list: &mut Vec<T>, node: NodeId) -> &mut T {
     if node.index() >= list.len() {
         list.resize(node.index() + 1, T::default());

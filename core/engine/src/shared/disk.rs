@@ -1,4 +1,7 @@
 //! Simulated stable storage: a key-value map that can lose its latest writes in a restart.
+//!
+//! Each write is recorded in an undo log, so that a restart with a stale disk can roll the latest
+//! writes back.
 
 use crate::base::persistent_list::PersistentList;
 use crate::model::protocol::DiskState;
@@ -11,7 +14,7 @@ const RECENT: usize = 512;
 /// A node's stored values by key.
 #[derive(Clone, Debug)]
 pub struct Disk<T> {
-    /// The contents; copy-on-write, so clones are cheap.
+    /// The contents of the disk. The table is copied on write, so clones are cheap.
     pub table: Rc<LiteMap<u32, T>>,
     /// The undo log: the key and previous value of each write.
     undo_log: PersistentList<(u32, Option<T>)>,
@@ -26,7 +29,7 @@ impl<T: Clone> Default for Disk<T> {
 }
 
 impl<T: Clone> Disk<T> {
-    /// One without entries.
+    /// Creates an empty disk.
     pub fn new() -> Self {
         Self {
             table: Rc::default(),
@@ -35,12 +38,12 @@ impl<T: Clone> Disk<T> {
         }
     }
 
-    /// The entry at this place, if any.
+    /// Returns the value stored under `key`, if any.
     pub fn get(&self, key: u32) -> Option<T> {
         self.table.get(&key).cloned()
     }
 
-    /// The values that recent writes to a key replaced, newest first.
+    /// Returns the values that recent writes to `key` replaced, newest first.
     pub fn earlier(&self, key: u32) -> impl Iterator<Item = T> {
         let recent = (0..self.undo_log.len()).rev().take(RECENT);
         let undo_log = recent.filter_map(|index| self.undo_log.get(index));
@@ -63,7 +66,8 @@ impl<T: Clone> Disk<T> {
         };
     }
 
-    /// The disk after a restart and, if writes were lost, the number of the last surviving write.
+    /// Returns the disk after a restart that keeps the given state. If writes were lost, the number
+    /// of the last surviving write is returned too.
     pub fn rebooted(&self, kept: DiskState) -> (Self, Option<u64>) {
         match kept {
             DiskState::Everything => (self.clone(), None),

@@ -1,7 +1,8 @@
-//! A client with several requests in flight: one copy of a sequential client for each identity.
+//! Lets a client have several requests in flight, by running several copies of a sequential client.
 //!
-//! The workload assigns each request to an identity ([`Op::identity`]). The copies share the node's
-//! one timer.
+//! Each copy is an *identity*, and has at most one request outstanding. The workload assigns each
+//! request to an identity ([`Op::identity`]), and [`Identities`] routes inputs to the right copy.
+//! The copies share the node's single timer through a queue of deadlines.
 
 use super::deadlines::Deadlines;
 use crate::base::copy_on_write::make_mut;
@@ -10,36 +11,36 @@ use std::rc::Rc;
 
 /// A client that has one request outstanding at a time.
 pub trait Sequential<P: Protocol>: Identity {
-    /// Its only timer.
+    /// The client's only timer.
     const TIMER: P::Timer;
 
-    /// The request that a message answers, if any.
+    /// Returns the request that a message answers, if any.
     fn answered_by(msg: &P::Msg) -> Option<Op>;
 
     /// Handles one input.
     fn handle(&mut self, input: Input<'_, P>, out: &mut Out<P>);
 }
 
-/// What such a client shows.
+/// The state that a sequential client exposes for display.
 pub trait Identity: Clone {
-    /// Its outstanding request.
+    /// Returns the outstanding request, if any.
     fn current(&self) -> Option<Op>;
-    /// What its card and reports show.
+    /// Returns the summary for the client's card and for reports.
     fn summary(&self) -> NodeSummary;
-    /// What its inspector shows.
+    /// Returns the details for the inspector.
     fn details(&self) -> NodeDetails;
 }
 
 /// The identities of one client.
 #[derive(Clone, Debug)]
 pub struct Identities<C> {
-    /// Each identity, and its last deadline.
+    /// Each identity, with the last deadline that it set.
     all: Vec<(Rc<C>, i64)>,
     deadlines: Deadlines<u16>,
 }
 
 impl<C: Identity> Identities<C> {
-    /// `count` copies of a client; at least one.
+    /// Creates `count` copies of a client, but at least one.
     pub fn new(count: u16, client: C) -> Self {
         Self {
             all: vec![(Rc::new(client), 0); count.max(1).into()],
@@ -54,6 +55,7 @@ impl<C: Identity> Identities<C> {
         C: Sequential<P>,
     {
         match &mut self.all[..] {
+            // A single identity can use the node's timer directly.
             [(only, _)] => make_mut(only).handle(input, out),
             _ => self.step_several(input, moment.monotonic(), out),
         }
@@ -73,16 +75,19 @@ impl<C: Identity> Identities<C> {
             }
             Input::Timer(_) => {
                 let fired = self.deadlines.fired(now);
-                // A forced timeout comes early, so a new deadline may also lie before `fired`.
+                // Collect the due identities before handling any. A forced timeout comes early, so
+                // a deadline set in response might also lie before `fired`.
                 for identity in Vec::from_iter(std::iter::from_fn(|| self.deadlines.due(fired))) {
                     self.step_one(identity, input, now, out);
                 }
             }
-            _ => (0..self.all.len() as u16).for_each(|it| self.step_one(it, input, now, out)),
+            _ => (0..self.all.len() as u16)
+                .for_each(|identity| self.step_one(identity, input, now, out)),
         }
         self.deadlines.arm_exactly(now, C::TIMER, out);
     }
 
+    /// Passes an input to one identity, and turns its timer effects into deadlines.
     fn step_one<P: Protocol>(
         &mut self,
         identity: u16,
@@ -109,26 +114,30 @@ impl<C: Identity> Identities<C> {
         }
     }
 
-    /// The client after a restart, given what that makes of one identity.
+    /// Returns the client after a restart. `reboot` restarts a single identity.
     #[must_use]
     pub fn rebooted(&self, reboot: impl Fn(&C) -> C) -> Self {
         Self {
-            all: self.iter().map(|it| (Rc::new(reboot(it)), 0)).collect(),
+            all: self
+                .iter()
+                .map(|client| (Rc::new(reboot(client)), 0))
+                .collect(),
             deadlines: Deadlines::new(),
         }
     }
 
     fn iter(&self) -> impl Iterator<Item = &C> {
-        self.all.iter().map(|it| &*it.0)
+        self.all.iter().map(|entry| &*entry.0)
     }
 
-    /// The identity with the oldest outstanding request, or else the first.
+    /// Returns the identity with the oldest outstanding request, or else the first.
     pub fn oldest(&self) -> &C {
-        let age = |it: &&C| it.current().map_or(u32::MAX, |op| op.number);
+        let age = |client: &&C| client.current().map_or(u32::MAX, |op| op.number);
         self.iter().min_by_key(age).unwrap_or(&self.all[0].0)
     }
 
-    /// The summary of the [oldest](Self::oldest), with the counts of all.
+    /// Returns the summary of the [oldest](Self::oldest) identity, with the counts of all
+    /// identities added up.
     pub fn summary(&self) -> NodeSummary {
         let mut total = NodeSummary {
             done: 0,
@@ -142,11 +151,12 @@ impl<C: Identity> Identities<C> {
         total
     }
 
-    /// The details of the [oldest](Self::oldest), with the requests of all.
+    /// Returns the details of the [oldest](Self::oldest) identity, with the waiting requests of all
+    /// identities.
     pub fn details(&self) -> NodeDetails {
         let mut waiting = Vec::new();
         self.iter()
-            .for_each(|it| waiting.append(&mut it.details().waiting));
+            .for_each(|client| waiting.append(&mut client.details().waiting));
         NodeDetails {
             summary: self.summary(),
             waiting,
@@ -154,7 +164,7 @@ impl<C: Identity> Identities<C> {
         }
     }
 
-    /// The approximate size in bytes.
+    /// Returns the approximate size in bytes.
     pub const fn bytes(&self) -> usize {
         self.all.len() * size_of::<C>()
     }

@@ -4,8 +4,8 @@ use crate::model::protocol::NodeId;
 
 /// A client's search for the leader, which begins at server 0.
 ///
-/// A redirect does not change whose turn is next. If it did, a server that is cut off together with
-/// an old leader could send the client back there after every timeout.
+/// A redirect does not change which server is tried next after a timeout. If it did, a server that
+/// is cut off together with an old leader could send the client back there after every timeout.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct LeaderSearch {
     presumed: NodeId,
@@ -14,12 +14,12 @@ pub struct LeaderSearch {
 }
 
 impl LeaderSearch {
-    /// The presumed leader.
+    /// Returns the server that the client presumes to be the leader.
     pub const fn presumed(self) -> NodeId {
         self.presumed
     }
 
-    /// Follows a redirect.
+    /// Follows a redirect to `leader`.
     pub const fn follow(&mut self, leader: NodeId) {
         self.presumed = leader;
     }
@@ -29,7 +29,8 @@ impl LeaderSearch {
         (self.presumed, self.turn) = (leader, leader);
     }
 
-    /// After a timeout: turns to the next of the servers, but not to the one that has just failed.
+    /// Handles a timeout by turning to the next of the servers, skipping the one that has just
+    /// failed.
     pub fn try_next(&mut self, servers: u16) {
         let after = |node: NodeId| NodeId((node.0 + 1) % servers.max(1));
         let next = after(self.turn);

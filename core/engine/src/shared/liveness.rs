@@ -1,4 +1,7 @@
-//! Decides at the end of a run whether a node that still waits violates liveness.
+//! Decides at the end of a run whether a node that is still waiting violates liveness.
+//!
+//! A protocol that retries needs some time to recover after the last fault. A checker embeds a
+//! [`Deadline`] and forwards its notifications to it, and then asks whether that time has passed.
 
 use crate::base::time::{Span, Time};
 use crate::check::assumptions::{FaultEffect, effect};
@@ -6,10 +9,10 @@ use crate::check::property::{EnvironmentChange, RunStatus};
 use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
 
-/// The time that a protocol with retries gets after the last fault.
+/// The time that a protocol with retries is given to finish after the last fault.
 #[derive(Clone, Debug)]
 pub struct Deadline {
-    /// `None` if the latency has no bound.
+    /// The time allowed, or `None` if the latency has no bound.
     bound: Option<Span>,
     /// The start time of the first fault whose delays can persist after the fault has ended.
     first_delay: Time,
@@ -22,7 +25,8 @@ pub struct Deadline {
 }
 
 impl Deadline {
-    /// For a protocol that, without faults, needs at most `timers` plus `delays` message delays.
+    /// Creates the deadline for a protocol that, without faults, needs at most `timers` plus
+    /// `delays` message delays.
     pub fn new(scenario: &Scenario, timers: Span, delays: u64) -> Self {
         let late = scenario.script.iter().filter(|action| {
             let queues = action.args.0.contains_key("capacity");
@@ -30,8 +34,10 @@ impl Deadline {
             effect(action) == Some(FaultEffect::Delay) || queues || duplicates && scenario.is_fifo()
         });
         Self {
-            bound: scenario.max_delay().map(|it| timers + it.times(delays)),
-            first_delay: late.map(|it| it.at).min().unwrap_or(Time::NEVER),
+            bound: scenario
+                .max_delay()
+                .map(|delay| timers + delay.times(delays)),
+            first_delay: late.map(|action| action.at).min().unwrap_or(Time::NEVER),
             last_change: Time::ZERO,
             is_quiet: true,
             is_over: false,
@@ -39,7 +45,7 @@ impl Deadline {
         }
     }
 
-    /// Records a change of the faults.
+    /// Records a change in the faults.
     pub fn changed(&mut self, change: &EnvironmentChange<'_>) {
         (self.last_change, self.is_quiet) = (change.now, change.fault_free);
         self.down = change.down.to_vec();
@@ -50,17 +56,18 @@ impl Deadline {
         self.is_over = status.is_over;
     }
 
-    /// Whether the run is over and the liveness bound has elapsed since the last fault.
+    /// Returns whether the run is over and the time allowed has elapsed since the last fault. The
+    /// deadline does not pass while the delays of a fault that has ended may persist.
     pub fn has_passed(&self, now: Time) -> bool {
         self.has_elapsed(self.last_change, now) && !(self.is_quiet && self.may_delay(now))
     }
 
-    /// Whether the run is over and the liveness bound has elapsed since an instant.
+    /// Returns whether the run is over and the time allowed has elapsed since the instant `since`.
     pub fn has_elapsed(&self, since: Time, now: Time) -> bool {
         self.is_over && self.bound.is_some_and(|bound| now.since(since) > bound)
     }
 
-    /// Whether a fault has begun whose delays can outlast it.
+    /// Returns whether a fault has begun whose delays can outlast it.
     pub fn may_delay(&self, now: Time) -> bool {
         self.first_delay <= now
     }

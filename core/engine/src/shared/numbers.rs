@@ -15,7 +15,7 @@ pub struct SequenceSet {
 }
 
 impl SequenceSet {
-    /// Whether the set contains a number.
+    /// Returns whether the set contains `number`.
     pub fn contains(&self, number: u32) -> bool {
         let Some(word) = (number / 64).checked_sub(self.full) else {
             return true;
@@ -47,7 +47,7 @@ impl SequenceSet {
         new
     }
 
-    /// Advances to the next word with a gap.
+    /// Drops the leading words that are full, so that `word` is again the first with a gap.
     fn drop_full_words(&mut self) {
         let closed = self.more.iter().take_while(|word| **word == u64::MAX);
         let closed = closed.count();

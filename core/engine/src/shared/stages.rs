@@ -4,7 +4,7 @@ use crate::base::time::Time;
 use crate::check::property::Witness;
 use crate::model::protocol::{Claim, Label, NodeId};
 
-/// The `Claim` with which a node reports reaching the protocol stage with this index.
+/// Returns the `Claim` with which a node reports reaching the protocol stage with this index.
 pub const fn reached(stage: u8, label: Label) -> Claim {
     let votes = 0;
     Claim::Reached {
@@ -14,7 +14,7 @@ pub const fn reached(stage: u8, label: Label) -> Claim {
     }
 }
 
-/// The stage index and label of a `Claim::Reached`; `None` for other variants.
+/// Returns the stage index and label of a `Claim::Reached`, or `None` for any other claim.
 pub const fn claimed(claim: &Claim) -> Option<(u8, Label)> {
     match claim {
         Claim::Reached { stage, label, .. } => Some((*stage, *label)),

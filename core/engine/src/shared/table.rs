@@ -1,6 +1,9 @@
 //! A sorted map for short-lived entries whose keys mostly arrive in ascending order.
 
-/// A map in a sorted vector. Removal leaves a tombstone; they are compacted once they dominate.
+/// A map that is stored in a sorted vector.
+///
+/// Removing an entry leaves a tombstone rather than shifting the vector. The tombstones are cleared
+/// once they dominate it.
 #[derive(Debug)]
 pub struct SortedMap<K, T> {
     rows: Vec<(K, Option<T>)>,
@@ -9,7 +12,7 @@ pub struct SortedMap<K, T> {
     len: usize,
 }
 
-/// A clone has no tombstones.
+/// Clones the live entries, and leaves the tombstones behind.
 impl<K: Clone, T: Clone> Clone for SortedMap<K, T> {
     fn clone(&self) -> Self {
         let mut rows = Vec::with_capacity(self.len);
@@ -30,7 +33,7 @@ impl<K: Ord + Copy, T> Default for SortedMap<K, T> {
 }
 
 impl<K: Ord + Copy, T> SortedMap<K, T> {
-    /// One without entries.
+    /// Creates an empty map.
     pub const fn new() -> Self {
         Self {
             rows: Vec::new(),
@@ -39,27 +42,27 @@ impl<K: Ord + Copy, T> SortedMap<K, T> {
         }
     }
 
-    /// The number of live entries.
+    /// Returns the number of live entries.
     pub const fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether it has no entries.
+    /// Returns whether the map has no entries.
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// The index of a key, or its insertion point.
+    /// Returns the index of `key`, or else the index at which to insert it.
     fn find(&self, key: K) -> Result<usize, usize> {
         self.rows.binary_search_by(|row| row.0.cmp(&key))
     }
 
-    /// The entry at this place, if any.
+    /// Returns the value for `key`, if any.
     pub fn get(&self, key: K) -> Option<&T> {
         self.rows[self.find(key).ok()?].1.as_ref()
     }
 
-    /// The entry at this place, to change it.
+    /// Returns a mutable reference to the value for `key`, if any.
     pub fn get_mut(&mut self, key: K) -> Option<&mut T> {
         let at = self.find(key).ok()?;
         self.rows[at].1.as_mut()
@@ -91,23 +94,23 @@ impl<K: Ord + Copy, T> SortedMap<K, T> {
         Some(gone)
     }
 
-    /// The lowest key.
+    /// Returns the lowest key, if any.
     pub fn first(&self) -> Option<K> {
         Some(self.rows.get(self.first)?.0)
     }
 
-    /// The entries in key order.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> impl Iterator<Item = (K, &T)> {
         let rows = self.rows.iter();
         rows.filter_map(|(key, value)| Some((*key, value.as_ref()?)))
     }
 
-    /// The values in key order.
+    /// Iterates over the values in key order.
     pub fn values(&self) -> impl Iterator<Item = &T> {
         self.iter().map(|(_, value)| value)
     }
 
-    /// The entries in key order, with mutable values.
+    /// Iterates over the entries in key order, with mutable values.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (K, &mut T)> {
         let rows = self.rows.iter_mut();
         rows.filter_map(|(key, value)| Some((*key, value.as_mut()?)))

@@ -2,16 +2,17 @@
 
 use crate::base::time::Span;
 
-/// Whether `timeout` is at least `timers` plus `delays` message delays: a message that arrives
-/// exactly at a deadline is in time. With a delay of zero the timeout must be longer, because the
-/// message may not have been sent yet.
+/// Returns whether `timeout` covers `timers` plus `delays` message delays of length `delay`.
+///
+/// A message that arrives exactly at the deadline is in time. With a delay of zero, however, the
+/// timeout must be longer than `timers`, because the message may not have been sent yet.
 #[must_use]
 pub fn suffices(timeout: Span, timers: Span, delays: u64, delay: Span) -> bool {
     timeout > timers && timeout >= timers + delay.times(delays)
 }
 
-/// `preferred` if it exceeds `timers` plus `delays` message delays; otherwise that sum plus one
-/// more delay, rounded up to a millisecond.
+/// Returns `preferred` if it exceeds `timers` plus `delays` message delays. Otherwise, returns that
+/// sum plus one more delay, rounded up to a whole millisecond.
 pub fn fitting(preferred: Span, timers: Span, delays: u64, delay: Span) -> Span {
     let needed = timers + delay.times(delays);
     if preferred > needed {
