@@ -1,15 +1,20 @@
-//! The discrete-event simulator: one event queue, one step at a time, no state shared by nodes.
+//! The discrete-event simulator, which is the implementation behind every [`World`].
+//!
+//! A simulation has two halves. `Nodes` holds the protocol's state machines, which share no state.
+//! `Run` holds everything else, including the virtual clock, the event queue and the network. Each
+//! step takes the earliest event, moves the clock to its time, and gives the node an input. The
+//! node's effects then add new events to the queue.
 //!
 //! Events at the same instant run in this order: script actions that end, script actions that begin
 //! (both in script order), and then queue entries in the order in which they were scheduled.
-//! Traces, hashes and links depend on it.
+//! Traces, hashes and links depend on this order.
 //!
-//! The modules below this one know a run only as a [`World`]. [`Spec::bare`] connects a protocol to
-//! the simulation, and this module also implements those methods of `dyn World` that are generic or
-//! that only some downloads need.
+//! The modules below this one in the engine's layers know a run only as a [`World`]. [`Spec::bare`]
+//! connects a protocol to the simulation. This module also implements those methods of `dyn World`
+//! that are generic, or that only some downloads need.
 //!
-//! The engine is compiled once; only `nodes::typed`, `nodes::effect_sink`, `visuals` and half of
-//! `messages::absorb` are instantiated for each protocol.
+//! The engine is compiled once for all protocols. Only `nodes::typed`, `nodes::effect_sink`,
+//! `visuals` and half of `messages::absorb` are instantiated for each protocol.
 
 mod arrivals;
 mod counters;
@@ -45,9 +50,9 @@ struct Simulation {
 }
 
 impl Spec {
-    /// A minimal spec: a name, a state machine, and defaults for everything else.
+    /// Creates a minimal `Spec` from a name and a state machine, with defaults for everything else.
     ///
-    /// Chain the builder methods to it: `Spec::bare::<P>("…").title("…").roles(…)`.
+    /// Chain the builder methods to the result: `Spec::bare::<P>("…").title("…").roles(…)`.
     #[must_use]
     pub const fn bare<P: Protocol>(name: &'static str) -> Self {
         let start = Start {
@@ -81,7 +86,8 @@ impl Simulation {
     }
 }
 
-/// The context of one node of a scenario, and a moment at its start, for tests of a single node.
+/// Returns the context of one node of a scenario, and a moment at the start of the run, for tests
+/// of a single node.
 #[cfg(feature = "test-support")]
 pub fn single_node<P: crate::model::protocol::Protocol>(
     scenario: &Scenario,
@@ -99,7 +105,7 @@ pub fn single_node<P: crate::model::protocol::Protocol>(
     )
 }
 
-/// The most timer slots that a run has in use until an instant.
+/// Returns the largest number of timer slots that a run uses at once, up to an instant.
 #[cfg(feature = "test-support")]
 pub fn peak_timer_slots(scenario: &Scenario, until: crate::base::time::Time) -> usize {
     let mut world = Simulation::for_test(scenario);
@@ -107,7 +113,8 @@ pub fn peak_timer_slots(scenario: &Scenario, until: crate::base::time::Time) -> 
     world.run.state.timers.peak_len()
 }
 
-/// The most bytes that the event queue takes in a run, and the most messages that are in flight.
+/// Returns the peak size of a run's event queue in bytes, and the peak number of messages in
+/// flight.
 #[cfg(feature = "test-support")]
 pub fn peak_queue_size(scenario: &Scenario) -> (usize, usize) {
     let mut world = Simulation::for_test(scenario);

@@ -1,7 +1,9 @@
-//! When the workload's requests arrive, while load spikes change their rate.
+//! Schedules the workload's requests while load spikes change their arrival rate.
 //!
-//! The wait for a request passes at the present arrival rate, and stands still in a pause. So a
-//! Poisson process stays one, and evenly spaced clients stay evenly spaced.
+//! The wait for a client's next request elapses at the current arrival rate, and stands still while
+//! that rate is zero. When the rate changes, the remaining waits are rescaled rather than drawn
+//! again. A Poisson process therefore remains a Poisson process, and evenly spaced clients stay
+//! evenly spaced.
 
 use super::item::Item;
 use super::run::Run;
@@ -22,8 +24,8 @@ impl Run {
         }
     }
 
-    /// Leaves each client at least as many requests as an action asks for. Those that had finished
-    /// begin again as they did at the start.
+    /// Ensures that each client has at least as many requests left as the action asks for. A client
+    /// that had finished begins again as it did at the start of the run.
     pub(super) fn prolong_workload(&mut self, args: &Args) {
         let count = args.number(PER_CLIENT.name).unwrap_or(0) as u32;
         let membership = self.scenario.membership;
@@ -37,7 +39,7 @@ impl Run {
         }
     }
 
-    /// Moves the pending requests, if the arrival rate is no longer `former_rate`.
+    /// Reschedules the pending requests, if the arrival rate is no longer `former_rate`.
     pub(super) fn retime_requests(&mut self, former_rate: f64) {
         let state = &mut self.state;
         if state.network.arrival_rate().to_bits() == former_rate.to_bits() {
@@ -47,9 +49,13 @@ impl Run {
         let mut others = Vec::new();
         for (at, word) in state.queue.entries() {
             if let Item::Request(client) = Item::of(word) {
-                // Rounding can join two instants, whose order must not depend on the queue's layout.
+                // Keep the requests sorted by time. Rounding can merge two instants, and the order
+                // of their requests must not depend on the queue's layout.
                 let left = at.since(state.now);
-                queued.insert(queued.partition_point(|it| it.1 <= left), (client, left));
+                queued.insert(
+                    queued.partition_point(|request| request.1 <= left),
+                    (client, left),
+                );
             } else {
                 others.push((at, word));
             }
@@ -59,6 +65,7 @@ impl Run {
         for (client, wait) in std::mem::take(&mut state.paused_requests) {
             self.schedule_request(client, wait);
         }
+        // Convert each remaining wait back to the normal rate, which `schedule_request` expects.
         for (client, left) in queued {
             self.schedule_request(client, Span((left.0 as f64 * former_rate + 0.5) as u64));
         }

@@ -1,4 +1,7 @@
-//! Run counters: event and message numbers, statistics and the trace hash.
+//! The counters of a run: the numbers of events and messages, the statistics and the trace hash.
+//!
+//! Every event is mixed into the trace hash, even if the run does not record its events. Two runs
+//! can therefore be compared by their hashes alone.
 
 use super::messages::envelopes::Envelope;
 use crate::base::time::Time;
@@ -10,10 +13,13 @@ use crate::trace::{EventId, MessageId};
 /// The counters of a run.
 #[derive(Clone, Debug)]
 pub(super) struct Counters {
+    /// The trace hash of all events so far.
     pub(super) hash: u64,
+    /// The number of events so far, which is also the ID of the next event.
     pub(super) events: EventId,
     /// The latest event at which a node cited a rule.
     pub(super) last_rule: EventId,
+    /// The number of messages so far.
     pub(super) messages: u64,
     pub(super) stats: Stats,
     /// How much each replica has executed.
@@ -26,7 +32,8 @@ pub(super) struct Counters {
     pub(super) annotations: u32,
 }
 
-/// The kind of a hashed event; released values must never change.
+/// The kind of an event, as it is mixed into the trace hash. A value that has been released must
+/// never change.
 #[derive(Clone, Copy, Debug)]
 #[repr(u64)]
 pub(super) enum Tag {
@@ -49,6 +56,7 @@ pub(super) enum Tag {
     Scripted = 17,
 }
 
+/// `K1` and `K2` are the multipliers of the trace hash.
 const K1: u64 = 0x9FB2_1C65_1E98_DF25;
 const K2: u64 = 0xD6E8_FEB8_6659_FD93;
 
@@ -67,7 +75,8 @@ impl Counters {
         }
     }
 
-    /// Assigns the next event ID, and mixes the event into the trace hash.
+    /// Assigns the next event ID, and mixes the event into the trace hash. `a` and `b` are details
+    /// whose meaning depends on the tag.
     #[inline(always)]
     pub(super) fn count(&mut self, tag: Tag, at: Time, node: NodeId, a: u64, b: u64) -> EventId {
         let head = (tag as u64) << 56 | u64::from(node.0) << 40;

@@ -1,4 +1,8 @@
-//! Items of the event queue, and their packing into one word.
+//! The items of the event queue, and their packed form.
+//!
+//! The queue stores each [`Item`] packed into a single word, which keeps the queue small. An item
+//! therefore holds only numbers. For example, it refers to a message by the index of its envelope,
+//! and to a timer by its slot.
 
 use crate::model::protocol::NodeId;
 use crate::simulation::queue::Word;
@@ -16,7 +20,8 @@ pub(super) enum Item {
     ArriveAll(Multicast),
     /// A message leaves the receive buffer and is delivered.
     LeaveBuffer { envelope: u32, to: NodeId },
-    /// A message is dropped at the time it would have arrived; `why` indexes `DropReason::ALL`.
+    /// A message is dropped at the time when it would have arrived. `why` is an index into
+    /// `DropReason::ALL`.
     Lose { envelope: u32, to: NodeId, why: u8 },
     /// The timer with this number expires, unless it was stopped.
     Expire(u32),
@@ -24,7 +29,8 @@ pub(super) enum Item {
     FireEarly(NodeId),
     /// A piece of work completes, unless `serial` is stale.
     Finish { node: NodeId, serial: u32 },
-    /// A random crash or repair, by index into `State::crash_processes`.
+    /// A node crashes or is repaired at random. The number is an index into
+    /// `State::crash_processes`.
     CrashOrRepair(u32),
 }
 
@@ -34,14 +40,15 @@ pub(super) struct Multicast {
     pub(super) envelope: u32,
     /// The first recipient.
     pub(super) to: NodeId,
-    /// The number of recipients; at most [`Self::MAX_COPIES`].
+    /// The number of recipients, which is at most [`Self::MAX_COPIES`].
     pub(super) copies: u8,
 }
 
 impl Multicast {
     pub(super) const MAX_COPIES: u8 = u8::MAX - FIRST_MULTICAST_TAG;
 
-    /// This multicast without its first `copies` recipients; `from` is the sender.
+    /// Returns this multicast without its first `copies` recipients. `from` is the sender, which is
+    /// skipped.
     #[inline(always)]
     pub(super) const fn after(self, copies: u8, from: NodeId) -> Self {
         let passes_sender = from.0.wrapping_sub(self.to.0) <= copies as u16;
@@ -52,7 +59,7 @@ impl Multicast {
         }
     }
 
-    /// The recipients in order, skipping the sender `from`.
+    /// Returns the recipients in order, skipping the sender `from`.
     pub(super) fn recipients(self, from: NodeId) -> impl Iterator<Item = NodeId> {
         (0..self.copies).map(move |before| self.after(before, from).to)
     }
@@ -89,13 +96,13 @@ impl Item {
         (number as Word) << 24 | (node as Word) << 8 | tag as Word
     }
 
-    /// The ID and node of a packed item.
+    /// Returns the ID and the node of a packed item, without looking at its tag.
     #[inline(always)]
     pub(super) const fn parts(word: Word) -> (u32, NodeId) {
         ((word >> 24) as u32, NodeId((word >> 8) as u16))
     }
 
-    /// The item that was packed into a word.
+    /// Unpacks an item from a word.
     #[inline(always)]
     pub(super) const fn of(word: Word) -> Self {
         let (number, node) = Self::parts(word);

@@ -1,4 +1,9 @@
-//! When responses are due: while a quorum of correct servers stays up and connected.
+//! Decides when the response to a request is due.
+//!
+//! A finite run cannot show that a response never comes, so liveness is checked against a deadline.
+//! A protocol promises progress only while a quorum of correct servers stays up and connected. This
+//! module finds out since when that has been so, and derives the deadline from the system's own
+//! bound on the response time. If theory gives no bound for the run, the result says why.
 
 use super::nodes::Nodes;
 use super::run::{Run, State};
@@ -15,11 +20,12 @@ use std::ops::Range;
 
 /// The bound on the time to a response.
 pub(super) struct ProgressBound {
-    /// Since when a quorum has been up and connected.
+    /// The instant since which a quorum has been up and connected.
     pub(super) since: Time,
     /// How long a request may wait from then on.
     pub(super) within: Span,
-    /// The clients to which it does not apply, because a fault affects a link to those servers.
+    /// The clients to which the bound does not apply, because a fault affects one of their links to
+    /// the quorum.
     pub(super) cut_off: Vec<NodeId>,
 }
 
@@ -31,11 +37,12 @@ pub(super) struct Uptimes<'a> {
 }
 
 impl Uptimes<'_> {
-    /// Since when `count` of these nodes have been correct, up and undisturbed, if they are.
+    /// Returns since when at least `count` of these nodes have been correct, up and undisturbed.
+    /// Returns `None` if fewer are working now.
     fn since(&self, nodes: &mut dyn Iterator<Item = NodeId>, count: usize) -> Option<Time> {
         let states = nodes.map(|node| &self.nodes[node.index()]);
         let working = states.filter(|state| state.is_working());
-        let times = sorted::few_ascending(working.map(|it| it.up_since.0));
+        let times = sorted::few_ascending(working.map(|state| state.up_since.0));
         Some(Time(*times.get(count.saturating_sub(1))?).max(self.last_disturbance))
     }
 }
@@ -51,12 +58,11 @@ impl Reachability for Uptimes<'_> {
 }
 
 impl Run {
-    /// The bound on a request's response time, or why theory gives none.
+    /// Returns the bound on a request's response time, or the reason why theory gives none.
     ///
-    /// A bound exists if delays are short relative to the timeouts, and all but f servers are correct,
-    /// up and connected, and form a quorum. The rest may be Byzantine, cut off, down or restarting.
-    /// Timeouts double while nothing executes, so they may have grown to the order of the time at
-    /// which that began. A slow clock stretches them.
+    /// A bound exists if delays are short relative to the timeouts, and if all but f servers are
+    /// correct, up and connected, and form a quorum. The other servers may be Byzantine, cut off,
+    /// down or restarting.
     pub(super) fn progress_bound(&self, nodes: &dyn Nodes) -> Result<ProgressBound, Unbounded> {
         let State {
             network, channels, ..
@@ -75,17 +81,21 @@ impl Run {
             return Err(Unbounded::Forgotten);
         }
         let mut cut_off = Vec::new();
+        // Under network faults, the quorum must lie within a group that the faults leave intact.
         if !network.is_fault_free() {
             let group = network.closed_group(servers).ok_or(Unbounded::Disturbed)?;
             let inside = self.quorate_since(nodes, &|node| group.binary_search(node).is_ok());
             since = inside.map_err(|_| Unbounded::Disturbed)?;
-            let is_cut_off = |node: &NodeId| !group.iter().all(|it| network.connects(*node, *it));
+            let is_cut_off =
+                |node: &NodeId| !group.iter().all(|member| network.connects(*node, *member));
             cut_off.extend(
                 (servers..self.scenario.total_nodes())
                     .map(NodeId)
                     .filter(is_cut_off),
             );
         }
+        // Timeouts double while nothing executes, so they may have grown to the order of the time
+        // at which the quorum formed. A slow clock stretches them further.
         let within = network.by_slowest_clock(within + since.since(Time::ZERO).times(4));
         Ok(ProgressBound {
             since,
@@ -94,8 +104,11 @@ impl Run {
         })
     }
 
-    /// The system's bound if every message waited as long as the longest so far, and a request
-    /// waited for all the others that its client has in flight. Only the excused wait counts.
+    /// Returns the system's bound on the response time, extended for queueing.
+    ///
+    /// The bound assumes that every message waits as long as the longest wait so far, and that a
+    /// request waits for all the others that its client has in flight. Only the part of the wait
+    /// that the scenario excuses counts.
     fn bound_with_queues(&self) -> Result<Span, Unbounded> {
         let mut bound = self.response_bound.ok_or(Unbounded::Timing)?;
         if self.queueing_delay() > Span::ZERO {
@@ -114,8 +127,8 @@ impl Run {
             .max(bound))
     }
 
-    /// Since when enough of the servers that pass a test have worked. Where membership changes, each
-    /// configuration in use needs its quorum.
+    /// Returns since when enough servers have been working, among those for which `counts` is true.
+    /// If the membership changes, each configuration in use needs its own quorum.
     fn quorate_since(
         &self,
         nodes: &dyn Nodes,

@@ -1,7 +1,9 @@
 //! The type-erased interface between the engine and the nodes of any protocol.
 //!
-//! The engine is compiled once. Whatever depends on a protocol's own types (states, message bodies,
-//! timer names) is behind [`Nodes`] and is referred to by number.
+//! The engine is compiled once for all protocols, so it cannot name a protocol's types. Everything
+//! that depends on those types, such as node states, message bodies and timer names, lives behind
+//! the [`Nodes`] trait. The engine refers to bodies and timers by number. `typed` implements the
+//! trait for each protocol.
 
 pub(super) mod effect_sink;
 pub(super) mod effects;
@@ -28,7 +30,7 @@ use std::rc::Rc;
 /// for each group that it deceives. Twin 0 is the node itself.
 pub(super) type TwinId = (NodeId, u8);
 
-/// A handle to a message body: its number, and the fields that the engine reads.
+/// A handle to a message body, with its number and the fields that the engine reads.
 ///
 /// A number is valid until [`Bodies::discard`], and may be reused after that.
 #[derive(Clone, Copy, Debug)]
@@ -36,7 +38,7 @@ pub(super) struct Body {
     pub(super) number: u32,
     pub(super) kind: u8,
     pub(super) label: Label,
-    /// Whether it differs from what the protocol would send.
+    /// Whether the message differs from what the protocol would send.
     pub(super) forged: bool,
 }
 
@@ -45,7 +47,7 @@ pub(super) struct Body {
 pub(super) enum StepInput {
     /// The node starts or restarts.
     Start,
-    /// A message arrived: its sender and body number.
+    /// A message has arrived from this sender, with this body number.
     Message(NodeId, u32),
     /// The timer with this number expired.
     Timer(u32),
@@ -57,7 +59,7 @@ pub(super) enum StepInput {
     Done(u32),
     /// The script places an event at the node.
     Event(Rc<ScriptedEvent>),
-    /// One of the system's own script actions, by its name.
+    /// The script performs one of the system's own actions, given by its name and arguments.
     Action(&'static str, Rc<Args>),
     /// An operator command.
     Command(Rc<Command>),
@@ -68,33 +70,34 @@ pub(super) trait Bodies {
     /// Frees a body.
     fn discard(&mut self, body: u32);
 
-    /// A corrupted version of a body; `None` if the result could not pass for a message.
+    /// Stores a corrupted version of a body and returns it, or returns `None` if the result could
+    /// not pass for a message.
     fn garbled(&mut self, body: u32, bits: u64) -> Option<Body>;
 
-    /// A body's size in bytes.
+    /// Returns a body's size in bytes.
     fn size(&self, body: u32, sizes: &Sizes) -> u64;
 
-    /// A body as the protocol's message.
+    /// Returns a body as the protocol's message.
     fn message(&self, body: u32) -> &dyn std::any::Any;
 
-    /// The operations behind the digest in a body's label, if the body carries them.
+    /// Returns the operations behind the digest in a body's label, if the body carries them.
     fn value(&self, body: u32) -> Option<&Rc<[Op]>>;
 }
 
 /// The nodes of one run, and the bodies of their messages in flight.
 pub(super) trait Nodes: std::any::Any {
-    /// A boxed clone.
+    /// Returns a boxed clone.
     fn boxed(&self) -> Box<dyn Nodes>;
 
-    /// Delivers `body` to `to`, then the messages that [`Run::next_arrival`] yields by `limit`, up to
-    /// `max` in all; returns how many. No node may have a receive buffer.
+    /// Delivers `body` to `to`, and then the messages that [`Run::next_arrival`] yields by `limit`.
+    /// Returns the number delivered, which is at most `max`. No node may have a receive buffer.
     fn deliver(&mut self, run: &mut Run, body: u32, to: NodeId, limit: Time, max: u64) -> u64;
 
     /// Delivers a queued multicast to its recipients in order. No node may have a receive buffer.
     fn deliver_multicast(&mut self, run: &mut Run, multicast: Multicast);
 
-    /// Runs one step of the node instance `who`, caused by event `cause`; `run` applies its
-    /// effects.
+    /// Runs one step of `who`, which the event `cause` has triggered. `run` applies the effects of
+    /// the step.
     fn step(&mut self, run: &mut Run, who: TwinId, input: StepInput, cause: EventId);
 
     /// Restarts a node and its twins from disk, with no timer running.
@@ -104,27 +107,29 @@ pub(super) trait Nodes: std::any::Any {
     /// that it has `twins` identical copies, itself included.
     fn corrupt(&mut self, node: NodeId, args: &Args, twins: u8);
 
-    /// The IDs of a node's running timers, ordered by name; of twin 0 if the node equivocates.
+    /// Returns the IDs of a node's running timers, ordered by name. If the node equivocates, these
+    /// are the timers of twin 0.
     fn running_timers(&self, node: NodeId) -> Vec<u32>;
 
-    /// Restarts timer `number` with a span of zero if it is a deadline, and a message is still to
-    /// reach the node in this instant. Returns whether it did.
+    /// Restarts timer `number` with a span of zero if it is a deadline and a message is still to
+    /// reach the node in this instant. Returns whether the timer was restarted.
     fn extend_deadline(&mut self, run: &mut Run, who: TwinId, number: u32, cause: EventId) -> bool;
 
     /// Registers timer `number` for another twin as a copy of timer `like`.
     fn timer_copied(&mut self, who: TwinId, like: u32, number: u32);
 
-    /// All timers of a node were stopped.
+    /// Notes that all timers of a node have been stopped.
     fn timers_stopped(&mut self, node: NodeId);
 
-    /// A second handle to the same content.
+    /// Returns a second handle to the same content, with its own number.
     fn copy(&mut self, body: &Body) -> Body;
 
-    /// The store of message bodies.
+    /// Returns the store of message bodies.
     fn bodies(&mut self) -> &mut dyn Bodies;
 
-    /// The forged messages that a Byzantine node sends in place of `body`. `lie` is the forgery's
-    /// name, `bits` are random, and `colluders` are the Byzantine nodes whose state it may use.
+    /// Returns the forged messages that a Byzantine node sends in place of `body`. `lie` is the
+    /// name of the forgery, `bits` are random, and `colluders` are the Byzantine nodes whose state
+    /// the forger may use.
     fn forgeries(
         &mut self,
         who: TwinId,
@@ -135,7 +140,8 @@ pub(super) trait Nodes: std::any::Any {
         colluders: &[NodeId],
     ) -> Vec<Body>;
 
-    /// What a Byzantine node could send in place of a body, by the name of the choice.
+    /// Returns the message that a Byzantine node could send in place of a body, given the name of
+    /// the choice.
     fn alternative(
         &mut self,
         who: TwinId,
@@ -144,43 +150,46 @@ pub(super) trait Nodes: std::any::Any {
         colluders: &[NodeId],
     ) -> Option<Body>;
 
-    /// Lets all Byzantine nodes know a message that one of them sends, if it is a proposal.
+    /// Shares a Byzantine node's message with all Byzantine nodes, if the message is a proposal.
     fn share_proposal(&mut self, body: u32);
 
-    /// Whether a Byzantine node can replace this message with the alternative named `choice`.
+    /// Returns whether a Byzantine node can replace this message with the alternative named
+    /// `choice`.
     fn offers(&self, node: NodeId, choice: &str, body: u32, colluders: &[NodeId]) -> bool;
 
-    /// The name of the timer that a Byzantine node fires early to disrupt others, if any.
+    /// Returns the name of the timer that a Byzantine node fires early to disrupt others, if any.
     fn early_timer(&self) -> Option<&'static str>;
 
-    /// The client whose request a body carries, if any.
+    /// Returns the client whose request a body carries, if any.
     fn client_of(&self, body: u32) -> Option<NodeId>;
 
-    /// A body's contents as JSON, for display.
+    /// Returns a body's contents as JSON, for display.
     fn contents(&self, body: u32) -> Option<Value>;
 
-    /// For protocols with reconfiguration: each active configuration's members and quorum size.
+    /// Returns the members and the quorum size of each active configuration, in a protocol with
+    /// reconfiguration.
     fn configurations(&self) -> Vec<(Rc<[NodeId]>, usize)>;
 
-    /// The largest error so far of a node's synchronized clock, the present one included.
+    /// Returns the largest error that a node's synchronised clock has had, including its current
+    /// error.
     fn worst_clock_error(&self, run: &Run, node: NodeId) -> Option<Span>;
 
-    /// Records the error of every synchronized clock; call before and after anything may change
-    /// one.
+    /// Records the error of every synchronised clock. Call this before and after anything that may
+    /// change a clock.
     fn watch_clocks(&mut self, run: &Run);
 
-    /// A summary of a node's state.
+    /// Returns a summary of a node's state.
     fn summary(&self, node: NodeId) -> NodeSummary;
 
-    /// A node's full observable state.
+    /// Returns a node's full observable state.
     fn details(&self, node: NodeId) -> NodeDetails;
 
-    /// Only the `StateFields` part of a node's observable state.
+    /// Returns only the `StateFields` part of a node's observable state.
     fn facts(&self, node: NodeId) -> StateFields;
 
-    /// The visualization of these nodes, which must belong to `world`.
+    /// Returns the visualisation of these nodes, which must belong to `world`.
     fn visuals<'a>(&'a self, world: &'a Simulation) -> Box<dyn Visuals + 'a>;
 
-    /// The approximate size of a clone in bytes.
+    /// Returns the approximate size of a clone in bytes.
     fn bytes(&self) -> usize;
 }

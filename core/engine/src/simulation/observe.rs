@@ -1,4 +1,8 @@
 //! The simulation's implementation of [`World`]: stepping, inspection, snapshots and forks.
+//!
+//! Most methods only read the state of the run. A snapshot is a clone of that state and of the
+//! nodes, and leaves out the event log. The log can therefore be ahead of the present after a
+//! snapshot is loaded, so the methods that read it stop at the run's counters.
 
 use super::Simulation;
 use super::item::{Item, Multicast};
@@ -175,12 +179,14 @@ impl World for Simulation {
                 Item::Lose { envelope, to, why } => (envelope, to, Some(why), false),
                 _ => return,
             };
-            // With a million in flight, sampling skips most of them here.
+            // A million messages may be in flight, and sampling skips most of them here.
             if is_sampled(envelope, to, thin) {
                 let lost = why.and_then(|why| DropReason::ALL.get(usize::from(why)).copied());
                 show((envelope, to), at, lost, waits);
             }
         });
+        // Messages that wait for a paused node, or that a fault holds back, have no arrival time
+        // yet.
         for (_, item) in &state.deferred {
             if let Item::Arrive { envelope, to } | Item::LeaveBuffer { envelope, to } = *item
                 && is_sampled(envelope, to, thin)
@@ -188,9 +194,9 @@ impl World for Simulation {
                 show((envelope, to), Time::NEVER, None, true);
             }
         }
-        let held = state.held.iter().map(|it| (it.envelope, it.to));
+        let held = state.held.iter().map(|held| (held.envelope, held.to));
         let blocked = state.channels.iter().flat_map(|channel| &channel.blocked);
-        for (envelope, to) in held.chain(blocked.map(|it| (it.envelope, it.to))) {
+        for (envelope, to) in held.chain(blocked.map(|blocked| (blocked.envelope, blocked.to))) {
             if is_sampled(envelope, to, thin) {
                 show((envelope, to), Time::NEVER, None, false);
             }
@@ -228,6 +234,8 @@ impl World for Simulation {
     }
 
     fn record(&mut self, on: bool) {
+        // Fill in the events that were not recorded: replay the run from its start up to the
+        // present, and then restore the present state.
         if on && !self.run.recording {
             let beginning = State::new(&self.run.scenario, &self.run.workload);
             let present = std::mem::replace(&mut self.run.state, beginning);
@@ -318,15 +326,17 @@ impl World for Simulation {
     }
 }
 
-// Not a trait method, because those are all linked into the page's initial download, which needs no
-// fork.
+// The methods below are not in the trait, because all trait methods are linked into the page's
+// initial download, which does not need to fork.
 impl dyn World {
-    /// Forks the run at the current instant: the fork shares its past, and has `actions` appended
-    /// to its script.
+    /// Forks the run at the current instant. The fork shares this run's past, and has `actions`
+    /// appended to its script.
     ///
-    /// It equals the run that [`open`](crate::world::open) creates from its scenario.
-    /// `None` if this run was not created that way, or an action does not lie between the present
-    /// and the end, or changes what the nodes start with: the past would then differ.
+    /// The fork equals the run that [`open`](crate::world::open) creates from the fork's scenario.
+    ///
+    /// Returns `None` if this run was not created by `open`, or if an action does not lie between
+    /// the present and the end. It also returns `None` if an action changes what the nodes start
+    /// with, because the past would then differ.
     #[must_use]
     pub fn fork(&self, actions: Vec<FaultInjection>) -> Option<Box<dyn World>> {
         (self as &dyn Any)
@@ -334,8 +344,9 @@ impl dyn World {
             .fork(actions)
     }
 
-    /// The checker of this type, if the run has one that offers [`Checker::as_any`]. Metrics and
-    /// visualizations read it for global knowledge that nodes lack, such as true time.
+    /// Returns the checker of this type, if the run has one that offers [`Checker::as_any`].
+    /// Metrics and visualisations read a checker for global knowledge that nodes lack, such as true
+    /// time.
     #[must_use]
     pub fn checker<T: Checker + 'static>(&self) -> Option<&T> {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>()?;
@@ -343,7 +354,8 @@ impl dyn World {
         all.find_map(|checker| checker.as_any()?.downcast_ref())
     }
 
-    /// Whether the run has ended by itself: nothing is pending, even beyond its time limit.
+    /// Returns whether the run has ended by itself, so that nothing is pending even beyond its time
+    /// limit.
     pub(crate) fn is_drained(&self) -> bool {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
         self.ended()
@@ -351,19 +363,19 @@ impl dyn World {
             && simulation.is_none_or(|simulation| simulation.run.state.live == 0)
     }
 
-    /// The field `accountability` of an audited run's report.
+    /// Returns the field `accountability` of an audited run's report.
     pub fn audit_report(&self) -> Option<serde_json::Value> {
         let (recorder, correct) = self.recorder()?;
         Some(recorder.report(self.scenario(), correct))
     }
 
-    /// The transcripts of an audited run, and the servers that hand theirs in.
+    /// Returns the transcripts of an audited run, and the servers that hand in their transcripts.
     pub(crate) fn recorder(&self) -> Option<(&dyn Recorder, Servers)> {
         let run = &(self as &dyn Any).downcast_ref::<Simulation>()?.run;
         Some((run.state.audit.as_deref()?, run.correct_servers()))
     }
 
-    /// The state of every node, by ID, if the run's protocol is `P`.
+    /// Returns the state of every node, by ID, if the run's protocol is `P`.
     #[must_use]
     pub fn node_states<P: Protocol>(&self) -> Option<&[P]> {
         let nodes: &dyn Any = &*(self as &dyn Any).downcast_ref::<Simulation>()?.nodes;
@@ -401,7 +413,8 @@ impl Simulation {
     }
 }
 
-/// Whether a message is in the sample: one in 2^`thin`, by a hash of its envelope and recipient.
+/// Returns whether a message is in the sample. The sample takes one message in 2^`thin`, by a hash
+/// of its envelope and recipient.
 #[inline]
 fn is_sampled(envelope: u32, to: NodeId, thin: u32) -> bool {
     let mixed = envelope.wrapping_mul(0x9E37_79B1) ^ u32::from(to.0);
@@ -409,8 +422,10 @@ fn is_sampled(envelope: u32, to: NodeId, thin: u32) -> bool {
 }
 
 impl Run {
-    /// Called once all events up to `limit` have run: advances time to `limit` if later events
-    /// remain, and evaluates the properties.
+    /// Finishes a stretch of the run, once all events up to `limit` have happened.
+    ///
+    /// This advances the time to `limit` if later events remain, warns of actions that have had no
+    /// effect, and evaluates the properties.
     fn conclude(&mut self, nodes: &dyn Nodes, limit: Time) {
         if self.state.live > 0 || self.next_change < Time::NEVER {
             self.state.now = limit.max(self.state.now);
@@ -472,6 +487,7 @@ impl Run {
             nodes,
             ..
         } = &mut self.state;
+        // A response is due only to a client that is working and is not cut off.
         let asked = counters.requests.iter().zip(nodes);
         let asked = asked.map(|(&asked, node)| if node.is_working() { asked } else { 0 });
         let mut asked: Vec<u32> = asked.collect();

@@ -1,6 +1,8 @@
-//! A minimal reference simulator on a binary heap: no faults, properties, trace or snapshots.
+//! A minimal reference simulator, built on a binary heap.
 //!
-//! Tests compare the real engine with it, and benchmarks measure the real engine's overhead.
+//! This simulator has no faults, properties, trace or snapshots, and none of the real engine's
+//! optimisations. Tests compare the real engine with it, and benchmarks use it to measure the real
+//! engine's overhead. It is also a short illustration of how the event loop works.
 
 use crate::base::rng::{Rng, Stream};
 use crate::base::time::{Span, Time};
@@ -15,7 +17,7 @@ use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 use std::rc::Rc;
 
-/// A run of protocol `P`; the scenario's script is ignored.
+/// A run of protocol `P`, which ignores the scenario's script.
 #[derive(Debug)]
 pub struct PlainRun<P: Protocol> {
     scenario: Scenario,
@@ -23,9 +25,9 @@ pub struct PlainRun<P: Protocol> {
     latency: Rng,
     node_rng: Rng,
     now: Time,
-    /// Pending events by time, then by sequence number.
+    /// The pending events, ordered by time and then by sequence number.
     heap: BinaryHeap<Reverse<(Time, u64)>>,
-    /// The events by sequence number, from `first` on; `None` once they have run.
+    /// The events by sequence number, from `first` on. An event becomes `None` once it has run.
     items: VecDeque<Option<PlainItem<P>>>,
     first: u64,
     hosts: Vec<Host<P>>,
@@ -55,13 +57,13 @@ struct PlainWorkQueue<P: Protocol> {
 struct Host<P: Protocol> {
     node: P,
     steps: u64,
-    /// How many messages went to each node.
+    /// How many messages this node has sent to each node.
     sent: Vec<u32>,
-    /// When the last of them arrives, if channels are FIFO.
+    /// When the last message to each node arrives, if channels are FIFO.
     arrivals: Vec<Time>,
-    /// Its running timers, each with the sequence number of its event.
+    /// The node's running timers, each with the sequence number of its event.
     timers: Vec<(P::Timer, u64)>,
-    /// The speed of its machine, in thousandths of the standard speed.
+    /// The speed of the node's machine, in thousandths of the standard speed.
     speed: u64,
     /// The work queues of the CPU and the disk.
     queues: [PlainWorkQueue<P>; 2],
@@ -71,7 +73,7 @@ struct Host<P: Protocol> {
 }
 
 impl<P: Protocol> PlainRun<P> {
-    /// A run that has not begun.
+    /// Creates a run that has not begun.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
         let asking: Vec<NodeId> = scenario
@@ -126,18 +128,19 @@ impl<P: Protocol> PlainRun<P> {
         plain
     }
 
-    /// How many messages were sent.
+    /// Returns how many messages have been sent.
     #[must_use]
     pub const fn sent(&self) -> u64 {
         self.sent
     }
 
-    /// A node as it is now.
+    /// Returns the current state of a node.
     #[must_use]
     pub fn node(&self, node: NodeId) -> &P {
         &self.hosts[node.index()].node
     }
 
+    /// Schedules an event `after` this long, and returns its sequence number.
     fn push(&mut self, after: Span, item: PlainItem<P>) -> u64 {
         let number = self.first + self.items.len() as u64;
         self.heap.push(Reverse((self.now + after, number)));
@@ -145,7 +148,7 @@ impl<P: Protocol> PlainRun<P> {
         number
     }
 
-    /// Runs the next event; returns false if there is none within the scenario's time limit.
+    /// Runs the next event. Returns `false` if there is none within the scenario's time limit.
     pub fn step(&mut self) -> bool {
         let Some(Reverse((at, number))) = self.heap.pop() else {
             return false;
@@ -158,7 +161,7 @@ impl<P: Protocol> PlainRun<P> {
             self.items.pop_front();
             self.first += 1;
         }
-        // A stopped timer is no event, and does not advance time.
+        // A stopped timer is not an event, and does not advance the time.
         if let Some(PlainItem::Expire(node, timer)) = item {
             let running = &mut self.hosts[node.index()].timers;
             let Some(place) = running
@@ -191,7 +194,8 @@ impl<P: Protocol> PlainRun<P> {
         true
     }
 
-    /// Whether a timer is a deadline, and a message is still to reach its node in this instant.
+    /// Returns whether a timer is a deadline, and a message is still to reach its node in this
+    /// instant.
     fn is_tied(&self, node: NodeId, timer: P::Timer) -> bool {
         let is_due = |&Reverse((at, number)): &Reverse<(Time, u64)>| {
             let item = &self.items[(number - self.first) as usize];
@@ -202,6 +206,7 @@ impl<P: Protocol> PlainRun<P> {
             && self.heap.iter().any(is_due)
     }
 
+    /// Gives a node an input, and applies the effects of its step.
     fn step_node(&mut self, node: NodeId, input: Input<'_, P>) {
         let mut out = std::mem::take(&mut self.out);
         let host = &mut self.hosts[node.index()];
@@ -249,6 +254,7 @@ impl<P: Protocol> PlainRun<P> {
         }
     }
 
+    /// Schedules the arrival of a message, unless the recipient is the sender or does not exist.
     fn send(&mut self, from: NodeId, to: NodeId, msg: &Rc<P::Msg>) {
         let count = self.hosts[from.index()].sent.get_mut(to.index());
         let Some(count) = count.filter(|_| from != to) else {
@@ -282,6 +288,7 @@ impl<P: Protocol> PlainRun<P> {
         }
     }
 
+    /// Gives a client its next request and, in an open loop, schedules the request after it.
     fn issue_request(&mut self, client: NodeId) {
         let host = &mut self.hosts[client.index()];
         if host.requests_left == 0 {

@@ -1,14 +1,20 @@
-//! The event queue: a stable three-tier priority queue, like a ladder queue.
+//! The event queue, which yields the scheduled events in order of time.
 //!
-//! The tiers are a sorted list of imminent entries, a ring of short buckets after it, and pages of
-//! far-future entries (Tang, Goh & Thng, TOMACS 2005).
+//! A run can have a million pending events, and most of them are due soon. The queue therefore
+//! sorts only what is imminent, like a ladder queue (Tang, Goh & Thng, TOMACS 2005). Time is
+//! divided into *buckets* of 256 microseconds and *pages* of 256 buckets, and entries wait in three
+//! tiers:
+//!
+//! - The *list* is sorted, and holds the entries before a bucket called the horizon.
+//! - The *ring* holds the entries from the horizon to the end of the next page, in unsorted slots.
+//! - The *far* tier holds all later entries, in unsorted pages.
 //!
 //! If few entries wait, or all arrive in order, the list covers the ring's range and nothing is
-//! ever sorted. If many wait, the list holds one slot of the ring.
+//! ever sorted. If many wait, the list holds one slot of the ring at a time.
 //!
-//! Order is part of the contract: entries come out by time, and first-in first-out within an
+//! Order is part of the contract: entries come out by time, and first in, first out within an
 //! instant. This holds because an instant belongs to one tier at a time, and moves between tiers
-//! whole and in order; only [`Late`] shares instants with the list, and its entries are newer.
+//! whole and in order. Only [`Late`] shares instants with the list, and its entries are newer.
 
 mod far;
 mod late;
@@ -23,7 +29,7 @@ use ring::{BucketRing, COARSE};
 const WIDTH: u32 = 8;
 /// The number of distinct timestamps in a bucket.
 const INSTANTS: usize = 1 << WIDTH;
-/// A page is 2^8 buckets; list and ring hold the present page and the next.
+/// A page is 2^8 buckets long. Together, the list and the ring cover the current page and the next.
 const PAGE: u32 = 8;
 /// The most entries that an insertion into the list may shift.
 const MAX_SHIFT: usize = 24;
@@ -33,17 +39,19 @@ pub(crate) type Word = u64;
 /// A due time and its item.
 pub(crate) type Entry = (Time, Word);
 
-/// A queue by time, first-in first-out within an instant. Buckets are counted from time zero.
+/// A queue ordered by time, which is first in, first out within an instant. Buckets are counted
+/// from time zero.
 #[derive(Clone, Debug)]
 pub(crate) struct EventQueue {
-    /// The current bucket: that of the last entry popped.
+    /// The current bucket, which is the bucket of the last entry popped.
     bucket: u64,
-    /// The entries due before the horizon, sorted, from `next` on.
+    /// The sorted entries that are due before the horizon.
     list: Vec<Entry>,
+    /// The index of the first entry in `list` that has not been popped.
     next: usize,
-    /// Entries for the current bucket that would have shifted too many in the list.
+    /// New entries for the current bucket that would have shifted too many entries in the list.
     late: Late,
-    /// The first bucket that belongs to the ring; it is after the current one.
+    /// The first bucket that belongs to the ring. The horizon is always after the current bucket.
     horizon: u64,
     ring: BucketRing,
     /// The first bucket of the far tier.
@@ -56,6 +64,7 @@ impl EventQueue {
         Self::starting(0, COARSE)
     }
 
+    /// Creates an empty queue whose current bucket is `bucket`.
     fn starting(bucket: u64, grain: u64) -> Self {
         Self {
             bucket,
@@ -69,7 +78,7 @@ impl EventQueue {
         }
     }
 
-    /// The approximate size of a clone in bytes.
+    /// Returns the approximate size of a clone in bytes.
     pub(crate) fn bytes(&self) -> usize {
         let far: usize = self.far.pages().map(Vec::len).sum();
         self.ring.bytes() + (self.list.len() + self.late.waiting + far) * size_of::<Entry>()
@@ -88,6 +97,7 @@ impl EventQueue {
         }
     }
 
+    /// Enqueues an entry that is due before the horizon, directly into the list if that is cheap.
     #[inline(never)]
     fn push_soon(&mut self, at: Time, word: Word) {
         let len = self.list.len();
@@ -141,7 +151,7 @@ impl EventQueue {
 
     /// Pops the first live entry, if it is due by `limit`.
     ///
-    /// Entries for which `is_stale` holds are stale, and are discarded lazily.
+    /// Entries for which `is_stale` returns `true` are discarded on the way.
     #[inline(always)]
     pub(crate) fn pop(
         &mut self,
@@ -168,7 +178,7 @@ impl EventQueue {
         }
     }
 
-    /// The first entry, if it is due by `limit` and ready at the head of the list.
+    /// Returns the first entry, if it is due by `limit` and ready at the head of the list.
     #[inline(always)]
     pub(crate) fn peek_ready(&self, limit: Time) -> Option<Entry> {
         match self.list.get(self.next) {
@@ -177,7 +187,8 @@ impl EventQueue {
         }
     }
 
-    /// The entries that are ready at the head of the list, in order.
+    /// Returns the entries that are ready at the head of the list, in order. No entry is ready
+    /// while late entries wait.
     #[inline(always)]
     pub(crate) fn ready(&self) -> &[Entry] {
         match self.late.waiting {
@@ -186,7 +197,8 @@ impl EventQueue {
         }
     }
 
-    /// Pops `entries` ready entries; the last is due at `at`, no later than [`Self::page_end`].
+    /// Pops this many ready entries. The last of them must be due at `at`, and no later than
+    /// [`Self::page_end`].
     #[inline(always)]
     pub(crate) fn take(&mut self, entries: usize, at: Time) {
         debug_assert!(at <= self.page_end());
@@ -195,15 +207,16 @@ impl EventQueue {
         self.bucket = bucket_of(at);
     }
 
-    /// The last instant of the current page.
+    /// Returns the last instant of the current page.
     #[inline(always)]
     pub(crate) const fn page_end(&self) -> Time {
         Time(self.bucket << WIDTH | ((1 << (WIDTH + PAGE)) - 1))
     }
 
-    /// The slow path of `pop`: the list is empty, or there are late entries.
+    /// The slow path of [`Self::pop`], for when the list is empty or there are late entries.
     #[inline(never)]
     fn pop_slow(&mut self, limit: Time, is_stale: &mut impl FnMut(Word) -> bool) -> Option<Entry> {
+        // Refill the list from the ring or, if the ring is empty, jump to the first far page.
         while self.listed().is_empty() && self.late.waiting == 0 {
             self.list.clear();
             self.next = 0;
@@ -216,6 +229,8 @@ impl EventQueue {
                 self.advance_page(is_stale);
             }
         }
+        // A late entry is newer than the list's entries, so it goes first only if it is due
+        // strictly earlier.
         let listed = self
             .listed()
             .first()
@@ -246,11 +261,12 @@ impl EventQueue {
         }
     }
 
+    /// Returns the entries of the list that have not been popped.
     fn listed(&self) -> &[Entry] {
         &self.list[self.next..]
     }
 
-    /// The earliest time among entries for which `live` holds.
+    /// Returns the earliest time among the entries for which `live` holds.
     pub(crate) fn first(&self, live: impl Fn(Word) -> bool) -> Option<Time> {
         let live = |entry: &Entry| live(entry.1).then_some(entry.0);
         let listed = self.listed().iter().find_map(live);
@@ -274,7 +290,8 @@ impl EventQueue {
         soon.min().or_else(near).or_else(far)
     }
 
-    /// Whether `found` holds for any entry; those of one instant are visited in order.
+    /// Returns whether `found` holds for any entry. Entries of the same instant are visited in
+    /// order.
     pub(crate) fn any(&self, found: &mut dyn FnMut(Time, Word) -> bool) -> bool {
         let mut found = |(at, word): Entry| found(at, word);
         let mut near = self.ring.occupied(self.horizon..self.end);
@@ -287,14 +304,19 @@ impl EventQueue {
             || self.far.pages().flatten().copied().any(found)
     }
 
-    /// Whether `found` holds for any entry at `now`, which is the time of the last entry popped.
+    /// Returns whether `found` holds for any entry at `now`, which must be the time of the last
+    /// entry popped.
     pub(crate) fn any_at(&self, now: Time, found: impl Fn(Word) -> bool) -> bool {
         let mut listed = self.listed().iter().take_while(|(at, _)| *at == now);
         listed.any(|(_, word)| found(*word))
-            || self.late.waiting > 0 && self.late.iter().any(|it| it.0 == now && found(it.1))
+            || self.late.waiting > 0
+                && self
+                    .late
+                    .iter()
+                    .any(|entry| entry.0 == now && found(entry.1))
     }
 
-    /// Visits every entry; those of one instant in order.
+    /// Visits every entry. Entries of the same instant are visited in order.
     pub(crate) fn each(&self, mut visit: impl FnMut(Time, Word)) {
         self.any(&mut |at, word| {
             visit(at, word);
@@ -302,14 +324,16 @@ impl EventQueue {
         });
     }
 
-    /// All entries; those with equal timestamps are in FIFO order.
+    /// Returns all entries. They are not sorted by time, but entries of the same instant are in
+    /// order.
     pub(crate) fn entries(&self) -> Vec<Entry> {
         let mut all = Vec::new();
         self.each(|at, word| all.push((at, word)));
         all
     }
 
-    /// Removes the first entry found for which `chosen` holds; slow, meant for script actions.
+    /// Removes the first entry found for which `chosen` holds. This is slow, and meant for script
+    /// actions.
     pub(crate) fn extract(&mut self, chosen: impl Fn(Word) -> bool) -> Option<Entry> {
         let mut all = self.entries();
         let found = all.remove(all.iter().position(|(_, word)| chosen(*word))?);
@@ -317,7 +341,7 @@ impl EventQueue {
         Some(found)
     }
 
-    /// Replaces all entries; those of one instant must be given in order.
+    /// Replaces all entries. Entries of the same instant must be given in order.
     pub(crate) fn replace(&mut self, entries: &[Entry]) {
         *self = Self::starting(self.bucket, self.ring.grain);
         for &(at, word) in entries {
@@ -326,7 +350,7 @@ impl EventQueue {
         debug_assert!(self.tiers_are_ordered());
     }
 
-    /// Whether the list, the ring and the far tier cover consecutive ranges of buckets.
+    /// Returns whether the list, the ring and the far tier cover consecutive ranges of buckets.
     fn tiers_are_ordered(&self) -> bool {
         let is_imminent = |entry: &Entry| (self.bucket..self.horizon).contains(&bucket_of(entry.0));
         let first_far = self.far.first().map(|page| page << PAGE);
@@ -343,12 +367,13 @@ const fn bucket_of(at: Time) -> u64 {
     at.0 >> WIDTH
 }
 
-/// The first bucket of the far tier, given the current bucket.
+/// Returns the first bucket of the far tier, given the current bucket.
 const fn end_from(bucket: u64) -> u64 {
     ((bucket >> PAGE) + 2) << PAGE
 }
 
-/// Stable insertion into a list that is sorted from `first` on.
+/// Inserts an entry into a list that is sorted from `first` on, after any entries with the same
+/// time.
 #[inline(always)]
 fn insert(list: &mut Vec<Entry>, first: usize, entry: Entry) {
     let index = list.len();
@@ -356,7 +381,8 @@ fn insert(list: &mut Vec<Entry>, first: usize, entry: Entry) {
     sink(list, first, index, entry);
 }
 
-/// One insertion sort step for the entry at `index`; the list is sorted up to there.
+/// Moves the entry at `index` back to its place, as one step of an insertion sort. The list must be
+/// sorted from `first` up to `index`.
 #[inline(always)]
 fn sink(list: &mut [Entry], first: usize, mut index: usize, entry: Entry) {
     while index > first && list[index - 1].0 > entry.0 {

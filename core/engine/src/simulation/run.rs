@@ -1,10 +1,15 @@
 //! The event loop, and all state of a run except its nodes.
 //!
-//! Start at [`Run::advance`]. Events have two sources: the queue, with messages and timers, and the
-//! script, with faults. The loop runs the queue up to the next script action, and then that action.
+//! Start reading at [`Run::advance`]. Events have two sources: the queue, which holds messages and
+//! timers, and the script, which holds faults. The loop runs the queue up to the next script
+//! action, and then runs that action.
 //!
-//! A stopped timer is not searched for in the queue. Its entry stays there, stale, and is dropped
-//! when it comes up. [`State::live`] counts the others, so that stale entries do not prolong a run.
+//! [`State`] is the part of a run that a snapshot copies. The rest of [`Run`] either follows from
+//! the scenario or, like the event log, is kept when the run goes back in time.
+//!
+//! Stopping a timer does not search the queue. The timer's entry stays there as a *stale* entry,
+//! and is dropped when it comes up. [`State::live`] counts the other entries, so that stale entries
+//! do not prolong a run.
 
 use super::counters::Counters;
 use super::item::{Item, Multicast};
@@ -48,13 +53,15 @@ pub(super) struct Run {
     /// Indices of the script actions that give a node a Byzantine behaviour. Every action asks which
     /// traitors are silent, and this list spares it a search through the whole script.
     pub(super) corruptions: Vec<u32>,
-    /// When the next script action begins or ends; [`Run::update_next_change`] keeps it up to date.
+    /// When the next script action begins or ends. [`Run::update_next_change`] keeps this up to
+    /// date.
     pub(super) next_change: Time,
     pub(super) state: State,
     pub(super) event_log: EventLog,
-    /// Per node, the executions that were not rolled back; derived from the event log, and updated
-    /// at rollbacks.
+    /// For each node, the executions that have not been rolled back. This is derived from the event
+    /// log, and updated at each rollback.
     pub(super) surviving: Vec<SurvivingEntries>,
+    /// Whether events are written to the event log.
     pub(super) recording: bool,
     /// Whether the run is recorded or audited, so that the hot paths test one flag for both.
     pub(super) is_observed: bool,
@@ -74,13 +81,15 @@ pub(super) struct Run {
 #[derive(Clone, Debug)]
 pub(super) struct State {
     pub(super) now: Time,
-    /// The system, with the message kinds met so far. Like the event log, the spec of
-    /// [`Run::scenario`] keeps later ones when a snapshot is loaded.
+    /// The system, with the message kinds that have occurred so far. When a snapshot is loaded, the
+    /// spec of [`Run::scenario`] keeps any later kinds, just as the event log keeps later events.
     pub(super) spec: &'static Spec,
-    /// The names of the services met so far, one per line. The scenario keeps later ones too.
+    /// The names of the services that have been used so far, one on each line. As with `spec`, the
+    /// scenario keeps any later names.
     services: &'static str,
     pub(super) queue: EventQueue,
-    /// The undelivered remainder of a multicast entry; it is due now.
+    /// The remainder of a multicast entry that has been delivered only in part. The remainder is
+    /// due now.
     pub(super) rest: Option<Multicast>,
     /// The number of pending events, without stopped timers and stale completions.
     pub(super) live: usize,
@@ -91,37 +100,40 @@ pub(super) struct State {
     /// The machines subject to random crashes.
     pub(super) crash_processes: Vec<CrashProcess>,
     pub(super) envelopes: Envelopes,
-    /// How many packets went from each node to each other one.
+    /// How many packets each node has sent to each other node.
     pub(super) links: Links,
-    /// `None` unless channels are FIFO.
+    /// The state of the channels, if they are FIFO.
     pub(super) channels: Option<Box<Channels>>,
-    /// The servers' processors and uplinks; `None` if messages cost nothing.
+    /// The servers' processors and uplinks, or `None` if messages cost nothing.
     pub(super) servers: Option<Box<Queues>>,
     pub(super) network: Network,
     /// The messages that partitions and link failures hold back.
     pub(super) held: Vec<Held>,
-    /// The entries that have come up for paused nodes, in that order. They are not `live`.
+    /// The entries that came up while their nodes were paused, in the order in which they came up.
+    /// These entries do not count as `live`.
     pub(super) deferred: Vec<(NodeId, Item)>,
-    /// While the clients pause: each pending request's client, and its wait at the normal rate.
+    /// The pending requests while the arrival rate is zero. Each has its client, and its remaining
+    /// wait at the normal rate.
     pub(super) paused_requests: Vec<(NodeId, Span)>,
     /// The messages that user-controlled Byzantine nodes hold until the user decides.
     pub(super) awaited: Vec<Intercepted>,
-    /// The lies that wait for their messages.
+    /// The scripted lies whose messages have not been sent yet.
     pub(super) lies: Vec<Lie>,
     pub(super) deviations: Deviations,
     /// The position in [`Run::agenda`] of the next action to begin.
     pub(super) next_action: usize,
-    /// The actions before that position that have yet to begin, since the first waits for a leader.
+    /// The actions that are due but have not begun, because the first of them waits for a leader.
     pub(super) waiting: Vec<u32>,
-    /// When the first of them begins, once that is known.
+    /// When the first waiting action begins, once that is known.
     pub(super) wait_ends: Time,
-    /// The last change of the environment other than a crash, or a server's restart with its disk.
+    /// When the environment last changed. A crash does not count, and neither does a server's
+    /// restart with an intact disk.
     pub(super) last_disturbance: Time,
     /// The end times and indices of script actions, soonest last.
     pub(super) endings: Vec<(Time, u32)>,
-    /// The lasting actions that have begun and not ended, in that order.
+    /// The lasting actions that have begun and not ended, in the order in which they began.
     pub(super) ongoing: Vec<u32>,
-    /// When each script action that is over ended.
+    /// The end time of each script action that is over.
     pub(super) ended: litemap::LiteMap<u32, Time>,
     /// The group of each node, once some Byzantine node equivocates.
     pub(super) groups: Option<Rc<[u8]>>,
@@ -129,32 +141,35 @@ pub(super) struct State {
     pub(super) halved: Option<Time>,
     pub(super) counters: Counters,
     pub(super) monitor: Monitor,
-    /// The transcripts, with the setting `audit`.
+    /// The recorder of the transcripts, if the setting `audit` is on.
     pub(super) audit: Option<Box<dyn Recorder>>,
 }
 
 /// Marks a node in no group: every twin receives its messages.
 pub(super) const NO_GROUP: u8 = u8::MAX;
 
-/// Marks an equivocating node: each of its twins talks to the same twin of another such node.
+/// Marks an equivocating node. Each of its twins talks to the corresponding twin of any other
+/// equivocating node.
 pub(super) const EQUIVOCATOR: u8 = u8::MAX - 1;
 
 /// A message to one recipient that a partition or link failure holds back.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Held {
+    /// The index of the script action that holds the message.
     pub(super) action: u32,
     pub(super) envelope: u32,
     pub(super) to: NodeId,
-    /// Its added delay after its release.
+    /// The delay that is added to the message after its release.
     pub(super) extra: Span,
 }
 
 impl Run {
-    /// A run that has not begun.
+    /// Creates a run that has not begun.
     #[inline(never)]
     pub(super) fn new(scenario: &Scenario) -> Self {
         let mut scenario = scenario.clone();
-        // The scenario may come from an earlier run, whose discoveries this one must make again.
+        // The scenario may come from an earlier run. Forget the services and the nodes that the
+        // earlier run found, because this run must find them again.
         scenario.membership.service_names = "";
         let mut event_log = EventLog::new(scenario.node_capacity().into());
         for action in &mut scenario.script {
@@ -194,14 +209,15 @@ impl Run {
         self.is_observed = on || self.state.audit.is_some();
     }
 
-    /// The servers that are not Byzantine, in an audited run.
+    /// Returns the servers that are not Byzantine, for the audit.
     pub(super) fn correct_servers(&self) -> Servers {
         let servers = (0..self.scenario.servers()).map(NodeId);
         let is_correct = |node: &NodeId| self.state.nodes[node.index()].byzantine.is_none();
         servers.filter(is_correct).collect()
     }
 
-    /// In a programmable system, the index of the kind with this name, which may be new.
+    /// Returns the index of the message kind with this name, adding the kind if it is new. Returns
+    /// `None` unless the system is programmable.
     pub(super) fn add_kind(&mut self, name: &str) -> Option<u8> {
         let system = self.scenario.spec.programmable?;
         let index = (system.add_kind)(&mut self.state.spec, name);
@@ -209,7 +225,8 @@ impl Run {
         Some(index)
     }
 
-    /// In a programmable system, the node of the service with this name, which may be new.
+    /// Returns the node of the service with this name, adding the service if it is new. Only a
+    /// programmable system has services.
     pub(super) fn add_service(&mut self, name: &str) -> NodeId {
         let system = self.scenario.spec.programmable;
         let index = system.map_or(0, |system| {
@@ -229,14 +246,16 @@ impl Run {
         }
     }
 
-    /// A run with the same past and these additional script actions, all in the future.
+    /// Returns a run with the same past and these additional script actions, which must all lie in
+    /// the future.
     pub(super) fn fork(&self, actions: Vec<FaultInjection>) -> Self {
         let mut scenario = self.scenario.clone();
         scenario.script.extend(actions);
         let State { now, counters, .. } = &self.state;
         let mut begun = self.agenda[..self.state.next_action].to_vec();
         begun.retain(|action| !self.state.waiting.contains(action));
-        // The warning that these had no effect depends on the future, which the fork changes.
+        // Whether these actions get a warning that they had no effect depends on the future, which
+        // the fork changes.
         let mut undecided = self.state.network.unused.all().to_vec();
         undecided.extend(self.state.deviations.actions());
         undecided.extend(self.state.lies.iter().map(|lie| lie.action));
@@ -250,7 +269,8 @@ impl Run {
         );
         let mut fresh = Self::new(&scenario);
         event_log.reserved = std::mem::take(&mut fresh.event_log.reserved);
-        // `new` has unbound all actions. Those that have begun keep the nodes that they found.
+        // `new` has reset all references such as `leader`. The actions that have already begun must
+        // keep the nodes that they resolved to.
         for index in begun.iter().map(|index| *index as usize) {
             fresh.scenario.script[index].clone_from(&scenario.script[index]);
         }
@@ -266,13 +286,15 @@ impl Run {
         run
     }
 
-    /// Runs up to `max` events that are due by `limit`; returns how many, 0 if none is due.
+    /// Runs up to `max` events that are due by `limit`, and returns how many it ran. A result of 0
+    /// means that no event is due.
     pub(super) fn advance(&mut self, nodes: &mut dyn Nodes, limit: Time, max: u64) -> u64 {
         let next_change = self.next_change;
         // A script action precedes the queue entries of its instant, so the queue runs only up to
         // the microsecond before it. Its loop then never has to look at the script.
         if let Some(just_before) = next_change.0.checked_sub(1) {
-            // Any event may bring the leader that an action waits for.
+            // Any event may produce the leader that an action waits for, so go one event at a time
+            // while an action waits.
             let is_waiting = !self.state.waiting.is_empty();
             let max = if is_waiting { 1 } else { max };
             let happened = self.pop_and_run(nodes, Time(just_before).min(limit), max);
@@ -292,7 +314,7 @@ impl Run {
         1
     }
 
-    /// Like [`Self::advance`], for queue entries only, without script actions.
+    /// Like [`Self::advance`], but runs only queue entries and no script actions.
     fn pop_and_run(&mut self, nodes: &mut dyn Nodes, limit: Time, max: u64) -> u64 {
         let mut left = max;
         // The last call may have reached its `max` in the middle of a multicast.
@@ -305,7 +327,7 @@ impl Run {
         while left > 0
             && let Some(word) = self.state.pop(limit)
         {
-            // One arrival can run many events, and takes them off `live` itself.
+            // An arrival can run many events, and subtracts them from `live` itself.
             left -= match Item::of(word) {
                 Item::Arrive { envelope, to } => self.arrive(nodes, envelope, to, limit, left),
                 Item::ArriveAll(multicast) => self.arrive_multicast(nodes, multicast, left),
@@ -319,7 +341,7 @@ impl Run {
         max - left
     }
 
-    /// Runs an entry that is not an arrival. Not inlined, to keep the hot path short.
+    /// Runs an entry that is not an arrival. This is not inlined, to keep the hot path short.
     #[inline(never)]
     fn run_other(&mut self, nodes: &mut dyn Nodes, word: Word) {
         match Item::of(word) {
@@ -335,7 +357,7 @@ impl Run {
         }
     }
 
-    /// The clock readings and randomness for a node's next step; counts that step.
+    /// Returns the clock readings and the randomness for a node's next step, and counts that step.
     #[inline(always)]
     pub(super) fn moment(&mut self, node: NodeId) -> Moment {
         let steps = &mut self.state.hot[node.index()].steps;
@@ -344,12 +366,13 @@ impl Run {
         Moment::new(local, monotonic, self.node_rng, node, *steps - 1)
     }
 
+    /// Schedules a single event.
     #[inline(always)]
     pub(super) fn schedule(&mut self, at: Time, item: Item) {
         self.state.push(at, item.packed(), 1);
     }
 
-    /// Whether an entry is live rather than stale.
+    /// Returns whether an entry is live, rather than stale.
     fn is_live(&self, word: Word) -> bool {
         match Item::of(word) {
             Item::Expire(timer) => self.state.timers.get(timer).running,
@@ -358,7 +381,7 @@ impl Run {
         }
     }
 
-    /// The time of the next event, if it is within the scenario's time limit.
+    /// Returns the time of the next event, if it is within the scenario's time limit.
     pub(super) fn next_due(&self) -> Option<Time> {
         let queued = match self.state.live {
             0 => None,
@@ -369,7 +392,8 @@ impl Run {
         (next <= self.scenario.until).then_some(next)
     }
 
-    /// Whether no event remains within the scenario's time limit; cheaper than [`Self::next_due`].
+    /// Returns whether no event remains within the scenario's time limit. This is cheaper than
+    /// [`Self::next_due`].
     pub(super) fn is_over(&self) -> bool {
         let until = self.scenario.until;
         if self.next_change <= until {
@@ -384,11 +408,12 @@ impl Run {
 }
 
 impl State {
-    /// The initial state of a run.
+    /// Creates the initial state of a run, with the start of each node and the first requests
+    /// scheduled.
     pub(super) fn new(scenario: &Scenario, workload: &Workload) -> Self {
         let servers = scenario.servers();
         let total = scenario.node_capacity();
-        let mut network = Network::new(scenario.seed, servers, total);
+        let mut network = Network::new(scenario.seed);
         let mut spec = scenario.spec;
         let mut kinds = spec.kinds.len();
         if let Some(system) = spec.programmable {
@@ -449,7 +474,7 @@ impl State {
         state
     }
 
-    /// Schedules the first requests of each client. Each of them later schedules its successor.
+    /// Schedules the first requests of each client. Each request later schedules its successor.
     fn schedule_first_requests(&mut self, scenario: &Scenario, workload: &Workload) {
         let at_once = match workload.arrivals {
             Arrivals::Closed(_) => workload.requests.min(scenario.concurrency().into()),
@@ -486,7 +511,8 @@ impl State {
         }
         let (at, word) = self.queue.pop(
             limit,
-            // Whether the entry is stale. A stopped timer's number is free only once its entry is gone.
+            // Tells the queue whether an entry is stale. This also frees a stopped timer's number,
+            // which may be reused only once its entry is gone.
             #[inline(always)]
             |word| match Item::of(word) {
                 Item::Expire(timer) => self.timers.free_stopped(timer),
@@ -499,7 +525,7 @@ impl State {
         Some(word)
     }
 
-    /// The approximate size of a clone in bytes.
+    /// Returns the approximate size of a clone in bytes.
     pub(super) fn bytes(&self) -> usize {
         self.nodes.len() * size_of::<(NodeState, HotState)>()
             + self.queue.bytes()
@@ -515,7 +541,7 @@ impl State {
     }
 }
 
-/// The indices of the script actions, sorted stably by time.
+/// Returns the indices of the script actions, sorted stably by time.
 fn agenda(scenario: &Scenario) -> Vec<u32> {
     let at = |action: u32| scenario.script[action as usize].at;
     // A script is short and mostly in order, so an insertion sort will do.
@@ -527,7 +553,7 @@ fn agenda(scenario: &Scenario) -> Vec<u32> {
     agenda
 }
 
-/// The indices of the script actions that name a Byzantine behaviour.
+/// Returns the indices of the script actions that name a Byzantine behaviour.
 fn corruptions(scenario: &Scenario) -> Vec<u32> {
     let mut indices = Vec::new();
     for (index, action) in (0..).zip(&scenario.script) {

@@ -1,8 +1,12 @@
-//! Script execution: starts and ends script actions, and applies their effects to nodes.
+//! Executes the scenario's script: begins and ends its actions, and applies their effects to nodes.
 //!
-//! `begin_action` finds the nodes that an action names, and calls its fault. The fault changes the
-//! network, or returns a [`NodeAction`] for `perform`. An action that changes nothing is no error:
-//! the event log keeps the reason, for the report and the page.
+//! The event loop calls [`Run::run_action`] whenever an action is due to begin or end.
+//! `begin_action` resolves the nodes that the action names, and calls the action's fault. The fault
+//! either changes the network itself, or returns a [`NodeAction`], such as a crash, for `perform`
+//! to carry out.
+//!
+//! A run cannot fail, so an action that changes nothing is not an error. Instead, the event log
+//! keeps the reason, for the report and the page.
 
 mod binding;
 pub(super) mod byzantine;
@@ -38,7 +42,8 @@ use litemap::LiteMap;
 use std::rc::Rc;
 
 impl Run {
-    /// Recomputes when the next action begins or ends; call it after the script or state changes.
+    /// Recomputes when the next action begins or ends. Call this after the script or the state
+    /// changes.
     pub(super) fn update_next_change(&mut self) {
         let ending = self
             .state
@@ -52,7 +57,7 @@ impl Run {
         self.next_change = ending.min(beginning).min(self.state.wait_ends);
     }
 
-    /// Runs the next end or start of a script action, due at `at`.
+    /// Runs the next end or beginning of a script action, which is due at `at`.
     pub(super) fn run_action(&mut self, nodes: &mut dyn Nodes, at: Time) {
         nodes.watch_clocks(self);
         let former_rate = self.state.network.arrival_rate();
@@ -68,6 +73,7 @@ impl Run {
             }
         }
         self.look_for_leader(nodes);
+        // The action may have changed the arrival rate or the speed of a clock.
         self.retime_requests(former_rate);
         self.retime_timers(&former_speeds);
         nodes.watch_clocks(self);
@@ -76,7 +82,8 @@ impl Run {
 
     /// Begins the action at an index of the script.
     fn begin_action(&mut self, nodes: &mut dyn Nodes, index: u32) {
-        // After a seek back, the script still has the nodes that were found the last time.
+        // After a seek back, the script still holds the nodes that references such as `leader`
+        // resolved to last time, so start from the action as it was written.
         let written = self.scenario.script[index as usize].unbound();
         let (injection, warning) = match self.bound(nodes, &written) {
             Ok(injection) => (injection.begun_at(self.state.now), None),
@@ -100,6 +107,7 @@ impl Run {
         if injection.fault.has_duration {
             self.state.ongoing.push(index);
         }
+        // Schedule the action's end. The list is sorted with the soonest end last.
         if let Some(until) = injection.until {
             let endings = &mut self.state.endings;
             let position = endings.partition_point(|&later| later > (until, index));
@@ -143,6 +151,7 @@ impl Run {
             Some(NodeAction::Command(None, _)) => self.leader(nodes),
             other => other.as_ref().and_then(NodeAction::stepping_node),
         };
+        // A paused node cannot take the step that the action asks for.
         if stepping.is_some_and(|node| self.state.nodes[node.index()].paused) {
             self.event_log.warnings.insert(index, ActionWarning::Paused);
             return;
@@ -164,7 +173,8 @@ impl Run {
         }
     }
 
-    /// Clears what an earlier pass has noted about an action; the event log outlives a seek back.
+    /// Clears what an earlier pass has noted about an action. This is needed because the event log
+    /// outlives a seek back.
     fn forget_earlier_result(&mut self, index: u32) {
         self.event_log.no_effect.remove(&index);
         // A replay keeps the warnings that are only determined when the fault or the run ends.
@@ -180,13 +190,14 @@ impl Run {
         self.event_log.no_effect.insert(index, reason);
     }
 
-    /// The actions that have begun, in that order, with what they have done so far.
+    /// Returns the actions that have begun, in order of time, with what they have done so far.
     pub(super) fn begun_actions(&self) -> Vec<BegunAction<'_>> {
         let state = &self.state;
         let log = &self.event_log;
         let mut all: Vec<BegunAction<'_>> = Vec::new();
         for &index in &self.agenda[..state.next_action] {
-            // At the end of the run, one that still waits counts as without effect.
+            // An action that still waits for a leader is listed only at the end of the run, as
+            // having had no effect.
             let is_waiting = state.waiting.contains(&index);
             if is_waiting && !self.is_over() {
                 continue;
@@ -211,7 +222,8 @@ impl Run {
         all
     }
 
-    /// Whether nothing has happened after an event, or only a node has cited the rule for a refusal.
+    /// Returns whether nothing has happened since an event, except perhaps that a node has cited
+    /// the rule by which it refuses.
     const fn did_nothing_since(&self, event: EventId) -> bool {
         let counters = &self.state.counters;
         let is_last = counters.events == event + 1;
@@ -241,7 +253,8 @@ impl Run {
         self.notify_checkers(nodes);
     }
 
-    /// Resends the messages that an action held back; faults that are still active apply to them.
+    /// Resends the messages that an action held back. Faults that are still active apply to these
+    /// messages.
     fn release_held(&mut self, nodes: &mut dyn Nodes, action: u32) {
         let held = std::mem::take(&mut self.state.held);
         let (freed, kept): (Vec<Held>, Vec<Held>) =
@@ -258,7 +271,8 @@ impl Run {
             if self.state.channels.is_some() {
                 channels.insert((self.state.envelopes.at(envelope).from, to), ());
             }
-            // Another fault may hold the message again, which appends it here. It keeps its delay.
+            // Another fault may hold the message again, which appends it at this index. The message
+            // then keeps its added delay.
             let index = self.state.held.len();
             let copies = self.dispatch(nodes.bodies(), envelope, to, extra);
             if let Some(held_again) = self.state.held.get_mut(index) {
@@ -275,7 +289,7 @@ impl Run {
         }
     }
 
-    /// Applies an action; returns the reason if it has no effect.
+    /// Carries out an action on the nodes. Returns the reason if the action has no effect.
     fn perform(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -397,7 +411,8 @@ impl Run {
         None
     }
 
-    /// Actions at time 0 precede the start of the nodes: starts this one now, to set its timers.
+    /// Starts a node ahead of its turn, if it has not started yet. Actions at time 0 precede the
+    /// start of the nodes, so the node would otherwise have no timers.
     fn start_first(&mut self, nodes: &mut dyn Nodes, node: NodeId) {
         let starts = |word| matches!(Item::of(word), Item::Start(other) if other == node);
         if self.state.now == Time::ZERO && self.state.queue.extract(starts).is_some() {
@@ -406,7 +421,8 @@ impl Run {
         }
     }
 
-    /// A node's earliest running timer with one of these names.
+    /// Returns the number of the node's running timer that expires first, among the timers with
+    /// these names.
     fn earliest_timer(&self, nodes: &dyn Nodes, node: NodeId, names: &[&str]) -> Option<u32> {
         let timers = &self.state.timers;
         let running = nodes.running_timers(node).into_iter();
@@ -414,7 +430,8 @@ impl Run {
         named.min_by_key(|number| timers.get(*number).due)
     }
 
-    /// When that timer was set, and when it expires.
+    /// Returns when the node's [earliest timer](Self::earliest_timer) with one of these names was
+    /// set, and when it expires.
     pub(super) fn timer_interval(
         &self,
         nodes: &dyn Nodes,
@@ -426,7 +443,7 @@ impl Run {
         Some((timer.since, timer.due))
     }
 
-    /// Gives a command to a node; by default to the leader of the latest round.
+    /// Gives a command to a node, or by default to the leader of the latest round.
     fn command(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -459,15 +476,16 @@ impl Run {
 
     /// Stops a node, with its timers and its work. No other node is told.
     ///
-    /// Messages in flight to it stay in the queue. The node keeps `event`, and what was sent before
-    /// that is lost on arrival.
+    /// Messages in flight to the node stay in the queue. The node remembers `event`, and any
+    /// message that was sent before that event is lost on arrival.
     pub(super) fn crash(&mut self, nodes: &mut dyn Nodes, node: NodeId, event: EventId) {
         if self.state.nodes[node.index()].up {
             self.annotate((node, 0), Annotation::Down);
         }
         let now = self.state.now;
         let last_step = self.state.hot[node.index()].steps;
-        // Messages that its last step lost belong to the crash, and are no omission fault.
+        // Messages that were lost in the node's last step count as part of the crash, and not as an
+        // omission fault.
         let lossy_step = &mut self.state.nodes[node.index()].lossy_step;
         lossy_step.take_if(|step| *step == last_step);
         self.state.change(node, |state| state.on_crash(now, event));
@@ -478,8 +496,8 @@ impl Run {
         self.drop_queued_messages(node);
     }
 
-    /// Restarts a node from the state on its disk; a running node crashes first. With
-    /// `old_messages`, messages already in flight to the node still arrive.
+    /// Restarts a node from the state on its disk. A running node crashes first. With
+    /// `old_messages`, messages that are already in flight to the node still arrive.
     pub(super) fn restart(
         &mut self,
         nodes: &mut dyn Nodes,

@@ -1,6 +1,9 @@
-//! Visualization of a run: applies a system's staging functions to its nodes.
+//! Connects a system's drawing functions to a run.
 //!
-//! See [`Staging`](crate::drawing::stage::Staging).
+//! A system describes its picture with the functions in its
+//! [`Staging`](crate::drawing::stage::Staging), which take the protocol's own types. This module
+//! puts those functions behind the `Visuals` trait, so that the page can draw any system without
+//! knowing its protocol.
 
 use super::Simulation;
 use crate::drawing::stage::{
@@ -73,7 +76,7 @@ impl<P: Protocol> Visuals for VisualsOf<'_, P> {
 }
 
 impl dyn World {
-    /// The visualization of the run at the current time.
+    /// Returns the visualisation of the run at the current time.
     #[must_use]
     pub fn visuals(&self) -> Box<dyn Visuals + '_> {
         match (self as &dyn Any).downcast_ref::<Simulation>() {
@@ -82,7 +85,8 @@ impl dyn World {
         }
     }
 
-    /// The fraction that is left of a node's earliest running timer with one of these names.
+    /// Returns the fraction that is left of a node's earliest running timer with one of these
+    /// names.
     #[must_use]
     pub fn timer_left(&self, node: NodeId, names: &[&str]) -> Option<f32> {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>()?;

@@ -1,8 +1,8 @@
-//! Batched delivery of absorbed messages: those that only update the recipient's state, and cause
-//! no sends, timers or other effects.
+//! Delivers messages in batches, as long as their recipients can absorb them.
 //!
-//! One loop hands all of them to the nodes, and a second one counts them: short loops stall less on
-//! memory.
+//! A node *absorbs* a message if the message only updates its state, and causes no sends, timers or
+//! other effects. In a large cluster, most votes are like this. One loop hands a whole batch to the
+//! nodes, and a second loop counts the deliveries, because short loops stall less on memory.
 
 use crate::audit::Instant;
 use crate::base::time::Time;
@@ -12,12 +12,14 @@ use crate::simulation::nodes::Bodies;
 use crate::simulation::run::{Run, State};
 use std::rc::Rc;
 
-/// The minimum cluster size for batching; in smaller ones, too many messages have effects.
+/// The minimum cluster size for batching. In smaller clusters, too many messages have effects.
 pub(crate) const MIN_NODES_FOR_BATCHING: usize = 12;
 
 impl State {
-    /// Delivers up to `max` queued messages that are due by `limit`, while their recipients can
-    /// absorb them (handle them without effects); returns how many.
+    /// Delivers up to `max` queued messages that are due by `limit`, and returns how many it
+    /// delivered. Delivery stops at the first entry that cannot be absorbed.
+    ///
+    /// The messages stay in the queue until [`Run::record_absorbed`] removes them.
     #[inline(never)]
     pub(crate) fn try_absorb<P: Protocol>(
         &mut self,

@@ -1,4 +1,8 @@
-//! Delivery of messages, timer expirations and client requests to nodes.
+//! Delivers messages, timer expirations and client requests to nodes.
+//!
+//! A message takes one of two paths. The fast path serves the common case of a correct recipient
+//! that has been running since the message was sent. Every other message goes through
+//! [`Run::receive`], which handles crashes, pauses, receive buffers and Byzantine recipients.
 
 use super::envelopes::Envelope;
 use crate::audit::Instant;
@@ -15,7 +19,7 @@ use crate::simulation::run::{EQUIVOCATOR, NO_GROUP, Run, State};
 use crate::trace::event_log::{RequestRecord, set_or_push};
 use crate::trace::{DropReason, EventId, EventKind, NO_CAUSE, Transit};
 
-/// What a script fixes of a request. The workload draws the rest.
+/// The attributes of a request that a script action fixes. The workload draws the others.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct RequestOverrides {
     pub(crate) read: Option<bool>,
@@ -24,8 +28,8 @@ pub(crate) struct RequestOverrides {
 }
 
 impl Run {
-    /// Delivers one message, and perhaps more that are due by `limit`, up to `max`; returns how
-    /// many.
+    /// Delivers one message, and then any that directly follow it and are due by `limit`. Returns
+    /// the number delivered, which is at most `max`.
     #[inline(always)]
     pub(crate) fn arrive(
         &mut self,
@@ -45,8 +49,8 @@ impl Run {
         arrived
     }
 
-    /// Advances to the next entry if it is one arrival, ready in the queue and due by `limit`;
-    /// returns its body and recipient.
+    /// Takes the next queue entry and advances the clock to it, if that entry is a single arrival
+    /// that is ready and due by `limit`. Returns the body and the recipient of the arrival.
     #[inline(always)]
     pub(crate) fn next_arrival(&mut self, limit: Time) -> Option<(u32, NodeId)> {
         let (at, word) = self.state.queue.peek_ready(limit)?;
@@ -59,15 +63,15 @@ impl Run {
         Some((envelope, to))
     }
 
-    /// Whether delivery can take the fast path: the recipient is correct, not paused, and has been
-    /// up since the message was sent.
+    /// Returns whether a delivery can take the fast path. The recipient must be correct and not
+    /// paused, and must have been up since the message was sent.
     #[inline(always)]
     pub(crate) fn takes_fast_path(&self, envelope: &Envelope, to: NodeId) -> bool {
         envelope.cause >= self.state.hot[to.index()].fast_path_from
     }
 
-    /// Delivers a queued multicast to up to `max` recipients in order; returns how many. The
-    /// remaining deliveries run before any other event.
+    /// Delivers a queued multicast to at most `max` recipients in order, and returns how many it
+    /// reached. Any remaining deliveries run before the next event.
     #[inline(always)]
     pub(crate) fn arrive_multicast(
         &mut self,
@@ -83,8 +87,8 @@ impl Run {
         multicast.copies.into()
     }
 
-    /// The slow path, for when `max` is below the number of recipients or there are receive
-    /// buffers.
+    /// The slow path of [`Self::arrive_multicast`], for when `max` is below the number of
+    /// recipients or there are receive buffers.
     #[inline(never)]
     fn arrive_multicast_slow(
         &mut self,
@@ -110,7 +114,10 @@ impl Run {
         copies.into()
     }
 
-    /// The general delivery path: handles crashes, pauses, receive buffers and Byzantine recipients.
+    /// Delivers a message on the general path, which handles crashes, pauses, receive buffers and
+    /// Byzantine recipients.
+    ///
+    /// `waited` says that the message has already passed through the receive buffer.
     #[inline(never)]
     pub(crate) fn receive(&mut self, nodes: &mut dyn Nodes, body: u32, to: NodeId, waited: bool) {
         let envelope = self.state.envelopes.at(body);
@@ -118,6 +125,7 @@ impl Run {
         let up = node.up;
         let twins = node.twins;
         let ignores = node.byzantine.as_ref().and_then(|plan| plan.ignores);
+        // The message is lost if the recipient is down, or has crashed since the message was sent.
         if !up || envelope.cause < node.crashed {
             self.lose(nodes, body, to, DropReason::Crashed as u8);
             return;
@@ -162,6 +170,7 @@ impl Run {
         event
     }
 
+    /// Records a delivery in the event log and in the audit.
     #[inline(never)]
     fn write_delivered(&mut self, id: EventId, body: u32, to: NodeId) {
         let envelope = self.state.envelopes.at(body);
@@ -182,7 +191,8 @@ impl Run {
         }
     }
 
-    /// Whether the message passes the receive buffer and the processor now.
+    /// Passes a message through the recipient's receive buffer and processor, and returns whether
+    /// it can be delivered now. Otherwise the message has been rescheduled or dropped.
     #[inline(never)]
     fn admitted(&mut self, nodes: &mut dyn Nodes, body: u32, to: NodeId, waited: bool) -> bool {
         let envelope = *self.state.envelopes.at(body);
@@ -261,7 +271,7 @@ impl Run {
         self.record_drop(envelope.transit(to), envelope.cause, why, to);
     }
 
-    /// Records a loss, seen at `node`.
+    /// Records the loss of a message as an event at `node`.
     pub(crate) fn record_drop(
         &mut self,
         transit: Transit,
@@ -279,7 +289,8 @@ impl Run {
         }
     }
 
-    /// Fires a timer that was not stopped.
+    /// Fires a timer that has not been stopped. The timer is put off if its node is paused, or if
+    /// it is a deadline and a message is still due in this instant.
     pub(crate) fn expire(&mut self, nodes: &mut dyn Nodes, number: u32) {
         if self.defers(self.state.timers.get(number).node, Item::Expire(number)) {
             return;
@@ -297,7 +308,7 @@ impl Run {
         );
     }
 
-    /// Whether a message is still to reach a node in this instant.
+    /// Returns whether a message is still to reach a node in the current instant.
     pub(crate) fn is_message_due(&self, node: NodeId) -> bool {
         let state = &self.state;
         state.queue.any_at(state.now, |word| match Item::of(word) {
@@ -310,6 +321,7 @@ impl Run {
         })
     }
 
+    /// Counts and records the firing of a timer, and returns the ID of that event.
     pub(crate) fn timer_fired(
         &mut self,
         node: NodeId,
@@ -330,7 +342,7 @@ impl Run {
         self.start_by(nodes, node, NO_CAUSE);
     }
 
-    /// [`Self::start`], caused by an event.
+    /// Like [`Self::start`], but names the event that caused the start.
     pub(crate) fn start_by(&mut self, nodes: &mut dyn Nodes, node: NodeId, cause: EventId) {
         if self.state.nodes[node.index()].up && !self.defers(node, Item::Start(node)) {
             self.step_all(nodes, node, &StepInput::Start, cause);
@@ -385,7 +397,8 @@ impl Run {
         } else if is_closed {
             self.state.nodes[client.index()].missed += 1;
         } else {
-            // Open loop: a crashed client skips this request, and the next one still arrives.
+            // In an open loop, a crashed client skips this request, and the next request still
+            // arrives.
             self.state.nodes[client.index()].requests_left -= 1;
         }
         self.schedule_next_request(client);
@@ -401,7 +414,8 @@ impl Run {
         }
     }
 
-    /// Gives a client a request, with optional overrides of the workload; returns its number.
+    /// Gives a client its next request, and returns the number of that request. The overrides
+    /// replace what the workload would draw.
     pub(crate) fn issue_request(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -426,6 +440,7 @@ impl Run {
             ..argument.map_or(drawn, |argument| drawn.with_argument(argument))
         };
         let at = self.state.now;
+        // After a rewind, the log may already hold this request. If so, keep its known outcome.
         let known = self.event_log.requests[index].get(number as usize - 1);
         let same = known.filter(|known| (known.op, known.at) == (op, at));
         let asked = RequestRecord {
@@ -450,7 +465,8 @@ impl Run {
     }
 }
 
-/// If the sender equivocates too, the one twin of the recipient that the sending `twin` talks to.
+/// Returns the only twin of the recipient that the sending `twin` talks to, if the sender
+/// equivocates too.
 fn paired_twin(twin: u8, groups: Option<&[u8]>, from: NodeId) -> Option<u8> {
     let equivocates = groups.is_some_and(|groups| groups[from.index()] == EQUIVOCATOR);
     equivocates.then_some(twin)

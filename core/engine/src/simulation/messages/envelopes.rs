@@ -1,6 +1,8 @@
-//! Envelopes: the metadata of messages in flight, shared by all copies of a multicast.
+//! Envelopes, which hold the metadata of messages in flight.
 //!
-//! An envelope has the same index as its body, and is freed when no delivery of it is pending.
+//! All copies of a multicast share one envelope. An envelope has the same index as its message's
+//! body, and counts the deliveries that are still pending. When that count reaches zero, the
+//! envelope and the body are free for reuse.
 
 use crate::audit::{Instant, Recorder};
 use crate::base::time::Time;
@@ -12,22 +14,24 @@ use crate::trace::{Event, EventId, EventKind, MessageId, Transit};
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Envelope {
     pub(crate) from: NodeId,
-    /// Which instance of an equivocating sender sent the message (see `TwinId`); otherwise 0.
+    /// The twin of an equivocating sender that sent the message (see `TwinId`), or 0 for any other
+    /// sender.
     pub(crate) twin: u8,
     pub(crate) kind: u8,
     pub(crate) label: Label,
     pub(crate) id: MessageId,
     pub(crate) sent: Time,
+    /// Whether the message differs from what the protocol would send.
     pub(crate) forged: bool,
     /// The send event.
     pub(crate) cause: EventId,
-    /// The number of pending deliveries, normally one per recipient; the envelope's reference
-    /// count.
+    /// The number of pending deliveries, which is normally one for each recipient. This is the
+    /// envelope's reference count.
     pub(crate) copies: u32,
 }
 
 impl Envelope {
-    /// The event for this message's delivery to `to`.
+    /// Returns the event for this message's delivery to `to`.
     #[inline(always)]
     pub(crate) const fn delivery(&self, id: EventId, at: Time, to: NodeId) -> Event {
         Event {
@@ -53,7 +57,7 @@ impl Envelope {
         }
     }
 
-    /// The message as addressed to one recipient.
+    /// Returns the message as addressed to one recipient.
     pub(crate) const fn transit(&self, to: NodeId) -> Transit {
         Transit {
             message: self.id,
@@ -71,11 +75,12 @@ impl Envelope {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Envelopes {
     slots: Vec<Envelope>,
+    /// The total number of pending deliveries.
     copies: usize,
 }
 
 impl Envelopes {
-    /// Stores an envelope; [`Self::add_copies`] registers further pending deliveries.
+    /// Stores the envelope of a body. [`Self::add_copies`] registers further pending deliveries.
     #[inline(always)]
     pub(crate) fn add(&mut self, body: u32, envelope: Envelope) {
         let slot = body as usize;
@@ -91,13 +96,13 @@ impl Envelopes {
         self.slots.resize(slot + 1, Envelope::default());
     }
 
-    /// The envelope of a body that has not been discarded.
+    /// Returns the envelope of a body that has not been discarded.
     #[inline(always)]
     pub(crate) fn at(&self, body: u32) -> &Envelope {
         &self.slots.as_slice()[body as usize]
     }
 
-    /// Adds pending deliveries; returns true if the total is still zero, which frees the envelope.
+    /// Adds pending deliveries. Returns `true` if the envelope still has none, which frees it.
     #[inline(always)]
     pub(crate) fn add_copies(&mut self, body: u32, copies: u32) -> bool {
         let envelope = &mut self.slots.as_mut_slice()[body as usize];
@@ -106,7 +111,7 @@ impl Envelopes {
         envelope.copies == 0
     }
 
-    /// Subtracts completed or dropped deliveries; returns true if none is left, which frees the
+    /// Subtracts completed or dropped deliveries. Returns `true` if none is left, which frees the
     /// envelope.
     #[inline(always)]
     pub(crate) fn release_copies(&mut self, body: u32, copies: u32) -> bool {
@@ -116,28 +121,28 @@ impl Envelopes {
         envelope.copies == 0
     }
 
-    /// The recipients of a multicast that is queued as a single event.
+    /// Returns the recipients of a multicast that is queued as a single event.
     pub(crate) fn recipients(&self, multicast: Multicast) -> impl Iterator<Item = NodeId> + use<> {
         multicast.recipients(self.at(multicast.envelope).from)
     }
 
-    /// Every envelope in flight.
+    /// Returns every envelope in flight.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Envelope> {
         self.slots.iter().filter(|envelope| envelope.copies > 0)
     }
 
-    /// The number of messages in flight, counting a multicast once per recipient.
+    /// Returns the number of messages in flight, counting a multicast once for each recipient.
     pub(crate) const fn copies(&self) -> usize {
         self.copies
     }
 
-    /// The index of the body of an in-flight message.
+    /// Returns the index of the body of a message, if the message is in flight.
     pub(crate) fn find(&self, id: MessageId) -> Option<u32> {
         let named = |envelope: &Envelope| envelope.id == id && envelope.copies > 0;
         Some(self.slots.iter().position(named)? as u32)
     }
 
-    /// How many bytes the envelopes take.
+    /// Returns how many bytes the envelopes take.
     pub(crate) fn bytes(&self) -> usize {
         self.slots.len() * size_of::<Envelope>()
     }

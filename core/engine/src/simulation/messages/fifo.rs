@@ -1,7 +1,12 @@
-//! FIFO channels: a message arrives after its own latency, but never before its predecessor.
+//! FIFO channels, on which a message never overtakes an earlier message.
 //!
-//! A send only consults the channel's last arrival time. Script actions that move, drop or release
-//! a message in flight recompute the arrivals behind it.
+//! A channel is the link from one sender to one recipient. Each message has its *own* arrival time,
+//! which follows from its latency, and is postponed if its predecessor on the channel arrives
+//! later. A send therefore only needs to consult the channel's last arrival time.
+//!
+//! A script action can move, drop or release a message that is already in flight. The arrivals
+//! behind that message are then computed again from their own times, which is why postponed
+//! messages remember them.
 
 use crate::base::sorted;
 use crate::base::time::{Span, Time};
@@ -17,10 +22,10 @@ use std::rc::Rc;
 /// The state of all channels of a run with FIFO channels.
 #[derive(Clone, Debug)]
 pub(crate) struct Channels {
-    /// The last arrival by sender and recipient; [`Time::NEVER`] while a fault holds a message
-    /// back.
+    /// The last arrival time on each channel, by sender and recipient. The time is [`Time::NEVER`]
+    /// while a fault holds back a message of the channel.
     last: Vec<Rc<Vec<Time>>>,
-    /// The messages that were delayed to keep FIFO order; delivered ones are removed lazily.
+    /// The messages that were delayed to keep FIFO order. Delivered messages are removed lazily.
     postponed: VecDeque<Postponed>,
     /// The messages queued behind a message that a fault holds back.
     pub(crate) blocked: Vec<PendingMessage>,
@@ -31,6 +36,7 @@ pub(crate) struct Channels {
     pub(crate) longest: Span,
 }
 
+/// A message that arrives at `arrives_at` instead of at its `own` time, to keep FIFO order.
 #[derive(Clone, Copy, Debug)]
 struct Postponed {
     message: MessageId,
@@ -45,7 +51,7 @@ pub(crate) struct PendingMessage {
     pub(crate) envelope: u32,
     pub(crate) to: NodeId,
     own: Time,
-    /// Its added delay after its channel is unblocked.
+    /// The delay that is added to the message once its channel is unblocked.
     pub(crate) extra: Span,
 }
 
@@ -87,10 +93,11 @@ impl Channels {
             (postponed.message, postponed.to, postponed.arrives_at) == (message, to, arrives_at)
         };
         let found = self.postponed.iter().position(same);
-        (found.and_then(|index| self.postponed.remove(index))).map_or(arrives_at, |it| it.own)
+        (found.and_then(|index| self.postponed.remove(index)))
+            .map_or(arrives_at, |postponed| postponed.own)
     }
 
-    /// The approximate size of a snapshot in bytes, without shared rows.
+    /// Returns the approximate size of a snapshot in bytes, without the rows that are shared.
     pub(crate) fn bytes(&self) -> usize {
         let own = self.last.iter().filter(|row| Rc::strong_count(row) == 1);
         own.count() * self.last.len() * size_of::<Time>()
@@ -116,6 +123,7 @@ impl Run {
         if let Some(channels) = channels {
             let sent = envelopes.at(envelope);
             let last = channels.last(sent.from, to);
+            // A fault holds back an earlier message, so this message must wait behind it.
             if *last == Time::NEVER {
                 return channels.blocked.push(PendingMessage {
                     envelope,
@@ -134,7 +142,7 @@ impl Run {
                 while channels
                     .postponed
                     .front()
-                    .is_some_and(|it| it.arrives_at < *now)
+                    .is_some_and(|oldest| oldest.arrives_at < *now)
                 {
                     channels.postponed.pop_front();
                 }
@@ -149,7 +157,11 @@ impl Run {
         self.schedule(arrives_at, Item::Arrive { envelope, to });
     }
 
-    /// Recomputes the arrivals of the messages from `since` on, on the channels that `changed` selects.
+    /// Recomputes the arrivals of the messages from `since` on, on the channels that `changed`
+    /// selects.
+    ///
+    /// The messages are taken out of the queue, and then scheduled again in the order in which they
+    /// were sent.
     pub(crate) fn restore_order(
         &mut self,
         since: MessageId,
@@ -172,6 +184,8 @@ impl Run {
                 extra,
             } = pending[index];
             let from = self.state.envelopes.at(envelope).from;
+            // A held message blocks its channel. A message that will be lost to a crash delays
+            // nothing, so it is scheduled without regard to order.
             match (own, self.is_doomed(envelope, to), &mut self.state.channels) {
                 (Time::NEVER, false, Some(channels)) => channels.block(from, to),
                 (Time::NEVER, ..) => {}
@@ -226,11 +240,12 @@ impl Run {
             kept.push((at, word));
         }
         self.state.queue.replace(&kept);
-        let is_changed =
-            |it: &PendingMessage| changed(self.state.envelopes.at(it.envelope).from, it.to);
-        let held = self.state.held.iter().map(|it| PendingMessage {
-            envelope: it.envelope,
-            to: it.to,
+        let is_changed = |message: &PendingMessage| {
+            changed(self.state.envelopes.at(message.envelope).from, message.to)
+        };
+        let held = self.state.held.iter().map(|held| PendingMessage {
+            envelope: held.envelope,
+            to: held.to,
             own: Time::NEVER,
             extra: Span::ZERO,
         });
@@ -238,11 +253,11 @@ impl Run {
             held.chain(channels.blocked.iter().copied())
                 .filter(is_changed),
         );
-        channels.blocked.retain(|it| !is_changed(it));
+        channels.blocked.retain(|message| !is_changed(message));
         pending
     }
 
-    /// Whether a message will be lost because its recipient has crashed since it was sent.
+    /// Returns whether a message will be lost because its recipient has crashed since it was sent.
     fn is_doomed(&self, envelope: u32, to: NodeId) -> bool {
         self.state.envelopes.at(envelope).cause < self.state.nodes[to.index()].crashed
     }

@@ -1,21 +1,26 @@
-//! Per-link packet counters.
+//! Counts the packets that have been sent on each link.
 //!
 //! A packet's random draws, such as its latency, are keyed by its sender, its recipient and this
-//! count.
+//! count. Traffic on one link therefore does not change the draws on another.
+//!
+//! There is a counter for every pair of nodes, so two measures keep the cost down. The counters are
+//! stored in chunks that snapshots share, and a multicast to all nodes of the first role increments
+//! a single counter.
 
 use crate::base::copy_on_write::make_mut;
 use crate::model::protocol::NodeId;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// Counters per chunk; snapshots share chunks by copy-on-write.
+/// The number of counters in a chunk. Snapshots share a chunk until it is written.
 const CHUNK: usize = 128;
 
 /// Packet counts by sender and recipient.
 #[derive(Clone, Debug)]
 pub(crate) struct Links {
     counts: Vec<Rc<[u32; CHUNK]>>,
-    /// Per sender, its multicasts to the first [`Self::all`] nodes; not included in `counts`.
+    /// For each sender, the number of its multicasts to the first [`Self::all`] nodes. These are
+    /// not included in `counts`.
     multicasts: Box<[u32]>,
     /// The number of nodes in role 0, which receive multicasts.
     all: u16,
@@ -39,7 +44,7 @@ impl Links {
         from.index() * self.chunks + to / CHUNK
     }
 
-    /// How many packets went from one node to another.
+    /// Returns how many packets one node has sent to another.
     #[inline(always)]
     pub(crate) fn sent(&self, from: NodeId, to: NodeId) -> u32 {
         self.counts[self.chunk(from, to.index())][to.index() % CHUNK] + self.multicasts_to(from, to)
@@ -54,7 +59,7 @@ impl Links {
         }
     }
 
-    /// Counts one packet; returns how many preceded it.
+    /// Counts one packet, and returns how many packets preceded it on its link.
     #[inline(always)]
     pub(crate) fn count(&mut self, from: NodeId, to: NodeId) -> u32 {
         let chunk = self.chunk(from, to.index());
@@ -80,7 +85,7 @@ impl Links {
         }
     }
 
-    /// Counts one packet to each node of a role; a node's count to itself is meaningless.
+    /// Counts one packet to each node of a role. A node's count to itself is meaningless.
     #[inline(always)]
     pub(crate) fn count_all(&mut self, from: NodeId, to: Range<u16>) {
         if to == (0..self.all) {
@@ -92,7 +97,7 @@ impl Links {
         }
     }
 
-    /// The approximate size of a snapshot in bytes, without shared chunks.
+    /// Returns the approximate size of a snapshot in bytes, without the chunks that are shared.
     pub(crate) fn bytes(&self) -> usize {
         let own = self.counts.iter();
         let own = own.filter(|counts| Rc::strong_count(counts) == 1).count();

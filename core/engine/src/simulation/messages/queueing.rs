@@ -1,6 +1,12 @@
 //! The servers' processors and uplinks, each of which serves one message at a time.
 //!
-//! A message's turn is computed when it joins a queue, as in a receive buffer or a router's queue.
+//! By default, handling and sending a message take no time. A scenario can give the servers a
+//! processing time or a limited bandwidth, so that a busy server becomes a bottleneck. Each such
+//! device is modelled as a [`Station`] with a FIFO queue.
+//!
+//! A message's turn is computed when it joins the queue, as in a receive buffer or a router's
+//! queue. The stations also record how long they have been busy, from which their utilisation is
+//! reported.
 
 use crate::base::time::{Span, Time};
 use crate::model::protocol::NodeId;
@@ -18,13 +24,14 @@ use crate::world::{Device, Usage, World};
 use std::any::Any;
 use std::collections::VecDeque;
 
-/// One device of one server.
+/// The processor or the uplink of one server.
 #[derive(Clone, Debug, Default)]
 struct Station {
     backlog: ServerBacklog,
-    /// The time of all work that it has accepted.
+    /// The total duration of all work that the station has accepted.
     accepted: Span,
-    /// When each message is done, its send event and its recipient. Old ones are removed lazily.
+    /// For each message, the time when it is done, its send event and its recipient. Old entries
+    /// are removed lazily.
     messages: VecDeque<(Time, EventId, NodeId)>,
     /// For an uplink, the thousandths of a bit that rounding to microseconds has left unsent.
     remainder: u64,
@@ -36,30 +43,31 @@ impl Station {
         self.backlog.add(now, work)
     }
 
-    /// How long it has worked, in microseconds.
+    /// Returns how long the station has worked so far, in microseconds.
     fn worked(&self, now: Time) -> u64 {
         self.accepted.0.saturating_sub(self.backlog.left(now).0)
     }
 
-    /// The index of the first message that is not done.
+    /// Returns the index of the first message that is not done.
     fn first_pending(&self, now: Time) -> usize {
         self.messages.partition_point(|message| message.0 <= now)
     }
 }
 
-/// One device of all servers.
+/// The stations of one kind of device, across all servers.
 #[derive(Clone, Debug, Default)]
 struct Stations {
-    /// By server; empty if the device costs nothing.
+    /// The station of each server. The list is empty if the device costs nothing.
     each: Vec<Station>,
-    /// Counts as busy while a message waits behind another at any server.
+    /// A pseudo-station that counts as busy while a message waits behind another at any server.
     contention: Station,
     /// The longest stay of a message so far.
     longest: Span,
 }
 
 impl Stations {
-    /// Accepts a message now, which is ready for service at `ready`.
+    /// Accepts a message that is ready for service at `ready`, and returns how long it waits and is
+    /// served.
     fn serve(
         &mut self,
         node: NodeId,
@@ -71,7 +79,11 @@ impl Stations {
     ) -> LinkStay {
         let station = &mut self.each[node.index()];
         let done = station.add(ready, service);
-        while station.messages.front().is_some_and(|it| it.0 <= now) {
+        while station
+            .messages
+            .front()
+            .is_some_and(|message| message.0 <= now)
+        {
             station.messages.pop_front();
         }
         station.messages.push_back((done, send, to));
@@ -86,10 +98,11 @@ impl Stations {
 /// The queues of a run in which messages have a cost.
 #[derive(Clone, Debug)]
 pub(crate) struct Queues {
-    /// By [`Device`].
+    /// The stations, indexed by [`Device`].
     devices: [Stations; 2],
     sizes: Sizes,
-    /// The send event and the size of the last message, which all its copies have.
+    /// The send event and the size of the last message, cached because all its copies have the same
+    /// size.
     last_size: (EventId, u64),
     bytes_sent: u64,
     meter: Meter,
@@ -113,12 +126,13 @@ impl Queues {
         }
     }
 
-    /// How long each station has worked: for each device its contention, and then its servers.
+    /// Returns how long each station has worked. For each device, the list has its contention and
+    /// then its servers.
     fn busy(&self, now: Time) -> Vec<u64> {
         let mut busy = Vec::new();
         for device in &self.devices {
             busy.push(device.contention.worked(now));
-            busy.extend(device.each.iter().map(|it| it.worked(now)));
+            busy.extend(device.each.iter().map(|station| station.worked(now)));
         }
         busy
     }
@@ -131,19 +145,22 @@ impl Queues {
         self.meter.end(now, is_response, self.busy(now));
     }
 
-    /// The share of the measured period in which a server's device was busy, or else contended.
+    /// Returns the fraction of the measured period in which a server's device was busy. Without a
+    /// `node`, returns the fraction in which the device was contended at any server.
     fn utilization(&self, device: Device, node: Option<NodeId>, now: Time) -> f64 {
         let stations = &self.devices[device as usize];
         let station = node.map_or(&stations.contention, |node| &stations.each[node.index()]);
         let index = device as usize * (1 + self.devices[0].each.len())
             + node.map_or(0, |node| 1 + node.index());
         let (from, to) = self.meter.period();
-        let (end, busy) = to.map_or((now, station.worked(now)), |it| (it.at, it.busy[index]));
+        let (end, busy) = to.map_or((now, station.worked(now)), |sample| {
+            (sample.at, sample.busy[index])
+        });
         let busy = busy.saturating_sub(from.busy.get(index).copied().unwrap_or(0));
         (busy as f64 / end.since(from.at).0.max(1) as f64).min(1.0)
     }
 
-    /// The approximate size of a clone in bytes.
+    /// Returns the approximate size of a clone in bytes.
     pub(crate) fn bytes(&self) -> usize {
         let mut bytes = 0;
         for device in &self.devices {
@@ -157,7 +174,7 @@ impl Queues {
 }
 
 impl State {
-    /// The stations of a device, if this node has one.
+    /// Returns the stations of a device, if this node has such a device.
     fn stations(&mut self, device: Device, node: NodeId) -> Option<&mut Stations> {
         let stations = &mut self.servers.as_mut()?.devices[device as usize];
         (node.index() < stations.each.len()).then_some(stations)
@@ -165,7 +182,8 @@ impl State {
 }
 
 impl Run {
-    /// Queues a copy for its sender's uplink, unless a partition has held it since it was sent.
+    /// Queues one copy of a message for its sender's uplink, and returns its stay there. A copy
+    /// that a partition has held since it was sent does not queue again.
     #[inline(never)]
     pub(super) fn pass_uplink(&mut self, bodies: &dyn Bodies, body: u32, to: NodeId) -> LinkStay {
         let now = self.state.now;
@@ -186,7 +204,8 @@ impl Run {
             queues.last_size = (sent.cause, bodies.size(body, &queues.sizes));
         }
         queues.bytes_sent = queues.bytes_sent.saturating_add(queues.last_size.1);
-        // One kbit/s is a thousandth of a bit in a microsecond.
+        // The amount is in thousandths of a bit, because 1 kbit/s sends one of those per
+        // microsecond.
         let amount = queues
             .last_size
             .1
@@ -203,7 +222,8 @@ impl Run {
         stay
     }
 
-    /// Queues an arriving copy for its recipient's processor, after any receive buffer.
+    /// Queues an arriving copy for its recipient's processor. `arrival` is the result of the
+    /// receive buffer, and the return value adds the time at the processor.
     pub(super) fn pass_processor(
         &mut self,
         nodes: &dyn Nodes,
@@ -239,7 +259,7 @@ impl Run {
         Arrival::Waits(now + stay.total())
     }
 
-    /// Loses the messages that a crashing server has not handled, or not sent.
+    /// Drops the messages that a crashing server has not yet handled or not yet sent.
     pub(crate) fn drop_queued_messages(&mut self, node: NodeId) {
         let now = self.state.now;
         let mut unsent = Vec::new();
@@ -262,12 +282,13 @@ impl Run {
         }
         let is_unsent = |envelope, to| {
             let send = self.state.envelopes.at(envelope).cause;
-            let later = &unsent[unsent.partition_point(|it| it.0 < send)..];
+            let later = &unsent[unsent.partition_point(|message| message.0 < send)..];
             later
                 .iter()
-                .take_while(|it| it.0 == send)
-                .any(|it| it.1 == to)
+                .take_while(|message| message.0 == send)
+                .any(|message| message.1 == to)
         };
+        // Turn the queue entries of those messages into losses at the current instant.
         let mut entries = self.state.queue.entries();
         for entry in &mut entries {
             let (envelope, to) = Item::parts(entry.1);
@@ -282,7 +303,7 @@ impl Run {
         self.restore_order(MessageId(u64::MAX), &|from, _| from == node);
     }
 
-    /// The most that queues have added to the delay of a message so far.
+    /// Returns the most that queues have added to the delay of a message so far.
     pub(crate) fn queueing_delay(&self) -> Span {
         let queues = self.state.servers.as_ref();
         queues.map_or(Span::ZERO, |queue| {
@@ -290,7 +311,7 @@ impl Run {
         })
     }
 
-    /// Whether a message has waited for a processor for longer than checkers allow.
+    /// Returns whether a message has waited for a processor for longer than the checkers allow.
     pub(crate) fn is_overloaded(&self) -> bool {
         let queues = self.state.servers.as_ref();
         queues.is_some_and(|queue| {
@@ -308,7 +329,7 @@ impl dyn World {
         self.run()?.state.servers.as_deref()
     }
 
-    /// The load of a server's device; `None` if that device costs nothing.
+    /// Returns the load on a server's device, or `None` if that device costs nothing.
     #[must_use]
     pub fn usage(&self, node: NodeId, device: Device) -> Option<Usage> {
         let queues = self.queues()?;
@@ -327,15 +348,16 @@ impl dyn World {
         self.queues().map_or(0.0, share)
     }
 
-    /// The bytes that servers have handed to their uplinks, if those have a bandwidth.
+    /// Returns the number of bytes that servers have handed to their uplinks, or `None` if
+    /// bandwidth is unlimited.
     #[must_use]
     pub fn bytes_sent(&self) -> Option<u64> {
         self.scenario().bandwidth_kbit()?;
         Some(self.queues()?.bytes_sent)
     }
 
-    /// The most that queues have added to a message's delay, and whether that exceeds what
-    /// checkers allow.
+    /// Returns the most that queues have added to a message's delay, and whether that exceeds what
+    /// the checkers allow.
     pub(crate) fn queueing(&self) -> (Span, bool) {
         self.run().map_or((Span::ZERO, false), |run| {
             (run.queueing_delay(), run.is_overloaded())

@@ -1,4 +1,12 @@
-//! Sending: unicast and multicast, on the fault-free fast path or through network faults.
+//! Sends messages, from a node's effect to an entry in the event queue.
+//!
+//! A send wraps the body in an envelope, draws a latency for each recipient, and schedules the
+//! arrivals. If a network fault affects a copy, the network decides its [`PacketFate`] at this
+//! point, and a lost copy is scheduled as a loss.
+//!
+//! Multicasts dominate the cost of a large run, so recipients that no fault affects are handled in
+//! bulk. With a constant latency, many recipients even share one queue entry. FIFO channels and
+//! uplinks need each copy to be sent singly.
 
 use super::envelopes::Envelope;
 use crate::audit::Instant;
@@ -79,7 +87,7 @@ impl Run {
         }
     }
 
-    /// The existing nodes that `to` selects, except the sender.
+    /// Returns the existing nodes that `to` selects, except the sender.
     pub(crate) fn recipients(&self, from: NodeId, to: &To) -> Vec<NodeId> {
         let mut all = match to {
             To::One(to) => vec![*to],
@@ -95,7 +103,8 @@ impl Run {
         all
     }
 
-    /// Sends to each recipient separately; used for explicit recipient lists and silenced senders.
+    /// Sends to each recipient separately. This serves explicit lists of recipients, and silenced
+    /// senders.
     #[inline(never)]
     fn send_each(
         &mut self,
@@ -127,9 +136,10 @@ impl Run {
         }
     }
 
-    /// Sends a copy to each of these nodes except the sender; returns how many are in flight.
+    /// Sends a copy to each of these nodes except the sender, and returns how many copies are in
+    /// flight.
     ///
-    /// Ranges of recipients that no fault affects are sent in bulk; only the others get a
+    /// Ranges of recipients that no fault affects are sent in bulk. Only the other recipients get a
     /// [`PacketFate`].
     #[inline(never)]
     fn fan_out(
@@ -154,7 +164,8 @@ impl Run {
         }
     }
 
-    /// Like [`Self::fan_out`], where each copy waits for its predecessor on the channel or the uplink.
+    /// Like [`Self::fan_out`], for runs in which each copy waits for its predecessor on the channel
+    /// or the uplink.
     #[inline(never)]
     fn fan_out_singly(
         &mut self,
@@ -171,7 +182,7 @@ impl Run {
         sent
     }
 
-    /// Sends to a range of nodes that no fault affects.
+    /// Sends to a range of nodes that no fault affects, and returns the number of copies.
     #[inline(always)]
     fn schedule_unaffected(&mut self, from: NodeId, envelope: u32, to: Range<u16>) -> u32 {
         let copies = others(from, &to);
@@ -239,7 +250,8 @@ impl Run {
         self.add_copies(bodies, envelope, copies);
     }
 
-    /// Records a send in the transcripts, and with the value behind its digest in the event log.
+    /// Records a send in the audit's transcripts and in the event log. The log also remembers the
+    /// value behind the message's digest.
     #[inline(never)]
     fn write_sent(&mut self, bodies: &dyn Bodies, body: u32, to: &Recipients, cause: EventId) {
         let envelope = *self.state.envelopes.at(body);
@@ -272,8 +284,8 @@ impl Run {
         self.log_event(envelope.cause, envelope.from, cause, what);
     }
 
-    /// Counts a send and wraps its body in an envelope with `copies` pending deliveries; returns
-    /// the envelope's index.
+    /// Counts a send, and wraps its body in an envelope with `copies` pending deliveries. Returns
+    /// the index of the envelope.
     #[inline(always)]
     fn wrap(
         &mut self,
@@ -290,6 +302,7 @@ impl Run {
         let message = self.state.counters.next_message();
         self.state.counters.stats.sent[usize::from(kind)] += to.copies();
         let (a, b) = words(label);
+        // Condense the recipients into 16 bits for the trace hash.
         let whom = match to {
             Recipients::One(node) => u64::from(node.0),
             Recipients::Role { role, .. } => u64::from(u16::MAX - u16::from(*role)),
@@ -318,7 +331,8 @@ impl Run {
         body.number
     }
 
-    /// Sends a message to one recipient; returns how many pending deliveries the envelope gains.
+    /// Sends a message to one recipient, and returns how many pending deliveries the envelope
+    /// gains.
     pub(crate) fn dispatch(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -331,7 +345,7 @@ impl Run {
         self.transmit(bodies, envelope, to, count, extra)
     }
 
-    /// Like [`Self::dispatch`], but the caller updates the link's packet counter; `count` is the
+    /// Like [`Self::dispatch`], but leaves the link's packet counter to the caller. `count` is the
     /// number of earlier packets on the link.
     fn transmit(
         &mut self,
@@ -369,7 +383,7 @@ impl Run {
         self.apply_fate(bodies, envelope, to, latency, fate)
     }
 
-    /// The latency of the packet that follows `count` others on its link.
+    /// Returns the latency of the packet that follows `count` other packets on its link.
     #[inline]
     fn latency(&self, from: NodeId, to: NodeId, count: u32) -> Span {
         let model = &self.scenario.latency;
@@ -379,7 +393,8 @@ impl Run {
         })
     }
 
-    /// Applies the network faults' outcome (loss, delay and so on) to a message for one recipient.
+    /// Schedules one copy of a message according to its fate, such as loss or delay. Returns how
+    /// many pending deliveries the envelope gains, where a scheduled loss counts as one.
     fn apply_fate(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -424,7 +439,11 @@ impl Run {
         (self.state.nodes[from.index()].lossy_step).get_or_insert(step);
     }
 
-    /// Sends a corrupted copy in place of the original.
+    /// Sends a corrupted copy in place of the original, or schedules a loss if the message has no
+    /// corrupted form.
+    ///
+    /// Returns how many pending deliveries the original envelope gains. A corrupted copy adds none,
+    /// because it has its own envelope.
     fn send_corrupted(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -458,7 +477,7 @@ impl Run {
         0
     }
 
-    /// Records a message that its own sender withholds; it never counts as sent.
+    /// Records a message that its own sender withholds. Such a message never counts as sent.
     pub(crate) fn suppress(
         &mut self,
         sender: TwinId,
@@ -506,7 +525,7 @@ impl Run {
 }
 
 impl State {
-    /// Enqueues an arrival for each node in `to` but the sender; `latency` maps random bits to a
+    /// Enqueues an arrival for each node in `to` except the sender. `latency` maps random bits to a
     /// delay.
     #[inline(never)]
     fn schedule_each(
@@ -528,7 +547,7 @@ impl State {
     }
 }
 
-/// How many of these nodes are not the sender.
+/// Returns how many of these nodes are not the sender.
 const fn others(from: NodeId, nodes: &Range<u16>) -> u16 {
     nodes.end - nodes.start - (nodes.start <= from.0 && from.0 < nodes.end) as u16
 }

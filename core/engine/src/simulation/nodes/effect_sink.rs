@@ -1,4 +1,8 @@
-//! The effect sink of a step: stores protocol-typed values by number, and applies effects at once.
+//! Connects a protocol's typed effects to the untyped engine.
+//!
+//! A node emits messages and timers of the protocol's own types, but the engine handles only
+//! numbers. [`EffectSink`] is the `out` argument of a step. It stores each typed value in
+//! [`Pending`] under a number, and at once passes that number to the [`Run`].
 
 use super::{Bodies, Body, TwinId};
 use crate::base::copy_on_write::make_mut;
@@ -16,18 +20,19 @@ use std::rc::Rc;
 /// The message bodies, timers and pieces of work of a run's nodes, by number.
 #[derive(Clone)]
 pub(crate) struct Pending<P: Protocol> {
-    /// A discarded body stays until its slot is reused.
+    /// The message bodies, by number. A discarded body stays here until its slot is reused.
     pub(crate) bodies: Vec<Rc<P::Msg>>,
+    /// The numbers of discarded bodies, which are free for reuse.
     free: Vec<u32>,
     /// The protocol's identifier for each timer.
     pub(crate) timers: Vec<P::Timer>,
     /// The protocol's identifier for each work item.
     pub(crate) pieces: Vec<P::Timer>,
-    /// Per node, its running timers.
+    /// The running timers of each node.
     pub(crate) running: Vec<Rc<RunningTimers<P::Timer>>>,
 }
 
-/// Timers as (twin, name, number), sorted.
+/// A sorted list of timers, each as (twin, name, number).
 type RunningTimers<T> = Vec<(u8, T, u32)>;
 
 impl<P: Protocol> Pending<P> {
@@ -42,7 +47,7 @@ impl<P: Protocol> Pending<P> {
         }
     }
 
-    /// The sink for the effects of a step that event `cause` triggered.
+    /// Returns the sink for the effects of a step that the event `cause` has triggered.
     #[inline(always)]
     pub(crate) fn sink<'a>(
         &'a mut self,
@@ -76,13 +81,14 @@ impl<P: Protocol> Pending<P> {
         }
     }
 
-    /// Clones a message body into a new slot.
+    /// Stores a second reference to a message body under a new number.
     pub(crate) fn copy(&mut self, body: &Body) -> Body {
         let number = self.number();
         self.put(number, self.bodies[body.number as usize].clone());
         Body { number, ..*body }
     }
 
+    /// Returns a free body number, reusing a discarded number if possible.
     #[inline(always)]
     fn number(&mut self) -> u32 {
         self.free.pop().unwrap_or(self.bodies.len() as u32)
@@ -93,7 +99,8 @@ impl<P: Protocol> Pending<P> {
         set_or_push(&mut self.bodies, number as usize, msg);
     }
 
-    /// Registers a timer under a new number; returns its previous one if it was running.
+    /// Registers a timer under a new number. Returns its previous number if the timer was already
+    /// running.
     pub(crate) fn start(&mut self, who: TwinId, timer: P::Timer, number: u32) -> Option<u32> {
         set_or_push(&mut self.timers, number as usize, timer);
         let running = make_mut(&mut self.running[who.0.index()]);
@@ -104,7 +111,7 @@ impl<P: Protocol> Pending<P> {
         None
     }
 
-    /// Unregisters a timer; returns its number if it was running.
+    /// Unregisters a timer, and returns its number if it was running.
     pub(crate) fn stop(&mut self, who: TwinId, timer: P::Timer) -> Option<u32> {
         let running = &mut self.running[who.0.index()];
         let at = find(running, who.1, timer).ok()?;
@@ -112,7 +119,7 @@ impl<P: Protocol> Pending<P> {
     }
 }
 
-/// Binary search for a timer among the running ones.
+/// Finds a timer among the running timers by binary search.
 fn find<T: Copy + Ord>(running: &RunningTimers<T>, twin: u8, timer: T) -> Result<usize, usize> {
     running.binary_search_by(|&(by, name, _)| (by, name).cmp(&(twin, timer)))
 }
@@ -145,7 +152,8 @@ pub(crate) struct EffectSink<'a, P: Protocol> {
     run: &'a mut Run,
     pending: &'a mut Pending<P>,
     who: TwinId,
-    /// The event that causes the following effects.
+    /// The event that is recorded as the cause of further effects. Once the step cites a rule, this
+    /// is the event of that rule.
     pub(crate) cause: EventId,
 }
 

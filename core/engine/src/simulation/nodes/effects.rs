@@ -1,4 +1,9 @@
-//! Applies the effects of a node's step: timers, claims, annotations and rule citations.
+//! Applies the effects of a node's step, other than messages and work: timers, claims, annotations
+//! and rule citations.
+//!
+//! Most effects follow the same pattern. The effect is counted as an event, which mixes it into the
+//! trace hash, and is written to the event log only if the run is recording. Claims also go to the
+//! property checkers, so a violation is recorded right after the claim that caused it.
 
 use super::TwinId;
 use super::timers::Timer;
@@ -15,7 +20,8 @@ use crate::trace::event_log::{Executed, RequestRecord, SurvivingEntries, set_or_
 use crate::trace::{EventId, EventKind};
 
 impl Run {
-    /// Records the protocol rule behind a step; returns the event that causes the later effects.
+    /// Records the protocol rule behind a step. Returns the new event, which is the cause of the
+    /// step's later effects.
     #[inline]
     pub(crate) fn record_rule(
         &mut self,
@@ -33,6 +39,7 @@ impl Run {
         event
     }
 
+    /// Counts an event at the current instant, and returns its ID.
     #[inline(always)]
     pub(crate) fn count(&mut self, tag: Tag, node: NodeId, a: u64, b: u64) -> EventId {
         let State { counters, now, .. } = &mut self.state;
@@ -83,7 +90,8 @@ impl Run {
         }
     }
 
-    /// Records a node's `Claim` and passes it to the checkers, which check only correct nodes.
+    /// Records a node's `Claim`, and passes it to the checkers. Claims of correct nodes are
+    /// checked, while those of Byzantine nodes are only overheard.
     pub(crate) fn claim(&mut self, who: TwinId, claim: Claim, cause: EventId) {
         let (node, twin) = who;
         let (a, b) = words(hash_label(&claim));
@@ -161,7 +169,7 @@ impl Run {
         *index += 1;
     }
 
-    /// Checks a rollback; the checkers get what the node executed and has not lost.
+    /// Passes a rollback to the checkers, together with the executions that the node has not lost.
     #[cold]
     fn check_rollback(&mut self, node: NodeId, claim: &Claim) {
         let extent = self.state.counters.executed[node.index()];
@@ -211,7 +219,8 @@ impl Run {
         }
     }
 
-    /// Completes a request, by response or failure; a closed-loop workload then continues.
+    /// Completes a request with a response or a failure, which `note` records. A closed-loop
+    /// workload then continues.
     fn complete_request(&mut self, client: NodeId, op: Op, note: impl FnOnce(&mut RequestRecord)) {
         let index = client.index();
         let now = self.state.now;
@@ -234,7 +243,8 @@ impl Run {
     }
 }
 
-/// The `Label` that represents a `Claim` in the trace hash; released values must never change.
+/// Returns the `Label` that represents a `Claim` in the trace hash. An encoding that has been
+/// released must never change.
 fn hash_label(claim: &Claim) -> Label {
     let rotated = |label: &Label, by| Label {
         digest: label.digest.rotate_left(by),

@@ -1,8 +1,13 @@
-//! The CPU and disk model: pieces of work queue for a core or the disk, first come, first served.
+//! The model of CPUs and disks, on which nodes do timed work.
 //!
-//! Script actions may change a machine's speed while it works; the remainder of each piece is then
-//! rescheduled. In a pause the speed is zero, and no completion is scheduled. A crash loses all
-//! queued and running work.
+//! A step of a node takes no time. To model a computation or a disk access, the node submits a
+//! piece of work to its machine, and gets `Input::Done` when the piece completes. Pieces queue for
+//! a core or for the disk, first come, first served.
+//!
+//! Script actions may change a machine's speed while it works, and the remainder of each piece is
+//! then rescheduled. The old completion entry stays in the event queue, where its serial number
+//! marks it as stale. During a pause the speed is zero, and no completion is scheduled. A crash
+//! loses all queued and running work.
 
 use super::{Nodes, StepInput, TwinId};
 use crate::base::time::{Span, Time};
@@ -17,23 +22,23 @@ use std::any::Any;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The work of all machines; empty if no node submits any.
+/// The work of all machines. This is empty if no node submits any work.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Machines {
-    /// Per node; snapshots share those that have not changed.
+    /// The machine of each node. Snapshots share the machines that have not changed.
     of: Vec<Option<Rc<Resources>>>,
     /// Work item IDs that are free for reuse.
     free: Vec<u32>,
-    /// How many work item IDs were allocated.
+    /// How many work item IDs have been allocated.
     numbers: u32,
     /// The serial number of the latest completion entry in the event queue.
     serial: u32,
 }
 
-/// One machine: its cores, and its disk.
+/// The cores and the disk of one machine.
 #[derive(Clone, Debug)]
 struct Resources {
-    /// In thousandths of the standard speed.
+    /// The machine's own speed, in thousandths of the standard speed.
     speed: u64,
     cores: WorkQueue,
     disk: WorkQueue,
@@ -42,7 +47,7 @@ struct Resources {
 /// The running and waiting work items of one resource.
 #[derive(Clone, Debug)]
 struct WorkQueue {
-    /// How many can run at once.
+    /// How many work items can run at once.
     capacity: usize,
     running: Vec<RunningWork>,
     waiting: VecDeque<WorkItem>,
@@ -52,12 +57,13 @@ struct WorkQueue {
 #[derive(Clone, Copy, Debug)]
 struct WorkItem {
     number: u32,
-    /// Which instance of an equivocating node submitted the work (see `TwinId`); otherwise 0.
+    /// The twin of an equivocating node that submitted the work (see `TwinId`), or 0 for any other
+    /// node.
     twin: u8,
     name: &'static str,
-    /// The remaining work: microseconds at the standard speed, times 1000.
+    /// The remaining work, in thousandths of a microsecond at the standard speed.
     left: u64,
-    /// The event that submitted or started it.
+    /// The event that submitted or started the work.
     cause: EventId,
 }
 
@@ -65,14 +71,14 @@ struct WorkItem {
 #[derive(Clone, Copy, Debug)]
 struct RunningWork {
     piece: WorkItem,
-    /// Since when it has run at `speed`.
+    /// The instant since which the item has run at `speed`.
     since: Time,
     speed: u64,
-    /// The serial number of its completion entry; any other entry for it is stale.
+    /// The serial number of the item's completion entry. Any other entry for the item is stale.
     serial: u32,
 }
 
-/// How many of these have a completion entry in the event queue.
+/// Returns how many of these work items have a completion entry in the event queue.
 fn scheduled<'a>(pieces: impl Iterator<Item = &'a RunningWork>) -> usize {
     pieces.filter(|running| running.speed > 0).count()
 }
@@ -109,14 +115,14 @@ impl Machines {
         self.of.get_mut(node.index())?.as_mut().map(Rc::make_mut)
     }
 
-    /// Whether a completion entry is still valid.
+    /// Returns whether the completion entry with this serial number is still valid.
     pub(crate) fn awaits(&self, node: NodeId, serial: u32) -> bool {
         let resources = self.resources(node);
         resources
             .is_some_and(|resources| resources.running().any(|running| running.serial == serial))
     }
 
-    /// The numbers of running and queued work items on a node's machine.
+    /// Returns how many work items are running on a node's machine, and how many are queued.
     pub(crate) fn load(&self, node: NodeId) -> (u32, u32) {
         let Some(resources) = self.resources(node) else {
             return (0, 0);
@@ -125,8 +131,8 @@ impl Machines {
         (resources.running().count() as u32, waiting as u32)
     }
 
-    /// The work items on a node's cores, oldest first: each one's number, and its remaining time at
-    /// the standard speed.
+    /// Returns the work items on a node's cores, oldest first. Each comes with its number, and its
+    /// remaining time at the standard speed.
     pub(super) fn on_cores(&self, node: NodeId, now: Time) -> impl Iterator<Item = (u32, Span)> {
         let all = self
             .resources(node)
@@ -149,7 +155,7 @@ impl Machines {
 }
 
 impl dyn World {
-    /// A node's current CPU speed under faults, in thousandths of its normal speed.
+    /// Returns a node's current CPU speed under faults, in thousandths of its normal speed.
     pub fn cpu_per_mille(&self, node: NodeId) -> u64 {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
         simulation.map_or(1000, |simulation| {
@@ -157,7 +163,8 @@ impl dyn World {
         })
     }
 
-    /// The remaining time, at the standard speed, of the oldest work item running on a node's CPU.
+    /// Returns the remaining time, at the standard speed, of the oldest work item that is running
+    /// on a node's CPU.
     pub fn work_left(&self, node: NodeId) -> Span {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
         let oldest = simulation.and_then(|simulation| {
@@ -237,6 +244,8 @@ impl Run {
         }
     }
 
+    /// Marks a piece of work as running at this speed, and schedules its completion unless the
+    /// speed is zero.
     fn run_piece(&mut self, node: NodeId, on: Resource, piece: WorkItem, speed: u64) {
         let machines = &mut self.state.machines;
         machines.serial = (machines.serial + 1) % Item::NUMBERS;
@@ -257,7 +266,7 @@ impl Run {
         self.schedule(until, Item::Finish { node, serial });
     }
 
-    /// The current speed of a node's machine, in thousandths of the standard speed.
+    /// Returns the current speed of a node's machine, in thousandths of the standard speed.
     fn speed_of(&self, node: NodeId) -> u64 {
         if self.state.nodes[node.index()].paused {
             return 0;
@@ -328,6 +337,8 @@ impl Run {
         }
     }
 
+    /// Continues the running work of one resource at a new speed, after deducting the work done so
+    /// far.
     fn retime_queue(&mut self, node: NodeId, on: Resource, speed: u64) {
         let now = self.state.now;
         let Some(resources) = self.state.machines.resources_mut(node) else {

@@ -1,4 +1,7 @@
-//! What Byzantine leaders have proposed, so that their accomplices can vote for it.
+//! Remembers what Byzantine leaders have proposed, so that their accomplices can vote for it.
+//!
+//! A Byzantine leader may send different proposals to different nodes. Byzantine nodes collude, so
+//! any of them can vote for the rival proposal, even if it never received that proposal.
 
 use crate::model::protocol::{Message, Protocol};
 
@@ -22,7 +25,8 @@ impl<P: Protocol> Rivals<P> {
         }
     }
 
-    /// The same vote, for the latest other proposal of its view and sequence number.
+    /// Returns the same kind of vote, but for the latest other proposal with the same view and
+    /// sequence number.
     pub(super) fn vote_in_place_of(&self, vote: &P::Msg) -> Option<P::Msg> {
         let own = vote.label();
         let rival = self.0.iter().rfind(|proposal| {

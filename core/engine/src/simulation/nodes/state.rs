@@ -1,4 +1,7 @@
-//! Protocol-independent node state: crashes, Byzantine plans and workload progress.
+//! What the simulator knows about each node, apart from the protocol's own state.
+//!
+//! This covers whether the node is up, paused or Byzantine, and how far a client has got with the
+//! workload. A protocol cannot see any of this state.
 
 use crate::base::time::{Span, Time};
 use crate::model::protocol::{NodeId, Op};
@@ -19,27 +22,30 @@ pub(crate) struct HotState {
 #[derive(Clone, Debug)]
 pub(crate) struct NodeState {
     pub(crate) up: bool,
-    /// Whether a pause is in effect. It outlasts a crash, like every lasting fault.
+    /// Whether a pause is in effect. Like every lasting fault, a pause outlasts a crash.
     pub(crate) paused: bool,
-    /// Whether it has lost persistent state in a restart.
+    /// Whether the node has lost persistent state in a restart.
     pub(crate) stale: bool,
-    /// Its number of twins: 1, or one for each group if it equivocates.
+    /// The number of the node's twins, including the node itself. This is 1, or one for each group
+    /// if the node equivocates.
     pub(crate) twins: u8,
-    /// The time of its last crash, and the number of crashes.
+    /// The time of the node's last crash.
     pub(crate) down_since: Time,
+    /// How often the node has crashed.
     pub(crate) crashes: u32,
-    /// The time of its last restart.
+    /// The time of the node's last restart.
     pub(crate) up_since: Time,
-    /// Its total downtime up to its last restart.
+    /// The node's total downtime up to its last restart.
     pub(crate) past_downtime: Span,
-    /// Messages sent to it before this event are lost. While it is down, this is its last crash.
+    /// Messages that were sent to the node before this event are lost. While the node is down, this
+    /// is the event of its last crash.
     pub(crate) crashed: EventId,
     /// The node's first step in which an outgoing message was lost at send time, ignoring steps
     /// directly before a crash.
     pub(crate) lossy_step: Option<u64>,
-    /// The value of `crashed` after its last restart.
+    /// The value of `crashed` after the node's last restart.
     connected: EventId,
-    /// Its plan, if it is Byzantine.
+    /// How the node deviates, if it is Byzantine.
     pub(crate) byzantine: Option<Rc<ByzantinePlan>>,
     /// For a client: how many workload requests remain to be issued.
     pub(crate) requests_left: u32,
@@ -47,16 +53,16 @@ pub(crate) struct NodeState {
     pub(crate) missed: u16,
     /// For a client: the request whose response lets the workload continue.
     pub(crate) awaited: u32,
-    /// For a client with several identities, what replaces `awaited`.
+    /// For a client with several identities: its open requests, which replace `awaited`.
     pub(crate) in_flight: Option<Rc<OpenRequests>>,
 }
 
 /// The open requests of a client with several identities.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OpenRequests {
-    /// How many each identity has.
+    /// The number of open requests of each identity.
     open: Vec<u32>,
-    /// Those of a closed loop, whose responses let it continue.
+    /// The numbers of the requests whose responses let a closed loop continue.
     awaited: Vec<u32>,
 }
 
@@ -82,11 +88,14 @@ impl NodeState {
         }
     }
 
-    /// Gives a new request to that one of `count` identities which has the fewest open.
+    /// Assigns a new request to whichever of `count` identities has the fewest open requests, and
+    /// returns that identity.
     pub(crate) fn assign_identity(&mut self, count: u16) -> usize {
         let open = &mut Rc::make_mut(self.in_flight.get_or_insert_default()).open;
         open.resize(count.into(), 0);
-        let identity = (0..open.len()).min_by_key(|it| open[*it]).unwrap_or(0);
+        let identity = (0..open.len())
+            .min_by_key(|identity| open[*identity])
+            .unwrap_or(0);
         open[identity] += 1;
         identity
     }
@@ -99,7 +108,7 @@ impl NodeState {
         }
     }
 
-    /// Ends a request; returns whether a closed loop has waited for it.
+    /// Ends a request, and returns whether a closed loop was waiting for it.
     pub(crate) fn complete(&mut self, op: Op) -> bool {
         let Some(OpenRequests { open, awaited }) = self.in_flight.as_mut().map(Rc::make_mut) else {
             return self.awaited == op.number;
@@ -107,16 +116,17 @@ impl NodeState {
         if let Some(count) = open.get_mut(usize::from(op.identity)) {
             *count = count.saturating_sub(1);
         }
-        let index = awaited.iter().position(|it| *it == op.number);
+        let index = awaited.iter().position(|number| *number == op.number);
         index.map(|index| awaited.swap_remove(index)).is_some()
     }
 
-    /// Whether it is correct, up and not paused.
+    /// Returns whether the node is correct, up and not paused.
     pub(crate) const fn is_working(&self) -> bool {
         self.up && !self.paused && self.byzantine.is_none()
     }
 
-    /// The first send event whose message can take the fast delivery path to this node.
+    /// Returns the first send event whose message can take the fast delivery path to this node. No
+    /// message can while the node is not working.
     pub(crate) fn fast_path_from(&self) -> EventId {
         if self.is_working() {
             self.crashed
@@ -125,7 +135,7 @@ impl NodeState {
         }
     }
 
-    /// Records a crash; for a node that is already down, only the event is updated.
+    /// Records a crash. If the node is already down, only the event is updated.
     pub(crate) fn on_crash(&mut self, now: Time, event: EventId) {
         if self.up {
             self.down_since = now;
@@ -135,7 +145,8 @@ impl NodeState {
         self.crashed = event;
     }
 
-    /// Decides in a restart whether the messages in flight to it are lost.
+    /// Decides the fate of the messages in flight to a restarting node. They are still delivered if
+    /// `old_messages` is true, and lost otherwise.
     pub(crate) const fn reconnects(&mut self, old_messages: bool) {
         if old_messages {
             self.crashed = self.connected;
@@ -150,7 +161,7 @@ impl NodeState {
         (self.up, self.up_since) = (true, now);
     }
 
-    /// Its total downtime so far.
+    /// Returns the node's total downtime so far.
     pub(crate) fn downtime(&self, now: Time) -> Span {
         if self.up {
             self.past_downtime
@@ -160,7 +171,8 @@ impl NodeState {
     }
 }
 
-/// Whether a twin of an equivocating node receives messages from a sender.
+/// Returns whether a twin of an equivocating node receives messages from a sender. A sender reaches
+/// the twin of its own group, or every twin if it is in no group.
 pub(crate) fn twin_receives(groups: Option<&[u8]>, from: NodeId, twin: u8, no_group: u8) -> bool {
     match groups.map(|groups| groups[from.index()]) {
         None => true,

@@ -1,4 +1,7 @@
-//! The timer table: a slab of the timers that nodes have set, with lazy cancellation.
+//! The table of the timers that nodes have set.
+//!
+//! A timer's number is its slot in the table. Cancellation is lazy: stopping a timer only marks its
+//! slot, and its entry is discarded when the event queue reaches it.
 //!
 //! A number is in the event queue exactly once, and is reused only after it has left the queue, so
 //! a stale entry cannot fire another timer.
@@ -7,20 +10,21 @@ use crate::base::time::Time;
 use crate::model::protocol::NodeId;
 use crate::trace::EventId;
 
-/// A timer that a node has set; resetting it creates a new `Timer`.
+/// A timer that a node has set. Resetting a timer creates a new `Timer`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Timer {
     pub(crate) node: NodeId,
-    /// Which copy of the node set the timer; a two-faced Byzantine node runs as twins.
+    /// The copy of the node that set the timer. A two-faced Byzantine node runs as several twins.
     pub(crate) twin: u8,
-    /// Whether it has been neither stopped nor reset.
+    /// Whether the timer has been neither stopped nor reset.
     pub(crate) running: bool,
-    /// When it was set, and when it expires.
+    /// When the timer was set.
     pub(crate) since: Time,
+    /// When the timer expires.
     pub(crate) due: Time,
-    /// Its display name.
+    /// The timer's display name.
     pub(crate) name: &'static str,
-    /// The event that set it.
+    /// The event that set the timer.
     pub(crate) cause: EventId,
 }
 
@@ -55,12 +59,12 @@ impl Timers {
         self.slots[number as usize].due = due;
     }
 
-    /// Stops a timer; its entry stays in the queue.
+    /// Stops a timer. The timer's entry stays in the event queue.
     pub(crate) fn stop(&mut self, number: u32) {
         self.slots[number as usize].running = false;
     }
 
-    /// Stops the timers of a node's twins from `twin` on; returns how many were running.
+    /// Stops the timers of a node's twins from `twin` on, and returns how many were running.
     pub(crate) fn stop_all(&mut self, node: NodeId, twin: u8) -> usize {
         let theirs = self.slots.iter_mut();
         let theirs = theirs.filter(|timer| timer.node == node && timer.twin >= twin);
@@ -69,14 +73,15 @@ impl Timers {
             .count()
     }
 
-    /// Frees a dequeued timer's slot if the timer was stopped; returns whether it was.
+    /// Returns whether a timer whose entry has left the queue was stopped, and frees its slot if
+    /// so.
     pub(crate) fn free_stopped(&mut self, number: u32) -> bool {
         let stopped = !self.slots[number as usize].running;
         self.free.extend(stopped.then_some(number));
         stopped
     }
 
-    /// Takes a timer whose entry has left the queue.
+    /// Frees the slot of a timer whose entry has left the queue, and returns the timer.
     pub(crate) fn take(&mut self, number: u32) -> Timer {
         self.free.push(number);
         let timer = &mut self.slots[number as usize];
@@ -85,12 +90,12 @@ impl Timers {
         taken
     }
 
-    /// How many bytes the timers take.
+    /// Returns how many bytes the timers take.
     pub(crate) fn bytes(&self) -> usize {
         self.slots.len() * size_of::<Timer>()
     }
 
-    /// The peak number of slots in use.
+    /// Returns the peak number of slots in use.
     #[cfg(feature = "test-support")]
     pub(crate) fn peak_len(&self) -> usize {
         self.slots.len()

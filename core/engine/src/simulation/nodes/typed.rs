@@ -1,4 +1,13 @@
-//! The protocol-specific implementation of [`Nodes`], with the message delivery loops.
+//! The implementation of [`Nodes`] for one protocol, which is where the engine calls the protocol's
+//! code.
+//!
+//! [`TypedNodes`] owns the state machines of all nodes. For each step, it turns the engine's
+//! numbers back into the protocol's messages and timers, and hands the node a sink for its effects.
+//! A correct node's effects are applied at once. A Byzantine node's effects are buffered, so that
+//! its plan can alter the messages.
+//!
+//! The loops that deliver messages are here too. They are the hottest code of a run, and here they
+//! can call the protocol without dynamic dispatch.
 
 use super::effect_sink::Pending;
 use super::rivals::Rivals;
@@ -28,11 +37,13 @@ use std::rc::Rc;
 pub(crate) struct TypedNodes<P: Protocol> {
     /// The protocol state of each node.
     pub(crate) states: Box<[P]>,
-    /// The additional twins of equivocating nodes, one per additional group; sorted.
+    /// The additional twins of equivocating nodes, sorted by ID. Twin 0 of each node is in
+    /// `states`.
     twins: Vec<(TwinId, P)>,
     pending: Pending<P>,
     rivals: Rivals<P>,
-    /// The largest recorded error of each clock; empty where nodes synchronize none.
+    /// The largest recorded error of each node's clock. The list is empty if no node synchronises
+    /// its clock.
     clock_errors: Vec<Span>,
 }
 
@@ -45,14 +56,15 @@ impl<'a, P: Protocol> Observer<'a, P> {
         ))
     }
 
-    /// The body of a message in flight.
+    /// Returns the body of a message in flight.
     #[must_use]
     pub fn message(&self, message: MessageId) -> Option<&'a P::Msg> {
         let (run, nodes) = self.simulation()?;
         nodes.body(run.state.envelopes.find(message)?)
     }
 
-    /// The remaining time, at the standard speed, of a piece of work on one of a node's cores.
+    /// Returns the remaining time, at the standard speed, of a piece of work on one of a node's
+    /// cores.
     #[must_use]
     pub fn work_left(&self, node: NodeId, piece: P::Timer) -> Option<Span> {
         let (run, nodes) = self.simulation()?;
@@ -63,7 +75,7 @@ impl<'a, P: Protocol> Observer<'a, P> {
     }
 }
 
-/// The settings that all nodes of a scenario start with.
+/// Returns the settings with which all nodes of a scenario start.
 pub(crate) fn settings<P: Protocol>(scenario: &Scenario) -> P::Settings {
     let mut settings = P::settings(&(P::SPEC.node_settings)(scenario), &scenario.membership);
     P::read_workload(&mut settings, &scenario.workload);
@@ -72,7 +84,7 @@ pub(crate) fn settings<P: Protocol>(scenario: &Scenario) -> P::Settings {
 }
 
 impl<P: Protocol> TypedNodes<P> {
-    /// The nodes of a scenario in their initial state.
+    /// Creates the nodes of a scenario in their initial state.
     pub(crate) fn open(scenario: &Scenario, probe: Option<&Rc<dyn Probe>>) -> Box<dyn Nodes> {
         let settings = settings::<P>(scenario);
         let state = |id| {
@@ -90,8 +102,8 @@ impl<P: Protocol> TypedNodes<P> {
         })
     }
 
-    /// Records the error of a node's clock. It is linear between steps and script actions, so its
-    /// maximum lies just before or after one of them.
+    /// Records the error of a node's clock. The error is linear between steps and script actions,
+    /// so its maximum lies just before or just after one of them.
     #[inline(always)]
     fn watch_clock(&mut self, run: &Run, node: NodeId) {
         if let Some(correction) = self.states[node.index()].clock_correction() {
@@ -108,7 +120,7 @@ impl<P: Protocol> TypedNodes<P> {
         }
     }
 
-    /// The state of one copy of a node; a two-faced Byzantine node runs as twins.
+    /// Returns the state of one copy of a node. A two-faced Byzantine node runs as several twins.
     fn twin_state(&self, who: TwinId) -> &P {
         match self.twin_index(who) {
             None => &self.states[who.0.index()],
@@ -116,7 +128,7 @@ impl<P: Protocol> TypedNodes<P> {
         }
     }
 
-    /// A twin's index in `twins`; `None` for the node itself.
+    /// Returns a twin's index in `twins`, or `None` for the node itself.
     fn twin_index(&self, who: TwinId) -> Option<usize> {
         match who.1 {
             0 => None,
@@ -131,7 +143,8 @@ impl<P: Protocol> TypedNodes<P> {
             .collect()
     }
 
-    /// The message that a Byzantine node could send in place of a body, by the name of the choice.
+    /// Returns the message that a Byzantine node could send in place of a body, given the name of
+    /// the choice.
     fn chosen(&self, who: TwinId, choice: &str, body: u32, colluders: &[NodeId]) -> Option<P::Msg> {
         let msg = self.body(body)?;
         if choice == Choice::RIVAL_VOTE.name {
@@ -140,7 +153,7 @@ impl<P: Protocol> TypedNodes<P> {
         (self.twin_state(who)).alternative(choice, msg, &self.states_of(colluders))
     }
 
-    /// The body with this number, which must not have been discarded.
+    /// Returns the body with this number, which must not have been discarded.
     fn body(&self, number: u32) -> Option<&P::Msg> {
         self.pending.bodies.get(number as usize).map(|msg| &**msg)
     }
@@ -175,7 +188,8 @@ impl<P: Protocol> TypedNodes<P> {
         }
     }
 
-    /// Lets a program's Byzantine node account for its last step, or for that of its twin.
+    /// Ends the step of a program's Byzantine node or of its twin, and passes the facts that the
+    /// node reports to the checkers.
     fn end_byzantine_step(&mut self, run: &mut Run, who: TwinId, cause: EventId) {
         if const { P::SPEC.programmable.is_some() } {
             let twin = self.twin_index(who).map(|index| &mut self.twins[index].1);
@@ -185,8 +199,8 @@ impl<P: Protocol> TypedNodes<P> {
         }
     }
 
-    /// Applies the effects of a Byzantine node's step. They are buffered until the step ends,
-    /// because forgeries are made from the state after it.
+    /// Applies the effects of a Byzantine node's step. The effects were buffered until the step
+    /// ended, because forgeries are made from the state after the step.
     fn apply_byzantine_effects(
         &mut self,
         run: &mut Run,
@@ -235,6 +249,7 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
                 run.receive(self, body, to, false);
             }
             left -= 1;
+            // In a large cluster, try to deliver the following messages as one batch.
             if P::FAST_PATH.is_some() && self.states.len() >= MIN_NODES_FOR_BATCHING {
                 let count =
                     run.state
@@ -257,6 +272,8 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     fn deliver_multicast(&mut self, run: &mut Run, multicast: Multicast) {
         let body = multicast.envelope;
         let mut to = multicast.to;
+        // `plain` counts the copies that take the fast path, which are released together at the
+        // end. `Run::receive` takes care of the others.
         let mut plain = u32::from(multicast.copies);
         let envelope = *run.state.envelopes.at(body);
         let msg = self.pending.bodies[body as usize].clone();
@@ -307,6 +324,7 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
         let moment = run.moment(who.0);
         let twin = self.twin_index(who);
         let is_byzantine = run.state.nodes[node].byzantine.is_some();
+        // A Byzantine node's effects are collected, and applied according to its plan below.
         let mut effects = Vec::new();
         let mut sink = self.pending.sink(run, who, cause);
         let out: &mut Out<P> = if is_byzantine {
@@ -327,6 +345,7 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
             self.apply_byzantine_effects(run, who, effects, cause);
             self.end_byzantine_step(run, who, cause);
             run.check_strategy(who.0, self.states[node].strategy_has_deviated());
+            // A Byzantine node may also lie with a message that a correct node would not send.
             if let Some((to, msg)) = self.twin_state(who).unsent(input) {
                 let mut body = self.pending.store(msg);
                 body.forged = true;

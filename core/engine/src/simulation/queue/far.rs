@@ -1,7 +1,11 @@
-//! The far tier: unsorted pages of entries, in the order of their numbers.
+//! The far tier of the event queue, which holds the entries that are not due soon.
 //!
-//! An overloaded server's backlog can span a million pages. They are kept in chunks, so that adding
-//! or removing one shifts few others. A `BTreeMap` would do the same with more code to download.
+//! Entries are grouped into pages by their time. The pages are sorted by number, but the entries
+//! within a page are not sorted.
+//!
+//! An overloaded server's backlog can span a million pages. The pages are therefore kept in chunks,
+//! so that adding or removing a page shifts few others. A `BTreeMap` would do the same with more
+//! code to download.
 
 use super::Entry;
 
@@ -25,7 +29,7 @@ impl Far {
         }
         let index = self.chunks[1..].partition_point(|chunk| chunk[0].0 <= page);
         let chunk = &mut self.chunks[index];
-        match chunk.binary_search_by_key(&page, |it| it.0) {
+        match chunk.binary_search_by_key(&page, |known| known.0) {
             Ok(place) => chunk[place].1.push(entry),
             Err(place) => {
                 self.spare.push(entry);
@@ -38,7 +42,7 @@ impl Far {
         }
     }
 
-    /// The number of the first page.
+    /// Returns the number of the first page.
     pub(super) fn first(&self) -> Option<u64> {
         Some(self.chunks.first()?.first()?.0)
     }
@@ -53,13 +57,13 @@ impl Far {
         Some(entries)
     }
 
-    /// Keeps the allocation of a removed page for the next new one.
+    /// Keeps the allocation of a removed page for the next new page.
     pub(super) fn recycle(&mut self, mut entries: Vec<Entry>) {
         entries.clear();
         self.spare = entries;
     }
 
-    /// The entries of each page, earliest page first.
+    /// Returns the entries of each page, earliest page first.
     pub(super) fn pages(&self) -> impl Iterator<Item = &Vec<Entry>> {
         self.chunks.iter().flatten().map(|(_, entries)| entries)
     }

@@ -1,4 +1,9 @@
-//! Late insertions into the event queue's current bucket, newer than all its sorted entries.
+//! Holds the entries that are added to the event queue's current bucket after that bucket was
+//! sorted.
+//!
+//! Inserting such an entry into the sorted list could shift many others. Instead, the entry waits
+//! here, in a FIFO queue for its instant. A late entry is always newer than the sorted entries of
+//! the same instant, so it comes out after them.
 
 use super::{Entry, INSTANTS, Word};
 use crate::base::time::Time;
@@ -8,12 +13,14 @@ use std::collections::VecDeque;
 #[derive(Debug)]
 pub(super) struct Late {
     instants: Vec<VecDeque<Entry>>,
+    /// A bit for each instant whose queue is not empty.
     occupied: [u64; INSTANTS / 64],
+    /// The total number of entries.
     pub(super) waiting: usize,
 }
 
 impl Clone for Late {
-    /// It is usually empty, and then a clone allocates nothing.
+    /// Clones the queues. They are usually empty, and the clone then allocates nothing.
     fn clone(&self) -> Self {
         match self.waiting {
             0 => Self::new(),

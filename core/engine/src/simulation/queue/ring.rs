@@ -1,9 +1,11 @@
-//! The event queue's middle tier: a ring of FIFO buckets, each sorted stably when it is taken.
+//! The middle tier of the event queue: a ring of unsorted slots, one for each interval of time.
 //!
-//! Consecutive buckets may share a slot, and are then taken and sorted together: fewer and longer
-//! sorts take less time, and writes alternate among fewer locations.
+//! A push appends the entry to the slot of its bucket, in constant time. A slot is sorted, stably,
+//! only when the queue takes it. Consecutive buckets may share a slot, and are then taken and
+//! sorted together. This gives fewer and longer sorts, which take less time, and writes alternate
+//! among fewer locations in memory.
 //!
-//! A slot is a linked list of blocks in one arena, so cloning the ring copies plain memory.
+//! A slot is a linked list of blocks in a single arena, so cloning the ring copies plain memory.
 
 use super::{Entry, MAX_SHIFT, PAGE, WIDTH, Word, bucket_of, insert, sink};
 use crate::base::time::Time;
@@ -11,18 +13,20 @@ use std::ops::Range;
 
 /// The ring's size: the number of buckets in two pages.
 const SLOTS: usize = 2 << PAGE;
-/// Entries per block, which makes 256 bytes.
+/// The number of entries in a block, which makes a block 256 bytes long.
 const BLOCK: u32 = 32;
-/// The largest slot that is sorted by insertion.
+/// The largest number of entries in a slot that is sorted by insertion.
 const SHORT: usize = 8;
 const _: () = assert!(SHORT < BLOCK as usize, "a short block is the only one");
 /// How many low bits of its time an entry stores.
 const TIME_BITS: u32 = 12;
 /// How many buckets can share a slot.
 pub(super) const COARSE: u64 = 1 << (TIME_BITS - WIDTH);
+/// The block index that marks the end of a linked list.
 const NIL: u32 = u32::MAX;
 
-/// A slot: its first block, and the index after its last entry. A push reads nothing else.
+/// A slot, given by its first block and by the arena index after its last entry. A push reads
+/// nothing else.
 #[derive(Clone, Copy, Debug)]
 struct BucketSlot {
     head: u32,
@@ -32,7 +36,7 @@ struct BucketSlot {
 const EMPTY: BucketSlot = BucketSlot { head: NIL, end: 0 };
 
 impl BucketSlot {
-    /// The last block of a slot that is not empty.
+    /// Returns the last block of a slot, which must not be empty.
     #[inline(always)]
     const fn tail(self) -> usize {
         ((self.end - 1) / BLOCK) as usize
@@ -44,15 +48,16 @@ impl BucketSlot {
 pub(super) struct BucketRing {
     /// How many buckets share a slot: one, or [`COARSE`].
     pub(super) grain: u64,
+    /// A bit for each slot that is not empty.
     occupied: [u64; SLOTS / 64],
     slots: Box<[BucketSlot; SLOTS]>,
     /// The blocks. Each entry is a word, shifted above the low bits of its time.
     arena: Vec<u64>,
-    /// Per block, its successor.
+    /// The successor of each block in its linked list.
     next: Vec<u32>,
     /// The head of the free list of blocks.
     free: u32,
-    /// Scratch space for sorting; empty at other times.
+    /// Scratch space for sorting, which is empty at other times.
     starts: Vec<u32>,
 }
 
@@ -69,17 +74,18 @@ impl BucketRing {
         }
     }
 
-    /// The memory use of a clone, in bytes.
+    /// Returns the memory use of a clone, in bytes.
     pub(super) fn bytes(&self) -> usize {
         size_of_val(&*self.arena) + size_of_val(&*self.next) + size_of_val(&*self.slots)
     }
 
-    /// The first of the buckets that share a slot with this one.
+    /// Returns the first of the buckets that share a slot with this bucket.
     #[inline(always)]
     pub(super) const fn first_with(&self, bucket: u64) -> u64 {
         bucket & self.grain.wrapping_neg()
     }
 
+    /// Appends an entry to the slot of its bucket.
     #[inline(always)]
     pub(super) fn push(&mut self, at: Time, word: Word) {
         let slot = slot(self.first_with(bucket_of(at)));
@@ -91,7 +97,8 @@ impl BucketRing {
         self.arena.as_mut_slice()[index as usize] = word << TIME_BITS | time_bits(at.0);
     }
 
-    /// Adds a block to a slot and returns its first index. Not inlined, to keep the hot path short.
+    /// Adds a block to a slot, and returns the block's first index in the arena. This is not
+    /// inlined, to keep the hot path short.
     #[inline(never)]
     fn grow(&mut self, slot: usize) -> u32 {
         if self.free == NIL {
@@ -109,6 +116,7 @@ impl BucketRing {
         block * BLOCK
     }
 
+    /// Extends the arena by one block, which becomes the free list.
     #[cold]
     fn add_block(&mut self) {
         if self.arena.len() == self.arena.capacity() {
@@ -121,7 +129,7 @@ impl BucketRing {
         self.arena.extend_from_slice(&[0; BLOCK as usize]);
     }
 
-    /// A slot's entries in one of its blocks.
+    /// Returns the entries that a slot has in one of its blocks.
     #[inline(always)]
     fn filled(&self, slot: BucketSlot, block: u32) -> &[u64] {
         let first = block * BLOCK;
@@ -133,8 +141,10 @@ impl BucketRing {
         &self.arena.as_slice()[first as usize..end as usize]
     }
 
-    /// Drains the first slots of these buckets into an empty list, sorted: one long slot, or
-    /// several short ones. Returns the first bucket that remains.
+    /// Moves the first entries of these buckets into an empty list, in sorted order, and returns
+    /// the first bucket that remains in the ring.
+    ///
+    /// The list receives either one long slot or several short slots.
     pub(super) fn take(&mut self, mut buckets: Range<u64>, list: &mut Vec<Entry>) -> u64 {
         debug_assert!(list.is_empty() && buckets.end - buckets.start <= SLOTS as u64);
         while let Some(bucket) = self.next_occupied(&mut buckets) {
@@ -157,8 +167,10 @@ impl BucketRing {
         buckets.end
     }
 
-    /// Copies a slot into an empty list by counting sort over time intervals. There are more
-    /// intervals than entries, or one per instant, so the final insertion sort moves few entries.
+    /// Copies a slot into an empty list, sorted by time.
+    ///
+    /// A counting sort first orders the entries by intervals of time. There are more intervals than
+    /// entries, or one for each instant, so the insertion sort that follows moves few entries.
     #[inline(never)]
     fn sort_by_counting(&mut self, bucket: u64, list: &mut Vec<Entry>) {
         let (len, first, last) = self.extent(bucket);
@@ -177,6 +189,7 @@ impl BucketRing {
                 starts[part(packed)] += 1;
             }
         }
+        // Turn the count of each interval into its first index in the list.
         let mut sum = 0;
         for start in &mut *starts {
             sum += std::mem::replace(start, sum);
@@ -199,7 +212,7 @@ impl BucketRing {
         self.starts = room;
     }
 
-    /// A slot's number of entries, and the minimum and maximum of their stored time bits.
+    /// Returns a slot's number of entries, and the minimum and maximum of their stored time bits.
     fn extent(&self, bucket: u64) -> (usize, u64, u64) {
         let mut len = 0;
         let mut first = u16::MAX;
@@ -214,8 +227,8 @@ impl BucketRing {
         (len, first.into(), last.into())
     }
 
-    /// The first bucket of the first non-empty slot in `buckets`, which is advanced past that slot.
-    /// The range must end at a page boundary.
+    /// Finds the first non-empty slot in `buckets`, and returns the first bucket of that slot. The
+    /// range is advanced past the slot, and must end at a page boundary.
     #[inline(always)]
     fn next_occupied(&self, buckets: &mut Range<u64>) -> Option<u64> {
         buckets.start = self.first_with(buckets.start);
@@ -231,17 +244,18 @@ impl BucketRing {
         None
     }
 
-    /// The first bucket of each non-empty slot in the range.
+    /// Returns the first bucket of each non-empty slot in the range.
     pub(super) fn occupied(&self, mut buckets: Range<u64>) -> impl Iterator<Item = u64> {
         std::iter::from_fn(move || self.next_occupied(&mut buckets))
     }
 
-    /// The entries of the slot that begins with a bucket, oldest first.
+    /// Returns the entries of the slot that begins with this bucket, oldest first.
     pub(super) fn entries(&self, bucket: u64) -> impl Iterator<Item = Entry> {
         let all = self.chain(bucket).flatten();
         all.map(move |packed| unpacked(bucket, *packed))
     }
 
+    /// Returns the filled part of each block in the slot of a bucket.
     fn chain(&self, bucket: u64) -> impl Iterator<Item = &[u64]> {
         let slot = self.slots[slot(bucket)];
         let mut block = slot.head;
@@ -252,16 +266,17 @@ impl BucketRing {
     }
 }
 
-/// A bucket's index in the ring.
+/// Returns a bucket's index in the ring.
 const fn slot(bucket: u64) -> usize {
     bucket as usize % SLOTS
 }
 
-/// The low bits of a time, or the time bits of a packed entry.
+/// Returns the low bits of a time, or the time bits of a packed entry.
 const fn time_bits(bits: u64) -> u64 {
     bits % (1 << TIME_BITS)
 }
 
+/// Restores a packed entry. The high bits of its time come from the first bucket of its slot.
 const fn unpacked(bucket: u64, packed: u64) -> Entry {
     (
         Time(bucket << WIDTH | time_bits(packed)),

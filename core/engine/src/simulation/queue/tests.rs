@@ -197,8 +197,8 @@ fn run_bursts(min_delay: fn(u64) -> u64) -> EventQueue {
             let due = waiting.first().copied().filter(|first| first.0 <= limit);
             assert_eq!(pop(&mut queue, limit), due, "in round {round}");
             let Some(due) = due else {
-                // Advance to the limit, as a run does; or stay, so that later entries may precede
-                // the current bucket.
+                // Either advance to the limit, as a run does, or stay behind, so that later entries
+                // may precede the current bucket.
                 now = if min_delay(round) > 0 { limit.0 } else { now };
                 break;
             };

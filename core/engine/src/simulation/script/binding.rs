@@ -1,4 +1,9 @@
-//! Resolves symbolic nodes in a script action, such as `leader`, to node IDs when it begins.
+//! Resolves the symbolic nodes in a script action, such as `leader`, to node IDs.
+//!
+//! A script can say "crash the leader" without knowing which node will lead at that time. Such a
+//! reference is resolved, or *bound*, when the action begins. The parser could not check these
+//! nodes, so its checks are repeated here. An action whose references cannot be resolved gets a
+//! warning and does nothing.
 
 use crate::fault::NodeArgument::{self, Fixed, Reference};
 use crate::fault::reference::{follower_index, lists, refers};
@@ -11,7 +16,8 @@ use crate::simulation::run::Run;
 use crate::trace::event_log::ActionWarning;
 
 impl Run {
-    /// The running node that leads in the latest round.
+    /// Returns the running node that leads in the latest round. Several nodes may believe that they
+    /// lead, in different rounds.
     pub(super) fn leader(&self, nodes: &dyn Nodes) -> Option<NodeId> {
         let summaries = self.running().map(|node| (node, nodes.summary(node)));
         let leaders = summaries.filter(|(_, summary)| summary.leads);
@@ -19,13 +25,14 @@ impl Run {
         leader.map(|(node, _)| node)
     }
 
-    /// The servers that are up.
+    /// Returns the servers that are up.
     fn running(&self) -> impl Iterator<Item = NodeId> {
         let servers = (0..self.scenario.servers()).map(NodeId);
         servers.filter(|node| self.state.nodes[node.index()].up)
     }
 
-    /// The action with references such as `leader` replaced by node IDs, or why it cannot run now.
+    /// Returns the action with references such as `leader` replaced by node IDs, or the reason why
+    /// the action cannot run now.
     pub(super) fn bound(
         &self,
         nodes: &dyn Nodes,
@@ -33,7 +40,7 @@ impl Run {
     ) -> Result<FaultInjection, ActionWarning> {
         let mut action = written.clone();
         for (parameter, value) in written.args.0.iter().filter(|(_, value)| refers(value)) {
-            // One node and one list are resolved as groups too, and then get their shape back.
+            // A single node and a single list are resolved as groups too, and then converted back.
             let mut groups = self.resolve(nodes, &lists(value))?;
             let value = match value {
                 Value::Node(_) => Value::Node(groups[0][0]),
@@ -52,7 +59,7 @@ impl Run {
         Ok(action)
     }
 
-    /// Whether the action slows the processor of a node that never uses it.
+    /// Returns whether the action slows the processor of a node that never uses its processor.
     fn slows_idle_cpu(&self, action: &FaultInjection) -> bool {
         let is_idle = |node| !self.scenario.uses_cpu(node);
         action.fault.name == names::WEAKEN && action.args.node("node").is_some_and(is_idle)
@@ -93,7 +100,8 @@ impl Run {
         Ok(groups)
     }
 
-    /// The nodes that an ID or a reference such as `leader` currently denotes; never empty.
+    /// Returns the nodes that an ID or a reference such as `leader` currently denotes. The list is
+    /// never empty.
     fn referents(&self, nodes: &dyn Nodes, entry: NodeId) -> Result<Vec<NodeId>, ActionWarning> {
         if let Some(index) = follower_index(entry) {
             let followers = self.followers(nodes)?;
@@ -119,7 +127,8 @@ impl Run {
         node.map(|node| vec![node])
     }
 
-    /// All servers but the leader, even those that are down; never empty.
+    /// Returns all servers except the leader, including those that are down. The list is never
+    /// empty.
     fn followers(&self, nodes: &dyn Nodes) -> Result<Vec<NodeId>, ActionWarning> {
         let leader = self.leader(nodes).ok_or(ActionWarning::NoLeader)?;
         let servers = (0..self.scenario.servers()).map(NodeId);
@@ -130,7 +139,7 @@ impl Run {
         Ok(followers)
     }
 
-    /// Whether the parser would accept these nodes if they were given by number.
+    /// Returns whether the parser would accept the action's nodes if they were given by number.
     fn accepts(&self, action: &FaultInjection) -> bool {
         let spec = self.scenario.spec;
         let membership = &self.scenario.membership;

@@ -1,4 +1,9 @@
-//! The send path of Byzantine nodes: applies their plans to outgoing messages.
+//! The send path of Byzantine nodes, which applies their plans to outgoing messages.
+//!
+//! A Byzantine node's step produces messages as usual. For each recipient, the first matching rule
+//! of the node's plan then decides whether the message is sent, withheld, delayed, replayed or
+//! replaced by forgeries. A two-faced node runs as several twins, and each twin's messages reach
+//! only its own group of nodes.
 
 use crate::base::rng::{Rng, Stream, happens};
 use crate::base::time::Span;
@@ -36,7 +41,8 @@ impl Run {
         if is_two_faced && self.state.deviations.is_watching(who.0) {
             let membership = &self.scenario.membership;
             let is_program = self.scenario.spec.is_programmable();
-            // Nobody checks what a program's traitor tells a client.
+            // No checker looks at what a user's Byzantine program tells a client, so such a message
+            // does not count as equivocation.
             if !(is_program
                 && matches!(to, To::One(to) if (membership.servers()..membership.total()).contains(&to.0)))
             {
@@ -60,10 +66,12 @@ impl Run {
         nodes.bodies().discard(body.number);
     }
 
-    /// Sends to one recipient: copies of the body, or forgeries.
+    /// Applies the sender's plan to one recipient, who gets copies of the body, forgeries or
+    /// nothing.
     ///
-    /// Writing a message's contents as JSON costs more than sending it. So `genuine` keeps the
-    /// body's contents for all recipients, and only a forgery of the same kind is compared with them.
+    /// A message counts as forged only if its contents differ from the original's. Writing contents
+    /// as JSON costs more than sending the message, so `genuine` caches the original's contents for
+    /// all recipients, and only a forgery of the same kind is compared with them.
     fn send_by_plan(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -90,7 +98,7 @@ impl Run {
             act,
             Some(ByzantineAct::Lie(_) | ByzantineAct::LieWith(..) | ByzantineAct::Await)
         );
-        // The protocol itself does not send this body.
+        // The protocol itself does not send this body, so it may only serve as the basis of a lie.
         if body.forged && !invents {
             return;
         }
@@ -131,6 +139,7 @@ impl Run {
         }
     }
 
+    /// Returns whether a rule of a plan applies to this message and recipient.
     fn applies(&self, rule: &ByzantineRule, from: NodeId, to: NodeId, body: &Body) -> bool {
         let number = body.label.sequence;
         rule.kinds >> body.kind & 1 == 1
@@ -139,13 +148,14 @@ impl Run {
             && happens(self.byzantine_bits(from, to), rule.per_mille)
     }
 
-    /// The nodes that are currently Byzantine; they collude.
+    /// Returns the nodes that are currently Byzantine, all of which collude.
     pub(crate) fn byzantine_nodes(&self) -> Vec<NodeId> {
         let nodes = (0..).map(NodeId).zip(&self.state.nodes);
         let byzantine_nodes = nodes.filter(|(_, node)| node.byzantine.is_some());
         byzantine_nodes.map(|(id, _)| id).collect()
     }
 
+    /// Returns the random bits for a Byzantine node's next packet on a link.
     fn byzantine_bits(&self, from: NodeId, to: NodeId) -> u64 {
         let count = self.state.links.sent(from, to);
         Rng::new(self.scenario.seed, Stream::Byzantine).draw(
@@ -155,8 +165,10 @@ impl Run {
         )
     }
 
-    /// Whether a twin sends to a node: to its own group, to other equivocating nodes and to
-    /// clients; the first twin also to nodes in no group.
+    /// Returns whether a twin sends to a node.
+    ///
+    /// Every twin sends to its own group, to other equivocating nodes and to clients. The first
+    /// twin also sends to the nodes that are in no group.
     fn twin_reaches(&self, twin: u8, to: NodeId) -> bool {
         let group = self
             .state

@@ -1,6 +1,11 @@
 //! Finds the `corrupt` actions whose nodes never deviate from the protocol.
 //!
-//! It only observes, and only steps of Byzantine nodes reach it.
+//! A node can be Byzantine without ever having an occasion to misbehave. The run then only seems to
+//! tolerate a traitor, so such an action gets a warning. Each corrupted node is watched until its
+//! first deviation. For a two-faced node, a deviation is a pair of conflicting messages from its
+//! twins.
+//!
+//! This module only observes the run, and only the steps of Byzantine nodes reach it.
 
 use crate::model::protocol::{Label, NodeId, To};
 use crate::network::ByzantinePlan;
@@ -8,23 +13,24 @@ use crate::simulation::nodes::{Body, TwinId};
 use crate::simulation::run::Run;
 use crate::trace::event_log::ActionWarning;
 
-/// How many of a two-faced node's latest messages a new one is compared with.
+/// How many of a two-faced node's latest messages are kept, to compare with each new message.
 const REMEMBERED: usize = 256;
 
 /// The `corrupt` actions that have begun, and whose nodes have not deviated yet.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Deviations(Vec<Watched>);
 
-/// One such action.
+/// A `corrupt` action whose node has not deviated yet.
 #[derive(Clone, Debug)]
 struct Watched {
     action: u32,
-    /// `None` once a later action has given the node another behaviour.
+    /// The corrupted node, or `None` once a later action has given the node another behaviour.
     node: Option<NodeId>,
+    /// The warning that the action gets if its node never deviates.
     warning: ActionWarning,
     /// Whether the node runs a strategy, so that only the protocol knows if it has deviated.
     is_strategy: bool,
-    /// The latest messages of its twins, if it is two-faced.
+    /// The latest messages of the node's twins, if the node is two-faced.
     sent: Vec<TwinMessage>,
 }
 
@@ -36,24 +42,33 @@ struct TwinMessage {
     /// The recipient, if there is only one: replies to two clients do not conflict.
     to: Option<NodeId>,
     label: Label,
-    /// Whether it is kept from a recipient, and no other twin has sent the same.
+    /// Whether the message was kept from some recipient, and no other twin has sent the same.
     is_withheld: bool,
 }
 
 impl TwinMessage {
-    /// Whether two twins speak about the same view and sequence number.
+    /// Returns whether different twins have sent these messages about the same view and sequence
+    /// number, with the same kind and recipient.
     fn is_parallel_to(&self, other: &Self) -> bool {
-        let subject = |it: &Self| (it.kind, it.to, it.label.view, it.label.sequence);
+        let subject = |message: &Self| {
+            (
+                message.kind,
+                message.to,
+                message.label.view,
+                message.label.sequence,
+            )
+        };
         self.twin != other.twin && subject(self) == subject(other)
     }
 
+    /// Returns whether two parallel messages state different values.
     fn conflicts_with(&self, other: &Self) -> bool {
         self.is_parallel_to(other) && self.label.digest != other.label.digest
     }
 }
 
 impl Deviations {
-    /// Starts to watch the node that an action gives this plan.
+    /// Starts to watch the node to which an action gives this plan.
     pub(crate) fn watch(&mut self, action: u32, node: NodeId, plan: &ByzantinePlan) {
         if let Some(index) = self.index_of(node) {
             self.0[index].node = None;
@@ -74,10 +89,10 @@ impl Deviations {
     }
 
     fn index_of(&self, node: NodeId) -> Option<usize> {
-        self.0.iter().position(|it| it.node == Some(node))
+        self.0.iter().position(|watched| watched.node == Some(node))
     }
 
-    /// Whether a Byzantine node has not deviated yet.
+    /// Returns whether a Byzantine node has not deviated yet.
     pub(crate) fn is_watching(&self, node: NodeId) -> bool {
         self.index_of(node).is_some()
     }
@@ -89,10 +104,11 @@ impl Deviations {
         }
     }
 
-    /// Records a twin's message, which is a deviation if it conflicts with one of another twin.
+    /// Records a twin's message, which is a deviation if it conflicts with a message of another
+    /// twin.
     ///
-    /// A program's messages have no view or sequence number. Those that two twins send alike cancel
-    /// out, and any others of one kind conflict, whoever receives them.
+    /// A program's messages have no view or sequence number. Messages that two twins send alike
+    /// therefore cancel out, and any other two of the same kind conflict, whoever receives them.
     pub(crate) fn compare(
         &mut self,
         who: TwinId,
@@ -123,7 +139,10 @@ impl Deviations {
             sent.remove(alike);
             return;
         }
-        if sent.iter().any(|it| it.conflicts_with(&statement)) {
+        if sent
+            .iter()
+            .any(|earlier| earlier.conflicts_with(&statement))
+        {
             return self.record(node);
         }
         for other in sent.iter_mut() {
@@ -137,15 +156,16 @@ impl Deviations {
         sent.push(statement);
     }
 
-    /// The actions whose nodes have not even withheld a message, each with its warning.
+    /// Returns the actions whose nodes have not even withheld a message, each with its warning.
     pub(crate) fn idle(&self) -> impl Iterator<Item = (u32, ActionWarning)> {
-        let idle = (self.0.iter()).filter(|it| !it.sent.iter().any(|it| it.is_withheld));
-        idle.map(|it| (it.action, it.warning))
+        let idle = (self.0.iter())
+            .filter(|watched| !watched.sent.iter().any(|message| message.is_withheld));
+        idle.map(|watched| (watched.action, watched.warning))
     }
 
-    /// The indices of the actions.
+    /// Returns the indices of the actions that are still being watched.
     pub(crate) fn actions(&self) -> impl Iterator<Item = u32> {
-        self.0.iter().map(|it| it.action)
+        self.0.iter().map(|watched| watched.action)
     }
 }
 
@@ -154,7 +174,7 @@ impl Run {
     pub(crate) fn check_strategy(&mut self, node: NodeId, has_deviated: bool) {
         let deviations = &mut self.state.deviations;
         let watched = deviations.index_of(node).map(|index| &deviations.0[index]);
-        if has_deviated && watched.is_some_and(|it| it.is_strategy) {
+        if has_deviated && watched.is_some_and(|watched| watched.is_strategy) {
             deviations.record(node);
         }
     }

@@ -1,4 +1,7 @@
-//! A timer runs by its node's clock: when that changes its speed, so does the rest of the wait.
+//! Reschedules a node's timers when its clock changes speed.
+//!
+//! A timer runs on its node's own clock, but the event queue holds true times. When a drift begins
+//! or ends, the rest of each wait must therefore be stretched or shrunk.
 
 use crate::base::time::{Span, Time};
 use crate::model::protocol::NodeId;
@@ -19,13 +22,15 @@ impl Run {
         }
     }
 
+    /// Rescales the remaining wait of each of a node's timers from one clock speed to another.
     fn stretch_timers(&mut self, node: NodeId, former_speed: u64, speed: u64) {
         let state = &mut self.state;
         let mut moved: Vec<(Time, u32)> = Vec::new();
         let mut entries: Vec<(Time, Word)> = Vec::new();
         for (at, word) in state.queue.entries() {
             match Item::of(word) {
-                // Rounding can join two instants, whose order must not depend on the queue's layout.
+                // Keep the timers sorted by time. Rounding can merge two instants, and the order of
+                // their timers must not depend on the queue's layout.
                 Item::Expire(number) if state.timers.get(number).node == node => {
                     let place = moved.partition_point(|(earlier, _)| *earlier <= at);
                     moved.insert(place, (at, number));

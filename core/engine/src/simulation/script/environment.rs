@@ -1,4 +1,9 @@
 //! Tells the checkers which nodes are faulty, and whether the network is.
+//!
+//! Many properties are promised only under certain conditions, such as a quiet network. The
+//! checkers therefore need to know when the environment changes, and when each fault first has an
+//! effect. For a network fault, this is not when the fault begins, but when it first affects a
+//! message.
 
 use crate::base::time::Span;
 use crate::check::property::EnvironmentChange;
@@ -9,7 +14,8 @@ use crate::simulation::nodes::Nodes;
 use crate::simulation::run::{Run, State};
 
 impl Run {
-    /// Reports the effect of an action that has just begun, or waits for its first message.
+    /// Tells the checkers that an action has had an effect, or notes that the action has yet to
+    /// affect a message.
     pub(super) fn await_effect(&mut self, index: u32) {
         let State {
             monitor, network, ..
@@ -20,7 +26,8 @@ impl Run {
         }
     }
 
-    /// Reports the faults that have met their first message since the last call.
+    /// Tells the checkers about the faults that have affected their first message since the last
+    /// call.
     #[inline(always)]
     pub(in crate::simulation) fn report_effects(&mut self) {
         if self.state.monitor.unused.len() > self.state.network.unused.all().len() {
@@ -72,6 +79,8 @@ impl Run {
             !state.up || network.silent(*node) || (state.byzantine.is_some() && is_mute(*node))
         });
         let absent = Vec::from_iter(absent.map(|(node, _)| node));
+        // `excusing` is the same change, but counts a silent server as down instead of as a fault
+        // of the network.
         let mut excusing = change;
         if !self.scenario.has_former_fault_model() {
             (excusing.fault_free, excusing.down) =

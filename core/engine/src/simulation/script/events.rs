@@ -1,5 +1,7 @@
-//! Actions at which a node takes a step: `event`, and those that a system adds. With `arrives_ms`,
-//! their messages arrive when the script says.
+//! The script actions that make a node take a step: `event`, and the actions that a system adds.
+//!
+//! Such an action can fix when the messages of the step arrive, with `arrives_ms`. The messages are
+//! first sent as usual, and then moved to the scripted times.
 
 use crate::base::time::Time;
 use crate::model::parameter::Args;
@@ -13,7 +15,7 @@ use crate::trace::{EventId, EventKind, MessageId};
 use std::rc::Rc;
 
 impl Run {
-    /// Lets a node perform one of its system's own actions, or says why it cannot.
+    /// Lets a node perform one of its system's own actions. Returns the reason if the node cannot.
     pub(crate) fn own_action(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -33,6 +35,7 @@ impl Run {
             cause,
         );
         let mut event = ScriptedEvent::of(args);
+        // Without named recipients, the arrival times are for the other nodes of the same role.
         if event.recipients.is_empty() && !event.arrivals.is_empty() {
             let role = self.scenario.membership.role_index(node);
             event.recipients = self.recipients(node, &To::Role(role as u8));
@@ -45,7 +48,7 @@ impl Run {
         None
     }
 
-    /// Lets the event occur, or says why it cannot.
+    /// Lets a scripted event occur at a node. Returns the reason if the event cannot occur.
     pub(crate) fn scripted_event(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -81,7 +84,7 @@ impl Run {
 
     /// Reschedules a message's arrival at `to`. Lost or held-back messages are unaffected.
     fn arrive_at(&mut self, message: MessageId, to: NodeId, at: Time) {
-        if let Some((_, word)) = self.extract_copy(&|it| it.id == message, to) {
+        if let Some((_, word)) = self.extract_copy(&|envelope| envelope.id == message, to) {
             self.state.live -= 1;
             self.schedule(at.max(self.state.now), Item::of(word));
         }

@@ -1,4 +1,8 @@
-//! Lies in single messages: a `dictate` action waits for its message, and replaces only that one.
+//! Scripted lies in single messages.
+//!
+//! A `dictate` action tells a Byzantine node what to send in place of one message. If the node is
+//! not holding that message for the user, the action is stored as a [`Lie`]. The lie waits until
+//! the node sends a matching message, and replaces only that message.
 
 use crate::base::time::Span;
 use crate::check::property::ByzantineEvent;
@@ -15,7 +19,7 @@ use crate::trace::{DropReason, EventId, MessageId};
 /// A lie whose message has not been sent yet.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Lie {
-    /// The index of its action in the script.
+    /// The index of the lie's action in the script.
     pub(crate) action: u32,
     to: NodeId,
     pattern: MessagePattern,
@@ -39,8 +43,8 @@ impl Lie {
 }
 
 impl Run {
-    /// Performs a `dictate` action: on a message that a puppet holds, or else on the next one of the
-    /// `liar`. Returns the reason if there is neither.
+    /// Performs a `dictate` action on a message that a user-controlled node holds, or else on the
+    /// next matching message of the `liar`. Returns the reason if neither is possible.
     pub(super) fn tell(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -62,8 +66,9 @@ impl Run {
         (self.event_log.warnings).insert(lie.action, ActionWarning::NoAlternative);
     }
 
-    /// Makes a node Byzantine, if it is not, and lets it tell the lie in its next matching message.
-    /// False if it cannot be Byzantine, or holds its messages for the user.
+    /// Makes a node Byzantine if necessary, and lets it tell the lie in its next matching message.
+    ///
+    /// Returns `false` if the node cannot be Byzantine, or if it holds its messages for the user.
     fn plan_lie(&mut self, nodes: &mut dyn Nodes, liar: NodeId, lie: Lie) -> bool {
         let membership = &self.scenario.membership;
         let plan = self.state.nodes[liar.index()].byzantine.as_deref();
@@ -80,8 +85,8 @@ impl Run {
         true
     }
 
-    /// Sends a Byzantine node's message, or the lie that waits for it. That may be the subject of a
-    /// further lie.
+    /// Sends a Byzantine node's message, or the lie that is waiting for that message. The
+    /// replacement may in turn be replaced by a further lie.
     pub(super) fn send_or_lie(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -110,7 +115,8 @@ impl Run {
         self.send_in_place(nodes, (who, to), lie.choice, [body, other], extra, cause);
     }
 
-    /// Sends the chosen message in place of the genuine one; an extra vote goes after it.
+    /// Sends the chosen message in place of the genuine message. An extra vote is instead sent
+    /// after the genuine message.
     pub(super) fn send_in_place(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -129,7 +135,7 @@ impl Run {
         self.send_or_lie(nodes, who, to, chosen, extra, cause);
     }
 
-    /// The alternative of this name, unless it says what the message says anyway.
+    /// Returns the alternative message with this name, unless it is identical to the original.
     fn falsified(
         &self,
         nodes: &mut dyn Nodes,
@@ -146,6 +152,7 @@ impl Run {
         None
     }
 
+    /// Records that a node has lied, both for the checkers and as a deviation.
     fn note_lie(&mut self, liar: NodeId) {
         self.state.monitor.overhear(liar, ByzantineEvent::Tampering);
         self.state.deviations.record(liar);

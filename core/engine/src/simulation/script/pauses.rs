@@ -1,20 +1,25 @@
-//! A paused process takes no step, while its clock runs on.
+//! Pauses nodes, and lets them catch up when their pauses end.
 //!
-//! A queue entry for it is set aside when it comes up, and its work stands still. When the pause
-//! ends, the action says whether the waiting messages or the overdue timers come first. That decides
-//! whether a follower finds its leader's heartbeats, or starts an election.
+//! A paused node takes no steps, but its clock runs on. Each queue entry for the node is set aside
+//! when it comes up, and the node's work stands still.
+//!
+//! When the pause ends, the action says whether the waiting messages or the overdue timers come
+//! first. That order decides, for example, whether a follower finds its leader's heartbeats or
+//! starts an election.
 
 use crate::model::protocol::NodeId;
 use crate::simulation::item::Item;
 use crate::simulation::run::Run;
 
+/// The highest value that [`turn`] returns.
 const LAST_TURN: u8 = 4;
 
-/// The place of an entry among those that a node handles when its pause ends.
+/// Returns when an entry gets its turn after its node's pause ends. Entries with lower numbers are
+/// handled first.
 const fn turn(item: Item, timers_first: bool) -> u8 {
     match item {
         Item::Start(_) => 0,
-        // These have passed the receive buffer, and so came before those that have not.
+        // Messages that have passed the receive buffer arrived before those that have not.
         Item::LeaveBuffer { .. } => 2,
         Item::Arrive { .. } => 3,
         _ if timers_first => 1,
@@ -23,7 +28,7 @@ const fn turn(item: Item, timers_first: bool) -> u8 {
 }
 
 impl Run {
-    /// Sets an entry aside if its node is paused, and returns whether it did.
+    /// Sets an entry aside if its node is paused, and returns whether the entry was set aside.
     #[inline]
     pub(crate) fn defers(&mut self, node: NodeId, item: Item) -> bool {
         let state = &self.state.nodes[node.index()];
@@ -37,7 +42,7 @@ impl Run {
     #[cold]
     fn defer(&mut self, node: NodeId, item: Item) {
         self.state.network.use_pause(node);
-        // However often it restarts in a pause, it starts once.
+        // A node starts only once after a pause, however often it was restarted during the pause.
         if item != Item::Start(node) || !self.state.deferred.contains(&(node, item)) {
             self.state.deferred.push((node, item));
         }
@@ -57,13 +62,16 @@ impl Run {
         }
     }
 
-    /// Makes all that was set aside for a node due now, ahead of the other entries of this instant.
+    /// Makes all entries that were set aside for a node due now, ahead of the other entries of this
+    /// instant.
     ///
-    /// Call it also before stopping the timers of a paused node, which must be in the queue then.
+    /// Also call this before stopping the timers of a paused node, because a timer must be in the
+    /// queue when it is stopped.
     pub(super) fn requeue_deferred(&mut self, node: NodeId) {
         self.requeue_in_order(node, false);
     }
 
+    /// Like [`Self::requeue_deferred`], with a choice of whether timers come before messages.
     fn requeue_in_order(&mut self, node: NodeId, timers_first: bool) {
         let state = &mut self.state;
         let mut entries = Vec::new();

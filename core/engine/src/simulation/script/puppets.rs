@@ -1,4 +1,9 @@
-//! User-controlled Byzantine nodes: their held messages, and what is sent instead.
+//! Byzantine nodes that the user controls, called puppets.
+//!
+//! A puppet runs the protocol, but its messages are intercepted instead of being sent. For each
+//! recipient, the user then chooses between the genuine message, an alternative that the protocol
+//! offers, and nothing. The choice arrives as a `dictate` action in the script, or directly through
+//! [`Run::answer`].
 
 use crate::base::time::{Span, Time};
 use crate::model::protocol::NodeId;
@@ -40,10 +45,12 @@ impl Run {
         });
     }
 
-    /// Sends the chosen alternative, or the original if the protocol does not offer that choice.
+    /// Sends the chosen alternative to a held message, or the original if the protocol does not
+    /// offer that choice.
     ///
-    /// The message is the one with this number if it matches the pattern, or else the first that
-    /// matches. Returns whether the choice was carried out; `None` if no such message is held.
+    /// The held message is the one with the number `id` if it matches the pattern, or else the
+    /// first that matches. Returns whether the choice was carried out, or `None` if no such message
+    /// is held.
     pub(crate) fn dictate(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -83,7 +90,8 @@ impl Run {
             return Some(true);
         }
         if body.forged {
-            // A correct node sends nothing here.
+            // A correct node would send nothing here, so there is no genuine message to fall back
+            // on.
             nodes.bodies().discard(body.number);
             return Some(choice == "genuine");
         }
@@ -101,7 +109,7 @@ impl Run {
         }
     }
 
-    /// An intercepted message with its alternatives.
+    /// Returns an intercepted message together with the choices that the user has for it.
     pub(crate) fn offer(&self, nodes: &dyn Nodes, held: &Intercepted) -> world::Awaited {
         let sender = held.who.0;
         let body = &held.body;

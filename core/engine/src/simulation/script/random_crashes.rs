@@ -1,7 +1,8 @@
-//! Random crashes: machines fail and are repaired repeatedly while a `wear` action lasts.
+//! Random crashes, in which machines fail and are repaired repeatedly while a `wear` action lasts.
 //!
-//! Times to failure and to repair are exponential, with draws keyed by the action, the node and the
-//! count.
+//! The times to failure and to repair are exponentially distributed. Each draw is keyed by the
+//! action, the node and the number of earlier failures and repairs, so machines fail independently.
+//! A machine that is down when the action ends is still repaired.
 
 use crate::base::distributions::exponential;
 use crate::base::rng::{Rng, Stream};
@@ -14,17 +15,18 @@ use crate::simulation::nodes::Nodes;
 use crate::simulation::run::Run;
 use crate::trace::{EventKind, NO_CAUSE};
 
-/// One machine under one `wear` action.
+/// The cycle of failures and repairs of one machine under one `wear` action.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CrashProcess {
     action: u32,
     node: NodeId,
-    /// Mean time to failure, and mean time to repair.
+    /// The mean time to failure.
     mttf: Span,
+    /// The mean time to repair.
     mttr: Span,
     /// The number of failures and repairs so far.
     count: u32,
-    /// Whether this action has crashed it.
+    /// Whether this action has crashed the machine and not yet repaired it.
     down: bool,
 }
 
@@ -77,11 +79,12 @@ impl Run {
         };
         let rng = Rng::new(self.scenario.seed, Stream::RandomCrashes);
         let bits = rng.draw(process.action, process.node.0.into(), process.count.into());
-        // At least a microsecond, so that time advances.
+        // Wait at least a microsecond, so that time advances.
         Span(exponential(mean, bits).0.max(1))
     }
 
-    /// Crashes or repairs a machine.
+    /// Crashes or repairs a machine, and schedules its next crash or repair. A crash is skipped if
+    /// the node is already down, and a repair if it is already up.
     pub(crate) fn crash_or_repair(&mut self, nodes: &mut dyn Nodes, index: u32) {
         let mut process = self.state.crash_processes[index as usize];
         let node = process.node;

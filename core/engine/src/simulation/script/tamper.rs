@@ -1,4 +1,8 @@
-//! Drops, delays or duplicates individual messages in flight, whether scheduled or held back.
+//! Drops, delays or duplicates a single message that is already in flight.
+//!
+//! The message may be scheduled in the event queue, held back by a fault, or blocked behind a held
+//! message on a FIFO channel. Finding it means searching the whole queue, which is slow but happens
+//! only for script actions.
 
 use crate::model::protocol::NodeId;
 use crate::network::{MessagePattern, Tampering};
@@ -9,12 +13,15 @@ use crate::simulation::queue::Entry;
 use crate::simulation::run::Run;
 use crate::trace::{DropReason, MessageId};
 
-/// Selects messages.
+/// A predicate that selects messages by their envelopes.
 type Filter<'a> = &'a dyn Fn(&Envelope) -> bool;
 
 impl Run {
-    /// Drops, delays or duplicates a message to `to`: the one with this ID if it matches the
-    /// pattern, or else the first match. Returns false if none is in flight.
+    /// Drops, delays or duplicates a message to `to`, and returns whether such a message was in
+    /// flight.
+    ///
+    /// The message is the one with this ID if it matches the pattern, or else the first that
+    /// matches.
     pub(super) fn tamper(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -64,7 +71,11 @@ impl Run {
     fn tamper_waiting(&mut self, wanted: Filter<'_>, to: NodeId, how: Tampering) -> Option<u32> {
         let state = &mut self.state;
         let matches = |envelope, whom| whom == to && wanted(state.envelopes.at(envelope));
-        if let Some(index) = state.held.iter().position(|it| matches(it.envelope, it.to)) {
+        if let Some(index) = state
+            .held
+            .iter()
+            .position(|held| matches(held.envelope, held.to))
+        {
             let copy = state.held[index];
             match how {
                 Tampering::Drop => _ = state.held.remove(index),
@@ -74,7 +85,9 @@ impl Run {
             return Some(copy.envelope);
         }
         let blocked = &mut state.channels.as_mut()?.blocked;
-        let index = blocked.iter().position(|it| matches(it.envelope, it.to))?;
+        let index = blocked
+            .iter()
+            .position(|pending| matches(pending.envelope, pending.to))?;
         let copy = blocked[index];
         match how {
             Tampering::Drop => _ = blocked.swap_remove(index),
@@ -94,7 +107,8 @@ impl Run {
         })
     }
 
-    /// Splits queued multicasts into one entry per recipient, so that one can be removed.
+    /// Splits each queued multicast into one entry for each recipient, so that a single copy can be
+    /// removed.
     fn split_multicasts(&mut self) {
         let mut entries = Vec::new();
         let mut alone = |at, word| match Item::of(word) {

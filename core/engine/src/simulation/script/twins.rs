@@ -1,4 +1,9 @@
-//! Makes a node Byzantine. To equivocate, it runs a twin, a correct copy of itself, for each group.
+//! Makes a node Byzantine, and creates the twins with which it equivocates.
+//!
+//! To equivocate is to tell different nodes conflicting things. The simulator achieves this without
+//! knowing the protocol: it runs several correct copies of the node, called *twins*, under the same
+//! identity. The other nodes are divided into groups, and each twin talks to one group. Every
+//! twin's messages are valid, but the twins' states can diverge.
 
 use crate::base::time::Time;
 use crate::fault::behaviours::SPLIT_CLIENTS;
@@ -13,7 +18,7 @@ use crate::trace::{EventId, NO_CAUSE};
 use std::rc::Rc;
 
 impl Run {
-    /// Puts a node under a Byzantine plan, in place of any earlier one.
+    /// Puts a node under a Byzantine plan, which replaces any earlier plan.
     pub(super) fn corrupt(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -42,8 +47,8 @@ impl Run {
         self.state.monitor.mark_faulty(node);
     }
 
-    /// Starts the user's program that a running traitor has been given. If the node keeps its
-    /// program, that ignores a second start.
+    /// Starts the user's program that a running node has been given on turning Byzantine. If the
+    /// node keeps its old program, that program ignores the second start.
     pub(super) fn start_byzantine_program(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -56,12 +61,14 @@ impl Run {
         }
     }
 
-    /// Divides the nodes among the twins of an equivocating one; returns how many twins it needs.
+    /// Divides the nodes among the twins of an equivocating node, and returns how many twins that
+    /// node needs.
     fn form_groups(&mut self, node: NodeId, wanted: &[Vec<NodeId>], args: &Args) -> u8 {
         let mut groups = self.assign_groups(node, wanted);
         let servers = usize::from(self.scenario.servers());
         let splits_clients = args.flag(SPLIT_CLIENTS) && self.scenario.clients() > 1;
-        // Clients that are split get their groups below, so only the servers' count.
+        // If the clients are split, they get their groups below, so only the servers' groups count
+        // here.
         let counted = if splits_clients {
             servers
         } else {
@@ -81,7 +88,8 @@ impl Run {
         twins
     }
 
-    /// A new twin is a copy of the first, so it inherits the running timers.
+    /// Gives a new twin a copy of each of the node's running timers, because the twin starts as a
+    /// copy of the node.
     fn copy_timers(&mut self, nodes: &mut dyn Nodes, node: NodeId, twin: u8) {
         for original in nodes.running_timers(node) {
             let timer = *self.state.timers.get(original);
@@ -96,12 +104,14 @@ impl Run {
         }
     }
 
-    /// Assigns nodes to the groups that equivocating nodes tell different things. All equivocators
-    /// share one grouping: the first one's `wanted`, or else two halves of the other nodes.
+    /// Returns the group of each node, where equivocating nodes tell each group different things.
     ///
-    /// Halves are recomputed while nodes turn Byzantine at one instant; later ones use them as they
-    /// are. Future actions are not consulted: an interactive run and its recording must split the
-    /// same way.
+    /// All equivocating nodes share one grouping. This is the `wanted` grouping of the first such
+    /// node, or else two halves of the other servers.
+    ///
+    /// The halves are computed again as long as nodes turn Byzantine at the same instant. Nodes
+    /// that turn Byzantine later use the halves as they are. Future actions are not consulted,
+    /// because an interactive run and its recording must split the nodes in the same way.
     fn assign_groups(&mut self, node: NodeId, wanted: &[Vec<NodeId>]) -> Vec<u8> {
         let existing = self.state.groups.take();
         let is_first = existing.is_none();

@@ -1,7 +1,10 @@
-//! An action with `must_act` waits until there is a leader to act on.
+//! Makes a script action wait until there is a leader to act on.
 //!
-//! Later ones that depend on it queue behind it, and then follow at their written distance. The
-//! run's copy of the script gets the times at which they really began.
+//! An action on the `leader` has no effect if there is none at its time, for example during an
+//! election. With `must_act`, the action waits for a leader instead. Later actions that depend on
+//! it queue behind it, and then follow at the intervals that the script gives them.
+//!
+//! The run's copy of the script is updated with the times at which the actions really began.
 
 use crate::base::time::{Span, Time};
 use crate::fault::{FaultInjection, NodeReference, names};
@@ -21,26 +24,29 @@ impl Run {
         }
     }
 
-    /// Whether an action must act on a leader, and there is none that runs and can be reached.
+    /// Returns whether an action must act on a leader, but no leader is running and reachable.
     fn awaits_leader(&self, nodes: &dyn Nodes, index: u32) -> bool {
         let script = &self.scenario.script;
         let action = &script[index as usize];
         if !action.must_act || !action.names(NodeReference::Leader) {
             return false;
         }
-        // Such a leader does not learn that it has been replaced.
+        // A leader that a fault has sidelined does not learn that it has been replaced, so its
+        // claim to lead does not count.
         let mut ongoing = (self.state.ongoing.iter()).map(|other| &script[*other as usize]);
         (self.leader(nodes)).is_none_or(|leader| ongoing.any(|other| other.sidelines(leader)))
     }
 
-    /// Schedules the first waiting action if it has a leader now. Call it after every event.
+    /// Schedules the first waiting action if there is a leader for it now. Call this after every
+    /// event.
     #[cold]
     pub(crate) fn look_for_leader(&mut self, nodes: &dyn Nodes) {
         if let Some(&first) = self.state.waiting.first()
             && self.state.wait_ends == Time::NEVER
             && !self.awaits_leader(nodes, first)
         {
-            // Actions precede the events of their instant, and this one has had some.
+            // Actions must precede the events of their instant, and the current instant has already
+            // had events, so begin a microsecond later.
             self.state.wait_ends = self.state.now + Span(1);
             self.update_next_change();
         }
@@ -70,7 +76,8 @@ impl Run {
         }
     }
 
-    /// Ends the pauses of the node of a restart that must act: they held the old process.
+    /// Ends the pauses of a node that a restart with `must_act` names. Those pauses held the old
+    /// process, which the restart replaces.
     pub(super) fn end_pauses(&mut self, nodes: &mut dyn Nodes, restart: &FaultInjection) {
         if !restart.must_act {
             return;
