@@ -36,19 +36,19 @@ pub struct MessageId(pub u64);
 /// Something that happened at a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Event {
-    /// Its ID.
+    /// The event's ID.
     pub id: EventId,
     /// The time of the event.
     pub at: Time,
-    /// The node at which it occurred.
+    /// The node at which the event occurred.
     pub node: NodeId,
-    /// The event that led to it, or [`NO_CAUSE`].
+    /// The event that led to this event, or [`NO_CAUSE`].
     pub cause: EventId,
     /// The kind of event, with its data.
     pub kind: EventKind,
 }
 
-/// The index of event `id` in a slice of consecutive events, clamped to `0..=events.len()`.
+/// Returns the index of event `id` in a slice of consecutive events, clamped to `0..=events.len()`.
 #[must_use]
 pub fn event_index(events: &[Event], id: EventId) -> usize {
     let first = events.first().map_or(id, |first| first.id);
@@ -60,13 +60,13 @@ pub fn event_index(events: &[Event], id: EventId) -> usize {
 pub enum EventKind {
     /// A message left the node, in one copy for each recipient.
     Sent {
-        /// Its ID.
+        /// The message's ID.
         message: MessageId,
-        /// Index of its kind.
+        /// The index of the message's kind.
         kind: u8,
-        /// Its view, sequence number and digest.
+        /// The message's view, sequence number and digest.
         label: Label,
-        /// Its recipients.
+        /// The message's recipients.
         to: Recipients,
     },
     /// A message arrived and was handed to the node.
@@ -75,31 +75,31 @@ pub enum EventKind {
     Dropped(Transit, DropReason),
     /// A timer was set.
     TimerSet {
-        /// Its name.
+        /// The timer's name.
         timer: &'static str,
-        /// When it will expire.
+        /// When the timer will expire.
         until: Time,
     },
     /// A timer was cancelled before it expired.
     TimerCancelled {
-        /// Its name.
+        /// The timer's name.
         timer: &'static str,
     },
     /// A timer expired.
     TimerFired {
-        /// Its name.
+        /// The timer's name.
         timer: &'static str,
     },
-    /// The node's machine begins a piece of work.
+    /// The node's machine began a piece of work.
     WorkBegun {
-        /// Its name.
+        /// The name of the piece of work.
         piece: &'static str,
-        /// When it would complete at the machine's current speed.
+        /// When the work would complete at the machine's current speed.
         until: Time,
     },
-    /// A piece of work is done.
+    /// The node's machine completed a piece of work.
     WorkDone {
-        /// Its name.
+        /// The name of the piece of work.
         piece: &'static str,
     },
     /// A scripted event occurred at the node.
@@ -108,9 +108,9 @@ pub enum EventKind {
     RandomCrash,
     /// The node's machine was repaired and is up again.
     Repaired,
-    /// A rule of the protocol applied.
+    /// The node applied a rule of the protocol.
     RuleApplied(&'static Rule, Label),
-    /// The node reports a state change to the property checkers.
+    /// The node reported a change of state to the property checkers.
     Claimed(Claim),
     /// The script action at this index took effect.
     ActionStarted(u32),
@@ -135,24 +135,24 @@ pub enum EventKind {
 pub struct Transit {
     /// The message's ID.
     pub message: MessageId,
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// Its recipient.
+    /// The recipient.
     pub to: NodeId,
-    /// Index of its kind.
+    /// The index of the message's kind.
     pub kind: u8,
-    /// Its view, sequence number and digest.
+    /// The message's view, sequence number and digest.
     pub label: Label,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent: Time,
-    /// Whether a Byzantine sender made it differ from what the protocol prescribes.
+    /// Whether a Byzantine sender made the message differ from what the protocol prescribes.
     pub forged: bool,
 }
 
 /// The recipients of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Recipients {
-    /// One node.
+    /// A single node.
     One(NodeId),
     /// All nodes of a role but the sender.
     Role {
@@ -161,12 +161,12 @@ pub enum Recipients {
         /// The number of recipients.
         copies: u16,
     },
-    /// These nodes.
+    /// The listed nodes.
     These(Rc<[NodeId]>),
 }
 
 impl Recipients {
-    /// The number of recipients.
+    /// Returns the number of recipients.
     #[must_use]
     pub fn copies(&self) -> u64 {
         match self {
@@ -176,7 +176,8 @@ impl Recipients {
         }
     }
 
-    /// The plural noun of their role for a multicast to a role; `nodes` otherwise.
+    /// Returns the plural noun for the recipients: that of their role for a multicast to a role,
+    /// and `nodes` otherwise.
     #[must_use]
     pub fn plural(&self, membership: &Membership) -> &'static str {
         match self {

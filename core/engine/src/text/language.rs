@@ -1,7 +1,12 @@
-//! Localization: gettext-style message catalogues, keyed by the English source text.
+//! Translates text with gettext-style message catalogues, which are keyed by the English source
+//! text.
 //!
-//! [`t`] translates a text into the current language. English needs no catalogue: the source text
-//! is used as it is. The macro [`t!`](crate::t!) also interpolates values.
+//! [`t`] translates a text into the current language, which is set for each thread. English needs
+//! no catalogue, because the source text is used as it is. The macro [`t!`](crate::t!) also
+//! interpolates values.
+//!
+//! A catalogue stores only a hash of each English text, and several catalogues can be loaded for
+//! one language. A text that no catalogue has stays in English.
 
 mod encode;
 
@@ -33,14 +38,14 @@ impl Language {
 /// A language's plural rule: how a count selects the form of a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Plurals {
-    /// The forms "one" and "other": English, German.
+    /// The forms "one" and "other", as in English and German.
     One,
-    /// The forms "one", "other" and one for whole millions: Spanish.
+    /// The forms "one" and "other", and a third form for whole millions, as in Spanish.
     Millions,
 }
 
 impl Plurals {
-    /// The rule of a language, by its code (BCP 47).
+    /// Returns the rule of a language, given its BCP 47 code.
     #[must_use]
     pub fn of(code: &str) -> Self {
         match code {
@@ -49,7 +54,8 @@ impl Plurals {
         }
     }
 
-    /// The index of the plural form for a count: 0 for one, 1 for other, 2 for whole millions.
+    /// Returns the index of the plural form for a count: 0 for "one", 1 for "other", and 2 for
+    /// whole millions.
     #[must_use]
     pub const fn form(self, count: u64) -> usize {
         match self {
@@ -60,8 +66,10 @@ impl Plurals {
     }
 }
 
-/// A binary message catalogue: the entry count, the sorted hashes of the English texts, the end
-/// offset of each translation, then all translations. Integers are 32-bit little-endian.
+/// A binary message catalogue.
+///
+/// The format has the number of entries, the sorted hashes of the English texts, the end offset of
+/// each translation, and then all translations. Integers are 32-bit little-endian.
 #[derive(Clone, Copy, Debug)]
 struct Catalogue {
     keys: &'static [u8],
@@ -70,6 +78,8 @@ struct Catalogue {
 }
 
 impl Catalogue {
+    /// Splits the bytes of a catalogue into its sections. Returns `None` if the bytes are
+    /// malformed.
     fn read(bytes: &'static [u8]) -> Option<Self> {
         let (count, rest) = bytes.split_at_checked(WIDTH)?;
         let size = (number(count, 0)? as usize).checked_mul(WIDTH)?;
@@ -79,6 +89,7 @@ impl Catalogue {
         Some(Self { keys, ends, texts })
     }
 
+    /// Returns the translation of a text, by binary search for its hash.
     fn find(&self, english: &str) -> Option<&'static str> {
         let key = digest(english);
         let mut from = 0;
@@ -102,6 +113,7 @@ impl Catalogue {
     }
 }
 
+/// Returns the integer with this index in a section of a catalogue.
 fn number(bytes: &[u8], place: usize) -> Option<u32> {
     let bytes = bytes.get(place * WIDTH..)?.first_chunk()?;
     Some(u32::from_le_bytes(*bytes))
@@ -110,7 +122,7 @@ fn number(bytes: &[u8], place: usize) -> Option<u32> {
 /// Sets this thread's language and loads a catalogue for it, in addition to those already loaded.
 /// Returns false if the bytes are not a valid catalogue.
 pub fn load_catalogue(code: &str, bytes: Vec<u8>) -> bool {
-    // Leaked, because translations are borrowed for the lifetime of the program.
+    // The bytes are leaked, because translations are borrowed for the lifetime of the program.
     let found = Catalogue::read(bytes.leak());
     CURRENT.with_borrow_mut(|current| {
         current.plurals = Plurals::of(code);
@@ -137,7 +149,7 @@ impl Translator {
     }
 }
 
-/// Translates a text into the current language; returns the English if no catalogue has it.
+/// Translates a text into the current language. Returns the English text if no catalogue has it.
 #[must_use]
 pub fn t(english: &str) -> &str {
     CURRENT.with_borrow(|current| {
@@ -147,7 +159,7 @@ pub fn t(english: &str) -> &str {
     })
 }
 
-/// The text itself, without the context that [`text!`](crate::text!) may have put before it.
+/// Returns a text without the context that [`text!`](crate::text!) may have put before it.
 fn without_context(english: &str) -> &str {
     english
         .split_once('\u{4}')
@@ -166,7 +178,7 @@ pub fn decimal(value: f64, digits: usize) -> String {
     numeral(&format!("{value:.digits$}"))
 }
 
-/// The index of the plural form for a count in the current language.
+/// Returns the index of the plural form for a count in the current language.
 #[must_use]
 pub fn form(count: u64) -> usize {
     CURRENT.with_borrow(|current| current.plurals.form(count))
@@ -268,7 +280,7 @@ mod tests {
         ] {
             assert!(!load_catalogue("de", bytes.to_vec()));
         }
-        // An end offset beyond the end of the data.
+        // This catalogue has an end offset beyond the end of its data.
         assert!(load_catalogue(
             "de",
             [

@@ -1,8 +1,12 @@
-//! Line breaking and shortening for pictures, which have no browser to do it.
+//! Breaks and shortens lines of text for pictures, in which no browser lays out the text.
+//!
+//! The caller supplies a function `fits`, which says whether a line is short enough. This module
+//! therefore needs to know nothing about fonts.
 
 use super::times;
 
-/// The pieces between which a line may break: words, and numbers with their units.
+/// Splits a text into the pieces between which a line may break. A piece is a word, or a number
+/// with its unit.
 fn words(text: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     for word in text.split_ascii_whitespace() {
@@ -57,9 +61,9 @@ pub fn wrap(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
     lines
 }
 
-/// A name in at most `length` characters, of which an ellipsis takes one.
+/// Shortens a name to at most `length` characters, including an ellipsis.
 ///
-/// The middle is left out, because names often differ only in their endings: `data…t-2`.
+/// The middle is left out, as in `data…t-2`, because names often differ only in their endings.
 #[must_use]
 pub fn elided(name: &str, length: usize) -> String {
     let all = name.chars().count();

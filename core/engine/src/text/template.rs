@@ -1,18 +1,20 @@
-//! Sentence templates: interpolation, plural forms and optional parts.
+//! Sentence templates, with interpolation, plural forms and optional parts.
 //!
-//! A template is a whole sentence, so that it can be translated as a whole; no code adds endings,
-//! articles or full stops to it. The syntax:
+//! A template is a whole sentence, so that it can be translated as a whole. No code adds endings,
+//! articles or full stops to it. [`say`] renders a template with the values in a set of [`Fields`].
+//! The syntax is:
 //!
-//! - `{who}` is the value of a field, and `{Who}` the same capitalized;
-//! - `{node|each node}` gives a fallback text for a field without a value;
+//! - `{who}` is the value of a field, and `{Who}` is the same value capitalised.
+//! - `{node|each node}` gives a fallback text for a field without a value.
 //! - `{votes:one replica agrees|# replicas agree}` chooses a plural form by the count of a field,
-//!   and `#` is the number. [`form`] is the plural rule of the current language;
-//! - `[ to {peer}]` is omitted if a field in it has no value, and `{?both}` in it requires
-//!   a value but prints nothing.
+//!   and `#` is the number. [`form`] is the plural rule of the current language.
+//! - `[ to {peer}]` is omitted if a field in it has no value. Within such a part, `{?both}`
+//!   requires a value but prints nothing.
 //!
-//! Both the template and interpolated terms are translated. A value is never read as a template,
-//! and the name that a scenario gives to a node is neither translated nor capitalized. The interpolated values are returned
-//! with the text, so that tests can check the narration against the trace.
+//! Both the template and the interpolated terms are translated. A value is never read as a
+//! template, and the name that a scenario gives to a node is neither translated nor capitalised.
+//! The interpolated values are returned with the text, so that tests can check the narration
+//! against the trace.
 
 use crate::primitives::label::{About, Label};
 use crate::primitives::membership::Membership;
@@ -23,8 +25,8 @@ use std::fmt::Display;
 /// A node list with more items or ranges than this is truncated, with a count of the rest.
 const MAX_LIST_ITEMS: usize = 6;
 
-/// The fields that hold the name of a node, a message or a run, or part of a list: their texts may
-/// come from a scenario's author, and are not translated.
+/// The fields that hold the name of a node, a message or a run, or part of a list. A scenario's
+/// author may have written these texts, so they are not translated.
 const VERBATIM: &[&str] = &[
     "node",
     "client",
@@ -45,7 +47,7 @@ const VERBATIM: &[&str] = &[
 /// A value in a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arg {
-    /// Nodes, printed by name; their number selects the plural form.
+    /// Nodes, which are printed by name. The number of nodes selects the plural form.
     Nodes(Vec<NodeId>),
     /// Groups of nodes.
     Sides(Vec<Vec<NodeId>>),
@@ -67,12 +69,12 @@ pub struct Fields<'a> {
 pub struct Rendered {
     /// The sentence.
     pub text: String,
-    /// The fields that appear in it, in order, with their values.
+    /// The fields that appear in the sentence, in order, with their values.
     pub values: Vec<(&'static str, Arg)>,
 }
 
 impl<'a> Fields<'a> {
-    /// An empty set of fields; the membership provides the node names.
+    /// Creates an empty set of fields. The membership provides the names of the nodes.
     #[must_use]
     pub const fn new(membership: &'a Membership) -> Self {
         let values = Vec::new();
@@ -169,12 +171,13 @@ pub fn say(template: &str, fields: &Fields<'_>) -> Rendered {
     rendered
 }
 
-/// Renders a template whose values are independent of any run; used by [`t!`](crate::t!).
+/// Renders a template whose values are independent of any run. This implements [`t!`](crate::t!).
 #[must_use]
 pub fn filled(template: &str, values: &[(&'static str, &dyn Display)]) -> String {
     let mut fields = Fields::new(&Membership::EMPTY);
     for (name, value) in values {
         let text = value.to_string();
+        // A value that prints as a whole number can select a plural form.
         let number = text.parse().ok();
         let arg = match number.filter(|number: &u64| number.to_string() == text) {
             Some(number) => Arg::Number(number),
@@ -186,7 +189,8 @@ pub fn filled(template: &str, values: &[(&'static str, &dyn Display)]) -> String
 }
 
 impl Rendered {
-    /// The sentence with the number of nodes in place of each list of more than `max_named`.
+    /// Returns the sentence with each list of more than `max_named` nodes replaced by a count, such
+    /// as `7 replicas`.
     #[must_use]
     pub fn counting(self, membership: &Membership, max_named: usize) -> String {
         let Self { mut text, values } = self;
@@ -211,7 +215,8 @@ impl Rendered {
         text
     }
 
-    /// Appends a fragment that has no optional parts; returns whether all its fields have values.
+    /// Appends a fragment that has no optional parts, and returns whether all its fields have
+    /// values.
     fn add(&mut self, mut part: &str, fields: &Fields<'_>) -> bool {
         let mut complete = true;
         while let Some((before, field)) = part.split_once('{') {
@@ -224,7 +229,8 @@ impl Rendered {
         complete
     }
 
-    /// Appends a field; returns whether it has a value or a fallback.
+    /// Appends one field, given the text between its braces. Returns whether the field has a value
+    /// or a fallback.
     fn fill(&mut self, field: &str, fields: &Fields<'_>) -> bool {
         let end = field.find([':', '|']).unwrap_or(field.len());
         let (name, more) = field.split_at(end);
@@ -267,6 +273,7 @@ impl Rendered {
 }
 
 impl Arg {
+    /// Returns the count that selects the value's plural form.
     fn count(&self) -> u64 {
         match self {
             Self::Nodes(nodes) => nodes.len() as u64,
@@ -276,7 +283,7 @@ impl Arg {
         }
     }
 
-    /// The value as it appears in a sentence.
+    /// Returns the value as it appears in a sentence.
     #[must_use]
     pub fn text(&self, membership: &Membership) -> String {
         match self {
@@ -320,7 +327,7 @@ fn sentence_case(text: &str, membership: &Membership) -> String {
     }
 }
 
-/// Joins items into a list: `a, b and c`.
+/// Joins items into a list, such as `a, b and c`.
 #[must_use]
 pub fn list(items: &[String]) -> String {
     match items {
@@ -330,7 +337,7 @@ pub fn list(items: &[String]) -> String {
     }
 }
 
-/// Names a list of nodes: `replica 1`, `replicas 0 and 1 and client 4`, `Alice and Bob`.
+/// Names a list of nodes, as in `replica 1`, `replicas 0 and 1 and client 4` or `Alice and Bob`.
 #[must_use]
 pub fn names(nodes: &[NodeId], membership: &Membership) -> String {
     let numbered = |node: &NodeId| membership.given_name(*node).is_none();
@@ -361,6 +368,7 @@ fn numbers(nodes: &[NodeId]) -> String {
     if all.len() <= MAX_LIST_ITEMS {
         return list(&all);
     }
+    // The list is too long, so write three or more consecutive IDs as a range.
     let mut runs: Vec<&[NodeId]> = Vec::new();
     for run in nodes.chunk_by(|one, other| one.0 + 1 == other.0) {
         match run.len() {

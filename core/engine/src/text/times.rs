@@ -1,4 +1,6 @@
-//! Times for readers, who take in three digits. Reports, scripts and the event log stay exact.
+//! Rounds times to three significant digits, which is as much as a reader takes in.
+//!
+//! This is only for text that people read. Reports, scripts and the event log keep exact times.
 
 use super::language::t;
 use crate::base::time::{Span, Time};
@@ -11,20 +13,22 @@ const UNIT: &str = " ms";
 /// The units in which a text may give a time.
 pub const UNITS: [&str; 5] = ["µs", "ms", "s", "min", "h"];
 
-/// A span with at most three significant digits: `0.125 ms`, `322 ms`, `3.8 s`, `1260 s`.
+/// Formats a span with at most three significant digits, such as `0.125 ms`, `322 ms`, `3.8 s` or
+/// `1260 s`.
 #[must_use]
 pub fn rounded(span: Span) -> String {
     let micros = three_digits(span.0);
     if micros < THOUSAND * THOUSAND {
         return Span(micros).to_string();
     }
-    // Seconds are to milliseconds what those are to the microseconds of an instant.
+    // `Time` prints its value in thousands, so giving it milliseconds prints seconds. Only the unit
+    // needs to be replaced.
     let seconds = Time(micros / THOUSAND).to_string();
     seconds.replace(UNIT, " s")
 }
 
-/// A sentence in which each time in milliseconds with more than three significant digits is
-/// [`rounded`]. Times stay exact if the sentence would lose the difference between them.
+/// Returns a sentence in which each time in milliseconds with more than three significant digits is
+/// [`rounded`]. Two different times stay exact if rounding would make them equal.
 #[must_use]
 pub fn with_rounded_times(text: &str) -> String {
     let found = times(text);
@@ -43,6 +47,7 @@ pub fn with_rounded_times(text: &str) -> String {
     result + &text[from..]
 }
 
+/// Rounds a number to three significant digits.
 const fn three_digits(number: u64) -> u64 {
     let mut step = 1;
     while number / step >= THOUSAND {
@@ -51,7 +56,8 @@ const fn three_digits(number: u64) -> u64 {
     number.saturating_add(step / 2) / step * step
 }
 
-/// The times that a text gives in milliseconds, each with its place and in microseconds.
+/// Finds the times that a text gives in milliseconds. Returns the byte range of each time, and its
+/// value in microseconds.
 fn times(text: &str) -> Vec<(Range<usize>, u64)> {
     let point = t(".");
     let time = |(unit, _): (usize, &str)| {

@@ -9,11 +9,11 @@ use crate::primitives::node::NodeId;
 /// The identity of a task that a node reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Task {
-    /// Its job; tasks of different jobs are unrelated.
+    /// The job to which the task belongs. Tasks of different jobs are unrelated.
     pub job: u32,
-    /// Its type, as numbered by the system.
+    /// The task's type, as the system numbers it.
     pub kind: u8,
-    /// Its index among the tasks of that type, from 0.
+    /// The task's index among the tasks of that type, from 0.
     pub number: u32,
     /// The attempt number, from 1.
     pub attempt: u16,
@@ -26,13 +26,13 @@ pub enum Annotation {
     Down,
     /// The node is running again.
     Up,
-    /// It starts a task.
+    /// The node started a task.
     Began(Task),
-    /// Its task has fetched the output of the task with this number.
+    /// The node's task has fetched the output of the task with this number.
     Fetched(Task, u32),
-    /// It starts (`true`) or stops suspecting a node.
+    /// The node started (`true`) or stopped (`false`) suspecting another node.
     Suspects(NodeId, bool),
-    /// Its task completed (`true`) or was abandoned.
+    /// The node's task was completed (`true`) or abandoned (`false`).
     Ended(Task, bool),
 }
 
@@ -41,7 +41,7 @@ pub enum Annotation {
 pub struct TimedAnnotation {
     /// The time of the annotation.
     pub at: Time,
-    /// At which node.
+    /// The node that the annotation is about.
     pub node: NodeId,
     /// The annotation.
     pub annotation: Annotation,

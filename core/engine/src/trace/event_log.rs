@@ -1,11 +1,15 @@
-//! The event log: the append-only history of a run, which snapshots need not copy.
+//! The event log, which is the append-only history of a run.
 //!
-//! Entries are written by index. Rewinding leaves later entries in place, and replaying writes the
-//! same entries again, because a run is a pure function of its scenario. A fork drops the later
-//! entries.
+//! The log holds the recorded events, and also what each node executed and what became of each
+//! request. It grows with the run, so snapshots do not copy it.
 //!
-//! Only events may be evicted: a caller that holds snapshots can recompute them, and sets the limit
-//! with [`World::set_event_limit`](crate::world::World::set_event_limit).
+//! Instead, entries are written by index. Rewinding leaves the later entries in place, and
+//! replaying writes the same entries again, because a run is a pure function of its scenario. A
+//! reader must therefore expect entries that lie after the run's current time. Only a fork drops
+//! the later entries.
+//!
+//! Only events may be evicted. A caller that holds snapshots can compute them again, and sets the
+//! limit with [`World::set_event_limit`](crate::world::World::set_event_limit).
 
 use crate::base::persistent_map::PersistentMap;
 use crate::base::time::Time;
@@ -21,13 +25,13 @@ use std::rc::Rc;
 /// A value that a replica executed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Executed {
-    /// Its sequence number.
+    /// The value's sequence number.
     pub sequence: u64,
-    /// The view in which it was committed.
+    /// The view in which the value was committed.
     pub view: u32,
     /// The time of execution.
     pub at: Time,
-    /// Its digest.
+    /// The value's digest.
     pub digest: u64,
     /// The requests in the value; empty for a no-op.
     pub ops: Rc<[Op]>,
@@ -38,32 +42,35 @@ pub struct Executed {
 pub struct RequestRecord {
     /// The request.
     pub op: Op,
-    /// When the client sent it first.
+    /// When the client first sent the request.
     pub at: Time,
-    /// When it accepted a result, and the result, if it did.
+    /// When the client accepted a result, and that result.
     pub response: Option<(Time, u64)>,
-    /// When it gave up without a result, if it did, and whether it used a fallback.
+    /// When the client gave up without a result, and whether it used a fallback.
     pub failed: Option<(Time, bool)>,
 }
 
 impl RequestRecord {
-    /// When it got its response, or its client gave up. The log may hold the future.
+    /// Returns when the request got its response, or when its client gave up. After a rewind, this
+    /// time may lie in the future.
     #[must_use]
     pub fn end(&self) -> Option<Time> {
         (self.response.map(|(at, _)| at)).or(self.failed.map(|(at, _)| at))
     }
 
-    /// Whether it has been issued by an instant, and has not ended.
+    /// Returns whether the request has been issued by an instant, and has not ended by then.
     #[must_use]
     pub fn is_open_at(&self, at: Time) -> bool {
         self.at <= at && self.end().is_none_or(|end| end > at)
     }
 
-    /// When it leaves a client that has one request in flight for each identity, given all of that
-    /// client's requests: not before the response to the previous one, if that has any.
+    /// Returns when the request leaves a client that has one request in flight for each identity.
+    ///
+    /// The request waits for the response to the previous request of the same identity, if there is
+    /// such a response. `all` holds all requests of the client.
     pub fn sent_after(&self, all: &[Self]) -> Time {
         let mut earlier = all[..self.op.number as usize - 1].iter();
-        let previous = earlier.rfind(|it| it.op.identity == self.op.identity);
+        let previous = earlier.rfind(|request| request.op.identity == self.op.identity);
         previous
             .and_then(|previous| previous.response)
             .map_or(self.at, |(at, _)| at.max(self.at))
@@ -75,7 +82,7 @@ impl RequestRecord {
 pub struct Decided {
     /// The value's digest.
     pub digest: u64,
-    /// Who executed it first.
+    /// The replica that executed the value first.
     pub node: NodeId,
     /// The time of the first execution.
     pub at: Time,
@@ -101,7 +108,7 @@ pub enum NoEffectReason {
 }
 
 impl NoEffectReason {
-    /// The reason as a sentence.
+    /// Returns the reason as a sentence.
     #[must_use]
     pub fn why(self) -> &'static str {
         match self {
@@ -122,32 +129,32 @@ pub type NoEffectActions = LiteMap<u32, NoEffectReason>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ActionWarning {
-    /// It refers to the leader, and there was none.
+    /// The action refers to the leader, and there was none.
     NoLeader,
-    /// It refers to a follower, and there was none.
+    /// The action refers to a follower, and there was none.
     NoFollower,
-    /// It refers to a crashed node, and none was down.
+    /// The action refers to a crashed node, and no node was down.
     NoneCrashed,
     /// A reference such as `leader` resolved to a node that the action does not apply to.
     WrongNode,
-    /// It affected no message while it lasted, and no work, timer or machine either.
+    /// The action affected no message while it lasted, and no work, timer or machine either.
     NoMessage,
-    /// The node that it made Byzantine never deviated from the protocol.
+    /// The node that the action made Byzantine never deviated from the protocol.
     NoDeviation,
-    /// The node that it made two-faced never sent two conflicting messages.
+    /// The node that the action made two-faced never sent two conflicting messages.
     NoConflict,
     /// The Byzantine node had no such message to send in place of the genuine one.
     NoAlternative,
-    /// The node took the action, and did nothing.
+    /// The node received the action, but did nothing.
     Ignored,
-    /// It slows the CPU of a node that computes in no time.
+    /// The action slows the CPU of a node whose computations take no time.
     NoWork,
     /// The node that was to take a step is paused.
     Paused,
 }
 
 impl ActionWarning {
-    /// The reason as a sentence.
+    /// Returns the reason as a sentence.
     #[must_use]
     pub fn why(self) -> &'static str {
         match self {
@@ -196,8 +203,8 @@ pub struct EventLog {
     pub(crate) values: PersistentMap<u64, Rc<[Op]>>,
     /// Script actions that had no effect, by their index in the script.
     pub no_effect: NoEffectActions,
-    /// Like `idle`, for `ActionWarning` reasons; [`warnings`](crate::analysis::no_effect::warnings)
-    /// merges both.
+    /// Like `no_effect`, for the reasons in `ActionWarning`.
+    /// [`warnings`](crate::analysis::no_effect::warnings) merges both.
     pub warnings: LiteMap<u32, ActionWarning>,
     /// The values that the script gave to writes, by client and request number.
     pub(crate) written: LiteMap<(NodeId, u32), WrittenValue>,
@@ -219,14 +226,15 @@ pub(crate) struct Extent {
 /// [`EventLog::surviving`] of one replica, computed incrementally.
 #[derive(Debug, Default)]
 pub(crate) struct SurvivingEntries {
-    /// The number of log entries that it covers.
+    /// The number of log entries that have been read.
     read: usize,
-    /// By ascending sequence number.
+    /// The entries that no later execution has replaced, by ascending sequence number.
     entries: Vec<Executed>,
 }
 
 impl SurvivingEntries {
-    /// Reads the new entries of the replica's log; after a rewind, all of them.
+    /// Reads the new entries of the replica's log, and returns the entries that have not been
+    /// rolled back. After a rewind, the whole log is read again.
     pub(crate) fn update(&mut self, log: &[Executed], extent: Extent) -> &[Executed] {
         let written = extent.written as usize;
         if written < self.read {
@@ -249,7 +257,7 @@ impl SurvivingEntries {
     }
 }
 
-/// Writes `entry` at `index`, or appends it there.
+/// Overwrites the entry at `index`, or appends the entry if `index` is the length of the list.
 #[inline]
 pub(crate) fn set_or_push<T>(list: &mut Vec<T>, index: usize, entry: T) {
     debug_assert!(index <= list.len(), "a log has no gaps");
@@ -259,7 +267,7 @@ pub(crate) fn set_or_push<T>(list: &mut Vec<T>, index: usize, entry: T) {
     }
 }
 
-/// The prefix of a sorted list that satisfies `predicate`.
+/// Returns the prefix of a sorted list that satisfies `predicate`.
 fn until<T: Clone>(list: &[T], predicate: impl FnMut(&T) -> bool) -> Vec<T> {
     list[..list.partition_point(predicate)].to_vec()
 }
@@ -284,11 +292,12 @@ impl EventLog {
         }
     }
 
-    /// The log for a run forked at `now`: a copy of the history up to that time.
+    /// Returns the log for a run that is forked at `now`, which is a copy of the history up to that
+    /// time.
     ///
-    /// The arguments give the state at the fork: the event count, each node's executions and
-    /// request count, the script actions that had started, and those of them that might still have
-    /// an effect.
+    /// The other arguments describe the state at the fork. `events` is the event count, and
+    /// `executed` and `requests` give each node's executions and request count. `begun` lists the
+    /// script actions that have started, and `open` lists those that may still have an effect.
     pub(crate) fn as_of(
         &self,
         now: Time,
@@ -350,8 +359,8 @@ impl EventLog {
         }
     }
 
-    /// When and where properties were violated after their first witnesses, which alone have an
-    /// event. Empty unless events are recorded.
+    /// Returns when and where properties were violated after their first witnesses. Only those
+    /// first witnesses have an event. The list is empty unless events are recorded.
     #[must_use]
     pub fn later_violations(&self) -> &[(Time, NodeId)] {
         &self.later_violations
@@ -369,7 +378,8 @@ impl EventLog {
         }
     }
 
-    /// What a replica executed within `extent`, excluding rolled-back entries.
+    /// Returns what a replica executed within `extent`, excluding the entries that were rolled
+    /// back.
     pub(crate) fn surviving(&self, replica: NodeId, extent: Extent) -> Vec<&Executed> {
         let written = &self.executed[replica.index()][..extent.written as usize];
         let mut surviving: Vec<&Executed> = Vec::with_capacity(written.len());
@@ -392,7 +402,8 @@ impl EventLog {
         self.events.shrink_to_fit();
     }
 
-    /// Whether event `id` is not yet in the log; if so, makes space to append it.
+    /// Returns whether event `id` is missing from the log. If it is, this also makes space to
+    /// append it.
     #[inline(always)]
     pub fn lacks(&mut self, id: EventId) -> bool {
         let first = self.events.first().map_or(id, |first| first.id);
@@ -427,7 +438,8 @@ impl EventLog {
         self.events.push(event);
     }
 
-    /// Makes space for the next event; clears the log if the event is not contiguous with it.
+    /// Makes space for the next event. If that event is `apart` from the logged events, the log is
+    /// cleared, because its events must be consecutive.
     #[cold]
     #[inline(never)]
     fn make_room(&mut self, apart: bool) {
@@ -442,8 +454,10 @@ impl EventLog {
         }
     }
 
-    /// The capacity to reserve for `held` events. Growing copies them all, so with a limit the
-    /// capacity grows fourfold up to it: at most a third of the limit is copied in total.
+    /// Returns the capacity to reserve when the log holds `held` events.
+    ///
+    /// Growing copies all events. With a limit, the capacity therefore grows fourfold up to that
+    /// limit, so that at most a third of the limit is copied in total.
     fn capacity_for(&self, held: usize) -> usize {
         let step = if self.max_events == usize::MAX { 2 } else { 4 };
         let mut room = self.max_events;
@@ -479,26 +493,26 @@ impl EventLog {
         }
     }
 
-    /// How many more events fit before the oldest are evicted.
+    /// Returns how many more events fit before the oldest are evicted.
     #[must_use]
     pub fn room(&self) -> usize {
         self.max_events.saturating_sub(self.events.len())
     }
 
-    /// The operations for a digest, if a recorded message carried them.
+    /// Returns the operations with this digest, if a recorded message carried them.
     #[must_use]
     pub fn value(&self, digest: u64) -> Option<&Rc<[Op]>> {
         self.values.get(digest)
     }
 
-    /// The event with this ID, if it is retained.
+    /// Returns the event with this ID, if the log still holds it.
     #[must_use]
     pub fn event(&self, id: EventId) -> Option<&Event> {
         let found = self.events.get(event_index(&self.events, id))?;
         (found.id == id).then_some(found)
     }
 
-    /// The causal chain of an event, from the event itself back to its root cause.
+    /// Returns the causal chain of an event, from the event itself back to its root cause.
     pub fn causal_chain(&self, id: u64) -> impl Iterator<Item = &Event> + '_ {
         std::iter::successors(self.event(id), |event| self.event(event.cause))
     }

@@ -1,10 +1,15 @@
-//! The period over which throughput and utilization are measured.
+//! Chooses the period over which throughput and utilisation are measured.
 //!
-//! The *first wave* is the requests that are issued before any response. The *steady period* begins
-//! once that many are answered, and ends with the last response or failure that a new request
-//! follows. So it has neither the start-up, nor the cheap responses of a draining pipeline.
+//! A run starts with empty queues and ends by draining them, and both phases would distort a
+//! measurement. The [`Meter`] therefore looks for a steady period in between.
 //!
-//! If it holds less than a wave, the period is from the first request to the last that ended.
+//! The *first wave* consists of the requests that are issued before any response. The *steady
+//! period* begins once that many requests have been answered, and ends with the last response or
+//! failure that a new request follows. It thus excludes both the start-up and the cheap responses
+//! of a draining pipeline.
+//!
+//! If the steady period holds less than one wave, the measured period instead runs from the first
+//! request to the last request that ended.
 
 use crate::base::time::Time;
 
@@ -17,16 +22,17 @@ pub(crate) struct Reading {
     pub(crate) busy: Vec<u64>,
 }
 
-/// Follows the requests of a run, in the order of time.
+/// Follows the requests of a run in order of time, and keeps the readings that delimit the measured
+/// period.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Meter {
     /// The size of the first wave.
     wave: u64,
-    /// At the first request.
+    /// The reading at the first request.
     first: Reading,
-    /// At the start of the steady period, and at its end.
+    /// The readings at the start and at the end of the steady period.
     steady: [Reading; 2],
-    /// At the last response or failure.
+    /// The reading at the last response or failure.
     last: Reading,
 }
 
@@ -58,12 +64,13 @@ impl Meter {
         }
     }
 
-    /// Whether the steady period is long enough to be measured.
+    /// Returns whether the steady period is long enough to be measured.
     pub(crate) fn is_steady(&self) -> bool {
         self.steady[1].responses >= self.steady[0].responses + self.wave.max(1)
     }
 
-    /// The start of the measured period, and its end once there is a response.
+    /// Returns the readings at the start and at the end of the measured period. There is no end
+    /// until the first response.
     pub(crate) fn period(&self) -> (&Reading, Option<&Reading>) {
         if self.is_steady() {
             (&self.steady[0], Some(&self.steady[1]))

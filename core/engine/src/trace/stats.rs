@@ -16,7 +16,7 @@ pub struct Stats {
 }
 
 impl Stats {
-    /// All counts at zero, for a protocol with `kinds` message kinds.
+    /// Creates counters at zero, for a protocol with `kinds` message kinds.
     #[must_use]
     pub fn new(kinds: usize) -> Self {
         Self {
@@ -26,13 +26,13 @@ impl Stats {
         }
     }
 
-    /// All messages sent.
+    /// Returns the total number of messages sent.
     #[must_use]
     pub fn total_sent(&self) -> u64 {
         self.sent.iter().sum()
     }
 
-    /// The total of sends, deliveries, losses, expired timers and script actions.
+    /// Returns the total number of sends, deliveries, losses, expired timers and script actions.
     #[must_use]
     pub fn events(&self) -> u64 {
         let arrived: u64 = self.delivered.iter().sum();

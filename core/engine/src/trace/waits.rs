@@ -1,4 +1,7 @@
-//! Where a delivered message has waited. Waiting is no event, so it is recorded beside them.
+//! Records where a delivered message has waited, at its sender and at its recipient.
+//!
+//! Waiting in a queue is not an event of the trace, so the event log keeps these times in a
+//! separate table.
 
 use super::event_log::EventLog;
 use super::{EventId, EventKind};
@@ -6,21 +9,22 @@ use crate::base::persistent_map::PersistentMap;
 use crate::base::time::{Span, Time};
 use crate::primitives::node::NodeId;
 
-/// The parts of a message's delay other than its flight, which comes after the first two.
+/// The parts of a message's delay other than its flight. The first two parts precede the flight,
+/// and the last two follow it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Waits {
-    /// It waits for the sender's uplink, or in its router's queue.
+    /// The time spent waiting for the sender's uplink, or in the sender's router queue.
     pub sender_queue: Span,
-    /// The uplink sends it.
+    /// The time that the uplink took to send the message.
     pub transmission: Span,
-    /// It waits in the receive buffer, or for the recipient's processor.
+    /// The time spent waiting in the receive buffer, or for the recipient's processor.
     pub receiver_queue: Span,
-    /// The recipient handles it. This ends at its delivery.
+    /// The time that the recipient took to handle the message, which ends at the delivery.
     pub processing: Span,
 }
 
-/// A message's time at one end of a link.
+/// The time that a message spends at one end of a link, first in a queue and then being served.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct LinkStay {
     pub(crate) queue: Span,
@@ -33,8 +37,8 @@ impl LinkStay {
     }
 }
 
-/// Stays by the send event, the recipient, and the time of delivery, which tells duplicates apart.
-/// A stay at the sender has [`Time::NEVER`].
+/// The stays of messages, keyed by the send event, the recipient and the time of delivery. The time
+/// tells duplicates apart, and is [`Time::NEVER`] for a stay at the sender.
 pub(crate) type LinkStays = PersistentMap<(EventId, NodeId, Time), LinkStay>;
 
 impl EventLog {
@@ -57,8 +61,8 @@ impl EventLog {
         }
     }
 
-    /// Where the message of a `Delivered` event has waited. All is zero unless that event and the
-    /// send are recorded.
+    /// Returns where the message of a `Delivered` event has waited. All times are zero unless both
+    /// that event and the send are recorded.
     #[must_use]
     pub fn waits(&self, delivery: EventId) -> Waits {
         let Some((event, EventKind::Delivered(transit))) =

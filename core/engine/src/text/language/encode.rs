@@ -5,7 +5,7 @@
 
 use super::fnv;
 
-/// The catalogue key of an English text: its 32-bit FNV-1a hash.
+/// Returns the catalogue key of an English text, which is its 32-bit FNV-1a hash.
 #[must_use]
 pub fn digest(english: &str) -> u32 {
     fnv::hash32(english.bytes())
@@ -14,7 +14,7 @@ pub fn digest(english: &str) -> u32 {
 /// Encodes pairs of English text and translation as a catalogue for `load_catalogue`.
 ///
 /// # Errors
-/// Names two English texts whose hashes collide.
+/// Fails if the hashes of two English texts collide, and names both texts.
 pub fn catalogue(pairs: &[(&str, &str)]) -> Result<Vec<u8>, String> {
     let mut sorted: Vec<_> = pairs.iter().map(|pair| (digest(pair.0), pair)).collect();
     sorted.sort_unstable_by_key(|(key, _)| *key);
