@@ -32,7 +32,7 @@ struct Ticker {
     next: u32,
 }
 
-/// No message is ever sent.
+/// The message type of a protocol that never sends a message.
 #[derive(Clone, Debug)]
 enum NoMessage {}
 

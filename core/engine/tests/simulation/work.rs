@@ -150,7 +150,7 @@ fn run_to_end(document: Value) -> Box<dyn World> {
     world
 }
 
-/// When each request of the first client was answered, in milliseconds.
+/// Returns when each request of the first client was answered, in milliseconds.
 fn response_times(world: &dyn World) -> Vec<f64> {
     let asked = world.event_log().requests[4].iter();
     asked
@@ -167,7 +167,8 @@ fn events(world: &dyn World, is: impl Fn(&EventKind) -> bool) -> Vec<(f64, NodeI
     all.map(|event| (event.at.ms(), event.node)).collect()
 }
 
-/// Five requests at once, each of 10 ms on a machine of half speed with two cores.
+/// Returns a scenario with five requests at once, each of which needs 10 ms of work on a machine
+/// with two cores at half speed.
 fn five_at_once() -> Value {
     json!({ "workload": { "requests": 5, "arrivals": "even", "rate_per_s": 1_000_000 } })
 }
@@ -189,8 +190,8 @@ fn speed_change_rescales_remaining_work() {
     document["script"] = json!([
         { "at_ms": 10, "do": "weaken", "node": 4, "per_mille": 100, "until_ms": 60 }
     ]);
-    // Of 10 ms of work, 5 are done in 10 ms at half speed, 2.5 in 50 ms at 1/20 speed, and the last
-    // 2.5 in 5 ms.
+    // The request needs 10 ms of work. The machine does 5 ms of it in 10 ms at half speed, then 2.5
+    // ms in 50 ms at 1/20 speed, and the last 2.5 ms in 5 ms.
     assert_eq!(response_times(&*run_to_end(document)), [65.0]);
 }
 
