@@ -1,13 +1,14 @@
-//! The account of a run: what it means, in a few steps that end on its point.
+//! Builds the account of a run: a few captioned steps that explain what the run means. The last
+//! step is the *point*, and the steps before it are the *lead*.
 //!
-//! An account is a function of the scenario. It is [`written`] if an author's words fit the run.
-//! A fault of one vote or reply ends on what its recipient has counted (`count`). Otherwise the point is the
-//! outcome's result with its first cause, so the two cannot disagree (`ending`). Steps that nobody
-//! has written are inferred (`lead`): the faults, their detection and the recovery, or the phases of
-//! a run without faults.
+//! An account depends only on the scenario. If an author's words fit the run, the account is
+//! [`written`]. If a fault strikes one vote or reply, the point says what the recipient has counted
+//! (`count`). Otherwise the point is the outcome's result with its first cause, so that the account
+//! and the outcome cannot disagree (`ending`). Steps that nobody has written are inferred (`lead`):
+//! the faults, their detection and the recovery, or the phases of a run without faults.
 //!
-//! Its sentences number every node, and hide nothing. A reader applies the stage's names and
-//! rounded times to them, and leaves out what an exercise or a viewpoint hides.
+//! The sentences refer to every node by number, and hide nothing. The code that shows them applies
+//! the stage's names and rounded times, and leaves out what an exercise or a viewpoint hides.
 
 mod causes;
 mod count;
@@ -30,22 +31,23 @@ use quorumscope_engine::declarations::demo;
 use quorumscope_engine::scenario::Scenario;
 use recording::Recording;
 
-/// What an account must get to. The default is the whole run.
+/// The part of a run that an account must reach. The default is the whole run.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Focus {
-    /// The instant of its point, in place of the run's own.
+    /// The instant at which the account should end, instead of the run's own point.
     pub moment: Option<Time>,
     /// The index of an action that the reader has added to the script.
     pub added: Option<usize>,
 }
 
-/// The account of a scenario's run, in [`slices`](quorumscope_engine::replay::slices).
+/// Builds the account of a scenario's run. The work is done in
+/// [`slices`](quorumscope_engine::replay::slices).
 pub async fn build(scenario: &Scenario, Focus { moment, added }: Focus) -> Account {
     let added_at = added.map(|index| scenario.script[index].at);
     let moment = moment.map(|at| at.min(scenario.until));
     let whole = written(scenario).await;
     let whole = whole.filter(|account| Some(account.point.at) >= added_at);
-    // A count has one step, while the reader must see all faults.
+    // A vote count leads up to its point with only one fault, but the reader must see all faults.
     let is_count = matches!(&whole, Some(account) if account.source == PointSource::Count);
     let (steps, point) = match whole {
         Some(account) => written::until(account, moment),
@@ -81,7 +83,8 @@ pub async fn build(scenario: &Scenario, Focus { moment, added }: Focus) -> Accou
     account
 }
 
-/// The written account of two runs that share a figure, ready to be shown.
+/// Returns the written account of twins (two runs that share a figure), ready to be shown, if there
+/// is such an account.
 pub async fn twins(runs: [&Scenario; 2]) -> Option<Twins> {
     let (mut twins, worlds) = written::of_twins(runs).await?;
     showing::complete_twins(&mut twins.account, [&*worlds[0], &*worlds[1]]);

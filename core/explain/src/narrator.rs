@@ -1,4 +1,11 @@
-//! Describes events in sentences, at three levels of detail.
+//! Describes the events of a run in sentences, at three levels of detail.
+//!
+//! A `Narrator` turns an event, or a group of similar events, into a `Line`. The sentences are
+//! templates. A system's `Spec` supplies those that use the protocol's own terms, and the templates
+//! in this file cover what all systems share, such as lost messages and timers.
+//!
+//! The submodules build on this: `story` groups the events of a whole log into lines, `brief` gives
+//! the short captions of playback, and `caption` finds the lines to show while a run is paused.
 
 mod about;
 mod actions;
@@ -53,14 +60,14 @@ pub enum Tone {
     Violation,
 }
 
-/// One event of a line's group.
+/// An event in the group that a line narrates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Member {
     /// The event's id.
     pub id: EventId,
     /// The event's time.
     pub at: Time,
-    /// The node at which it occurred.
+    /// The node at which the event occurred.
     pub node: NodeId,
 }
 
@@ -108,7 +115,7 @@ const VIOLATION: &str = text!("Violation: {Violation}.");
 const WITNESSES: &str = text!("{Witness}.");
 
 impl<'a> Narrator<'a> {
-    /// That of a recorded run, whose events have these `repeats`.
+    /// Creates a narrator for a recorded run. `repeats` lists the run's repeated events.
     pub fn of(world: &'a dyn World, repeats: &'a [(EventId, u32)]) -> Self {
         Self {
             scenario: world.scenario(),
@@ -131,7 +138,7 @@ impl<'a> Narrator<'a> {
         }
     }
 
-    /// The events of the attached log, if any.
+    /// Returns the events of the attached log, or an empty slice if there is no log.
     #[must_use]
     pub fn events(&self) -> &'a [Event] {
         self.event_log.map_or(&[], |run| &run.events)
@@ -189,11 +196,12 @@ impl<'a> Narrator<'a> {
         })
     }
 
-    /// An event's repetition count; 0 for a first occurrence.
+    /// Returns an event's repetition count, which is 0 for a first occurrence.
     pub fn repeat_count(&self, event: EventId) -> u32 {
         let found = self.repeats.binary_search_by_key(&event, |(id, _)| *id);
         let count = found.map_or(0, |index| self.repeats[index].1);
-        // The empty blocks of two branches have one label, so the second may be the other block.
+        // The empty blocks of two branches share a label, so an apparent first repeat may be the
+        // other branch's block.
         let is_empty_block = |event: &Event| matches!(event.kind, EventKind::Sent { kind, label, .. } if label.digest == 0 && self.label_meaning(kind, label) == About::Number);
         let is_other = count == 1
             && self
@@ -236,6 +244,7 @@ impl<'a> Narrator<'a> {
         })
     }
 
+    /// Returns the tone, the sentence and the reason for an event that is not a repeat.
     fn line_parts(
         &self,
         event: &Event,
@@ -353,6 +362,7 @@ impl<'a> Narrator<'a> {
         say(self.beginner_template(kind).unwrap_or_default(), &fields)
     }
 
+    /// Describes the sending of a message, with its recipients. `paper` adds the digest.
     fn sent(
         &self,
         event: &Event,
@@ -421,6 +431,8 @@ impl<'a> Narrator<'a> {
         )
     }
 
+    /// Describes the application of a rule. The reason gives the rule's subject and, at the `Paper`
+    /// level, cites its source.
     fn rule(
         &self,
         rule: &Rule,
@@ -456,7 +468,8 @@ impl<'a> Narrator<'a> {
         (Tone::Step, sentence, why)
     }
 
-    /// Whether a level narrates an event. Checked first, because most events are not narrated.
+    /// Returns whether `level` narrates an event. Callers check this first, because most events are
+    /// not narrated.
     #[must_use]
     pub fn is_narrated(&self, event: &Event, level: Level) -> bool {
         // A Byzantine node's progress reports are unreliable, so omit them from the summary level.
@@ -484,6 +497,7 @@ impl<'a> Narrator<'a> {
         level >= min_level
     }
 
+    /// Describes a violation of a property, with the witness as the reason.
     fn violation(&self, property: u8, witness: u32) -> Option<LineParts> {
         let property = self.properties.get(usize::from(property))?;
         let witness = property.witnesses.get(witness as usize);
@@ -507,7 +521,7 @@ impl<'a> Narrator<'a> {
     }
 }
 
-/// The text of a sentence fragment, unless it is empty.
+/// Returns the text of a sentence fragment, unless it is empty.
 fn non_empty(part: &Rendered) -> Option<&str> {
     (!part.text.is_empty()).then_some(&part.text)
 }
@@ -518,7 +532,8 @@ fn merge_args(mut sentence: Rendered, mut part: Rendered) -> Rendered {
     sentence
 }
 
-/// Routine drops by crashed, silent or withholding nodes are omitted at the summary level.
+/// Returns the lowest level that narrates a loss. The summary omits routine drops by crashed,
+/// silent or withholding nodes.
 fn drop_level(reason: DropReason) -> Level {
     match reason {
         DropReason::Crashed | DropReason::Silent | DropReason::Withheld => Level::Steps,
@@ -526,7 +541,7 @@ fn drop_level(reason: DropReason) -> Level {
     }
 }
 
-/// Why a message was lost, in words.
+/// Returns a sentence that says why a message was lost.
 #[must_use]
 pub fn drop_reason(reason: DropReason) -> &'static str {
     match reason {
@@ -541,7 +556,7 @@ pub fn drop_reason(reason: DropReason) -> &'static str {
     }
 }
 
-/// A digest as a short name; the null request has none.
+/// Formats a digest as four hexadecimal digits, or as "null" for the null request.
 #[must_use]
 pub fn digest(digest: u64) -> String {
     if digest == 0 {

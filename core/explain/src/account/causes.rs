@@ -1,5 +1,8 @@
-//! The steps that an account cannot leave out: the traitors, the faults and the changes of leader.
-//! Where they are too many, the rest are counted.
+//! Finds the steps that an account cannot leave out: the traitors, the faults and the changes of
+//! leader.
+//!
+//! An account has room for only a few steps. If a run has too many faults, the most important ones
+//! get a step each, and one further step says how many others there were.
 
 use super::lead::of_beat;
 use crate::outcome::explainer::fields;
@@ -16,21 +19,23 @@ use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 
-/// The most steps about faults, the one that counts the rest included.
+/// The maximum number of steps about faults, including the step that counts the omitted faults.
 const MAX_CAUSES: usize = 5;
 
 /// The faults or the repairs of one instant.
 struct SimultaneousFaults {
     step: AccountStep,
-    /// How many they are.
+    /// The number of faults or repairs.
     count: usize,
     /// Whether the account would mislead without them.
     is_decisive: bool,
     is_repair: bool,
 }
 
-/// The faults of a run up to its present. `added` is the reader's own action. A demo's passages tell
-/// its random crashes themselves.
+/// Returns the steps for the faults that have begun by the run's present instant.
+///
+/// `added` is the script index of the reader's own action. `tells_random` says whether to include
+/// random crashes, which a demo's passages describe themselves.
 pub(super) fn faults_so_far(
     world: &dyn World,
     stories: &[Story],
@@ -91,7 +96,7 @@ pub(super) fn faults_so_far(
     steps
 }
 
-/// The step of an action that has no story.
+/// Returns the step for an action that has no story.
 pub(super) fn of_action(world: &dyn World, action: &FaultInjection) -> AccountStep {
     let mut step = AccountStep::new(
         action.at,
@@ -101,7 +106,7 @@ pub(super) fn of_action(world: &dyn World, action: &FaultInjection) -> AccountSt
     step
 }
 
-/// One step for the traitors that take up one behaviour together.
+/// Returns one cause for each group of traitors that adopt the same behaviour at the same instant.
 fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<SimultaneousFaults> {
     let mut groups: Vec<(&Fault, Vec<NodeId>)> = Vec::new();
     for fault in begun.iter().filter(|fault| fault.is_traitor()) {
@@ -134,14 +139,16 @@ fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<SimultaneousFaults> {
     groups.into_iter().map(cause).collect()
 }
 
-/// Keeps the decisive causes, the first and the latest, and counts the others at the last of them.
+/// Turns the causes into at most `MAX_CAUSES` steps. If there are too many, the decisive causes,
+/// the first and the latest are kept, and one step counts the others at the time of the last of
+/// them.
 fn told_or_counted(all: Vec<SimultaneousFaults>) -> Vec<AccountStep> {
     if all.len() <= MAX_CAUSES {
         return all.into_iter().map(|cause| cause.step).collect();
     }
     let decisive = (0..all.len()).filter(|index| all[*index].is_decisive);
     let mut kept = Vec::new();
-    // The end of a fault makes no sense without its beginning.
+    // Repairs are kept last, because the end of a fault makes no sense without its beginning.
     let latest = sorted_by_key((0..all.len()).rev().collect(), |index| {
         all[*index].is_repair.into()
     });
@@ -165,7 +172,8 @@ fn told_or_counted(all: Vec<SimultaneousFaults>) -> Vec<AccountStep> {
     steps
 }
 
-/// Only the first random crash has a story, so one step counts them all.
+/// Returns a step that counts the random crashes, if there were several. Only the first of them has
+/// a story.
 fn random_crashes(world: &dyn World) -> Option<AccountStep> {
     let events = world.event_log().events.iter();
     let mut crashes = events.filter(|event| event.kind == EventKind::RandomCrash);
@@ -175,7 +183,8 @@ fn random_crashes(world: &dyn World) -> Option<AccountStep> {
     Some(AccountStep::new(last.at, sentence))
 }
 
-/// The first change of leader, and the last, which counts them if there are more.
+/// Returns steps for the first and the last change of leader. If there are more than two changes,
+/// the last step counts them.
 pub(super) fn successions(
     world: &dyn World,
     stories: &[Story],

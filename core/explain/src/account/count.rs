@@ -1,7 +1,12 @@
-//! The account of a fault of one message: what its recipient has counted.
+//! Builds the account of a run in which a fault strikes a single message. The account ends on the
+//! votes or replies that the recipient has counted.
 //!
-//! It reads a system's [`Voting`]s, and names no system. Where the trace does not show what a node
-//! counts, there is no such account, and the run has its usual one.
+//! `struck` finds the message in the trace, `held` reconstructs the recipient's votes, and
+//! `replies` handles replies to a client. This module chooses the sentence, according to whether
+//! the recipient still reached a quorum.
+//!
+//! The code reads a system's [`Voting`] declarations, and names no system. If the trace does not
+//! show what a node counts, the run gets its usual account instead.
 
 mod held;
 mod replies;
@@ -45,8 +50,10 @@ const UNPROPOSED: &str = text!(
 );
 const LEFT_BEHIND: &str = text!("In the end, {behind} {behind:is|are} behind the others.");
 
-/// The account of a run whose last fault strikes one vote or reply. A violation matters more, and a
-/// node that lacks a rule may count otherwise.
+/// Returns the account of a run whose last fault strikes one vote or reply.
+///
+/// Returns `None` if a property is violated, which matters more, or if a rule has been removed,
+/// since nodes may then count differently.
 pub(super) async fn vote_count_account(scenario: &Scenario) -> Option<Account> {
     let is_fault = |action: &FaultInjection| action.is_failure() || action.liar().is_some();
     let last = scenario.script.iter().rposition(is_fault)?;
@@ -74,7 +81,7 @@ pub(super) async fn vote_count_account(scenario: &Scenario) -> Option<Account> {
     Some(Account::new(vec![cause], point, PointSource::Count))
 }
 
-/// The count that a struck vote is part of, unless the voters change during the run.
+/// Returns the count to which a struck vote belongs, or `None` if the voters change during the run.
 fn of_vote<'a>(world: &'a dyn World, voting: &'static Voting, struck: Struck) -> Option<Count<'a>> {
     let (voters, quorum) = electorate(world, voting)
         .filter(|last| electorate(&*open(world.scenario()), voting).as_ref() == Some(last))?;
@@ -88,7 +95,7 @@ fn of_vote<'a>(world: &'a dyn World, voting: &'static Voting, struck: Struck) ->
     Count::of(poll, struck)
 }
 
-/// The voters, and the size of a quorum.
+/// Returns the voters and the size of a quorum.
 fn electorate(world: &dyn World, voting: &Voting) -> Option<(Vec<NodeId>, usize)> {
     if let Some(own) = voting.electorate {
         return own(world);
@@ -98,7 +105,7 @@ fn electorate(world: &dyn World, voting: &Voting) -> Option<(Vec<NodeId>, usize)
     Some((servers.collect(), sizes.quorum as usize))
 }
 
-/// The correct voters that have executed less than another by the end of the run.
+/// Returns the correct voters that have executed less than some other voter by the end of the run.
 fn laggards(poll: &Poll<'_>) -> Vec<NodeId> {
     let reached = |node: NodeId| poll.world.executed(node).last().map(|entry| entry.sequence);
     let mut correct = poll.voters.clone();
@@ -121,6 +128,8 @@ struct Count<'a> {
 }
 
 impl<'a> Count<'a> {
+    /// Counts the votes at the recipient of `struck`. Returns `None` if the trace does not give a
+    /// reliable count.
     fn of(poll: Poll<'a>, struck: Struck) -> Option<Self> {
         let world = poll.world;
         let transit = struck.transit;
@@ -136,10 +145,12 @@ impl<'a> Count<'a> {
             (votes.iter()).any(|&(at, voter)| voter == transit.from && at < transit.sent);
         let mut voters = votes.iter().map(|(_, voter)| *voter);
         let is_counted = if struck.is_proposal(world) {
-            // It stands for a vote only where its recipient also counts those of others.
+            // A proposal stands for a vote only if its recipient also counts the votes of other
+            // nodes.
             voters.any(|voter| voter != transit.from && voter != transit.to)
         } else {
-            // A voter may count itself without any event.
+            // A voter may count its own vote without any event, so require that the trace shows
+            // that vote.
             !poll.voters.contains(&transit.to) || held.has_voted()
         };
         let is_in_count = |other: &Struck| {
@@ -166,7 +177,7 @@ impl<'a> Count<'a> {
                 .copied()
                 .filter(|node| senders.contains(node)),
         );
-        // A crash may erase votes.
+        // A crash may erase votes, so the recipient must never have crashed.
         (is_counted && !is_repeat && status.honest && status.crashes == 0).then_some(Self {
             poll,
             struck,
@@ -181,7 +192,7 @@ impl<'a> Count<'a> {
         (0..self.poll.world.scenario().total_nodes()).map(NodeId)
     }
 
-    /// The point, after the fault that `began` at an instant.
+    /// Returns the last step of the account. `began` is the time of the fault.
     fn point(&self, began: Time) -> Option<AccountStep> {
         let votes = self.held.votes_for(self.value)?;
         let earliest = self.struck.settled(began);
@@ -204,7 +215,8 @@ impl<'a> Count<'a> {
         }
     }
 
-    /// The votes for a proposal that never reaches the node.
+    /// Returns the step for a node that has votes for a proposal, but never receives the proposal
+    /// itself.
     fn unproposed(&self, votes: &[(Time, NodeId)], earliest: Time) -> Option<AccountStep> {
         let has_voted = |node: &NodeId| votes.iter().any(|(_, voter)| voter == node);
         // A node that votes for the value has learnt it in another way.
@@ -220,7 +232,8 @@ impl<'a> Count<'a> {
         Some(followed_by(step, say(LEFT_BEHIND, &fields)))
     }
 
-    /// The votes at an instant by which the `last` voter has completed the quorum.
+    /// Returns the step for a node that has its quorum at time `at`. The vote of `last` completed
+    /// the quorum.
     fn reached(&self, votes: &[(Time, NodeId)], at: Time, last: NodeId) -> Option<AccountStep> {
         let transit = self.struck.transit;
         let has_voted = |node: &NodeId| votes.iter().any(|vote| vote.0 <= at && vote.1 == *node);
@@ -242,7 +255,8 @@ impl<'a> Count<'a> {
         ))
     }
 
-    /// The votes that the faults have kept from a quorum, and what follows.
+    /// Returns the step for a node that misses its quorum because of the faults. The step names the
+    /// missing votes, and says what happens next.
     fn missed(&self, votes: &[(Time, NodeId)], earliest: Time) -> Option<AccountStep> {
         let mut missing = self.hindered.clone();
         missing.retain(|node| votes.iter().all(|(_, voter)| voter != node));
@@ -262,7 +276,8 @@ impl<'a> Count<'a> {
             (Some(at), stop) if stop.is_none_or(|(end, _)| at < end) => {
                 (at, text!("It falls behind {others}."))
             }
-            // At the timeout itself, the picture has moved on.
+            // Stop just before the timeout, because the picture has already changed at the timeout
+            // itself.
             (_, Some((at, Stop::Timeout))) => {
                 (Time(at.0.checked_sub(1)?), text!("So it times out."))
             }
@@ -277,6 +292,7 @@ impl<'a> Count<'a> {
         (at >= settled).then(|| followed_by(step, say(sequel, &fields)))
     }
 
+    /// Returns the template fields that all sentences about a count share.
     fn fields(&self, count: usize) -> Option<Fields<'a>> {
         let world = self.poll.world;
         let node = self.struck.transit.to;
@@ -299,7 +315,7 @@ impl<'a> Count<'a> {
     }
 }
 
-/// A step with one more sentence, and with the nodes that this names.
+/// Appends the sentence `sequel` to a step, together with the nodes that the sentence names.
 fn followed_by(mut step: AccountStep, sequel: Rendered) -> AccountStep {
     let sequel = AccountStep::naming(step.at, sequel);
     step.sentence = format!("{} {}", step.sentence, sequel.sentence);

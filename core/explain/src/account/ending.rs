@@ -1,4 +1,9 @@
-//! Chooses the ending of a run, and finds the point of a run that nobody has written about.
+//! Chooses the words with which a run ends, and infers the point (the last step of the account) of
+//! a run that nobody has written about.
+//!
+//! The closing caption, figures and stills all choose their last words with `Ending::choose`. An
+//! inferred point is normally the run's outcome. If the caller asks for a particular moment, the
+//! point describes what happens then.
 
 use super::recording::Recording;
 use crate::narrator::caption::{fallback, most_severe, violations};
@@ -19,9 +24,9 @@ use quorumscope_engine::t;
 use quorumscope_engine::text::times::rounded;
 use quorumscope_engine::world::{World, issued_requests};
 
-/// A run with more events is told as far as it has come.
+/// A run with more events than this is explained only as far as it has come.
 const MAX_EVENTS: u64 = 50_000_000;
-/// So many requests are a load.
+/// The number of requests from which a run counts as being under load.
 const MANY_REQUESTS: usize = 20;
 
 /// The words with which the closing caption, a figure or a still ends.
@@ -66,15 +71,16 @@ impl Ending {
     }
 }
 
-/// A written account, with the ending that a figure gives it.
+/// Gives a written account the ending that a figure would show.
 pub(super) fn of_written(mut account: Account) -> Account {
     let ending = Ending::choose(Some(&account), None, String::new, account.point.at);
     account.point.sentence = ending.text;
     account
 }
 
-/// The outcome's ending, where all that it says has happened. That is never before the story of an
-/// action that the reader has `added`.
+/// Returns an account whose point is the outcome's ending, at an instant when everything that the
+/// ending says has happened. That instant is never before the story of an action that the reader
+/// has `added`.
 pub(super) async fn ending_account(
     scenario: &Scenario,
     stories: &[Story],
@@ -114,7 +120,8 @@ pub(super) async fn ending_account(
     account
 }
 
-/// The middle of the load of a service without faults. At its end, every queue is empty.
+/// Returns an instant in the middle of the load, for a service with queues and without faults. The
+/// end of such a run shows little, because every queue is empty.
 fn under_load(world: &dyn World) -> Option<Time> {
     let scenario = world.scenario();
     let has_queues = matches!(scenario.spec.schematic, Some(Schematic::Queues(_)));
@@ -126,6 +133,7 @@ fn under_load(world: &dyn World) -> Option<Time> {
     (times.len() >= MANY_REQUESTS).then(|| Time(times[times.len() / 2]))
 }
 
+/// Returns an account whose point states `outcome` at time `at`.
 fn of_outcome(outcome: &Outcome, world: &dyn World, at: Time) -> Account {
     let violated = (outcome.property()).filter(|_| outcome.kind() == OutcomeKind::Violated);
     let witness = violated.and_then(|index| world.properties()[index].witnesses.first());
@@ -142,7 +150,8 @@ fn of_outcome(outcome: &Outcome, world: &dyn World, at: Time) -> Account {
     account
 }
 
-/// What happens at a moment: a violation, a beat, or else the latest event.
+/// Returns an account whose point describes `moment`: a violation, or else a beat of a story, or
+/// else the latest event.
 pub(super) async fn at(scenario: &Scenario, stories: &[Story], moment: Time) -> Account {
     let run = Recording::until(scenario, moment).await;
     let world = &*run.world;
@@ -184,14 +193,15 @@ const fn inferred(point: AccountStep, callouts: Callouts) -> Account {
     account
 }
 
+/// Returns a point that gives the result so far of a run that has not ended.
 fn so_far(world: &dyn World) -> AccountStep {
     let ending = Ending::choose(None, None, || result(world), world.now());
     let note = t!("The run is not over yet.");
     AccountStep::new(world.now(), format!("{} {note}", ending.text))
 }
 
-/// What a reason says of a run before any replay: its gravest violation, or else its result. It
-/// stands in where the run has not ended, or may not be replayed.
+/// Describes a run without any replay: returns its most severe violation, or else its result. This
+/// text stands in for the outcome's reason if the run has not ended, or may not be replayed.
 #[must_use]
 pub fn result(world: &dyn World) -> String {
     // What a service gives up by design must not hide its failed requests.

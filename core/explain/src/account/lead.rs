@@ -1,8 +1,11 @@
-//! Chooses the inferred steps that lead to a point.
+//! Chooses the inferred steps that lead up to the point (the last step) of an account.
 //!
-//! The causes and the system's episodes are always told. The beats of the causes' stories and the
-//! protocol's own steps compete for the remaining room, by rank. After a fault, the protocol's usual
-//! steps only fill a short account: the first that the fault meets, and those just before the point.
+//! The causes (faults and changes of leader) and the system's declared episodes are always
+//! included. The beats of the faults' stories and the protocol's own steps compete for the
+//! remaining room, in the order of their `Rank`.
+//!
+//! After a fault, the protocol's usual steps serve only to fill a short account. The steps used are
+//! the first after the fault, and those just before the point.
 
 use super::recording::Recording;
 use super::{causes, passages, protocol};
@@ -19,17 +22,18 @@ use quorumscope_engine::replay::slices::pause;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// The most steps before the point, unless the causes leave no room for these many reactions.
+/// The maximum number of steps before the point. The limit grows if the causes leave no room for
+/// `MIN_REACTIONS` further steps.
 const MAX_STEPS: usize = 6;
 const MIN_REACTIONS: usize = 2;
-/// The protocol's usual steps fill the account of a fault up to this many, and single events any
-/// account up to one fewer.
+/// The length up to which the protocol's usual steps fill the account of a fault. Single events
+/// fill any account up to one step fewer.
 const MIN_STEPS: usize = 4;
-/// The most steps of the ranks `Deviation` and `Unusual`.
+/// The maximum number of steps of rank `Deviation`. `MAX_UNUSUAL` is the same limit for `Unusual`.
 const MAX_DEVIATIONS: usize = 3;
 const MAX_UNUSUAL: usize = 2;
 
-/// What a step tells, the most telling first.
+/// The kind of a candidate step. More informative kinds come first, and are chosen first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
     /// The first detection, recovery or stall.
@@ -55,7 +59,7 @@ pub(super) enum Rank {
 
 pub(super) type Candidate = (Rank, AccountStep);
 
-/// The steps of a recorded run before the point of its account.
+/// Returns the steps of a recorded run that come before the point of its account, in order of time.
 pub(super) async fn lead_steps(
     run: &Recording,
     stories: &[Story],
@@ -124,7 +128,7 @@ pub(super) async fn lead_steps(
     in_order(chosen)
 }
 
-/// The steps of the system's episodes that come before the point.
+/// Returns the steps of the system's episodes that come before the point.
 fn episodes(run: &Recording, point: &AccountStep) -> Vec<AccountStep> {
     let declared = registry::system(run.world.scenario().spec.name)
         .accounts()
@@ -134,8 +138,8 @@ fn episodes(run: &Recording, point: &AccountStep) -> Vec<AccountStep> {
     steps.filter(|step| step.at < point.at).collect()
 }
 
-/// Fills a short account of a fault: with the first of the `usual` steps, with those of the `latest`
-/// that follow all others, and then with rules.
+/// Pads a short account of a fault. Adds the first of the `usual` steps, then the `latest` steps
+/// that follow all others, and finally steps about rules.
 fn fill(
     chosen: &mut Vec<AccountStep>,
     usual: Vec<Candidate>,
@@ -146,7 +150,8 @@ fn fill(
         usual.into_iter().partition(|(rank, _)| *rank == Rank::Rule);
     let has_phases = declared.iter().any(|(rank, _)| *rank == Rank::Phase);
     let first = declared.into_iter().min_by_key(|(_, step)| step.at);
-    // Across a later fault or repair, the latest phases would seem to continue it.
+    // After a later fault or repair, the latest phases would wrongly seem to continue the first
+    // step.
     let is_stale = |(_, first): &Candidate| {
         has_phases
             && latest.len() >= MIN_STEPS - 1
@@ -169,12 +174,13 @@ fn fill(
     }
 }
 
-/// Of the steps of one instant, the causes come first.
+/// Sorts steps by time. Within one instant, the causes come first.
 fn in_order(steps: Vec<AccountStep>) -> Vec<AccountStep> {
     sorted_by_key(steps, |step| 2 * step.at.0 + u64::from(!step.is_cause))
 }
 
-/// A beat as a step. Its messages are under way a little after its start.
+/// Converts a beat of a story to a step. The clearest instant is a little after the beat's start,
+/// when its messages are under way.
 pub(super) fn of_beat(beat: &Beat, world: &dyn World) -> AccountStep {
     let start = beat.during.start;
     let end = beat.during.end;
@@ -187,7 +193,10 @@ pub(super) fn of_beat(beat: &Beat, world: &dyn World) -> AccountStep {
     step
 }
 
-/// The beats after the faults. Those of new leaders are causes, if the run `has_changes` of leader.
+/// Returns the beats that follow the faults, as candidates.
+///
+/// If the run `has_changes` of leader, beats about new leaders are left out, because they are
+/// already causes. `tells_results` says whether to include beats about the result of the work.
 fn beats(
     world: &dyn World,
     stories: &[Story],
@@ -203,10 +212,10 @@ fn beats(
         for beat in story.beats.iter().skip(1) {
             let is_told = match beat.about {
                 About::WholeRun => false,
-                // Beside a later fault, it may be the cost of an earlier one.
+                // After a second fault, a cost may be due to the earlier fault.
                 About::Cost => faults == 1,
                 About::Leader(_) => !has_changes,
-                // That a request passes says nothing about a traitor, who may act later.
+                // A successful request says nothing about a traitor, who may act later.
                 About::Work => !story.is_attack && (beat.part != BeatRole::Result || tells_results),
                 // The point tells a violation that has just happened.
                 About::Event if beat.part == BeatRole::Violation => {
@@ -234,8 +243,11 @@ fn beats(
     all
 }
 
-/// The first action of each kind that strains the system from an instant on, and is no failure. One
-/// of several at once, such as the drift of one clock among all, would seem to stand out.
+/// Returns the first action of each kind, from `since` on, that strains the system without being a
+/// failure.
+///
+/// Simultaneous actions of one kind, such as the drifts of all clocks, are skipped, because the
+/// chosen action would seem to stand out.
 fn stresses(world: &dyn World, since: Time) -> Vec<Candidate> {
     let mut all = Vec::new();
     let mut seen = Vec::new();
@@ -258,7 +270,7 @@ fn stresses(world: &dyn World, since: Time) -> Vec<Candidate> {
     all
 }
 
-/// Adds the most telling candidates before the point, until there are `most`.
+/// Adds the best-ranked candidates before the point to `chosen`, until `chosen` has `most` steps.
 fn choose(
     chosen: &mut Vec<AccountStep>,
     mut all: Vec<Candidate>,
@@ -272,7 +284,7 @@ fn choose(
     let all = sorted_by_key(all, |(rank, _)| *rank as u64);
     for rivals in all.chunk_by(|one, other| one.0 == other.0) {
         let rank = rivals[0].0;
-        // One instant gets one step, unless two declared captions or two beats follow each other.
+        // Each instant gets one step, unless two declared captions or two beats follow each other.
         let earlier = if rank == Rank::Brief {
             chosen.len()
         } else {
@@ -293,7 +305,7 @@ fn choose(
         let (count, room) = match rank {
             Rank::Deviation => (fresh.len(), room.min(MAX_DEVIATIONS)),
             Rank::Unusual => (fresh.len(), room.min(MAX_UNUSUAL)),
-            // The point shows the end of the last phase, so that one gives way first.
+            // The point shows the end of the last phase, so that phase is dropped first.
             Rank::Phase if fresh.len() > room => (fresh.len() - 1, room),
             _ => (fresh.len(), room),
         };
@@ -305,7 +317,7 @@ fn choose(
     }
 }
 
-/// At most `room` of `count` indices, evenly apart from the first to the last.
+/// Picks at most `room` of `count` indices, evenly spaced from the first to the last.
 fn spread(count: usize, room: usize) -> impl Iterator<Item = usize> {
     let taken = count.min(room);
     (0..taken).map(move |index| index * (count - 1) / (taken - 1).max(1))

@@ -1,5 +1,8 @@
-//! The passages of a demo's account. They follow one request and then state the problem. They go on
-//! after a fault, joined with the key beats of its story.
+//! Lays out the passages of a demo along a run.
+//!
+//! A passage is a written step of the demo's account. The passages follow one request, and then
+//! state the problem. After a fault they continue, interleaved with the key beats of the fault's
+//! story, such as its detection and the recovery.
 
 use super::lead::{Candidate, Rank, of_beat};
 use super::recording::Recording;
@@ -10,19 +13,19 @@ use quorumscope_engine::declarations::account::{AccountStep, WrittenStep};
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
 
-/// The least time of one passage at its speed, in milliseconds.
+/// The minimum playback time of one passage, in milliseconds.
 pub const MIN_MS: f64 = 2_400.0;
 
 /// A step of a demo's account, with the event at which it begins.
 #[derive(Clone)]
 pub struct Passage {
-    /// The step.
+    /// The written step.
     pub step: &'static WrittenStep,
-    /// The event.
+    /// The event at which the step begins.
     pub event: Event,
 }
 
-/// What a part of the run tells.
+/// The content of a part of the run.
 pub enum Told {
     /// A passage of the demo.
     Passage(Passage),
@@ -32,9 +35,9 @@ pub enum Told {
 
 /// A part of the run, which lasts until the next.
 pub struct Part {
-    /// When it begins.
+    /// The time at which the part begins.
     pub from: Time,
-    /// What it tells.
+    /// The passage or the beat that the part shows.
     pub told: Told,
 }
 
@@ -44,12 +47,12 @@ pub struct Passages {
     pub parts: Vec<Part>,
     /// The speed of the beats, in simulated milliseconds per second.
     pub speed: u32,
-    /// When the work is done.
+    /// The time at which the last request ends, or `Time::NEVER`.
     pub done: Time,
 }
 
-/// The beats of a story that join the passages: the fault, and if it `is_new`, the first wait,
-/// detection and repair. The conclusion tells what became of the requests.
+/// Returns the beats of a story that join the passages: the fault and, if the story `is_new`, the
+/// first wait, detection and repair. What became of the requests is left to the conclusion.
 fn key_beats<'a>(story: &'a Story, is_new: bool, world: &dyn World) -> Vec<&'a Beat> {
     let is_repair = story.has(story::BeatRole::Return);
     let membership = &world.scenario().membership;
@@ -67,7 +70,7 @@ fn key_beats<'a>(story: &'a Story, is_new: bool, world: &dyn World) -> Vec<&'a B
     chosen
 }
 
-/// Whether the passage that a beat has interrupted is still true after it.
+/// Returns whether the passage that `beat` has interrupted is still true after the beat.
 fn resumes(story: &Story, beat: &Beat) -> bool {
     match beat.part {
         story::BeatRole::Fault | story::BeatRole::Return => {
@@ -78,7 +81,8 @@ fn resumes(story: &Story, beat: &Beat) -> bool {
     }
 }
 
-/// When the passages begin: at the start, and again with a job that only a fault has brought.
+/// Returns the times at which the passages begin: the start of the run, and again each job that
+/// only a fault has brought about.
 fn beginnings(world: &dyn World, stories: &[Story]) -> Vec<Time> {
     let jobs = || world.event_log().requests.iter().flatten();
     let later = stories.iter().filter_map(|story| {
@@ -91,8 +95,8 @@ fn beginnings(world: &dyn World, stories: &[Story]) -> Vec<Time> {
 }
 
 impl Passages {
-    /// Those of a run that was simulated to its end. `added` is the script action that the visitor
-    /// has just added.
+    /// Lays out the `declared` steps along a run that was simulated to its end. `added` is the
+    /// index of the script action that the visitor has just added.
     pub fn of(
         declared: &'static [WrittenStep],
         world: &dyn World,
@@ -135,7 +139,7 @@ impl Passages {
         all
     }
 
-    /// Adds a part, in place of one that begins at the same instant.
+    /// Adds a part, replacing any part that begins at the same instant.
     fn insert(&mut self, from: Time, told: Told) {
         self.parts.retain(|other| other.from != from);
         let place = self.parts.partition_point(|other| other.from < from);
@@ -179,7 +183,7 @@ impl Passages {
         }
     }
 
-    /// The passage that has begun last at an instant.
+    /// Returns the latest passage that has begun by `at`.
     fn passage_at(&self, at: Time) -> Option<Passage> {
         let mut begun = self.parts.iter().rev().filter(|part| part.from <= at);
         begun.find_map(|part| match &part.told {
@@ -189,7 +193,8 @@ impl Passages {
     }
 }
 
-/// The passages of a run and the beats between them, apart from the faults themselves.
+/// Returns the passages of a run and the beats between them as candidate steps. The faults
+/// themselves are left out.
 pub(super) async fn candidates(
     declared: &'static [WrittenStep],
     world: &dyn World,
@@ -225,8 +230,11 @@ pub(super) async fn candidates(
     all
 }
 
-/// The instant that shows a demo's first passage, which follows a request until it is `over`. That
-/// is its middle, unless no message travels then: in that case, halfway along the last one before.
+/// Returns the instant that best shows a demo's first passage, which follows a request until the
+/// time `over`.
+///
+/// The instant is the middle of the passage. If no message travels then, the instant is halfway
+/// along the last message before.
 fn under_way(over: Time, world: &dyn World) -> Time {
     let middle = Time(over.0 / 2);
     let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);

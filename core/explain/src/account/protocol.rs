@@ -1,5 +1,8 @@
-//! The steps that the protocol itself offers an account: its phases, its declared events, and what
-//! sets this run apart from the system's default one.
+//! Collects the candidate steps that the protocol itself offers to an account.
+//!
+//! There are three sources: the protocol's phases, the events for which the system declares a
+//! caption, and events that the system's default run does not have. Each candidate gets a rank, and
+//! `lead` chooses among them.
 
 use super::lead::{Candidate, Rank};
 use super::recording::Recording;
@@ -16,14 +19,14 @@ use quorumscope_engine::scenario::{Scenario, Traitors};
 use quorumscope_engine::trace::{DropReason, Event, EventKind, event_index};
 use quorumscope_engine::world::{World, open};
 
-/// The steps of a system's default run in which its usual events are looked for.
+/// The number of simulation steps of the default run that are searched for a system's usual events.
 const USUAL_STEPS: u64 = 3_000;
 /// How many stretches of phases are read from the first fault on.
 const MAX_STRETCHES: usize = 40;
 /// How many steps just before the point are offered.
 const MAX_LATEST: usize = 4;
 
-/// An account hides nothing.
+/// A viewer that sees everything, since an account hides nothing.
 struct Observer;
 
 impl Viewer for Observer {
@@ -40,13 +43,13 @@ impl Viewer for Observer {
     }
 }
 
-/// The first step of each kind from an instant on.
+/// Returns the first step of each kind from `since` on.
 pub(super) fn candidates(run: &Recording, stories: &[Story], since: Time) -> Vec<Candidate> {
     let mut events = unusual_events(run, stories);
     let narrator = run.narrator();
     let later = narrator.events().iter().filter(|event| event.at >= since);
     events.extend(briefs(run, later));
-    // A beat has told what its nodes do.
+    // Drop the events that a detection or recovery beat already describes.
     let delay = narrator.scenario.latency.sampled_mean();
     let beats = stories.iter().flat_map(|story| &story.beats);
     let beats = beats.filter(|beat| beat.during.start < run.world.now());
@@ -63,7 +66,8 @@ pub(super) fn candidates(run: &Recording, stories: &[Story], since: Time) -> Vec
     [phases(run, since), events].concat()
 }
 
-/// The phases, or else the declared events, from an instant to the end of the run, the latest first.
+/// Returns steps for the last phases since `since`, or else for the last declared events. The
+/// latest step comes first.
 pub(super) fn latest(run: &Recording, since: Time) -> Vec<AccountStep> {
     if !run.is_whole {
         return Vec::new();
@@ -91,14 +95,15 @@ fn is_request(stretch: &Stretch) -> bool {
     stretch.brief.caption == Brief::REQUEST
 }
 
-/// The caption of a phase, about its messages.
+/// Returns the topic of a stretch of a phase, and a step with its caption and its messages.
 fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, AccountStep) {
     let world = &*run.world;
     let narrator = run.narrator();
     let (topic, sentence) = narrator.phase_caption(world, stretch, &Observer);
     let scenario = world.scenario();
     let events = narrator.events();
-    // The narration of a request names it, which the caption of all clients' requests cannot.
+    // Prefer the narration of the request, which names it. The caption for all clients' requests
+    // cannot.
     let log = world.event_log();
     let request = log
         .event(stretch.event)
@@ -121,12 +126,12 @@ fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, AccountStep) {
     (topic, step)
 }
 
-/// One phase of one request or round, whose caption names a round or a value.
+/// A single phase of one request or round, whose caption names a round or a value.
 #[derive(Clone, Copy)]
 struct Pass {
     phase: usize,
     round: u32,
-    /// It is 0 in a phase that serves all slots.
+    /// The slot, or 0 in a phase that serves all slots.
     slot: u64,
 }
 
@@ -143,14 +148,16 @@ impl Pass {
         })
     }
 
-    /// Whether a `later` one seems to continue this, as "accept B" after "proposes A" would.
+    /// Returns whether `later` would wrongly seem to continue this pass, as "accept B" would after
+    /// "proposes A".
     fn jumps_to(self, later: Self) -> bool {
         let is_other_slot = self.slot != later.slot && self.slot.min(later.slot) > 0;
         self.phase < later.phase && (self.round != later.round || is_other_slot)
     }
 }
 
-/// The first caption of each phase, and of each way in which one deviates.
+/// Returns the first caption of each phase, and of each way in which a phase deviates from the
+/// usual.
 fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
     let briefs = registry::system(run.world.scenario().spec.name).briefs();
     let mut told: Vec<(Topic, Option<Pass>, Candidate)> = Vec::new();
@@ -187,7 +194,7 @@ fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
                 continue;
             }
             false => Rank::Deviation,
-            // That a client asks says nothing about a fault, but it may be all that there is to tell.
+            // A client's request says nothing about a fault, but may be all that there is to tell.
             true if is_request(stretch) && has_faults => Rank::Event,
             true => Rank::Phase,
         };
@@ -196,7 +203,7 @@ fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
     told.into_iter().map(|(.., candidate)| candidate).collect()
 }
 
-/// The caption of the first of these events for each topic that no phase and no cause tells.
+/// Returns the caption of the first of `events` for each topic that no phase and no cause covers.
 fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<Candidate> {
     let narrator = run.narrator();
     let scenario = run.world.scenario();
@@ -215,7 +222,8 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
         };
         seen.push(topic);
         let is_message = matches!(event.kind, EventKind::Sent { .. });
-        // A phase of work is told by the first caption from the rule that begins it on.
+        // A phase of work is represented by the first caption at or after the rule that begins the
+        // phase.
         let mut phases = registry::system(scenario.spec.name).phases().iter();
         begins_phase |= topic.0 == Brief::RULE && phases.any(|phase| phase.rule == Some(topic.1));
         let rank = match narrator.template(topic) {
@@ -242,7 +250,7 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
     all
 }
 
-/// The caption of an event, and of the similar ones of its instant.
+/// Returns a step for an event and for the events with the same topic at the same instant.
 fn brief(narrator: Narrator<'_>, event: &Event) -> Option<AccountStep> {
     let events = narrator.events();
     let topic = narrator.topic(event, &Observer);
@@ -269,7 +277,7 @@ fn brief(narrator: Narrator<'_>, event: &Event) -> Option<AccountStep> {
 /// The class and the name of an event that may set a run apart.
 type Feature = (u8, &'static str);
 
-/// An event's feature, unless that has been `seen`.
+/// Returns an event's feature, unless the feature is already in `seen`.
 fn new_feature(event: &Event, world: &dyn World, seen: &[Feature]) -> Option<Feature> {
     let feature = match event.kind {
         EventKind::RuleApplied(rule, _) => (0, rule.name),
@@ -280,13 +288,13 @@ fn new_feature(event: &Event, world: &dyn World, seen: &[Feature]) -> Option<Fea
     (!seen.contains(&feature)).then_some(feature)
 }
 
-/// Whether an event is a traitor's rule, which describes the correct program that it pretends to
-/// run.
+/// Returns whether an event is a rule applied by a traitor. Such a rule describes only the correct
+/// program that the traitor pretends to run.
 fn is_pretence(event: &Event, traitors: &Traitors) -> bool {
     matches!(event.kind, EventKind::RuleApplied(..)) && traitors.includes(event.node, event.at)
 }
 
-/// Whether an event is the loss of the one message that an action of the script drops.
+/// Returns whether an event is the loss of a single message that a script action drops.
 fn is_dropped_by_hand(event: &Event, scenario: &Scenario) -> bool {
     let drops =
         |action: &FaultInjection| action.fault.name == names::TAMPER && action.at == event.at;
@@ -294,8 +302,9 @@ fn is_dropped_by_hand(event: &Event, scenario: &Scenario) -> bool {
         && scenario.script.iter().any(drops)
 }
 
-/// The first use of each rule, and the first loss, that the system's default run does not have. So
-/// is the first message of a kind, if a traitor sends it.
+/// Returns steps for the first use of each rule, and the first loss of each kind, that the system's
+/// default run does not have. The first message of a new kind also gets a step, if a traitor sends
+/// it.
 fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
     let world = &*run.world;
     let narrator = run.narrator();
@@ -324,7 +333,7 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
                 continue;
             }
             EventKind::Sent { .. } => continue,
-            // The step of its fault has told this loss.
+            // The step of the fault already describes this loss.
             EventKind::Dropped(..) if is_dropped_by_hand(event, scenario) => continue,
             EventKind::RuleApplied(rule, _) if is_declared(rule.name) => {
                 narrator.narrate(event, Level::Paper)
@@ -340,7 +349,7 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
     all
 }
 
-/// Those of the system's default run. A user's program has none.
+/// Returns the features of the system's default run. A user's program has none.
 fn usual_features(scenario: &Scenario) -> Vec<Feature> {
     let mut seen = Vec::new();
     if !scenario.spec.is_programmable() {

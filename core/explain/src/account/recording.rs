@@ -1,4 +1,7 @@
-//! Records the events that an account reads, in slices and in bounded memory.
+//! Replays a scenario and records the events from which an account is built.
+//!
+//! The replay pauses between slices of work. To bound the memory that it needs, recording stops
+//! after a fixed number of events.
 
 use crate::narrator::Narrator;
 use crate::phases::Phases;
@@ -15,12 +18,14 @@ const MAX_RECORDED: u64 = 100_000;
 /// A run up to an instant.
 pub(super) struct Recording {
     pub(super) world: Box<dyn World>,
-    /// Whether its log has all events up to that instant.
+    /// Whether the log has all events up to that instant.
     pub(super) is_whole: bool,
     repeats: Repeats,
 }
 
 impl Recording {
+    /// Runs `scenario` until `end`. After about `MAX_RECORDED` events, the run continues without
+    /// recording.
     pub(super) async fn until(scenario: &Scenario, end: Time) -> Self {
         let (mut world, is_whole) = record(scenario, end, MAX_RECORDED).await;
         if !is_whole {
@@ -48,13 +53,15 @@ impl Recording {
     }
 }
 
-/// An ended run with all of its events, unless it has too many.
+/// Runs a scenario to its end and records all events. Returns `None` if the run exceeds
+/// `max_events`.
 pub(super) async fn whole_run(scenario: &Scenario, max_events: u64) -> Option<Box<dyn World>> {
     let (world, is_whole) = record(scenario, Time::NEVER, max_events).await;
     is_whole.then_some(world)
 }
 
-/// The run up to an instant or a number of events, and whether it has reached that instant.
+/// Records a run until `end`, or until it exceeds `max_events`. Returns the run, and whether it
+/// reached `end`.
 async fn record(scenario: &Scenario, end: Time, max_events: u64) -> (Box<dyn World>, bool) {
     let mut world = open(scenario);
     world.record(true);

@@ -1,5 +1,5 @@
-//! What a picture needs of a step: the nodes and the messages that it is about, and the instant
-//! that shows it best.
+//! Completes the steps of an account with what a picture needs: the nodes and the messages that a
+//! step is about, and the instant that shows the step best.
 
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
@@ -10,7 +10,7 @@ use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_engine::trace::{Event, EventKind, Recipients};
 use quorumscope_engine::world::World;
 
-/// A sentence about more messages is about the whole system.
+/// A step about more messages than this counts as being about the whole system.
 const MAX_MESSAGES: usize = 200;
 
 /// Completes the steps before the point. A passage lasts until the next step.
@@ -29,7 +29,8 @@ pub(super) fn complete_lead(account: &mut Account, world: &dyn World) {
     }
 }
 
-/// A step of twins names nodes alone, since the messages of the two runs differ.
+/// Completes the account of two runs that share a figure. The steps keep only their nodes, since
+/// the messages of the two runs differ.
 pub(super) fn complete_twins(account: &mut Account, worlds: [&dyn World; 2]) {
     for step in &mut account.lead {
         step.clearest = worlds.into_iter().map(|world| clearest(step, world)).max();
@@ -40,7 +41,8 @@ pub(super) fn complete_twins(account: &mut Account, worlds: [&dyn World; 2]) {
     }
 }
 
-/// Gives a step its words for readers, and the recipients of its messages.
+/// Resolves the names of operations in a step's sentence, and adds the recipients of the step's
+/// messages.
 pub(super) fn complete(step: &mut AccountStep, world: &dyn World) {
     step.sentence = Operations::of(world).resolve(&step.sentence);
     add_recipients(step, &world.event_log().events, world.scenario());
@@ -54,7 +56,8 @@ fn add(step: &mut AccountStep, nodes: impl IntoIterator<Item = NodeId>) {
     }
 }
 
-/// The step about the nodes of some events, and their messages with both ends.
+/// Adds the nodes of `events` to a step, together with their messages and the recipients of those
+/// messages.
 pub(super) fn about_events<'a>(
     mut step: AccountStep,
     events: impl IntoIterator<Item = &'a Event>,
@@ -73,7 +76,7 @@ pub(super) fn about_events<'a>(
     step
 }
 
-/// The nodes to which an event sends a message.
+/// Returns the nodes to which an event sends a message.
 fn recipients(event: &Event, scenario: &Scenario) -> Vec<NodeId> {
     let EventKind::Sent { to, .. } = &event.kind else {
         return Vec::new();
@@ -87,8 +90,10 @@ fn recipients(event: &Event, scenario: &Scenario) -> Vec<NodeId> {
     }
 }
 
-/// A step about one sending is about all of its copies. So is one that names only the senders of a
-/// message; one that names some of its recipients is about their copies.
+/// Adds the recipients of a step's messages to its nodes.
+///
+/// A step about one sending covers all copies of the message, and so does a step that names only
+/// the senders. A step that names some of the recipients covers only their copies.
 fn add_recipients(step: &mut AccountStep, events: &[Event], scenario: &Scenario) {
     if step.messages.is_empty() || step.nodes.is_empty() {
         return;
@@ -124,8 +129,8 @@ fn add_recipients(step: &mut AccountStep, events: &[Event], scenario: &Scenario)
     }
 }
 
-/// The instant that shows a step best. A message cannot be seen as it is sent, so a step
-/// that sends any rests where the first to arrive is halfway.
+/// Returns the instant that shows a step best. A message cannot be seen at the moment when it is
+/// sent, so a step that sends messages is shown when the first to arrive is halfway.
 fn clearest(step: &AccountStep, world: &dyn World) -> Time {
     let events = &world.event_log().events;
     let since = &events[events.partition_point(|event| event.at < step.at)..];

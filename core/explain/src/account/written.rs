@@ -1,5 +1,8 @@
-//! Chooses what an author has written about a run, and proves it. None of this links a replay of
-//! another scenario.
+//! Finds the account that an author has written for a run, and proves that its claims hold.
+//!
+//! Written words come from the scenario's notes, from a preset, or from the accounts that a demo or
+//! a system declares. A declared account is used only if the recorded run bears it out. Nothing
+//! here replays a different scenario, so callers do not link the code for such replays.
 
 use super::count;
 use super::recording::{Recording, whole_run};
@@ -16,12 +19,18 @@ use quorumscope_engine::replay::trials::{LONGEST_RUN, Trials};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 
-/// The most events of a run whose claims are checked. A demo has no other words, so it gets more.
+/// The maximum number of events in a run whose claims are checked. A demo has no other words to
+/// fall back on, so its limit is higher.
 pub(super) const MAX_EVENTS: u64 = 50_000;
 
-/// The scenario's notes, else the point of an unchanged preset, else the count of a vote that the
-/// last fault has struck, else the first account of its demo or system whose claims hold. It works
-/// in [`slices`](quorumscope_engine::replay::slices).
+/// Returns the written account of a scenario's run, if there is one. The work is done in
+/// [`slices`](quorumscope_engine::replay::slices).
+///
+/// The sources, in order of preference, are:
+/// - the scenario's notes;
+/// - the point of an unchanged preset;
+/// - the count of a vote that the last fault has struck;
+/// - the first account of the demo or system whose claims hold.
 pub async fn written(scenario: &Scenario) -> Option<Account> {
     let notes = scenario.reached_notes().into_iter();
     let mut notes = Vec::from_iter(notes.map(|note| AccountStep::new(note.at, &*note.text)));
@@ -43,10 +52,13 @@ pub async fn written(scenario: &Scenario) -> Option<Account> {
     Some(account)
 }
 
+/// Returns the declared point of the preset that `scenario` matches, and which violations to call
+/// out.
 async fn of_preset(scenario: &Scenario) -> Option<(AccountStep, Callouts)> {
     let preset = presets::matching(scenario)?;
     let point = registry::system(scenario.spec.name).point(preset.name)?;
-    // Its sentence has the preset's own names for nodes and requests.
+    // The sentence uses the preset's own names for nodes and requests, so the membership must be
+    // unchanged.
     let statement =
         (point.statement).filter(|_| preset.scenario().membership == scenario.membership)?;
     let trials = Trials::default();
@@ -59,6 +71,7 @@ async fn of_preset(scenario: &Scenario) -> Option<(AccountStep, Callouts)> {
     Some((point.step(&*world)?, callouts))
 }
 
+/// Returns the first declared account of the demo or system whose claims hold for this run.
 async fn of_system(scenario: &Scenario) -> Option<Account> {
     let demo = demo::find_demo(scenario);
     let (all, max_events) = match demo {
@@ -67,7 +80,7 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
     };
     let alone = all.iter().filter(|written| !written.endings.is_empty());
     alone.clone().next()?;
-    // A premise reads only the scenario, so it can save the run.
+    // A premise reads only the scenario, so checking it first may avoid simulating the run.
     let start = open(scenario);
     let may_fit = |written: &&WrittenAccount| (written.premise)(&*start);
     alone.clone().find(may_fit)?;
@@ -77,7 +90,8 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
     if let Some(at) = demo.and_then(|_| first_violation(&*world)) {
         world = Recording::until(scenario, at).await.world;
         let mut earlier = prove(&*world)?;
-        // A sentence that the rest of the run outdates is dated by the violation, as the verdict is.
+        // If the rest of the run makes the sentence outdated, it is given with the time of the
+        // violation, as the verdict is.
         if account.is_none_or(|whole| whole.point.sentence != earlier.point.sentence) {
             earlier.concludes = false;
             return Some(earlier);
@@ -91,8 +105,10 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
     Some(account)
 }
 
-/// When a property is first violated, unless the last action is a failure or comes later. A demo
-/// ends there, where playback rests, while it counts the cost of a failure to the end.
+/// Returns the time of the first violation, unless the last action is a failure or comes later.
+///
+/// A demo ends at that violation, where playback pauses by itself. After a failure, however, a demo
+/// counts the cost up to the end of the run.
 fn first_violation(world: &dyn World) -> Option<Time> {
     let script = &world.scenario().script;
     let last = script.iter().max_by_key(|action| action.at);
@@ -101,14 +117,16 @@ fn first_violation(world: &dyn World) -> Option<Time> {
     (!last.is_some_and(is_pending)).then_some(first)
 }
 
-/// From when a run has no events, or only repeats them. That may be long before its time limit.
+/// Returns the time from which a run has no events, or only repeats earlier ones. That time may be
+/// long before the run's time limit.
 fn last_news(world: &dyn World) -> Time {
     let events = &world.event_log().events;
     let last = events.last().map_or(Time::NEVER, |event| event.at);
     Repeats::of(events).steady_from().unwrap_or(last)
 }
 
-/// The first account that fits two runs, in either order, and those runs.
+/// Returns the first declared account that fits two runs in either order, together with the
+/// recorded runs.
 pub(super) async fn of_twins(runs: [&Scenario; 2]) -> Option<(Twins, [Box<dyn World>; 2])> {
     let all = registry::system(runs[0].spec.name).accounts().iter();
     let mut proofs = all.filter_map(|written| Some(written.twins?.1));
@@ -125,7 +143,8 @@ pub(super) async fn of_twins(runs: [&Scenario; 2]) -> Option<(Twins, [Box<dyn Wo
     Some((twins, [first, second]))
 }
 
-/// The steps of an account before a moment, and the rest of it, if it has words for that moment.
+/// Cuts an account off at `moment`. Returns the steps before that moment, and the rest of the
+/// account if it has words for the moment.
 pub(super) fn until(
     mut account: Account,
     moment: Option<Time>,

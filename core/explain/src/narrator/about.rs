@@ -1,4 +1,5 @@
-//! Template fields: the actors, the recipients, and the subject of a message or rule.
+//! Fills in the fields of the narrator's templates: the actors, the recipients, and the subject of
+//! a message or rule.
 
 use super::Narrator;
 use super::digest;
@@ -9,12 +10,12 @@ use quorumscope_engine::text::template::{Fields, Rendered, say};
 use quorumscope_engine::trace::Event;
 
 impl Narrator<'_> {
-    /// The kind of message of this index.
+    /// Returns the kind of message with this index.
     pub fn kind(&self, kind: u8) -> Option<&'static Kind> {
         self.scenario.spec.kinds.get(usize::from(kind))
     }
 
-    /// How to interpret the label of a message of this kind.
+    /// Returns how to interpret the label of a message of this kind.
     pub fn label_meaning(&self, kind: u8, label: Label) -> About {
         match self.kind(kind).map_or(About::Number, |kind| kind.about) {
             About::Number if self.is_position(label.digest) => About::State,
@@ -22,33 +23,33 @@ impl Narrator<'_> {
         }
     }
 
-    /// Whether a label with this digest names only a position in the log, and no entry.
+    /// Returns whether a label with this digest names only a position in the log, and no entry.
     fn is_position(&self, digest: u64) -> bool {
         digest == 0 && self.scenario.spec.labels_positions
     }
 
-    /// The introductory sentence for messages of this kind, if there is one.
+    /// Returns the introductory sentence for messages of this kind, if there is one.
     pub(super) fn beginner_template(&self, kind: u8) -> Option<&'static str> {
         let template = self.kind(kind)?.narration;
         (!template.is_empty()).then_some(template)
     }
 
-    /// The display names of the run's operations.
+    /// Returns the display names of the run's operations.
     pub const fn operations(&self) -> Operations<'_> {
         Operations::new(self.scenario, self.event_log)
     }
 
-    /// The display name of a timer or a kind of work.
+    /// Returns the display name of a timer or a kind of work.
     pub fn word(&self, name: &'static str) -> &'static str {
         self.scenario.spec.word(name)
     }
 
-    /// An empty set of template fields.
+    /// Returns an empty set of template fields.
     pub(super) const fn fields(&self) -> Fields<'_> {
         Fields::new(&self.scenario.membership)
     }
 
-    /// The `who` and `to` fields of a group of events.
+    /// Returns the `who` and `to` fields of a group of events.
     pub(super) fn who(&self, participants: &Participants) -> Fields<'_> {
         let fields = self.fields().nodes("who", &participants.nodes);
         fields.nodes("to", &participants.to)
@@ -98,7 +99,7 @@ impl Narrator<'_> {
         say(self.scenario.spec.sentences.about(about), &fields)
     }
 
-    /// The name of the value with this digest, if a message has carried it.
+    /// Returns the name of the value with this digest, if a message has carried that value.
     fn value(&self, digest: u64) -> Option<String> {
         if digest == 0 {
             return (!self.is_position(digest)).then(|| self.scenario.spec.sentences.null.into());
@@ -107,7 +108,7 @@ impl Narrator<'_> {
         Some(self.ops_name(ops))
     }
 
-    /// The name of a value.
+    /// Returns the name of the value that consists of `ops`.
     pub(super) fn ops_name(&self, ops: &[Op]) -> String {
         match ops {
             [] => self.scenario.spec.sentences.null.into(),
@@ -115,7 +116,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// Whether the event's node was Byzantine at the time.
+    /// Returns whether the event's node was Byzantine at the time.
     pub(super) fn is_byzantine_at(&self, event: &Event) -> bool {
         let behaviour = self.scenario.behaviour_of(event.node, event.at);
         behaviour.is_some()

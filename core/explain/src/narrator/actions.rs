@@ -1,4 +1,5 @@
-//! Narrates script actions.
+//! Describes the actions of a scenario's script in sentences, and explains why an action had no
+//! effect.
 
 use super::Narrator;
 use quorumscope_engine::fault::{FaultInjection, Sending, sentence};
@@ -12,7 +13,7 @@ impl Narrator<'_> {
         Some(self.phrase(action, ended))
     }
 
-    /// Why an action had no effect, if it had none.
+    /// Returns why the action at `index` had no effect, or `None` if it did have one.
     #[must_use]
     pub fn no_effect_reason(&self, index: u32) -> Option<String> {
         let unresolved = || {
@@ -23,7 +24,7 @@ impl Narrator<'_> {
         idle.or_else(unresolved).map(String::from)
     }
 
-    /// A script action as a sentence.
+    /// Describes a script action in a sentence.
     #[must_use]
     pub fn describe_action(&self, action: &FaultInjection) -> String {
         self.phrase(action, false).text

@@ -1,4 +1,11 @@
-//! The few words that name a step during playback.
+//! Writes the short captions that name each step during playback.
+//!
+//! Every event has a `Topic`, such as the kind of a message or the name of a rule. A system can
+//! declare a caption (a `Brief`) for a topic. Without one, the caption is a shared template or the
+//! first clause of the event's narration. Events of the same instant and topic share one caption.
+//!
+//! A system with phases gets one caption for each stretch of a phase instead, which also says what
+//! traitors do to the votes. A `Viewer` limits what any caption may reveal.
 
 use super::participants::Participants;
 use super::story::NarratedLog;
@@ -17,16 +24,17 @@ use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use std::ops::Range;
 
-/// What the captions of a repeated step have in common: two names and a number.
+/// Identifies what a caption is about, so that repeats of a step can be recognised. A topic
+/// consists of a class, a name and a number.
 pub type Topic = (&'static str, &'static str, u64);
 
-/// What a caption may tell.
+/// Decides what a caption may reveal to the person who watches.
 pub trait Viewer {
-    /// Whether it may tell this event, once that has happened.
+    /// Returns whether a caption may mention this event, once the event has happened.
     fn sees(&self, event: &Event) -> bool;
-    /// Whether it may tell who is Byzantine.
+    /// Returns whether a caption may say who is Byzantine.
     fn knows_traitors(&self) -> bool;
-    /// Whether it may read events that are yet to come.
+    /// Returns whether a caption may depend on events that are yet to come.
     fn knows_future(&self) -> bool;
 }
 
@@ -38,11 +46,12 @@ pub const LIE: Topic = (Brief::EVENT, "lie", 0);
 const MAX_WORDS: usize = 12;
 /// The votes that a phase confirms were sent at most this many message delays before it.
 const VOTE_DELAYS: u64 = 4;
-/// How many events of one phase are read.
+/// The maximum number of events that are read for one phase.
 const SCAN_LIMIT: usize = 60_000;
 
 impl Narrator<'_> {
-    /// What an event is about: its class and its name, as a `Brief` names them.
+    /// Returns what an event is about: its class and its name, as a `Brief` names them. Returns
+    /// `None` for events that get no caption.
     pub fn topic(&self, event: &Event, viewer: &dyn Viewer) -> Option<Topic> {
         self.topic_with(event, viewer, &|| self.is_byzantine_at(event))
     }
@@ -96,67 +105,76 @@ impl Narrator<'_> {
         })
     }
 
-    /// The captions that the system declares for a topic.
+    /// Returns the captions that the system declares for a topic.
     fn briefs(&self, topic: Topic) -> impl Iterator<Item = &'static Brief> {
         let (class, name, _) = topic;
         let briefs = registry::system(self.scenario.spec.name).briefs().iter();
         briefs.filter(move |brief| (brief.class, brief.name) == (class, name))
     }
 
-    /// The one without a condition. An empty one leaves the topic untold.
+    /// Returns the topic's unconditional caption. An empty caption means that the topic is not to
+    /// be told.
     fn declared(&self, topic: Topic) -> Option<&'static str> {
         let plain = self.briefs(topic).find(|brief| brief.condition.is_none());
         Some(plain?.caption)
     }
 
-    /// The one whose condition these events meet.
+    /// Returns the topic's conditional caption whose condition `events` meet.
     fn special(&self, topic: Topic, events: &[&Event]) -> Option<&'static str> {
         let log = self.event_log?;
         let applies = |brief: &&Brief| brief.condition.is_some_and(|test| test(log, events));
         Some(self.briefs(topic).find(applies)?.caption)
     }
 
-    /// The declared caption of a step. Where there are phases, messages and rules belong to those.
+    /// Returns the declared caption of a topic. In a system with message phases, messages and rules
+    /// have none, because the phases cover them.
     pub fn template(&self, topic: Topic) -> Option<&'static str> {
         let has_phases = registry::system(self.scenario.spec.name).has_message_phases();
         self.declared(topic)
             .filter(|_| !(has_phases && matches!(topic.0, MESSAGE | Brief::RULE)))
     }
 
-    /// The caption of an event, together with the similar ones of its instant, and its topic.
+    /// Returns the topic and the caption of an event. The caption also covers similar events of the
+    /// same instant.
     pub fn brief(&self, id: EventId, viewer: &dyn Viewer) -> Option<(Topic, Line)> {
         let log = self.event_log?;
         let mut narrator = *self;
         narrator.repeats = &[];
         let first = log.event(id)?;
         let topic = self.topic(first, viewer)?;
-        let is_similar = |it: &Event| {
-            it.at == first.at && self.topic(it, viewer) == Some(topic) && viewer.sees(it)
+        let is_similar = |event: &Event| {
+            event.at == first.at && self.topic(event, viewer) == Some(topic) && viewer.sees(event)
         };
         let later = self.events()[event_index(self.events(), id)..].iter();
-        let moment = later.take_while(|it| it.at == first.at);
-        let mut events = Vec::from_iter(moment.filter(|it| is_similar(it)));
+        let moment = later.take_while(|event| event.at == first.at);
+        let mut events = Vec::from_iter(moment.filter(|event| is_similar(event)));
         let mut line = Line::summary((first.id, first.at), Tone::Step, String::new());
-        let kind_of = |it: &Event| match it.kind {
+        let kind_of = |event: &Event| match event.kind {
             EventKind::Sent { kind, .. } => Some(kind),
             _ => None,
         };
         let mut others = Vec::new();
         if topic == LIE {
-            events.retain(|it| it.node == first.node);
-            (events, others) = events.iter().partition(|it| kind_of(it) == kind_of(first));
+            events.retain(|event| event.node == first.node);
+            (events, others) = events
+                .iter()
+                .partition(|event| kind_of(event) == kind_of(first));
         } else if self.is_narrated(first, Level::Summary) {
             line = NarratedLog::new(narrator, Level::Summary, &is_similar)
                 .after(id as usize, 1)
                 .pop()?;
-            events = Vec::from_iter(line.members.iter().filter_map(|it| log.event(it.id)));
+            events = Vec::from_iter(
+                line.members
+                    .iter()
+                    .filter_map(|member| log.event(member.id)),
+            );
         }
         let mut fields = self.fields_of(&events);
         for (name, value) in line.args.clone() {
             fields = fields.without(name).with(name, value);
         }
-        if let Some(second) = others.first().and_then(|it| kind_of(it)) {
-            others.retain(|it| kind_of(it) == Some(second));
+        if let Some(second) = others.first().and_then(|event| kind_of(event)) {
+            others.retain(|event| kind_of(event) == Some(second));
             fields = fields
                 .nodes("others", &Participants::of(&others).to)
                 .text("second", self.kind(second)?.title);
@@ -170,7 +188,7 @@ impl Narrator<'_> {
             }
             _ => special
                 .or_else(|| self.template(topic))
-                .filter(|it| !it.is_empty())
+                .filter(|caption| !caption.is_empty())
                 .or(shared(topic)),
         };
         let values = std::mem::take(&mut line.args);
@@ -187,12 +205,14 @@ impl Narrator<'_> {
                 values,
             },
         });
-        // Other words need their own time to be read.
+        // A conditional caption counts as a separate topic, because different words need their own
+        // time to be read.
         let topic = special.map_or(topic, |says| (topic.0, says, 0));
         Some((topic, Line { why: None, ..line }))
     }
 
-    /// The few words for a fault's start or end, unless they need a message from the event log.
+    /// Returns the short caption for the start or end of a fault, unless the caption would need a
+    /// message from the event log.
     fn action(&self, event: &Event) -> Option<String> {
         let (index, is_over) = match event.kind {
             EventKind::ActionStarted(index) => (index, false),
@@ -204,14 +224,15 @@ impl Narrator<'_> {
         is_plain.then(|| fault::brief(action, self.scenario, is_over, None))
     }
 
-    /// A sentence in which each long list of nodes is their number.
+    /// Returns the text of a sentence, with each long list of nodes replaced by a count.
     fn with_counts(&self, sentence: Rendered) -> String {
         let is_long = sentence.text.split(' ').count() > MAX_WORDS;
         let text = sentence.counting(&self.scenario.membership, if is_long { 1 } else { 2 });
         self.operations().with_keys(text)
     }
 
-    /// The nodes of some similar events, and what the first is about.
+    /// Returns the template fields for a group of similar events: their nodes, and the subject of
+    /// the first event.
     fn fields_of(&self, events: &[&Event]) -> Fields<'_> {
         let participants = Participants::of(events);
         let ends: Vec<NodeId> = [&participants.nodes[..], &participants.to].concat();
@@ -230,8 +251,11 @@ impl Narrator<'_> {
         }
     }
 
-    /// The caption of a phase: what its messages do, or what the traitors do to them. It reads the
-    /// whole stretch, so that it does not change while it is read.
+    /// Returns the topic and the caption of a stretch of a phase: what its messages do, or what the
+    /// traitors do to them.
+    ///
+    /// The caption is based on the whole stretch, so that it does not change while it is being
+    /// read.
     pub fn phase_caption(
         &self,
         world: &dyn World,
@@ -240,22 +264,24 @@ impl Narrator<'_> {
     ) -> (Topic, String) {
         let spec = self.scenario.spec;
         let own = stretch.brief.kinds(spec);
-        let is_known = |it: &&Event| viewer.knows_future() || it.id < world.events();
+        let is_known = |event: &&Event| viewer.knows_future() || event.id < world.events();
         let (earlier, later) = self
             .events()
             .split_at(event_index(self.events(), stretch.event));
         let earlier = earlier.iter().rev().take(SCAN_LIMIT);
         let later = later.iter().take(SCAN_LIMIT).take_while(is_known);
-        let during = later.clone().take_while(|it| it.at < stretch.to);
-        let sent = Vec::from_iter(during.filter(|it| stretch.shares_slot(it, own)));
+        let during = later.clone().take_while(|event| event.at < stretch.to);
+        let sent = Vec::from_iter(during.filter(|event| stretch.shares_slot(event, own)));
         let (lies, correct): (Vec<&Event>, Vec<_>) =
-            sent.iter().partition(|it| self.is_byzantine_at(it));
+            sent.iter().partition(|event| self.is_byzantine_at(event));
         let speakers = if correct.is_empty() { &sent } else { &correct };
         let mut ballots = stated(world, speakers.iter().copied());
         let mut traitors = Participants::of(&lies).nodes;
         let all = earlier.chain(later);
         let kinds = self.kinds_of(Speech::Proposal);
-        let proposals = all.clone().filter(|it| stretch.shares_slot(it, kinds));
+        let proposals = all
+            .clone()
+            .filter(|event| stretch.shares_slot(event, kinds));
         let is_attack =
             viewer.knows_traitors() && self.scenario.byzantine_by(stretch.from).next().is_some();
         let has_false_votes = || stated(world, sent.iter().copied()).len() > 1;
@@ -286,7 +312,7 @@ impl Narrator<'_> {
                 }
                 if let [first, second] = &ballots[..] {
                     traitors.clone_from(&first.voters);
-                    traitors.retain(|it| second.voters.contains(it));
+                    traitors.retain(|voter| second.voters.contains(voter));
                 }
                 match (ballots.len(), traitors.len()) {
                     (2, 1..) => text!(
@@ -310,7 +336,7 @@ impl Narrator<'_> {
         ((spec.name, template, 0), self.in_phase(stretch, &text))
     }
 
-    /// The sentence that says why a phase is needed. A caption has none if its `topic` is not the
+    /// Returns the sentence that says why a phase is needed, or `None` if `topic` is not the
     /// phase's usual course.
     pub fn phase_reason(&self, stretch: &Stretch, topic: Topic) -> Option<&'static str> {
         let brief = stretch.brief;
@@ -318,7 +344,7 @@ impl Narrator<'_> {
         (is_usual && !brief.reason.is_empty()).then(|| t(brief.reason))
     }
 
-    /// Whether the votes that a phase confirms were for several values.
+    /// Returns whether the votes that a phase confirms were for several values.
     fn has_split(&self, world: &dyn World, stretch: &Stretch) -> bool {
         let span = self.scenario.latency.sampled_mean().times(VOTE_DELAYS);
         let kinds = self.kinds_of(Speech::Vote);
@@ -329,25 +355,25 @@ impl Narrator<'_> {
         stated(world, votes).len() > 1
     }
 
-    /// The kinds of message that say one sort of thing, as a bit mask.
+    /// Returns the kinds of message with the given role in the protocol, as a bit mask.
     fn kinds_of(&self, speech: Speech) -> u64 {
         let spec = self.scenario.spec;
         let briefs = registry::system(spec.name).briefs().iter();
         briefs
             .filter(|brief| brief.speech == speech)
-            .fold(0, |mask, it| mask | spec.mask_of(&[it.name]))
+            .fold(0, |mask, brief| mask | spec.mask_of(&[brief.name]))
     }
 
-    /// The declared caption of a rule by which one node has sent all these messages.
+    /// Returns the declared caption of the rule that made one node send all the messages in `sent`.
     fn rule_behind(&self, sent: &[&Event]) -> Option<&'static str> {
         let first = sent
             .first()
-            .filter(|first| sent.iter().all(|it| it.node == first.node))?;
+            .filter(|first| sent.iter().all(|event| event.node == first.node))?;
         let earlier = self.events()[..event_index(self.events(), first.id)]
             .iter()
             .rev();
         let mut step = earlier.take_while(|event| (event.at, event.node) == (first.at, first.node));
-        step.find_map(|it| match (&it.kind, &first.kind) {
+        step.find_map(|event| match (&event.kind, &first.kind) {
             (EventKind::RuleApplied(rule, about), EventKind::Sent { label, .. })
                 if about.sequence == label.sequence =>
             {
@@ -357,7 +383,7 @@ impl Narrator<'_> {
         })
     }
 
-    /// The different values that these messages carry, as a list.
+    /// Lists the distinct values that the messages in `sent` carry.
     fn values(&self, sent: &[&Event]) -> Option<String> {
         let mut names = Vec::new();
         for events in sent.chunk_by(|a, b| a.node == b.node) {
@@ -374,7 +400,8 @@ impl Narrator<'_> {
         format!("{}: {text}", t(phases[stretch.phase].title))
     }
 
-    /// What takes longest of all that leads to the `next` event, in the time between two steps.
+    /// Returns the event that the run mainly waits for `during` a pause between two steps. That
+    /// event ends the longest link in the causal chain that leads to `next`.
     pub fn awaited(
         &self,
         next: Option<EventId>,
@@ -383,11 +410,13 @@ impl Narrator<'_> {
     ) -> Option<&Event> {
         let log = self.event_log.filter(|_| viewer.knows_future());
         let event = |id| log?.event(id);
-        let chain = std::iter::successors(next.and_then(event), |it| event(it.cause));
-        let links = chain.take(SCAN_LIMIT).take_while(|it| it.at > during.start);
-        let awaited = links.max_by_key(|it| {
-            it.at.since(
-                event(it.cause)
+        let chain = std::iter::successors(next.and_then(event), |effect| event(effect.cause));
+        let links = chain
+            .take(SCAN_LIMIT)
+            .take_while(|link| link.at > during.start);
+        let awaited = links.max_by_key(|link| {
+            link.at.since(
+                event(link.cause)
                     .map_or(during.start, |event| event.at)
                     .max(during.start),
             )
@@ -395,14 +424,14 @@ impl Narrator<'_> {
         awaited.filter(|event| viewer.sees(event))
     }
 
-    /// Whether an event ends the synchronous round that was under way at an instant.
+    /// Returns whether an event ends the synchronous round that was under way at `at`.
     pub fn ends_round(&self, event: &Event, at: Time) -> bool {
         let cause = self.event_log.and_then(|log| log.event(event.cause));
         matches!(event.kind, EventKind::TimerFired { timer: "round" })
             && cause.is_none_or(|cause| cause.at <= at)
     }
 
-    /// The caption between two steps.
+    /// Returns the caption for a pause between two steps, which names the `awaited` event.
     pub fn lull(&self, awaited: Option<&Event>) -> String {
         let Some(awaited) = awaited else {
             return t!("Nothing new happens.").into();
@@ -413,9 +442,10 @@ impl Narrator<'_> {
                 text!("Waiting for the {timer} timer of {who}."),
                 fields.text("timer", self.word(timer)),
             ),
-            EventKind::Delivered(it) => (
+            EventKind::Delivered(transit) => (
                 text!("Waiting for {message} from {from}."),
-                self.message(fields, it.kind).node("from", it.from),
+                self.message(fields, transit.kind)
+                    .node("from", transit.from),
             ),
             EventKind::WorkDone { .. } => (text!("Waiting for {who} to finish its work."), fields),
             EventKind::Requested { .. } => (text!("Waiting for the next request."), fields),
@@ -427,21 +457,21 @@ impl Narrator<'_> {
 
 /// Adds the first two values, and how many votes they have.
 fn with_values<'a>(mut fields: Fields<'a>, ballots: &[Ballots]) -> Fields<'a> {
-    for (it, (name, count)) in ballots.iter().zip([("first", "some"), ("second", "rest")]) {
-        // The stage's name for a digest without a request is no noun.
-        let value = if it.name == t!("forged") && ballots.len() == 1 {
+    for (tally, (name, count)) in ballots.iter().zip([("first", "some"), ("second", "rest")]) {
+        // The stage's name for a digest without a request is not a noun, so it needs a phrase here.
+        let value = if tally.name == t!("forged") && ballots.len() == 1 {
             t!("a forged value")
         } else {
-            &it.name
+            &tally.name
         };
         fields = fields
             .text(name, value)
-            .number(count, it.voters.len() as u64);
+            .number(count, tally.voters.len() as u64);
     }
     fields
 }
 
-/// The caption of a topic in any system, where its narration is too long.
+/// Returns a caption that all systems share, for a topic whose narration is too long.
 fn shared(topic: Topic) -> Option<&'static str> {
     Some(match topic {
         LIE => text!("{Who}, a traitor, sends {message}."),

@@ -1,4 +1,8 @@
-//! The candidates for the caption of a paused run: a fresh line, and the violations.
+//! Finds the candidates for the caption of a paused run: a recent line of narration, and the
+//! violations so far.
+//!
+//! The newest line at the chosen level of detail may be far in the past. Such a line is *stale*,
+//! and a line from a more detailed level replaces it.
 
 use super::story::NarratedLog;
 use super::{Line, Narrator};
@@ -13,13 +17,13 @@ use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 const STALE: Span = Span(500_000);
 const STALE_HOPS: u64 = 10;
 
-/// How far the newest event may be ahead of the caption.
+/// Returns how far the newest event may be ahead of the caption before the caption is stale.
 #[must_use]
 pub fn stale_after(narrator: &Narrator<'_>) -> Span {
     stale_span(narrator.scenario.latency.sampled_mean())
 }
 
-/// The staleness threshold for a given mean message latency.
+/// Returns the staleness threshold for a given mean message latency.
 #[must_use]
 pub fn stale_span(latency: Span) -> Span {
     Span(STALE.0.max(STALE_HOPS * latency.0))
@@ -69,7 +73,7 @@ impl Violation {
     }
 }
 
-/// Each property's first violation so far, in time order.
+/// Returns each property's first violation so far, in time order.
 #[must_use]
 pub fn violations(narrator: &Narrator<'_>) -> Vec<Violation> {
     let all = narrator.properties.iter().enumerate();
@@ -100,7 +104,7 @@ fn first_violation(narrator: &Narrator<'_>, index: u8, property: &PropertyStatus
     )
 }
 
-/// The earliest of the most severe violations.
+/// Returns the earliest of the most severe violations.
 #[must_use]
 pub fn most_severe(violated: &[Violation]) -> Option<&Violation> {
     violated

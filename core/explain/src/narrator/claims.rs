@@ -11,7 +11,7 @@ use std::cmp::Ordering;
 
 const RETURNS: &str = text!("The read returns {result}.");
 
-/// The applied value's name, or "nothing new" for a duplicate.
+/// Returns the applied value's name, or "nothing new" for a duplicate.
 fn applied_value(narrator: &Narrator<'_>, label: &Label, ops: &[Op]) -> String {
     if ops.is_empty() && label.digest != 0 {
         text!("nothing new").into()
@@ -113,7 +113,7 @@ fn operation(narrator: &Narrator<'_>, who: Fields<'_>, op: Op, claim: &Claim) ->
     (tone, say(template, &fields.number("by", by)), why)
 }
 
-/// How far a clock that reads `reading` is from true time, which only the observer knows.
+/// Describes how far a clock that shows `reading` is from true time, which only the observer knows.
 fn clock_error(narrator: &Narrator<'_>, reading: i64, now: Time) -> Rendered {
     let now = now.0.cast_signed();
     let template = match reading.cmp(&now) {
@@ -143,7 +143,7 @@ fn describe_local_claim(sentences: &Sentences, who: Fields<'_>, claim: &Claim) -
     }
 }
 
-/// The template for an operation that completed, failed or was processed.
+/// Returns the tone and the template for an operation that completed, failed or was processed.
 const fn operation_template(sentences: &Sentences, claim: &Claim) -> (Tone, &'static str) {
     match claim {
         Claim::Failed { degraded: true, .. } => (Tone::Lost, sentences.degraded),

@@ -1,4 +1,4 @@
-//! A line of narration: its events, its title and its text.
+//! Defines `Line`, the unit of narration: a sentence together with the events that it describes.
 
 use super::{Member, Tone};
 use crate::outcome::story::BeatRole;
@@ -11,17 +11,17 @@ use quorumscope_engine::trace::EventId;
 /// The narration of one event, or of a group of similar ones.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// Its first event.
+    /// The ID of the first event.
     pub id: EventId,
-    /// That event's time.
+    /// The time of the first event.
     pub at: Time,
-    /// Its last event, and that one's time.
+    /// The ID and the time of the last event.
     pub last: (EventId, Time),
     /// The event that a click on the line seeks to.
     pub target: EventId,
-    /// All its events, in order.
+    /// All events of the line, in order.
     pub members: Vec<Member>,
-    /// The nodes of those events.
+    /// The nodes at which the events occurred.
     pub nodes: Vec<NodeId>,
     /// The visual style.
     pub tone: Tone,
@@ -31,12 +31,13 @@ pub struct Line {
     pub why: Option<String>,
     /// The template arguments of `text` and `why`.
     pub args: Vec<(&'static str, Arg)>,
-    /// Its part in the story of a failure, if it is a beat. That gives it a title.
+    /// The line's role in the story of a failure, if the line is a beat of one. The role supplies
+    /// the title.
     pub beat: Option<BeatRole>,
 }
 
 impl Line {
-    /// A line that sums up the run at an event, and narrates none.
+    /// Creates a line that sums up the run at `place`, without narrating any event.
     pub const fn summary(place: (EventId, Time), tone: Tone, text: String) -> Self {
         let (id, at) = place;
         Self {
@@ -54,13 +55,13 @@ impl Line {
         }
     }
 
-    /// The title of a beat, such as "Detection".
+    /// Returns the title of a beat, such as "Detection".
     #[must_use]
     pub fn title(&self) -> Option<&'static str> {
         self.beat.map(|part| t(part.title()))
     }
 
-    /// Its title and its text, for a place that has only plain text.
+    /// Returns the title and the text as one string, for places that show only plain text.
     #[must_use]
     pub fn titled(&self) -> String {
         let title = self.title();
@@ -70,12 +71,12 @@ impl Line {
         )
     }
 
-    /// Whether it has the title and the text of another.
+    /// Returns whether two lines have the same title and text.
     pub fn reads_as(&self, other: &Self) -> bool {
         self.beat == other.beat && self.text == other.text
     }
 
-    /// How many words it has, with its title.
+    /// Counts the words of the line, including its title and its reason.
     #[must_use]
     pub fn words(&self) -> usize {
         let texts = [self.title(), Some(&self.text), self.why.as_deref()];

@@ -1,4 +1,4 @@
-//! The nodes that one line of narration is about.
+//! Collects the nodes that a line of narration is about: those that act, and their recipients.
 
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::{Event, EventKind, Recipients};
@@ -38,6 +38,7 @@ impl Participants {
     }
 }
 
+/// Returns the nodes sorted by ID, without duplicates.
 fn distinct_in_order(nodes: &[NodeId]) -> Vec<NodeId> {
     let mut is_listed = vec![false; nodes.iter().max().map_or(0, |last| last.index() + 1)];
     for node in nodes {

@@ -1,4 +1,11 @@
-//! Narrates a run, grouping similar events into one line.
+//! Narrates a run's event log, and groups similar events into one line.
+//!
+//! At the summary level, events with the same `GroupKey` share a line if they are close in time.
+//! For example, the votes of several nodes for one value become one sentence. The more detailed
+//! levels give each event its own line.
+//!
+//! A log can be very long, so lines are built on demand, backwards or forwards from a position in
+//! the log, and only a bounded number of events is scanned.
 
 mod buckets;
 
@@ -40,7 +47,7 @@ struct GroupKey {
     numbers: (u64, u32, u64),
     from: Option<NodeId>,
     votes: u32,
-    /// Whether it is a repeat; repeats are merged however far apart they are.
+    /// Whether events with this key are merged however far apart they are, as repeats are.
     unbounded_gap: bool,
 }
 
@@ -69,13 +76,13 @@ impl<'a> NarratedLog<'a> {
         }
     }
 
-    /// The maximum number of events scanned.
+    /// Returns the maximum number of events scanned.
     #[must_use]
     pub const fn scan_limit(&self) -> usize {
         self.scan_limit
     }
 
-    /// The last `max_lines` lines within the first `event_count` events, oldest first.
+    /// Returns the last `max_lines` lines within the first `event_count` events, oldest first.
     #[must_use]
     pub fn before(&self, event_count: usize, max_lines: usize) -> Vec<Line> {
         let past = self.past(event_count);
@@ -84,14 +91,16 @@ impl<'a> NarratedLog<'a> {
         })
     }
 
-    /// The first `max_lines` lines after `event_count` events, as far as simulated.
+    /// Returns the first `max_lines` lines after `event_count` events, as far as the run has been
+    /// simulated.
     #[must_use]
     pub fn after(&self, event_count: usize, max_lines: usize) -> Vec<Line> {
         let future = &self.narrator.events()[self.past(event_count).len()..];
         self.group_lines(future.iter(), max_lines)
     }
 
-    /// The most recently extended lines after `event_count` events, newest last.
+    /// Returns the same lines as `before`, but ordered by their last events, so that the most
+    /// recently extended line comes last.
     #[must_use]
     pub fn newest(&self, event_count: usize, max_lines: usize) -> Vec<Line> {
         sorted_by_key(self.before(event_count, max_lines), |line| line.last.0)
@@ -102,6 +111,8 @@ impl<'a> NarratedLog<'a> {
         &events[..event_index(events, event_count as EventId)]
     }
 
+    /// Groups `events`, which may run forwards or backwards in time, into at most `max_lines`
+    /// lines.
     fn group_lines(&self, events: impl Iterator<Item = &'a Event>, max_lines: usize) -> Vec<Line> {
         let mut groups: Vec<EventGroup<'a>> = Vec::new();
         // The key of each group that further events may join.
@@ -124,7 +135,7 @@ impl<'a> NarratedLog<'a> {
             } else {
                 None
             };
-            let known = key.and_then(|_| open.iter().rposition(|it| *it == key));
+            let known = key.and_then(|_| open.iter().rposition(|open_key| *open_key == key));
             if let Some(group) = known.and_then(|index| groups.get_mut(index))
                 && (key.is_some_and(|key| key.unbounded_gap) || self.near(group, event))
             {
@@ -142,7 +153,7 @@ impl<'a> NarratedLog<'a> {
         groups.iter().filter_map(|group| self.line(group)).collect()
     }
 
-    /// Whether an event is close enough in time to join a group.
+    /// Returns whether an event is close enough in time to join a group.
     fn near(&self, group: &EventGroup<'_>, event: &Event) -> bool {
         let near = |other: &&&Event| {
             let gap = other.at.since(event.at).0.max(event.at.since(other.at).0);
@@ -154,7 +165,7 @@ impl<'a> NarratedLog<'a> {
             && ends.iter().flatten().any(near)
     }
 
-    /// Whether an event is in a group's time bucket.
+    /// Returns whether an event is in a group's time bucket.
     fn same_bucket(&self, group: &EventGroup<'_>, event: &Event) -> bool {
         let same = |width: u64| group.events[0].at.0 / width == event.at.0 / width;
         self.bucket_micros.is_some_and(same)
@@ -199,7 +210,7 @@ impl<'a> EventGroup<'a> {
     }
 }
 
-/// Whether this kind of event starts a simulation step.
+/// Returns whether this kind of event starts a simulation step.
 #[must_use]
 pub const fn begins_step(kind: &EventKind) -> bool {
     matches!(
@@ -214,7 +225,7 @@ pub const fn begins_step(kind: &EventKind) -> bool {
 }
 
 impl NarratedLog<'_> {
-    /// An event's grouping key; `None` if it is never grouped.
+    /// Returns an event's grouping key, or `None` if the event is never grouped.
     fn key(&self, event: &Event) -> Option<GroupKey> {
         let key = |tag, sequence: u64, view: u32, digest: u64| GroupKey {
             tag,
@@ -286,7 +297,7 @@ impl NarratedLog<'_> {
 }
 
 impl NarratedLog<'_> {
-    /// The grouping key of a repeated event.
+    /// Returns the grouping key of a repeated event.
     fn repeat_key(&self, event: &Event) -> Option<GroupKey> {
         let key = |tag, kind, numbers| GroupKey {
             tag,
@@ -306,13 +317,13 @@ impl NarratedLog<'_> {
     }
 }
 
-/// Whether a template names an operation, slot, round, number or value.
+/// Returns whether a template names an operation, slot, round, number or value.
 fn has_subject_field(template: &str) -> bool {
     let fields = ["{op", "{slot", "{round", "{number", "{value"];
     fields.iter().any(|field| template.contains(field))
 }
 
-/// The key by which `Claim` events are merged into one line.
+/// Returns the key by which `Claim` events are merged into one line.
 fn claim_key(claim: &Claim) -> Option<GroupKey> {
     let key = |tag, kind, sequence: u64, view: u32, other: u64, from| GroupKey {
         tag,

@@ -1,4 +1,7 @@
-//! The votes that one node holds in one slot, for as long as it counts them.
+//! Reconstructs from the trace which votes one node holds in one slot.
+//!
+//! The node's events are read in order until the node stops counting, because it times out or moves
+//! on.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Voting;
@@ -6,11 +9,11 @@ use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
-/// One step of voting, in one slot of an ended run.
+/// A single step of voting, in one slot of a run that has ended.
 pub(super) struct Poll<'a> {
     pub(super) world: &'a dyn World,
     pub(super) voting: &'static Voting,
-    /// That of a vote in this slot.
+    /// The label of a vote in this slot.
     pub(super) label: Label,
     pub(super) voters: Vec<NodeId>,
     pub(super) quorum: usize,
@@ -20,10 +23,11 @@ pub(super) struct Poll<'a> {
 #[derive(Clone, Copy)]
 pub(super) enum Stop {
     Timeout,
-    /// It has all the votes that it awaits, or enters a later round.
+    /// The node has all the votes that it awaits, or enters a later round.
     GoesOn,
 }
 
+/// A vote that a node holds, with the time of its arrival.
 struct Ballot {
     at: Time,
     voter: NodeId,
@@ -39,13 +43,14 @@ pub(super) struct Held {
 }
 
 impl Poll<'_> {
-    /// Whether a vote with this label counts in this slot.
+    /// Returns whether a vote with this label counts in this slot.
     pub(super) fn includes(&self, label: Label) -> bool {
         let own = self.voting.slot(self.label);
         let other = self.voting.slot(label);
         own == other || self.voting.is_cumulative && own.0 == other.0 && own.1 < other.1
     }
 
+    /// Collects the votes that `node` holds in this poll, until the node stops counting.
     pub(super) fn held_by(&self, node: NodeId) -> Held {
         let mut held = Held {
             node,
@@ -96,8 +101,8 @@ impl Poll<'_> {
         })
     }
 
-    /// Whether the first of these events is a timeout on which its node acts. It ignores that of a
-    /// step which it has left.
+    /// Returns whether the first of `events` is a timeout to which its node reacts by sending a
+    /// message. A node ignores the timeout of a step that it has already left.
     fn is_timeout(&self, events: &[Event]) -> bool {
         let first = &events[0];
         let timeouts = self.world.scenario().spec.timeouts;
@@ -115,6 +120,8 @@ impl Poll<'_> {
 }
 
 impl Held {
+    /// Records a vote, unless it is a duplicate or would exceed the `limit` on votes from other
+    /// nodes.
     fn add(&mut self, new: Ballot, limit: usize) {
         let is_known =
             (self.ballots.iter()).any(|old| (old.voter, old.value) == (new.voter, new.value));
@@ -134,7 +141,8 @@ impl Held {
         self.of_others() < self.ballots.len()
     }
 
-    /// The first value with a quorum, or else the node's own, or else the one with the most votes.
+    /// Returns the first value to reach a quorum, or else the value of the node's own vote, or else
+    /// the value with the most votes.
     pub(super) fn leading(&self, quorum: usize) -> Option<u64> {
         let count = |ballots: &[Ballot], value: u64| {
             ballots
@@ -155,15 +163,17 @@ impl Held {
         )
     }
 
-    /// The value with the most votes, of those that no forged vote is for.
+    /// Returns the value with the most votes, among the values that have no forged vote.
     pub(super) fn genuine(&self) -> Option<u64> {
         let values = self.ballots.iter().map(|ballot| ballot.value);
         let counted = values.filter_map(|value| Some((self.votes_for(value)?.len(), value)));
         counted.max().map(|(_, value)| value)
     }
 
-    /// When each vote for a value came, and from whom. The trace does not show whether a node has
-    /// accepted a forged one, so with such a vote there is no count.
+    /// Returns the arrival time and the voter of each vote for `value`.
+    ///
+    /// Returns `None` if any of the votes is forged, because the trace does not show whether the
+    /// node accepted that vote.
     pub(super) fn votes_for(&self, value: u64) -> Option<Vec<(Time, NodeId)>> {
         let all = self.ballots.iter().filter(|ballot| ballot.value == value);
         all.map(|ballot| (!ballot.is_forged).then_some((ballot.at, ballot.voter)))

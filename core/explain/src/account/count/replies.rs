@@ -1,4 +1,5 @@
-//! What a client has counted, after a fault of one of the replies that it compares.
+//! Describes which replies a client has counted, after a fault has struck one of the replies that
+//! the client compares.
 
 use super::struck::Struck;
 use quorumscope_engine::analysis::operations::Operations;
@@ -20,8 +21,11 @@ const ASKED_AGAIN: &str = text!(
     "{Who} had too few matching replies to {request}, and asked again. Now it has {count}, from {others}."
 );
 
-/// The step in which the recipient of a struck reply accepts a result. There is none for another
-/// message, or if the replies in the trace are not those that the client claims to have counted.
+/// Returns the step in which the recipient of a struck reply accepts a result. `began` is the time
+/// of the fault.
+///
+/// Returns `None` if the message is not such a reply, or if the replies in the trace differ from
+/// those that the client claims to have counted.
 pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<AccountStep> {
     let reply = struck.transit;
     let scenario = world.scenario();

@@ -1,4 +1,5 @@
-//! Finds in the trace the message that an action has struck.
+//! Finds the message in the trace that a script action has dropped, delayed, duplicated or lied
+//! about.
 
 use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
@@ -14,7 +15,7 @@ pub(super) enum Fate {
     Dropped,
     Delayed,
     Doubled,
-    /// Its sender forges or withholds it.
+    /// The sender forges or withholds the message.
     Lie,
 }
 
@@ -31,19 +32,20 @@ impl Fate {
     }
 }
 
-/// One copy of a message, and its fate.
+/// A copy of a message that an action has struck, and the fate of that copy.
 #[derive(Clone, Copy)]
 pub(super) struct Struck {
     pub(super) fate: Fate,
     pub(super) transit: Transit,
-    /// When it arrived or was lost.
+    /// The time at which the message arrived or was lost.
     pub(super) ended: Time,
-    /// The place of that event in the log.
+    /// The index in the event log of the arrival or the loss.
     place: usize,
 }
 
 impl Struck {
-    /// That of the action with this index, unless the trace leaves it in doubt.
+    /// Finds the message that the script action at `index` has struck. Returns `None` if the trace
+    /// leaves that in doubt.
     pub(super) fn by(world: &dyn World, index: usize) -> Option<Self> {
         let action = &world.scenario().script[index];
         let log = world.event_log();
@@ -74,7 +76,8 @@ impl Struck {
         (is_alone || fate == Fate::Lie).then_some(first)
     }
 
-    /// The first instant at which a picture shows its fate, after the fault that `began` earlier.
+    /// Returns the first instant at which a picture shows the message's fate. `began` is the time
+    /// of the fault.
     pub(super) fn settled(&self, began: Time) -> Time {
         match self.fate {
             Fate::Delayed => Time(began.0 + 1),
@@ -82,19 +85,20 @@ impl Struck {
         }
     }
 
-    /// Whether messages of its kind are votes in this step.
+    /// Returns whether messages of this kind are votes in `voting`.
     pub(super) fn is_of(&self, world: &dyn World, voting: &Voting) -> bool {
         voting.votes.contains(&kind_name(&self.transit, world))
     }
 
-    /// The vote that its recipient gets from it, or would have got.
+    /// Returns the vote that the recipient gets from this message, or would have got.
     pub(super) fn vote(&self, world: &dyn World, voting: &Voting) -> Option<Label> {
         let mut arrival = world.event_log().events[self.place].clone();
         (arrival.node, arrival.kind) = (self.transit.to, EventKind::Delivered(self.transit));
         Some(voting.held(world, &arrival)?.label)
     }
 
-    /// Whether one node alone sends messages of its kind in its round, and to several others.
+    /// Returns whether the message is a proposal: in its round, only one node sends messages of its
+    /// kind, and to several recipients.
     pub(super) fn is_proposal(&self, world: &dyn World) -> bool {
         let own = self.transit;
         let all = world.event_log().events.iter().filter_map(MessageArrow::of);
@@ -104,7 +108,7 @@ impl Struck {
     }
 }
 
-/// Whether a message is forged or withheld, and is one that a `dictate` action is about.
+/// Returns whether a message is forged or withheld, and matches the `dictate` action `action`.
 #[must_use]
 pub fn is_lie_of(action: &FaultInjection, arrow: &MessageArrow, world: &dyn World) -> bool {
     arrow.transit.sent >= action.at
@@ -116,7 +120,7 @@ fn kind_name(transit: &Transit, world: &dyn World) -> &'static str {
     world.kinds()[usize::from(transit.kind)].name
 }
 
-/// Whether a message has all that an action says about it, apart from its number.
+/// Returns whether a message matches all arguments of an action, apart from the message number.
 fn is_meant(
     FaultInjection { args, .. }: &FaultInjection,
     transit: &Transit,

@@ -1,4 +1,7 @@
-//! Under heavy load, the summary level groups operations per time bucket.
+//! Summarises the operations of a heavy workload in buckets of time.
+//!
+//! At the summary level, all requests, responses or failures within one bucket share a line that
+//! counts them. The width of a bucket is estimated from the workload's rate.
 
 use crate::narrator::participants::Participants;
 use crate::narrator::{LineParts, Narrator, Tone};
@@ -17,7 +20,8 @@ const MIN_OPERATIONS: u64 = 200;
 /// The approximate number of operations per bucket.
 const OPERATIONS_PER_BUCKET: u64 = 20;
 
-/// The bucket width; `None` for a small workload.
+/// Returns the width of a bucket in microseconds, or `None` for a small workload. `hop` is the mean
+/// message delay.
 pub(super) fn bucket_micros(scenario: &Scenario, hop: Span) -> Option<u64> {
     let membership = &scenario.membership;
     let workload = &scenario.workload;
@@ -35,7 +39,7 @@ pub(super) fn bucket_micros(scenario: &Scenario, hop: Span) -> Option<u64> {
     Some(step((OPERATIONS_PER_BUCKET * interarrival).max(1), 1))
 }
 
-/// The category under which an event is summarized, if any.
+/// Returns the category under which an event is summarised, if any.
 pub(super) fn category(kind: &EventKind) -> Option<&'static str> {
     Some(match kind {
         EventKind::Requested { .. } => "asked",
@@ -48,7 +52,7 @@ pub(super) fn category(kind: &EventKind) -> Option<&'static str> {
     })
 }
 
-/// The number of distinct operations; several nodes may process the same one.
+/// Counts the distinct operations in `events`. Several nodes may process the same operation.
 fn count_operations(events: &[&Event]) -> u64 {
     let name = |event: &&Event| match &event.kind {
         EventKind::Requested { number } => Some((event.node, *number)),
