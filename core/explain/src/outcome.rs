@@ -1,8 +1,12 @@
-//! The outcome of a run with its reason: not only whether the properties held, but why.
+//! Determines the outcome of a run, together with its reason: not only whether the properties held,
+//! but why.
 //!
-//! Three steps run one way. `measure` makes a record of a run. `compare` makes more records, of
-//! replays that are longer, have longer timeouts, or lack a fault or a setting. `word` tells what the
-//! records hold. Replays have a budget in events, so the result is the same on every machine.
+//! The work has three stages, and data flows only forwards. `measure` condenses a run into a
+//! record. `compare` makes further records from replays that are longer, have longer timeouts, or
+//! lack a fault or a setting. `word` puts what the records show into sentences.
+//!
+//! The budget for replays is counted in events rather than in time, so the result is the same on
+//! every machine.
 
 mod compare;
 mod deciding;
@@ -38,7 +42,7 @@ use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 use word::Dated;
 
-/// The most characters of a short ending that includes its first cause.
+/// The maximum length, in characters, of a short ending that includes its first cause.
 const MAX_SHORT_LENGTH: usize = 160;
 
 /// What became of a run. The kinds are in order of severity, the worst first.
@@ -85,12 +89,12 @@ impl OutcomeKind {
         Self::Normal,
     ];
 
-    /// Whether something went wrong.
+    /// Returns whether something went wrong.
     fn is_failure(self) -> bool {
         self <= Self::Recovered
     }
 
-    /// Its name in reports.
+    /// Returns the kind's name in reports.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -108,7 +112,7 @@ impl OutcomeKind {
         }
     }
 
-    /// Its title, in English.
+    /// Returns the kind's title, in English.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -154,7 +158,7 @@ pub struct Outcome {
 #[derive(Clone, Debug, PartialEq)]
 struct CauseSentence {
     text: String,
-    /// Before this instant, the sentence would tell the future.
+    /// The instant from which the sentence may be shown. Any earlier, it would reveal the future.
     known_from: Time,
 }
 
@@ -170,51 +174,55 @@ impl CauseSentence {
 /// A violation in the past tense.
 #[derive(Clone, Debug, PartialEq)]
 struct PastViolation {
-    /// From when on an ending tells it so.
+    /// The instant from which an ending uses this sentence.
     from: Time,
     sentence: String,
 }
 
 impl Outcome {
-    /// The faults and settings without which the failure that is told is gone or smaller. If no
-    /// single fault explains it, they are the faults that it needs, and those that can stand in for one.
+    /// Returns the faults and settings without which the failure is gone or smaller.
+    ///
+    /// If no single fault explains the failure, these are the faults that it needs, and those that
+    /// can stand in for one of them.
     #[must_use]
     pub fn causes(&self) -> &[Cause] {
         &self.causes
     }
 
-    /// False if the replays exceeded their budget. The [causes](Self::causes) are then either none,
-    /// or all faults that acted.
+    /// Returns `false` if the replays exceeded their budget. The [causes](Self::causes) are then
+    /// either empty, or all faults that acted.
     #[must_use]
     pub const fn is_confirmed(&self) -> bool {
         self.is_confirmed
     }
 
-    /// How well the run went.
+    /// Returns how well the run went.
     #[must_use]
     pub const fn grade(&self) -> Grade {
         self.grade
     }
 
-    /// The index of the violated property that it is about, if any.
+    /// Returns the index of the violated property that the outcome is about, if any.
     #[must_use]
     pub const fn property(&self) -> Option<usize> {
         self.property
     }
 
-    /// The inputs [`without`] which the replay that its reason tells was made.
+    /// Returns the inputs that were removed, with [`without`], to make the replay that the reason
+    /// describes.
     #[must_use]
     pub fn remedy(&self) -> &[Cause] {
         &self.remedy
     }
 
-    /// Its title, translated. That of a violation names the property.
+    /// Returns the translated title. The title of a violation names the property.
     #[must_use]
     pub fn title(&self) -> &str {
         &self.title
     }
 
-    /// Its title above a picture. That names a violation as its system does, such as "Stale read".
+    /// Returns the title to show above a picture. This title names a violation in the system's own
+    /// terms, such as "Stale read".
     #[must_use]
     pub fn heading(&self, spec: &Spec) -> String {
         let is_named = self.kind == OutcomeKind::Violated
@@ -227,20 +235,20 @@ impl Outcome {
         }
     }
 
-    /// Its kind.
+    /// Returns the kind of outcome.
     #[must_use]
     pub const fn kind(&self) -> OutcomeKind {
         self.kind
     }
 
-    /// All sentences of the ending.
+    /// Returns all sentences of the ending as one text.
     #[must_use]
     pub fn text(&self) -> String {
         self.paragraphs().join(" ")
     }
 
-    /// The same sentences in up to three paragraphs: the result with its witness, the causes, and
-    /// the remaining notes.
+    /// Returns the sentences of the ending in up to three paragraphs: the result with its witness,
+    /// the causes, and the remaining notes.
     #[must_use]
     pub fn paragraphs(&self) -> Vec<String> {
         let witness = self.witness.as_deref().unwrap_or_default();
@@ -254,20 +262,21 @@ impl Outcome {
         paragraphs
     }
 
-    /// What happened: the witness of a violation, or else the result.
+    /// Returns the sentence that says what happened: the witness of a violation, or else the
+    /// result.
     #[must_use]
     pub fn main_sentence(&self) -> &str {
         self.witness.as_ref().unwrap_or(&self.result)
     }
 
-    /// The main sentence, and the first cause if both fit a caption.
+    /// Returns the main sentence, followed by the first cause if both fit into a caption.
     #[must_use]
     pub fn brief(&self) -> String {
         self.with_first_cause(self.main_sentence(), "", Time::NEVER)
     }
 
-    /// The short ending at an instant: what happened, the first cause if it fits, and any other
-    /// violation so far. A witness that may be out of date gives way to the result.
+    /// Returns the short ending at the instant `now`: what happened, the first cause if it fits,
+    /// and any other violation so far. A witness that may be out of date is replaced by the result.
     #[must_use]
     pub fn ending(&self, now: Time) -> String {
         let past = (self.past_violation.as_ref()).filter(|past| past.from <= now);
@@ -280,6 +289,8 @@ impl Outcome {
         }
     }
 
+    /// Joins `first` and `last`, with the first cause between them if that cause is known by `now`
+    /// and fits.
     fn with_first_cause(&self, first: &str, last: &str, now: Time) -> String {
         let cause = (self.cause_sentences.first()).filter(|cause| cause.known_from <= now);
         let whole = cause.map(|cause| word::joined(&[first, &cause.text, last]));
@@ -288,19 +299,19 @@ impl Outcome {
             .unwrap_or_else(|| word::joined(&[first, last]))
     }
 
-    /// For a violation of agreement, the voters for each of the two conflicting values.
+    /// Returns the voters for each of the two conflicting values, if agreement was violated.
     #[must_use]
     pub const fn quorums(&self) -> Option<&[Vec<NodeId>; 2]> {
         self.quorums.as_ref()
     }
 
-    /// The picture of the reason.
+    /// Returns the picture that illustrates the reason, if there is one.
     #[must_use]
     pub const fn figure(&self) -> Option<&Figure> {
         self.figure.as_ref()
     }
 
-    /// The field `outcome` of a report.
+    /// Returns the JSON for the field `outcome` of a report.
     pub(crate) fn to_value(&self) -> Value {
         let causes = Value::from_iter(self.causes.iter().map(Cause::to_value));
         let mut value = json!({ "kind": self.kind.name(), "says": self.text(),
@@ -315,7 +326,8 @@ impl Outcome {
     }
 }
 
-/// The explainer for all code that a story reaches. [`explainer()`] would link the reasons too.
+/// Returns the explainer for code that a story reaches. Calling [`explainer()`] there would also
+/// link the code for reasons.
 fn story_explainer(scenario: &Scenario) -> Explainer {
     registry::system(scenario.spec.name).story_explainer()
 }
@@ -325,18 +337,19 @@ fn explainer(scenario: &Scenario) -> &'static Explainer {
     own.unwrap_or(&Explainer::GENERAL)
 }
 
-/// Whether the system of a scenario gives this name this meaning.
+/// Returns whether the scenario's system declares that `name` has this meaning.
 fn means(scenario: &Scenario, name: &str, meaning: Meaning) -> bool {
     registry::system(scenario.spec.name).means(name, meaning)
 }
 
-/// The outcome of a run. `None` if the run has neither ended nor violated a property.
+/// Returns the outcome of a run, or `None` if the run has neither ended nor violated a property.
 #[must_use]
 pub fn explain_blocking(world: &dyn World) -> Option<Outcome> {
     slices::finish(explain(world))
 }
 
-/// The outcome of a scenario's run at an instant, in [`slices`].
+/// Simulates a scenario up to `at`, and returns the outcome at that instant. The work is done in
+/// [`slices`].
 pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
     let world = Trials::with_budget(u64::MAX)
         .run_until(scenario, at, &|_| false)
@@ -344,7 +357,7 @@ pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
     explain(&*world).await
 }
 
-/// [`explain_blocking`], in [`slices`].
+/// Like [`explain_blocking`], but works in [`slices`].
 pub async fn explain(world: &dyn World) -> Option<Outcome> {
     let evidence = match subject::main_violation(world).await {
         Some(violation) => Evidence::of_violation(world, violation).await,
@@ -354,7 +367,7 @@ pub async fn explain(world: &dyn World) -> Option<Outcome> {
     Some(word::outcome(&evidence))
 }
 
-/// Each time that another node has taken over as the leader of a run.
+/// Returns each occasion on which another node has taken over as the leader.
 pub(crate) async fn changes_of_leader(world: &dyn World) -> Vec<measure::leaders::Failover> {
     let explainer = explainer(world.scenario());
     let trials = Trials::of(world);
@@ -363,24 +376,24 @@ pub(crate) async fn changes_of_leader(world: &dyn World) -> Vec<measure::leaders
         .changes
 }
 
-/// Only the kind of an ended run's outcome, which is cheaper than [`explain_blocking`].
+/// Returns only the kind of an ended run's outcome, which is cheaper than [`explain_blocking`].
 #[must_use]
 pub fn kind_of(world: &dyn World) -> OutcomeKind {
     slices::finish(kind_within(world, &Trials::of(world)))
 }
 
-/// [`kind_of`], in [`slices`] and with a given budget.
+/// Like [`kind_of`], but works in [`slices`] and within the budget of `trials`.
 pub async fn kind_within(world: &dyn World, trials: &Trials) -> OutcomeKind {
     judge(world, trials).await.kind
 }
 
-/// Whether an ended run has work left.
+/// Returns whether an ended run has work left.
 #[must_use]
 pub fn is_unfinished(world: &dyn World) -> bool {
     backlog(world).remains(world)
 }
 
-/// The system's bound at the present instant of a run.
+/// Returns the system's bound on faults at the run's present instant.
 #[must_use]
 pub fn bound(world: &dyn World) -> Option<Bound> {
     let scenario = world.scenario();
@@ -392,15 +405,17 @@ fn backlog(world: &dyn World) -> Backlog {
     registry::system(world.scenario().spec.name).backlog()
 }
 
-/// The whole run of a scenario, unless it takes more than `max_steps`.
+/// Runs a scenario to its end. Returns `None` if that takes more than `max_steps`.
 #[must_use]
 pub fn finished(scenario: &Scenario, max_steps: u64) -> Option<Box<dyn World>> {
     let mut world = open(scenario);
     world.run_until(Time::NEVER, max_steps).then_some(world)
 }
 
-/// The severity and the time of the violation that a run's outcome may explain, if there is one.
+/// Returns the severity and the time of the violation that a run's outcome may explain, if there is
+/// one.
 #[must_use]
 pub fn violation(world: &dyn World) -> Option<(u8, Time)> {
-    FirstViolation::leading(world).map(|it| (it.property.severity, it.witness.at))
+    FirstViolation::leading(world)
+        .map(|violation| (violation.property.severity, violation.witness.at))
 }

@@ -1,23 +1,24 @@
-//! The current phase, as a function of the run and the instant. The bar, the diagram and the caption
-//! all read it.
+//! Determines which phase of the protocol a run is in at any instant. The phase bar, the diagram
+//! and the caption all read it from here.
 //!
-//! A cluster has no phase of its own. Its nodes are in different ones, requests overlap, and a
-//! traitor sends what it likes. The page still names one, and it must match the messages that the
-//! user sees. So the phase is read from the traffic and not from the nodes, and a system declares
-//! only which kinds of message each phase has.
+//! A cluster has no phase of its own. Its nodes are in different phases, requests overlap, and a
+//! traitor sends what it likes. The page still names one phase, which must match the messages that
+//! the user sees. So the phase is read from the traffic and not from the nodes, and a system
+//! declares only which kinds of message each phase has. There are three steps:
 //!
-//! 1. `waves` groups messages into waves: those of one step of one slot and round. At most one wave
-//!    leads at a time.
-//! 2. Each time of leading is recorded as a `Stretch`. The list grows as the run is simulated, and
-//!    the stretch of an instant is found by binary search. Seeking therefore gives the same phase as
-//!    playing.
-//! 3. `Phases::states` takes the stretches around the instant that pass the phases in order, which
-//!    are one request or round, and marks each phase as done, current or ahead.
+//! - `waves` groups messages into waves, each with the messages of one step of one slot and round.
+//!   At most one wave leads at a time.
+//! - Each period in which a wave leads is recorded as a `Stretch`. The list grows as the run is
+//!   simulated, and the stretch of an instant is found by binary search. Seeking therefore gives
+//!   the same phase as playing.
+//! - `Phases::states` takes the stretches around the instant that go through the phases in order,
+//!   and so form one request or round. It marks each phase as done, current or ahead.
 //!
-//! A job is different: its phases consist of work, so `work` reads them from the rules that begin it.
+//! A job is different: its phases consist of work, so `work` reads them from the rules that begin
+//! that work.
 //!
-//! The index covers what was simulated ahead, so a phase may know when it will start. The view
-//! removes that while the future is hidden.
+//! The index covers what has been simulated ahead, so the start of a future phase may be known. The
+//! view removes that information while the future is hidden.
 
 mod waves;
 mod work;
@@ -32,42 +33,43 @@ use quorumscope_engine::trace::{Event, EventId, EventKind};
 /// How far a run has come.
 #[derive(Clone, Copy, Debug)]
 pub struct Position {
-    /// Its system.
+    /// The run's system.
     pub spec: &'static Spec,
     /// The present instant.
     pub now: Time,
     /// How many events have happened.
     pub events: u64,
-    /// Whether it has ended.
+    /// Whether the run has ended.
     pub ended: bool,
 }
 
 /// Where a phase is, relative to the current instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PhaseProgress {
-    /// It has not begun.
+    /// The phase has not begun.
     Ahead,
-    /// It is under way.
+    /// The phase is under way.
     Current,
-    /// It is over.
+    /// The phase is over.
     Done,
 }
 
-/// A phase of the request or round that is followed.
+/// The state of one phase in the request or round that is being followed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PhaseState {
     /// The phase.
     pub phase: &'static Phase,
-    /// How far it is.
+    /// Whether the phase is ahead, current or done.
     pub progress: PhaseProgress,
-    /// When it began, or will begin if that is known.
+    /// When the phase began, or when it will begin if that is known.
     pub start: Option<Time>,
-    /// The kinds of message that it lists but this run's variant does not use, as a bit mask.
+    /// The kinds of message that the phase lists but that this run's variant of the protocol does
+    /// not use, as a bit mask.
     pub unused: u64,
 }
 
 impl PhaseState {
-    /// The kinds of message that it has in this run, each with its index.
+    /// Returns the kinds of message that the phase has in this run, each with its index.
     pub fn kinds(self, all: &'static [Kind]) -> impl Iterator<Item = (u8, &'static Kind)> + Clone {
         (0u8..).zip(all).filter(move |(index, kind)| {
             self.phase.kinds.contains(&kind.name) && self.unused >> index & 1 == 0
@@ -75,40 +77,44 @@ impl PhaseState {
     }
 }
 
-/// A stretch of the run in which one exchange of messages leads. A phase has one or two.
+/// A period of the run in which one exchange of messages leads. A phase has one or two stretches.
 #[derive(Clone, Copy, Debug)]
 pub struct Stretch {
-    /// The index of its phase.
+    /// The index of the stretch's phase.
     pub phase: usize,
-    /// Its caption, and its kinds of message.
+    /// The declared caption of the exchange, which also determines its kinds of message.
     pub brief: &'static Brief,
-    /// The sending of its first message.
+    /// The event that sent the first message.
     pub event: EventId,
-    /// The kind of that message.
+    /// The kind of the first message.
     pub kind: u8,
-    /// Its label.
+    /// The label of the first message.
     pub label: Label,
     /// When the stretch begins.
     pub from: Time,
-    /// When its messages have arrived, or the next stretch begins.
+    /// When the stretch ends: its messages have arrived, or the next stretch begins.
     pub to: Time,
-    /// Whether the phase ends with it. Otherwise it stays current while the nodes wait.
+    /// Whether the phase ends with this stretch. Otherwise the phase stays current while the nodes
+    /// wait.
     pub is_final: bool,
 }
 
 impl Stretch {
-    /// The step whose votes it casts or asks for, with its index. The later proposals of a pipeline
-    /// are told as certificates, and so ask for none.
+    /// Returns the step of voting whose votes this stretch casts or asks for, with its index. The
+    /// later proposals of a pipeline are presented as certificates, and so ask for no votes.
     pub fn voting(&self, spec: &Spec) -> Option<(usize, &'static Voting)> {
         let name = &spec.kinds.get(usize::from(self.kind))?.name;
         let is_first = !registry::system(spec.name).phases()[..self.phase]
             .iter()
             .any(|phase| phase.kinds.contains(name));
         let mut all = registry::system(spec.name).votings().iter().enumerate();
-        all.find(|(_, it)| it.votes.contains(name) || is_first && it.calls.contains(name))
+        all.find(|(_, voting)| {
+            voting.votes.contains(name) || is_first && voting.calls.contains(name)
+        })
     }
 
-    /// Whether an event sends one of these kinds, a bit mask, in its round and slot.
+    /// Returns whether an event sends a message of one of `kinds` (a bit mask) in this stretch's
+    /// round and slot.
     pub fn shares_slot(&self, event: &Event, kinds: u64) -> bool {
         let EventKind::Sent { kind, label, .. } = event.kind else {
             return false;
@@ -118,30 +124,31 @@ impl Stretch {
     }
 }
 
-/// An incremental index of a run's phases. That of an instant depends on no later event.
+/// An incremental index of a run's phases. The phase at an instant depends on no later event.
 #[derive(Default)]
 pub struct Phases {
-    /// In order of time.
+    /// The stretches, in order of time.
     pub stretches: Vec<Stretch>,
     traffic: waves::Traffic,
     work: work::Starts,
 }
 
 impl Phases {
-    /// How many stretches have begun.
+    /// Returns how many stretches have begun by `present`.
     pub fn begun(&self, present: Position) -> usize {
         (self.stretches).partition_point(|stretch| {
             stretch.from <= present.now && stretch.event < present.events
         })
     }
 
-    /// The stretch whose phase is current.
+    /// Returns the stretch whose phase is current, if any.
     pub fn current(&self, present: Position) -> Option<&Stretch> {
         let latest = self.stretches[..self.begun(present)].last();
-        latest.filter(|it| present.now < it.to || !it.is_final && !present.ended)
+        latest.filter(|stretch| present.now < stretch.to || !stretch.is_final && !present.ended)
     }
 
-    /// The phases of the normal case, and any other that has begun; empty if the system has none.
+    /// Returns the state of each phase of the normal case, and of any other phase that has begun.
+    /// The list is empty if the system has no phases.
     pub fn states(&self, present: Position) -> Vec<PhaseState> {
         let phases = registry::system(present.spec.name).phases();
         let mut states = Vec::from_iter(phases.iter().map(|phase| PhaseState {
@@ -154,7 +161,8 @@ impl Phases {
             self.work.mark(&mut states, present);
             return states;
         }
-        // One request or round passes the phases in order, but a leader change may interrupt it.
+        // A request or round goes through the phases in order, but a leader change may interrupt
+        // it.
         let interrupts = |stretch: &Stretch| phases[stretch.phase].occurs == Occurs::LeaderChange;
         let continues = |a: &Stretch, b: &Stretch| {
             if interrupts(a) {
@@ -166,7 +174,7 @@ impl Phases {
         let all = &self.stretches;
         let begun = self.begun(present);
         let first = (1..begun)
-            .rfind(|it| !continues(&all[it - 1], &all[*it]))
+            .rfind(|index| !continues(&all[index - 1], &all[*index]))
             .unwrap_or(0);
         let pass = all[first..].chunk_by(continues).next().unwrap_or_default();
         for (index, stretch) in (first..).zip(pass) {
@@ -178,7 +186,11 @@ impl Phases {
             }
         }
         let is_normal = |index: &usize| phases[*index].occurs == Occurs::Always;
-        if let Some(latest) = all[first..begun].iter().map(|it| it.phase).rfind(is_normal) {
+        if let Some(latest) = all[first..begun]
+            .iter()
+            .map(|stretch| stretch.phase)
+            .rfind(is_normal)
+        {
             for index in (0..phases.len()).filter(is_normal) {
                 states[index].progress = if index <= latest {
                     PhaseProgress::Done

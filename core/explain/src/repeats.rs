@@ -1,11 +1,16 @@
-//! Detects repeated messages and timeouts, and when a run stops making progress.
+//! Detects repeated messages and timeouts, and the time at which a run stops making progress.
+//!
+//! A message is a repeat if its sender has sent an equal one before, as with a heartbeat or a
+//! retransmission. A timeout is a repeat if the same timer has expired before without progress at
+//! its node. The narration merges repeats into one line, and the phases ignore a server's repeated
+//! messages.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::trace::{Event, EventId, EventKind, Recipients};
 use std::collections::BTreeMap;
 
-/// Bounds the index, because a run may be endless.
+/// The maximum size of the index, which needs a bound because a run may be endless.
 const MAX_ENTRIES: usize = 100_000;
 
 /// Identifies repeated messages: sender, kind, label and unicast recipient.
@@ -16,7 +21,7 @@ type MessageKey = (NodeId, u8, (u64, u32, u64), Option<NodeId>);
 pub struct SendCounts(BTreeMap<MessageKey, u32>);
 
 impl SendCounts {
-    /// Counts a send as one with this `label`, and returns the number of equal ones before it.
+    /// Counts a sent message under `label`, and returns the number of equal messages before it.
     pub fn count(&mut self, event: &Event, label: Label) -> u32 {
         let EventKind::Sent { kind, to, .. } = &event.kind else {
             return 0;
@@ -41,7 +46,7 @@ type Expired = Vec<(&'static str, u32)>;
 #[derive(Default)]
 pub struct Repeats {
     sends: SendCounts,
-    /// By node.
+    /// The expired timers of each node.
     expired: Vec<Expired>,
     /// The repeated events, each with its repetition count.
     repeated: Vec<(EventId, u32)>,
@@ -53,7 +58,7 @@ pub struct Repeats {
 }
 
 impl Repeats {
-    /// The index of these events.
+    /// Builds the index of `events`.
     #[must_use]
     pub fn of(events: &[Event]) -> Self {
         let mut repeats = Self::default();
@@ -101,7 +106,8 @@ impl Repeats {
         }
     }
 
-    /// How often a timer has expired before without progress at its node.
+    /// Counts the expiry of a timer, and returns how often it has expired before without progress
+    /// at its node.
     fn fire(&mut self, event: &Event, timer: &'static str) -> u32 {
         let node = event.node.index();
         if self.expired.len() <= node {
@@ -116,14 +122,14 @@ impl Repeats {
         0
     }
 
-    /// The repeated events in order, each with its repetition count.
+    /// Returns the repeated events in order, each with its repetition count.
     #[must_use]
     pub fn repeated(&self) -> &[(EventId, u32)] {
         &self.repeated
     }
 
-    /// When the final steady state of repeats begins, if the indexed run ends in one. A run that
-    /// has nothing but repeats has none.
+    /// Returns the time from which the run only repeats itself, if it ends in such a steady state.
+    /// Returns `None` for a run that has nothing but repeats.
     #[must_use]
     pub fn steady_from(&self) -> Option<Time> {
         let (last, _) = self.repeated.last()?;

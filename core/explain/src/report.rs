@@ -1,4 +1,8 @@
-//! The JSON report of a run: a stable format that other programs rely on.
+//! Builds the JSON report of a run, in a stable format that other programs rely on.
+//!
+//! The report holds the scenario, counts of messages, metrics, verdicts, the outcome and the state
+//! of each node. The lists of executions and requests grow with the run, so `streamed` converts
+//! them only while they are being written.
 
 use crate::outcome;
 use quorumscope_engine::analysis::verdict::{Stall, Verdict, stall, verdicts};
@@ -15,31 +19,33 @@ use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 
-/// The report on a run so far.
+/// Returns the report on a run so far.
 #[must_use]
 pub fn report(world: &dyn World) -> Value {
     serde_json::to_value(streamed(world)).unwrap_or_default()
 }
 
-/// The same report for a serializer. Nodes, executions and requests are converted one at a time,
-/// so writing it takes little memory however long the run is.
+/// Returns the same report in a form for a serialiser. Nodes, executions and requests are converted
+/// one at a time, so writing the report takes little memory however long the run is.
 #[must_use]
 pub fn streamed(world: &dyn World) -> impl Serialize {
     let mut report = measurements(world);
-    let outcome = outcome::explain_blocking(world).map(|it| it.to_value());
+    let outcome = outcome::explain_blocking(world).map(|outcome| outcome.to_value());
     report.insert("outcome".into(), FieldValue::Ready(outcome.into()));
     let ignored = ignored::inputs(world.scenario()).into_iter();
-    let ignored = ignored.map(|it| json!({ "field": it.path, "reason": it.reason }));
+    let ignored = ignored.map(|input| json!({ "field": input.path, "reason": input.reason }));
     report.insert("warnings".into(), FieldValue::Ready(ignored.collect()));
     report
 }
 
-/// The report without `outcome` and `warnings`, which replay the run and link data of all systems.
+/// Returns the report without `outcome` and `warnings`, which replay the run and link the data of
+/// all systems.
 #[must_use]
 pub fn without_outcome(world: &dyn World) -> Value {
     serde_json::to_value(measurements(world)).unwrap_or_default()
 }
 
+/// Returns the fields of the report that can be read from the run without a replay.
 fn measurements(world: &dyn World) -> Fields<'_> {
     let scenario = world.scenario();
     let properties = world.properties().iter().zip(verdicts(world));
@@ -108,13 +114,13 @@ fn fields<'a>(object: Value) -> Fields<'a> {
     fields
 }
 
-/// The trace hash as reports and links print it: 16 hexadecimal digits.
+/// Formats the trace hash as reports and links print it, in 16 hexadecimal digits.
 #[must_use]
 pub fn trace_hash(world: &dyn World) -> String {
     format!("{:016x}", world.trace_hash())
 }
 
-/// The system's metrics by name; `null` if there is nothing to measure.
+/// Returns the system's metrics by name. A metric is `null` if there is nothing to measure.
 fn metrics(world: &dyn World) -> Value {
     let all = registry::system(world.scenario().spec.name)
         .metrics()
@@ -123,7 +129,7 @@ fn metrics(world: &dyn World) -> Value {
     Value::Object(named.collect())
 }
 
-/// A JSON number, written as an integer if it is whole.
+/// Converts a value to a JSON number, which is written as an integer if it is whole.
 pub fn number(value: Option<f64>) -> Value {
     match value {
         Some(value) if value == libm::trunc(value) && value.abs() < 1e15 => json!(value as i64),
@@ -146,7 +152,8 @@ fn messages(world: &dyn World) -> Value {
     json!({ "sent": sent, "total": stats.total_sent(), "dropped": dropped })
 }
 
-/// A node's outcome: what it executed if it is a server, and its requests if it is a client.
+/// Returns a node's entry in the report: what it executed if it is a server, and its requests if it
+/// is a client.
 fn node<'a>(world: &'a dyn World, id: NodeId, role: &Role) -> Fields<'a> {
     let mut node = json!({ "id": id });
     if role.serves {
@@ -204,7 +211,7 @@ fn property(status: &PropertyStatus, verdict: &Verdict) -> Value {
         "witness": first.map(|witness| self::witness(witness, property)) })
 }
 
-/// The actions of the script that did nothing, and why.
+/// Lists the script actions that had no effect, each with the reason.
 fn no_effect(world: &dyn World) -> Value {
     let warnings = quorumscope_engine::analysis::no_effect::warnings(world).into_iter();
     let entries = warnings.map(|(action, reason)| json!({ "action": action, "reason": reason }));

@@ -1,4 +1,5 @@
-//! Names and orders the values of a count of votes.
+//! Groups votes by their value, and gives each value its name and its place in the order, for use
+//! in captions.
 
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::declarations::overview::{Vote, VoteCount, VoteSubject, Voting};
@@ -12,11 +13,11 @@ pub struct Ballots {
     rank: u64,
     /// The name of the value.
     pub name: String,
-    /// The nodes.
+    /// The nodes that have stated the value.
     pub voters: Vec<NodeId>,
 }
 
-/// The values of a count, in the order of their ranks.
+/// Names the values of a count, and sorts them by their ranks.
 pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
     let values = world.scenario().spec.values;
     let mut all = Vec::from_iter(count.0.into_iter().filter_map(|(value, voters)| {
@@ -27,11 +28,11 @@ pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
             voters,
         })
     }));
-    insertion_sort_by_key(&mut all, |it| it.rank);
+    insertion_sort_by_key(&mut all, |ballots| ballots.rank);
     all
 }
 
-/// What a vote with this label is for.
+/// Returns the name of what a vote with this label is for.
 pub(crate) fn name(world: &dyn World, voting: &Voting, label: Label) -> Option<String> {
     Some(match voting.subject {
         VoteSubject::Value => {
@@ -45,14 +46,15 @@ pub(crate) fn name(world: &dyn World, voting: &Voting, label: Label) -> Option<S
     })
 }
 
-/// The value that a caption tells a vote as, unless it is for none. Invented digests are one value.
+/// Returns the value under which a caption counts a vote, or `None` if the vote is for no value.
+/// All invented digests count as one value.
 fn value_of(world: &dyn World, voting: &Voting, vote: Vote) -> Option<u64> {
     let spec = world.scenario().spec;
     let kind = spec.mask_of(&voting.votes[..1]).trailing_zeros() as u8;
     (spec.values?.stated)(world.event_log(), kind, vote.label)
 }
 
-/// The votes for a value that these events cast in one slot.
+/// Returns the votes that `events` cast in one slot, grouped by value.
 pub fn cast<'a>(
     world: &dyn World,
     voting: &Voting,
@@ -70,7 +72,7 @@ pub fn cast<'a>(
     named(world, count)
 }
 
-/// The values that these events send, in proposals or in votes.
+/// Returns the values that `events` send in proposals or votes, each with its senders.
 pub fn stated<'a>(world: &dyn World, events: impl Iterator<Item = &'a Event>) -> Vec<Ballots> {
     let mut count = VoteCount::default();
     for event in events {

@@ -1,4 +1,10 @@
-//! Compares a run with replays of changed scenarios, and gathers the evidence for its reason.
+//! Gathers the evidence for the reason of an outcome, by comparing the run with replays of changed
+//! scenarios.
+//!
+//! The evidence starts with a `Finding`: either a violation, or the diagnosis of how the run ended.
+//! An `Inquiry` then replays the scenario without certain faults or settings. Each replay that goes
+//! better than the run is a `Contrast`, and points to a cause. The module `word` turns the
+//! resulting `Evidence` into sentences.
 
 pub(super) mod bottleneck;
 mod bystanders;
@@ -25,7 +31,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use std::cell::{OnceCell, RefCell};
 
-/// All that a reason may state.
+/// Everything that the reason of an outcome may state.
 pub(crate) struct Evidence {
     pub(super) explainer: &'static Explainer,
     pub(super) run: Record,
@@ -36,7 +42,7 @@ pub(crate) struct Evidence {
     pub(super) seen: EventFindings,
 }
 
-/// What the events of the run show, as far as its finding calls for it.
+/// What the events of the run show. Only the fields that matter to the run's finding are filled in.
 #[derive(Default)]
 pub(crate) struct EventFindings {
     /// The system's own reason.
@@ -52,7 +58,7 @@ pub(crate) struct EventFindings {
     /// Whether an overloaded run also fails under a load that it can carry.
     pub(super) fails_under_light_load: bool,
     pub(super) bottleneck: Option<Bottleneck>,
-    /// The gravest property, if a staged run keeps it.
+    /// The most severe property, if a staged run keeps it.
     pub(super) kept: Option<&'static Property>,
     /// The violated property that the run gives up by design.
     pub(super) given_up: Option<&'static Property>,
@@ -66,16 +72,17 @@ pub(crate) struct EventFindings {
     pub(super) has_later_faults: bool,
     /// The property that is violated with or without the action which the reason is about.
     pub(super) old_violation: Option<&'static Property>,
-    /// The violation that the reason is about, or else the gravest.
+    /// The violation that the reason is about, or else the most severe violation.
     pub(super) violation: Option<Breach>,
 }
 
-/// When a property was first violated.
+/// The first violation of a property.
 #[derive(Clone, Copy)]
 pub(crate) struct Breach {
     pub(super) property: &'static Property,
     pub(super) at: Time,
-    /// When a fault next begins or ends. From then on, the witness may no longer describe the run.
+    /// The next time at which a fault begins or ends. From then on, the witness may no longer
+    /// describe the run.
     pub(super) outdated: Option<Time>,
 }
 
@@ -94,6 +101,7 @@ impl Breach {
 }
 
 impl Evidence {
+    /// Completes the evidence for a finding with the replays that point to its causes.
     async fn new(
         world: &dyn World,
         run: Record,
@@ -103,7 +111,8 @@ impl Evidence {
     ) -> Self {
         let scenario = world.scenario();
         let explainer = explainer(world.scenario());
-        // A cost that is too dear to measure leaves nothing unconfirmed.
+        // Without a failure, replays only measure a cost. They get a spare budget, so that
+        // exceeding it does not leave the outcome unconfirmed.
         let spare = Trials::of(world);
         let inquiry = Inquiry {
             scenario,
@@ -134,8 +143,8 @@ impl Evidence {
         }
     }
 
-    /// That for a violation. It is taken from the run up to that instant, so it stays the same
-    /// however far the run has been played.
+    /// Gathers the evidence for a violation. Only the run up to the violation is used, so the
+    /// evidence stays the same however far the run has been played.
     pub(super) async fn of_violation(
         world: &dyn World,
         FirstViolation {
@@ -148,7 +157,8 @@ impl Evidence {
             .run_until(scenario, witness.at, &|_| false)
             .await;
         // Some properties are evaluated only at the end.
-        let past = past.filter(|it| violated_at(it.properties(), property) == Some(witness.at));
+        let past =
+            past.filter(|replay| violated_at(replay.properties(), property) == Some(witness.at));
         let world = past.as_deref().unwrap_or(world);
         let run = Record::of(world, explainer);
         let trials = Trials::of(world);
@@ -171,7 +181,7 @@ impl Evidence {
         evidence
     }
 
-    /// That for an ended run, apart from any violation.
+    /// Gathers the evidence for how a run ended, leaving any violation aside.
     pub(super) async fn of_end(world: &dyn World) -> Self {
         let scenario = world.scenario();
         let explainer = explainer(world.scenario());
@@ -185,8 +195,9 @@ impl Evidence {
         }
         let kind = finding.kind();
         let mut seen = EventFindings::default();
-        let incidental = FirstViolation::gravest(world.properties(), &|it| !it.is_of_progress());
-        seen.given_up = incidental.map(|it| it.property);
+        let incidental =
+            FirstViolation::gravest(world.properties(), &|property| !property.is_of_progress());
+        seen.given_up = incidental.map(|violation| violation.property);
         seen.violation =
             incidental.map(|gravest| Breach::new(scenario, gravest.property, gravest.witness.at));
         seen.is_staged = kind == OutcomeKind::OutOfTime
@@ -210,7 +221,7 @@ impl Evidence {
         } else if run.is_unfinished {
             seen.awaited = (explainer.awaited)(world);
             seen.obstacle = (explainer.obstacle)(world);
-            seen.witness = work::late_response(world).map(|it| told(world, it));
+            seen.witness = work::late_response(world).map(|witness| told(world, witness));
         } else if !kind.is_failure() && explainer.is_consensus {
             let budget = if kind == OutcomeKind::Normal {
                 &spare
@@ -240,7 +251,7 @@ impl Evidence {
     }
 }
 
-/// The gravest of the checked properties, if it holds.
+/// Returns the most severe of the checked properties, if that property holds.
 fn kept(world: &dyn World) -> Option<&'static Property> {
     let checked = world
         .properties()
@@ -251,6 +262,7 @@ fn kept(world: &dyn World) -> Option<&'static Property> {
     gravest.holds().then_some(gravest.promise)
 }
 
+/// Describes the witness of a violation in a sentence.
 pub(crate) fn told(world: &dyn World, witness: &Witness) -> String {
     work::sentence(world, Operations::of(world).witness(witness))
 }

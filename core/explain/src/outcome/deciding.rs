@@ -1,4 +1,10 @@
-//! The deciding event of a run: the instant at which its outcome can be seen.
+//! Finds the deciding event of a run: the instant at which its outcome can be seen.
+//!
+//! Playback *rests* there, which means that it pauses by itself and shows the outcome. For a
+//! violation, the instant is normally that of the witness. Otherwise it depends on the kind of
+//! outcome: for example, the first failed request, or the first response after a change of leader.
+//!
+//! The outcome is worded for that instant, so that faults which are still to come do not decide it.
 
 mod reaction;
 
@@ -20,12 +26,16 @@ use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 
-/// The events that a run, and the one without the last action, may take together.
+/// The maximum number of events, in total, for a run and its replays without the last action or
+/// without later faults.
 const BUDGET: u64 = 1_000_000;
 
-/// The deciding event of a run, and the outcome that it shows. With `action`, it is the event that
-/// this entry of the script leads to. `None` if the run is too long, or if consensus was violated
-/// before that action. Where one of the run's `stories` tells that event, it is its last beat.
+/// Returns the time of a run's deciding event, and the outcome that the event shows.
+///
+/// If `action` is the index of a script action, the event is the one to which that action leads. If
+/// one of the run's `stories` covers the event, the time is that of the story's last beat.
+///
+/// Returns `None` if the run is too long, or if consensus was already violated before the action.
 pub async fn deciding_event(
     scenario: &Scenario,
     action: Option<usize>,
@@ -37,9 +47,9 @@ pub async fn deciding_event(
     let added = Vec::from_iter(action.map(Cause::Action));
     let since = added
         .first()
-        .and_then(|it| it.action(scenario))
-        .map_or(Time::ZERO, |it| it.at);
-    // What the run violates without the action is not its doing.
+        .and_then(|cause| cause.action(scenario))
+        .map_or(Time::ZERO, |action| action.at);
+    // The action is not to blame for what the run violates without it.
     let before =
         match without(scenario, &added).filter(|_| action.is_some() && !explainer.is_consensus) {
             Some(earlier) => Some(trials.run(&earlier).await?),
@@ -51,7 +61,7 @@ pub async fn deciding_event(
         witness.at < since
             || before
                 .as_ref()
-                .is_some_and(|it| violated_at(it.properties(), property).is_some())
+                .is_some_and(|replay| violated_at(replay.properties(), property).is_some())
     };
     let subject = subject::main_violation(world).await;
     let old = subject.filter(is_old);
@@ -59,8 +69,8 @@ pub async fn deciding_event(
         return None;
     }
     let new = || {
-        FirstViolation::gravest(world.properties(), &|it| {
-            it.may_lead(scenario) && !is_old(it)
+        FirstViolation::gravest(world.properties(), &|violation| {
+            violation.may_lead(scenario) && !is_old(violation)
         })
     };
     // Beside a fault, a stale read is incidental, unless the visitor's own write has just caused it.
@@ -74,8 +84,8 @@ pub async fn deciding_event(
         let outcome = word::outcome(&Evidence::of_violation(world, gravest).await);
         // Work that stands still for good is found out only when the run ends.
         let is_found_late = gravest.property.is_state_based() || gravest.witness.at >= world.now();
-        let stall = story_of(stories, action, Time::ZERO).filter(|it| {
-            it.has(BeatRole::NoRecovery) && is_found_late && stories.last() == Some(it)
+        let stall = story_of(stories, action, Time::ZERO).filter(|story| {
+            story.has(BeatRole::NoRecovery) && is_found_late && stories.last() == Some(story)
         });
         return Some((
             stall
@@ -98,14 +108,19 @@ pub async fn deciding_event(
             && (!has_future || scenario.without_faults_after(*failure) == so_far)
     });
     at = at.max(failure.unwrap_or_default());
-    evidence.run.leaders.failover.take_if(|it| it.at < since);
+    evidence
+        .run
+        .leaders
+        .failover
+        .take_if(|failover| failover.at < since);
     (evidence.run.leaders.disturbance).take_if(|disturbance| disturbance.at < since);
     (evidence.run.voters.holdup).take_if(|holdup| holdup.to < since || holdup.to > at);
     Some((at, outcome_at(evidence, at, has_future, old)))
 }
 
-/// The same for a run that is told as a whole: its last event. Only a violation that costs no
-/// request comes earlier, since the end would not show it.
+/// Like [`deciding_event`], but for a run that is told as a whole, so the time is that of the last
+/// event. Only a violation that costs no request is placed earlier, since the end of the run would
+/// not show it.
 pub async fn concluding_event(
     scenario: &Scenario,
     action: Option<usize>,
@@ -131,8 +146,8 @@ pub async fn concluding_event(
     Some((last, explain_at(scenario, Time::NEVER).await?))
 }
 
-/// The outcome of a whole run, and the instant by which its first sentence is true. Unless that
-/// tells a violation, the last fault and its story have passed by then.
+/// Returns the outcome of a whole run, and the instant by which its first sentence is true. Unless
+/// the outcome is a violation, the last fault and its story are over by then.
 pub(crate) async fn conclusion(world: &dyn World, stories: &[Story]) -> Option<(Time, Outcome)> {
     if let Some(violation) = subject::main_violation(world).await {
         let evidence = Evidence::of_violation(world, violation).await;
@@ -164,7 +179,7 @@ pub(crate) async fn conclusion(world: &dyn World, stories: &[Story]) -> Option<(
     Some((at, outcome))
 }
 
-/// Where playback rests in a run without a new violation.
+/// Returns the instant at which playback pauses in a run without a new violation.
 async fn rest(
     world: &dyn World,
     evidence: &Evidence,
@@ -172,7 +187,7 @@ async fn rest(
     stories: &[Story],
 ) -> Time {
     let added = action.and_then(|index| world.scenario().script.get(index));
-    let since = added.map_or(Time::ZERO, |it| it.at);
+    let since = added.map_or(Time::ZERO, |action| action.at);
     let changes = match action {
         Some(index) => vec![Cause::Action(index)],
         None => actions(evidence.run.acted()),
@@ -196,8 +211,10 @@ async fn rest(
     at
 }
 
-/// The outcome of a whole run, worded for an instant of it. `old` is a violation that the last action
-/// has not caused.
+/// Words the outcome of a whole run for the instant `at`.
+///
+/// `has_future` says whether faults after that instant were left out of the evidence. `old` is a
+/// violation that the last action has not caused.
 fn outcome_at(
     mut evidence: Evidence,
     at: Time,
@@ -221,8 +238,8 @@ fn outcome_at(
     outcome
 }
 
-/// The story that begins with an action, or else the one that is under way at an instant. If a
-/// later fault cuts it short, it is the story in which it ends.
+/// Returns the story that begins with `action`, or else the story that is under way at `at`. If a
+/// later fault cuts that story short, returns the story that brings the ending.
 fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story> {
     let first = match action {
         Some(index) => {
@@ -243,8 +260,8 @@ fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story
     (is_told && (action.is_some() || at <= story.end())).then_some(story)
 }
 
-/// When an outcome other than a violation shows, after the actions `changes`; `None` if it does only
-/// at the end.
+/// Returns when an outcome other than a violation becomes visible after the actions `changes`, or
+/// `None` if it shows only at the end of the run.
 async fn instant(
     world: &dyn World,
     Evidence {
@@ -263,20 +280,26 @@ async fn instant(
         .filter_map(|change| Some(change.action(scenario)?.at));
     let from = starts.max().unwrap_or(since);
     // A traitor's first move is no reaction of the system.
-    changes.retain(|it| {
-        it.action(scenario)
+    changes.retain(|change| {
+        change
+            .action(scenario)
             .is_some_and(|action| action.fault.family != Family::Byzantine)
     });
-    // The first response from an instant on, to a request that was issued from another on.
+    // Finds the first response at or after `answered` to a request that was issued at or after
+    // `issued`.
     let served = |issued: Time, answered: Time| {
         let requests = issued_requests(world).filter(|request| request.at >= issued);
         let responses = requests.filter_map(|request| Some(request.response?.0));
         responses.filter(|at| *at >= answered).min()
     };
     let holdup_end = run.voters.holdup.as_ref().map(|holdup| holdup.to);
-    // When the run took the turn that its reason tells.
+    // The time of the turning point that the reason describes.
     let turn = match finding {
-        Finding::TimeoutTooShort => run.leaders.first_needless.as_ref().map(|it| it.timer.1),
+        Finding::TimeoutTooShort => run
+            .leaders
+            .first_needless
+            .as_ref()
+            .map(|suspicion| suspicion.timer.1),
         Finding::Recovered => run.voters.last_outage().map(|outage| outage.to),
         _ if holdup_end.is_some() => holdup_end,
         _ if seen.own.is_some() => None,
@@ -310,7 +333,7 @@ async fn instant(
     }
 }
 
-/// Whether a traitor has deviated from the protocol by an instant.
+/// Returns whether a traitor has deviated from the protocol by `at`.
 async fn is_attacked_by(world: &dyn World, at: Time) -> bool {
     let mut is_attacked = false;
     replay(world, &mut |past, _| {
@@ -324,7 +347,8 @@ async fn is_attacked_by(world: &dyn World, at: Time) -> bool {
     is_attacked
 }
 
-/// When a timer that signals trouble first expires at a correct node, from an instant on.
+/// Returns the first time, at or after `from`, at which a timeout that signals trouble expires at a
+/// correct node.
 async fn first_timeout(world: &dyn World, from: Time) -> Option<Time> {
     let alarms = world.scenario().spec.timeouts;
     let mut found = None;

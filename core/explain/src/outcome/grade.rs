@@ -1,4 +1,4 @@
-//! The one judgement of a run, from which every view takes its colour and its sign.
+//! Grades how well a run went. Every view takes its colour and its sign from this one judgement.
 //!
 //! [`Grade::of`] grades an ended run. [`Standing`] is the grade so far, which the page shows during
 //! playback. [`Baseline`] grades a fault against the run without it, as a row of a table does.
@@ -21,15 +21,16 @@ pub enum Grade {
     Failed,
     /// The work was done, but at a price other than time, or without a guarantee.
     Doubtful,
-    /// Nothing shows how it went.
+    /// Nothing shows how the run went.
     Unchecked,
-    /// Its faults met nothing.
+    /// The faults had no effect, so the run tests nothing.
     Untested,
-    /// The work was done, and its properties hold.
+    /// The work was done, and the properties hold.
     Good,
 }
 
 impl Grade {
+    /// Grades an ended run from its finding and its record.
     pub(super) fn of(finding: &Finding, run: &Record) -> Self {
         match finding {
             _ if finding.property(run).is_some() => Self::Violated,
@@ -48,56 +49,56 @@ impl Grade {
     }
 }
 
-/// What is known of a run at an instant at which it has no violation to tell.
+/// What is known about a run at an instant when it has no violation to show.
 #[derive(Clone, Copy, Debug)]
 pub struct Progress<'a> {
-    /// Its outcome, once that is known and may be shown.
+    /// The run's outcome, once that is known and may be shown.
     pub outcome: Option<&'a Outcome>,
-    /// Whether it is over, and was meant to show an attack that did not take place.
+    /// Whether the run is over, and was meant to show an attack that did not take place.
     pub is_unattacked: bool,
-    /// Whether its work is blocked now.
+    /// Whether the work is blocked now.
     pub is_stalled: bool,
-    /// Whether a quorum is reachable, and a timeout runs that can replace its leader.
+    /// Whether a quorum is reachable, and a timeout is running that can replace the leader.
     pub may_replace_leader: bool,
     /// Whether a client has given up.
     pub has_failed_request: bool,
-    /// Whether it is about agreement, and no correct node has decided.
+    /// Whether the run is about agreement, and no correct node has decided.
     pub lacks_decision: bool,
-    /// Whether it has ended.
+    /// Whether the run has ended.
     pub has_ended: bool,
     /// Whether any property has been checked.
     pub is_checked: bool,
-    /// Whether it has more traitors than its system tolerates.
+    /// Whether the run has more traitors than its system tolerates.
     pub is_beyond_bound: bool,
 }
 
 /// How a run stands so far.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Standing<'a> {
-    /// The attack that it was meant to show did not take place.
+    /// The attack that the run was meant to show did not take place.
     Unattacked,
-    /// Its outcome has something to object to.
+    /// The outcome is known, and its grade is worse than good.
     Judged(&'a Outcome),
-    /// Its work waits for a leader, which a timeout can bring.
+    /// The work waits for a new leader, which a timeout can bring about.
     AwaitsLeader,
-    /// Its work is blocked.
+    /// The work is blocked.
     Stalled,
     /// A client has given up.
     RequestsFailed,
-    /// It has not come to a decision yet, or its outcome is good because none was due.
+    /// The run has not reached a decision yet, or its outcome is good because no decision was due.
     Undecided,
-    /// It has ended without one, and no outcome tells whether one was due.
+    /// The run has ended without a decision, and there is no outcome to say whether one was due.
     NeverDecided,
     /// No property has been checked.
     Unchecked,
-    /// Its properties hold without a guarantee.
+    /// The properties hold, but without a guarantee.
     Unguaranteed,
-    /// Its properties hold.
+    /// The properties hold.
     Holds,
 }
 
 impl<'a> Standing<'a> {
-    /// An outcome overrules what the present instant suggests.
+    /// Determines how a run stands. A known outcome overrules what the present instant suggests.
     #[must_use]
     pub fn of(progress: Progress<'a>) -> Self {
         let has_failed = (progress.outcome).is_some_and(|outcome| outcome.kind().is_failure());
@@ -115,7 +116,7 @@ impl<'a> Standing<'a> {
         }
     }
 
-    /// The grade so far.
+    /// Returns the grade so far.
     #[must_use]
     pub const fn grade(self) -> Grade {
         match self {
@@ -129,15 +130,15 @@ impl<'a> Standing<'a> {
     }
 }
 
-/// An outcome without its reason, which is cheaper.
+/// An outcome without its reason, which is cheaper to compute.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Judgement {
     /// What became of the run.
     pub kind: OutcomeKind,
-    /// How well it went.
+    /// How well the run went.
     pub grade: Grade,
-    /// The index of the violated property that it is about.
+    /// The index of the violated property that the judgement is about.
     pub property: Option<usize>,
     /// The leaders that were replaced while they worked, and when.
     pub deposed: Vec<(NodeId, Time)>,
@@ -174,17 +175,18 @@ async fn judge_given(
     }
 }
 
-/// An ended run without faults, against which runs with one are graded.
+/// An ended run without faults, against which runs with a fault are graded.
 ///
-/// What it gives up by design counts against none of them, and the requests that it loses are a
-/// price of all. No fault gets a better grade than its absence.
+/// A property that the baseline gives up by design counts against none of those runs, and the
+/// requests that it loses are a price that all of them pay. No fault gets a better grade than its
+/// absence.
 pub struct Baseline {
     world: Box<dyn World>,
     grade: Grade,
 }
 
 impl Baseline {
-    /// Grades the run against itself.
+    /// Creates a baseline from an ended run, and grades that run against itself.
     pub async fn new(world: Box<dyn World>) -> Self {
         let mut baseline = Self {
             world,
@@ -194,13 +196,14 @@ impl Baseline {
         baseline
     }
 
-    /// Its run.
+    /// Returns the run without faults.
     #[must_use]
     pub fn world(&self) -> &dyn World {
         &*self.world
     }
 
-    /// Judges the same run with a fault, which `has_acted` if it did what it was meant to show.
+    /// Judges the same run with a fault. `has_acted` says whether the fault did what it was meant
+    /// to show.
     pub async fn judge(&self, world: &dyn World, has_acted: bool) -> Judgement {
         let subject = subject::added(world, self.world());
         let mut judgement = judge_given(world, subject, &Trials::of(world)).await;
@@ -214,7 +217,7 @@ impl Baseline {
         };
         judgement.grade = match own {
             Grade::Violated | Grade::Failed => own,
-            // It is luck if a fault spares a run the failure that it has anyway.
+            // If the run fails without faults, a fault that spares it the failure does so by luck.
             _ if own == Grade::Untested || !has_acted || self.grade <= Grade::Failed => {
                 Grade::Untested
             }

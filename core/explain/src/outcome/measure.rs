@@ -1,4 +1,8 @@
-//! Measures a run: one record of what it did. Replays are measured in the same way.
+//! Condenses a run into a `Record` of what it did.
+//!
+//! Replays are measured in the same way, so that `compare` can set their records against the run's.
+//! Most of a record is read from the run's final state. The history of the leaders and the voters
+//! needs a replay, and is added only on request.
 
 pub(crate) mod leaders;
 pub(super) mod voters;
@@ -21,10 +25,10 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use voters::{BrokenClient, Voters};
 
-/// What a run did.
+/// The measurements of a run.
 #[derive(Clone)]
 pub(crate) struct Record {
-    /// Its scenario without the script, for names and settings.
+    /// The run's scenario without the script, which supplies names and settings.
     pub(super) setup: Scenario,
     pub(super) end: Time,
     /// The result, in a sentence of its system.
@@ -42,12 +46,12 @@ pub(crate) struct Record {
     pub(super) faults: Vec<Fault>,
     /// The voters at the end, as a waiting node sees them.
     pub(super) roll: Option<VoterRoll>,
-    /// Whether they can form a quorum with the votes of traitors.
+    /// Whether the voters can form a quorum if the votes of traitors count.
     pub(super) has_votes: bool,
-    /// That node, if it lacks a quorum that other nodes have.
+    /// The waiting node, if it lacks a quorum that other nodes have.
     pub(super) cut_off: Option<NodeId>,
     pub(super) broken_client: Option<BrokenClient>,
-    /// These two take a replay: see [`Record::add_history`].
+    /// The voters over time. This field and `leaders` need a replay: see [`Record::add_history`].
     pub(super) voters: Voters,
     pub(super) leaders: Leaders,
 }
@@ -55,9 +59,10 @@ pub(crate) struct Record {
 /// A fault, or a command that disturbs a system as a fault does.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Fault {
-    /// Its index in the script, and those of the actions that continue it, such as a restart.
+    /// The fault's index in the script, followed by the indices of actions that continue it, such
+    /// as a restart.
     pub(crate) indices: Vec<usize>,
-    /// Its `until` is when it really ended.
+    /// The action, with `until` set to the time at which the fault really ended.
     pub(crate) action: FaultInjection,
     pub(crate) has_acted: bool,
     pub(super) has_only_withheld: bool,
@@ -65,12 +70,12 @@ pub(crate) struct Fault {
 }
 
 impl Fault {
-    /// Whether two faults differ only in their node.
+    /// Returns whether two faults differ only in their node.
     pub(super) fn is_like(&self, other: &Self) -> bool {
-        let shared = |it: &Self| {
-            let mut action = it.action.clone();
+        let shared = |fault: &Self| {
+            let mut action = fault.action.clone();
             action.args.0.remove("node");
-            (action, it.has_lost_state)
+            (action, fault.has_lost_state)
         };
         self.action.at == other.action.at && shared(self) == shared(other)
     }
@@ -81,6 +86,7 @@ impl Fault {
 }
 
 impl Record {
+    /// Measures a run at its present instant, without the history of its voters and leaders.
     pub(super) fn of(world: &dyn World, explainer: &Explainer) -> Self {
         let scenario = world.scenario();
         let waiting = (explainer.waiting)(world);
@@ -131,7 +137,8 @@ impl Record {
         self.voters = voters::history(world, explainer, self, &all, trials).await;
     }
 
-    /// Enters when the lasting faults end in the whole run, of which this is the beginning.
+    /// Copies the end times of lasting faults from the `whole` run, of which this record covers
+    /// only the beginning.
     pub(super) fn add_later_ends(&mut self, whole: &dyn World) {
         for (fault, later) in self.faults.iter_mut().zip(faults(whole)) {
             if fault.action.fault.has_duration {
@@ -140,24 +147,26 @@ impl Record {
         }
     }
 
-    /// The faults that had an effect.
+    /// Returns the faults that had an effect.
     pub(super) fn acted(&self) -> impl Iterator<Item = &Fault> {
         self.faults.iter().filter(|fault| fault.has_acted)
     }
 
-    /// Whether no fault has acted that the run without faults would lack.
+    /// Returns whether every fault that has acted would also be part of the baseline run.
     pub(super) fn is_calm(&self) -> bool {
         self.acted().all(|fault| fault.action.is_in_baseline())
     }
 
-    /// The bound, if it says that the machines are too few for the load, and requests have failed.
+    /// Returns the bound, if it says that the machines are too few for the load, and requests have
+    /// failed.
     pub(super) fn overload(&self) -> Option<&Bound> {
         self.exceeded_bound().filter(|bound| {
             self.requests.failed > 0 && super::means(&self.setup, bound.setting, Meaning::Capacity)
         })
     }
 
-    /// The traitors and silences that have affected no message, at nodes that have no other fault.
+    /// Returns the traitors and silences that have affected no message, at nodes that have no other
+    /// fault.
     pub(super) fn idle_node_faults(&self) -> impl Iterator<Item = (NodeId, &Fault)> {
         let own = (self.faults.iter())
             .filter(|fault| fault.is_traitor() || fault.action.fault.name == names::SILENCE);
@@ -168,14 +177,15 @@ impl Record {
             })
     }
 
-    /// Whether a fault acted and its counterpart in a replay did not. The replay has the same script.
+    /// Returns whether a fault that `matters` acted in this run, but not in `replay`. The replay
+    /// must have the same script.
     pub(super) fn loses_in(&self, replay: &Self, matters: impl Fn(&Fault) -> bool) -> bool {
         let acts = |index| replay.acted().any(|begun| begun.indices.contains(&index));
         self.acted()
             .any(|begun| matters(begun) && !acts(begun.indices[0]))
     }
 
-    /// How many faults had a target such as `leader` that named nobody.
+    /// Counts the faults whose target, such as `leader`, matched no node.
     pub(super) fn untargeted(&self) -> usize {
         self.faults
             .iter()
@@ -183,8 +193,8 @@ impl Record {
             .count()
     }
 
-    /// The violated properties, apart from `progress` and those that a system gives up by design,
-    /// as a cache does with fresh reads.
+    /// Returns the names of the violated properties, apart from `progress` and those that a system
+    /// gives up by design, as a cache does with fresh reads.
     pub(super) fn broken(&self) -> Vec<&'static str> {
         let violated = self.properties.iter().filter(|property| !property.holds());
         let counts = |property: &&Property| {
@@ -193,12 +203,14 @@ impl Record {
         violated
             .map(|status| status.promise)
             .filter(counts)
-            .map(|it| it.name)
+            .map(|property| property.name)
             .collect()
     }
 
-    /// The running leader whose office the only fault has cost. A script of several faults forces
-    /// such a change in order to show something else. Traitors are one fault, since they collude.
+    /// Returns the working leader that lost its office, if the run has only one fault.
+    ///
+    /// A script with several faults forces such a change in order to show something else. All
+    /// traitors count as one fault, since they collude.
     pub(super) fn deposed(&self) -> Option<NodeId> {
         let (leader, _) = self.leaders.deposed.first()?;
         let is_traitor = |fault: &Fault| fault.action.fault.name == names::CORRUPT;
@@ -207,7 +219,7 @@ impl Record {
         (traitors + others == 1).then_some(*leader)
     }
 
-    /// Whether work waits at the end, and too few correct voters answer.
+    /// Returns whether work still waits at the end, and too few correct voters answer.
     pub(super) fn lacks_quorum(&self) -> bool {
         !self.waiting.is_empty() && self.roll.as_ref().is_some_and(VoterRoll::is_short)
     }
@@ -217,18 +229,20 @@ impl Record {
     }
 }
 
-/// When a property was first violated.
+/// Returns when a property was first violated.
 pub(super) fn violated_at(all: &[PropertyStatus], property: &Property) -> Option<Time> {
     Some(witnesses(all, property).first()?.at)
 }
 
-/// The violations of a property, earliest first.
+/// Returns the violations of a property, earliest first.
 pub(super) fn witnesses<'a>(all: &'a [PropertyStatus], property: &Property) -> &'a [Witness] {
     let mut all = all.iter();
     let status = all.find(|status| status.promise.name == property.name);
     status.map_or(&[], |status| &status.witnesses)
 }
 
+/// Returns the faults that have begun, in order. A restart is merged into its crash, and a
+/// `dictate` action into the action that made its node Byzantine.
 pub(crate) fn faults(world: &dyn World) -> Vec<Fault> {
     let mut faults: Vec<Fault> = Vec::new();
     for begun in world.begun_actions() {

@@ -1,14 +1,16 @@
-//! The story of each failure in a run: what failed, who waits for what, who notices, and what
+//! Tells the story of each failure in a run: what failed, who waits for what, who notices, and what
 //! repairs it.
 //!
-//! A story begins where faults begin or end, and lasts until the next one. `watch` replays the run
-//! and notes the events for which the system has a [`Cue`]. It does the same for the run without
-//! any fault, so that a timeout that comes anyway is blamed on nothing, and a response is late by a
-//! measured time. `plot` puts the remaining events in order, and `ending` says what became of the
-//! work. `whole` holds that ending to the outcome of the run. An attack that deceives only a few
-//! nodes is about those instead, which `dissent` follows.
+//! A story begins where faults begin or end, and lasts until the next story. It consists of
+//! *beats*, each of which is a caption with an interval of time. A beat that the run lacks is never
+//! made up: the story says that it is missing.
 //!
-//! A beat that the run lacks is never made up: its absence is told instead.
+//! `watch` replays the run, and notes the events for which the system has a [`Cue`] (a declared
+//! sentence). It does the same for the run without any fault. A timeout that comes anyway is then
+//! not blamed on a fault, and the delay of a response can be measured. `plot` puts the remaining
+//! events in order, and `ending` says what became of the work. `whole` keeps that ending consistent
+//! with the outcome of the run. If an attack deceives only a few nodes, `dissent` follows those
+//! nodes instead.
 
 mod beats;
 mod dissent;
@@ -31,7 +33,8 @@ use quorumscope_engine::world::{World, issued_requests, open};
 use quorumscope_engine::{t, text};
 use std::ops::Range;
 
-/// Each story examines all faults that are in effect, so a script's stories take quadratic time.
+/// The maximum number of stories in a run. Each story examines all faults that are in effect, so
+/// the time needed grows quadratically.
 const MAX_STORIES: usize = 200;
 
 /// What a beat does in its story.
@@ -59,7 +62,7 @@ pub enum BeatRole {
 }
 
 impl BeatRole {
-    /// Its title, in English.
+    /// Returns the role's title, in English.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -76,22 +79,22 @@ impl BeatRole {
     }
 }
 
-/// One step of a story.
+/// A step of a story: a caption, and the time during which it is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Beat {
-    /// What it does.
+    /// The beat's role in its story.
     pub part: BeatRole,
-    /// When the stage shows it. The beats of a run do not overlap.
+    /// The interval during which the stage shows the beat. The beats of a run do not overlap.
     pub during: Range<Time>,
     /// What happens, in one or two sentences.
     pub sentence: String,
-    /// The nodes that it is about.
+    /// The nodes that the beat is about.
     pub nodes: Vec<NodeId>,
     pub(crate) about: About,
 }
 
-/// What a beat is about. That decides beside which faults it may be told.
+/// What a beat is about, which decides whether the beat may be told alongside other faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum About {
     /// What nodes do or wait for.
@@ -107,7 +110,7 @@ pub(crate) enum About {
 }
 
 impl Beat {
-    /// A beat about an event.
+    /// Creates a beat about an event.
     const fn new(
         part: BeatRole,
         during: Range<Time>,
@@ -128,7 +131,7 @@ impl Beat {
         self
     }
 
-    /// Its title and its sentences.
+    /// Returns the beat's title and sentences as one caption.
     #[must_use]
     pub fn caption(&self) -> String {
         format!("{}: {}", t(self.part.title()), self.sentence)
@@ -141,17 +144,17 @@ impl Beat {
 pub enum StoryEnding {
     /// No work was left, or it has no time to compare.
     Idle,
-    /// It was done in its usual time.
+    /// The work was done in its usual time.
     OnTime,
-    /// It was done this much later than without faults.
+    /// The work was done this much later than without faults.
     Late(Span),
     /// A client gave up, or used a fallback.
     Failed,
     /// Too few voters are left.
     NoQuorum,
-    /// It stands still for another reason.
+    /// The work stands still for another reason.
     Blocked,
-    /// The time limit cuts it short.
+    /// The time limit cuts the work short.
     OutOfTime,
     /// A property is violated.
     Violated,
@@ -161,30 +164,30 @@ pub enum StoryEnding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Story {
-    /// The script actions that begin or end at its start, by index.
+    /// The indices of the script actions that begin or end at the start of the story.
     pub actions: Vec<usize>,
-    /// Whether those only make nodes Byzantine.
+    /// Whether those actions only make nodes Byzantine.
     pub is_attack: bool,
-    /// Whether it follows the few nodes that the attack has deceived, until they catch up.
+    /// Whether the story follows the few nodes that the attack has deceived, until they catch up.
     pub has_dissent: bool,
-    /// Its beats, in order. The first is a fault or a repair.
+    /// The beats, in order. The first is a fault or a repair.
     pub beats: Vec<Beat>,
-    /// How it ends; `None` if the next story begins first.
+    /// How the story ends, or `None` if the next story begins first.
     pub ending: Option<StoryEnding>,
     /// Whether no other node noticed, no decision changed, and the work was done on time.
     pub is_masked: bool,
-    /// The new leader that its recovery brings, in the system's words and in English.
+    /// The new leader that the recovery brings, in the system's words and in English.
     pub means: Option<&'static str>,
     /// When another node first noticed the fault.
     pub noticed: Option<Time>,
-    /// Its first beat, without the nodes that only become Byzantine.
+    /// The first beat, without the nodes that only become Byzantine.
     pub(crate) cause: Option<Beat>,
-    /// Whether too few voters are left at its end.
+    /// Whether too few voters are left at the end of the story.
     pub(crate) lacks_quorum: bool,
 }
 
 impl Story {
-    /// When its first beat begins.
+    /// Returns when the first beat begins.
     #[must_use]
     pub fn start(&self) -> Time {
         self.beats
@@ -192,7 +195,7 @@ impl Story {
             .map_or(Time::NEVER, |beat| beat.during.start)
     }
 
-    /// When its last beat begins, which is where playback rests.
+    /// Returns when the last beat begins, which is where playback pauses by itself.
     #[must_use]
     pub fn end(&self) -> Time {
         self.beats
@@ -200,21 +203,22 @@ impl Story {
             .map_or(Time::ZERO, |beat| beat.during.start)
     }
 
-    /// Whether one of its beats has this part.
+    /// Returns whether the story has a beat with this role.
     #[must_use]
     pub fn has(&self, part: BeatRole) -> bool {
         self.beats.iter().any(|beat| beat.part == part)
     }
 }
 
-/// Whether the run of a scenario can have a story.
+/// Returns whether a scenario's run can have a story, which needs a failure in the script.
 #[must_use]
 pub fn is_possible(scenario: &Scenario) -> bool {
     scenario.script.iter().any(FaultInjection::is_failure)
 }
 
-/// The stories of a scenario's run, in [`slices`](quorumscope_engine::replay::slices). A very long run or script has
-/// those of its beginning.
+/// Returns the stories of a scenario's run. The work is done in
+/// [`slices`](quorumscope_engine::replay::slices). For a very long run or script, only the
+/// beginning gets stories.
 pub async fn stories_of(scenario: &Scenario) -> Vec<Story> {
     if !is_possible(scenario) {
         return Vec::new();
@@ -239,8 +243,8 @@ pub async fn stories_of(scenario: &Scenario) -> Vec<Story> {
     stories
 }
 
-/// By how much each late response of an ended run is late, against the run without faults. A story
-/// follows only one of them.
+/// Returns the delay of each late response in an ended run, compared with the run without faults. A
+/// story follows only one of these responses.
 #[must_use]
 pub fn delays(run: &dyn World, fault_free: &dyn World) -> Vec<Span> {
     let answered = issued_requests(run).filter(|request| request.response.is_some());
@@ -252,7 +256,7 @@ pub fn delays(run: &dyn World, fault_free: &dyn World) -> Vec<Span> {
     )
 }
 
-/// The words of a scenario's system.
+/// Returns the cues of a scenario's system: its sentences for the events of a story.
 #[must_use]
 pub fn cues(scenario: &Scenario) -> &'static [Cue] {
     registry::system(scenario.spec.name).cues()

@@ -1,8 +1,8 @@
-//! The search for a time limit within which a run finishes.
+//! Searches for a time limit within which a run finishes.
 //!
-//! There is one search: it replays the run with later and later limits. Its users differ in their
-//! factors and budgets, and in what counts as finished. Budgets are in events, so the result does not
-//! depend on the machine.
+//! All functions here use the same search, which replays the run with later and later limits. They
+//! differ in their factors and budgets, and in what counts as finished. Budgets are counted in
+//! events, so the result does not depend on the machine.
 
 use super::compare::sequel::{Sequel, sequel};
 use super::is_unfinished;
@@ -17,7 +17,8 @@ use quorumscope_engine::world::World;
 pub(super) const COARSE: &[u64] = &[4, 16, 64, 256];
 /// The factors for a limit that is not much later than it needs to be.
 const DOUBLINGS: &[u64] = &[2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 2048];
-/// A run with more events than this keeps its limit. Every move of a slider pays for the replays.
+/// A run with more events than this keeps its limit, because the replays are repeated on every move
+/// of a slider.
 const MAX_DOUBLED_EVENTS: u64 = 100_000;
 
 /// How to look for a later limit.
@@ -31,6 +32,8 @@ pub(super) struct LimitSearch<'a> {
 }
 
 impl LimitSearch<'_> {
+    /// Tries each factor in turn, until a replay finishes or grows too long. Returns what the last
+    /// replay showed.
     pub(super) async fn run(&self, scenario: &Scenario, trials: &Trials) -> Sequel {
         let mut sequel = Sequel::Unknown;
         let mut before = scenario.until;
@@ -61,23 +64,23 @@ impl LimitSearch<'_> {
     }
 }
 
-/// Whether it was the limit that ended a run.
+/// Returns whether a run ended because it reached its time limit.
 fn is_cut(world: &dyn World) -> bool {
     world.now() >= world.scenario().until
 }
 
-/// A later limit within which an unfinished run does all its work, if one is found.
+/// Returns a later limit within which an unfinished run does all its work, if one is found.
 pub async fn finishing(run: &Scenario) -> Option<Time> {
     let search = LimitSearch {
         factors: COARSE,
         max_events: u64::MAX,
-        is_finished: &|it| !is_unfinished(it),
+        is_finished: &|replay| !is_unfinished(replay),
     };
     search.run(run, &Trials::default()).await.finishing_limit()
 }
 
-/// The limit that an ended run needs for its work: its own, unless its outcome would say that
-/// more time helps.
+/// Returns the limit that an ended run needs for its work. This is the run's own limit, unless its
+/// outcome would say that more time helps.
 pub async fn needed(world: &dyn World) -> Time {
     let later = if is_unfinished(world) {
         sequel(world, &Trials::of(world)).await.finishing_limit()
@@ -87,15 +90,18 @@ pub async fn needed(world: &dyn World) -> Time {
     later.unwrap_or(world.scenario().until)
 }
 
-/// The least doubling of a run's limit within which it finishes; its own limit if none is found.
+/// Doubles a run's limit until the run finishes, and returns that limit. Returns the run's own
+/// limit if no doubling is enough.
 ///
-/// The system's `opening` run shows whether its runs come to rest, and whether they finish at all.
+/// `opening` is the system's opening scenario. It shows whether the system's runs end by
+/// themselves, and whether they finish at all.
 #[must_use]
 pub fn sufficient(run: &Scenario, opening: &Scenario) -> Time {
     finish(doubled(run, opening)).unwrap_or(run.until)
 }
 
-/// [`sufficient`], in [`slices`](quorumscope_engine::replay::slices); `None` if the run keeps its limit.
+/// Like [`sufficient`], but works in [`slices`](quorumscope_engine::replay::slices), and returns
+/// `None` if the run keeps its limit.
 pub async fn doubled(run: &Scenario, opening: &Scenario) -> Option<Time> {
     // The clients of a program give up, so more time changes nothing for them.
     if run.spec.is_programmable() {
@@ -105,9 +111,10 @@ pub async fn doubled(run: &Scenario, opening: &Scenario) -> Option<Time> {
     if !is_cut(&*world) {
         return None;
     }
-    // A system with heartbeats never comes to rest: it has finished when its work is done.
+    // A system with heartbeats never ends by itself, so it counts as finished when its work is
+    // done.
     let opening = Trials::with_budget(MAX_DOUBLED_EVENTS).run(opening).await;
-    let rests = opening.as_deref().is_some_and(|it| !is_cut(it));
+    let rests = opening.as_deref().is_some_and(|opening| !is_cut(opening));
     let is_endless = opening.as_deref().is_some_and(is_unfinished);
     let had_work = is_unfinished(&*world);
     if !rests && !had_work {
@@ -116,9 +123,10 @@ pub async fn doubled(run: &Scenario, opening: &Scenario) -> Option<Time> {
     let search = LimitSearch {
         factors: DOUBLINGS,
         max_events: MAX_DOUBLED_EVENTS,
-        is_finished: &|it| !is_cut(it) || had_work && !is_endless && !is_unfinished(it),
+        is_finished: &|replay| !is_cut(replay) || had_work && !is_endless && !is_unfinished(replay),
     };
-    // The last replay has up to twice the maximum, and those before it as much again.
+    // The last replay may have twice the maximum number of events, and the earlier replays as many
+    // again.
     let trials = Trials::with_budget(4 * MAX_DOUBLED_EVENTS);
     search.run(run, &trials).await.finishing_limit()
 }

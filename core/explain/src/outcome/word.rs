@@ -1,10 +1,11 @@
-//! Words an ending: a short list of whole sentences, in a fixed order.
+//! Puts an outcome into words: a short list of whole sentences, in a fixed order.
 //!
-//! First comes the result, with the witness of a violation. Then comes one sentence for each cause or
-//! tolerated fault. The notes come last: the mechanism, the cost, what would have helped, and caveats.
-//! Each sentence is one template, and none is put inside another, so each can be translated alone.
+//! First comes the result, with the witness of a violation. Then comes one sentence for each cause
+//! or tolerated fault. The notes come last: the mechanism, the cost, what would have helped, and
+//! caveats. Each sentence is one template, and none is put inside another, so each can be
+//! translated alone.
 //!
-//! This module gets only records, and neither a simulation nor the script. A sentence that infers
+//! This module sees only records, and neither a simulation nor the script. A sentence that infers
 //! something needs a law in `tests/tests/it/laws/`.
 
 mod bottleneck;
@@ -35,7 +36,7 @@ use quorumscope_engine::text::template::{Fields, say};
 pub(super) use results::in_whole_run;
 use serde_json::json;
 
-/// The sentences and the picture of an ending, while they are gathered.
+/// The sentences and the picture of an ending, while they are being gathered.
 struct Draft {
     result: String,
     witness: Option<String>,
@@ -70,7 +71,7 @@ impl Draft {
     }
 }
 
-/// From when on the result is true.
+/// The instant from which the result sentence is true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Dated {
     /// From the deciding event.
@@ -81,6 +82,7 @@ pub(super) enum Dated {
     End,
 }
 
+/// Turns the evidence about a run into its outcome.
 pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     let Evidence { run, finding, .. } = evidence;
     let kind = finding.kind();
@@ -116,6 +118,8 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     }
 }
 
+/// Returns the faults and settings that are blamed for a failure. Faults that never acted are left
+/// out.
 fn causes(evidence: &Evidence) -> Vec<Cause> {
     let kind = evidence.finding.kind();
     let contrasts = evidence.contrasts.iter().filter(|_| kind.is_failure());
@@ -138,6 +142,7 @@ fn causes(evidence: &Evidence) -> Vec<Cause> {
     causes
 }
 
+/// Returns the outcome's title, which is more specific than its kind where the evidence allows.
 fn title(evidence: &Evidence) -> String {
     let Evidence { run, finding, .. } = evidence;
     let title = match finding {
@@ -151,7 +156,8 @@ fn title(evidence: &Evidence) -> String {
         }
         Finding::Tolerated if run.leaders.is_unstable() => t!("No stable leader"),
         Finding::Tolerated if run.deposed().is_some() => {
-            // A traitor runs too, but its replacement is not meant.
+            // A traitor is running too, so the title must make clear that a different leader is
+            // meant.
             if run.acted().any(Fault::is_traitor) {
                 t!("Honest leader replaced")
             } else {
@@ -177,7 +183,7 @@ fn title(evidence: &Evidence) -> String {
     title.into()
 }
 
-/// Whether the failure is gone in a replay that lacks the faults which lose messages.
+/// Returns whether the failure is gone in a replay that lacks the faults which lose messages.
 fn is_due_to_loss(Evidence { run, contrasts, .. }: &Evidence) -> bool {
     let loses = |record: &Record| record.assumptions.may_have(FaultEffect::Loss);
     let mut cures = contrasts.iter().filter(|contrast| contrast.is_cure);
@@ -187,7 +193,8 @@ fn is_due_to_loss(Evidence { run, contrasts, .. }: &Evidence) -> bool {
     })
 }
 
-/// The title for a violated property. A consensus protocol's gravest one is that decisions agree.
+/// Returns the title for a violated property. In a consensus protocol, the most severe property is
+/// that decisions agree, and the title calls it safety.
 pub(super) fn violation(evidence: &Evidence, property: &Property) -> String {
     let spec = evidence.run.setup.spec;
     let mut all = spec.properties.iter();
@@ -200,12 +207,13 @@ pub(super) fn violation(evidence: &Evidence, property: &Property) -> String {
     )
 }
 
-/// Whether the causes of a failure are all faults that acted, because they were too many to test.
+/// Returns whether all faults that acted are given as causes, because there were too many to test.
 fn has_untested_causes(evidence: &Evidence) -> bool {
     evidence.finding.kind().is_failure()
         && (evidence.contrasts.iter()).any(|contrast| contrast.may_have_bystanders)
 }
 
+/// Returns a caveat if the replays could not confirm the reason or its causes.
 fn unconfirmed(evidence: &Evidence) -> Option<String> {
     if evidence.is_confirmed {
         has_untested_causes(evidence)
@@ -215,7 +223,8 @@ fn unconfirmed(evidence: &Evidence) -> Option<String> {
     }
 }
 
-/// Says that the ending is about the run without its later faults, unless the count of requests does.
+/// Says that the ending leaves out the run's later faults, unless the sentence that counts the
+/// requests already says so.
 fn later_faults(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     (seen.has_later_faults && run.requests.asked == 0)
         .then(|| t!("This leaves out the faults and repairs that come later.").into())
@@ -241,7 +250,7 @@ fn given_up(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     ))
 }
 
-/// What limits the throughput, in one sentence.
+/// Says in one sentence what limits the throughput.
 fn limit(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     let found = seen.bottleneck.as_ref()?;
     let (_, says) = bottleneck::told(&run.setup, found);
@@ -250,7 +259,7 @@ fn limit(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
         .or_else(|| found.overload.clone())
 }
 
-/// The sentences that are not empty, as one text.
+/// Joins the non-empty sentences into one text.
 pub(super) fn joined(sentences: &[&str]) -> String {
     let mut sentences = sentences.to_vec();
     sentences.retain(|sentence| !sentence.is_empty());
@@ -288,11 +297,11 @@ fn outage_fields<'a>(run: &'a Record, outage: &Outage) -> Fields<'a> {
         .text("end", since_start(outage.to))
 }
 
-/// The run's violation, for an ending that does not tell it as it happens.
+/// Returns the run's violation in the past tense, for endings that do not report it as it happens.
 fn past_violation(evidence: &Evidence) -> Option<PastViolation> {
     let breach = evidence.seen.violation?;
     let from = match evidence.finding {
-        // Decisions that conflict do so for good.
+        // Conflicting decisions stay in conflict, so their witness never becomes outdated.
         Finding::Violated(_) if evidence.explainer.is_consensus => return None,
         Finding::Violated(_) => breach.outdated?,
         _ => breach.at,
@@ -317,7 +326,7 @@ fn needs_traitor(run: &Record) -> Option<String> {
     Some(say(template, &roll_fields(run, roll)).text)
 }
 
-/// Which assumption of a property this run breaks, if any.
+/// Says which assumption of a property the run breaks, if any.
 fn broken_assumption(run: &Record, property: &Property) -> Option<String> {
     Some(run.assumptions.guarantee(property).why_not()?.into())
 }

@@ -1,14 +1,17 @@
 //! Groups messages into waves, and follows the wave that the bulk of the correct nodes is in.
 //!
+//! A wave holds the messages of one step of one slot and round. The wave that *leads* determines
+//! the current phase.
+//!
 //! Following the newest message would make the phase flicker, because fast nodes begin a step while
 //! slow ones finish the last. So a wave takes the lead only if it comes later in the protocol
 //! (`Wave::follows`) and carries enough of the traffic (`Wave::overtakes`). While an ordinary wave
 //! is in flight, a leader change needs most of the correct servers, so that one early timeout does
-//! not move the bar. If the leading wave ends without a successor, the oldest that is still mostly
-//! in flight takes over. No wave leads twice.
+//! not move the phase bar. If the leading wave ends without a successor, the oldest wave that is
+//! still mostly in flight takes over. No wave leads twice.
 //!
 //! The lead passes only after all events of an instant, which the user sees at once. Repeated
-//! messages and those between traitors join no wave, since they are no progress.
+//! messages and messages between traitors join no wave, since they are not progress.
 
 use super::{Phases, Stretch};
 use quorumscope_engine::base::time::Time;
@@ -20,31 +23,32 @@ use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{Event, EventId, EventKind, MessageId, Recipients, event_index};
 use quorumscope_engine::world::World;
 
-/// Under load, the oldest of this many waves is forgotten, unless it leads.
+/// The maximum number of waves besides the leading one. Under load, the oldest is forgotten.
 const MAX_WAVES: usize = 48;
-/// Bounds the index, because a run may be endless.
+/// The maximum length of the index, which needs a bound because a run may be endless.
 const MAX_STRETCHES: usize = 100_000;
 
 /// The messages of one step of one slot and round, while any is in flight.
 struct Wave {
     stretch: Stretch,
-    /// Its place in the protocol: the indices of its phase and of its caption.
+    /// The wave's place in the protocol: the indices of its phase and of its caption.
     rank: (usize, usize),
     /// The round and the slot, where its messages have them.
     round: Option<u32>,
     slot: Option<u64>,
     is_leader_change: bool,
-    /// In ascending order.
+    /// The wave's messages, in ascending order.
     messages: Vec<MessageId>,
     correct_senders: Vec<NodeId>,
     copies: u64,
     in_flight: u64,
-    /// Whether it has led, or was overtaken.
+    /// Whether the wave has led already, or was overtaken.
     is_past: bool,
 }
 
 impl Wave {
-    /// Whether it is a later step of the same slot, or of a later round.
+    /// Returns whether this wave comes after `other`: in a later step of the same slot, or in a
+    /// later round.
     fn follows(&self, other: &Self) -> bool {
         let is_same_slot = self.slot.zip(other.slot).is_none_or(|(a, b)| a == b);
         let is_later_round = self.round.zip(other.round).is_some_and(|(a, b)| a > b);
@@ -53,8 +57,11 @@ impl Wave {
             && (is_same_slot && self.rank > other.rank || is_later_round || resumes)
     }
 
-    /// Whether most of the `correct` servers have sent it, or it outnumbers what is left of `other`.
-    /// Only the first ends an exchange among all, or begins a leader change.
+    /// Returns whether this wave has enough traffic to take the lead from `other`.
+    ///
+    /// It has if most of the `correct` servers have sent it, or if it outnumbers what is left of
+    /// `other`. Only the first condition can end an exchange among all nodes, or begin a leader
+    /// change.
     fn overtakes(&self, other: &Self, correct: usize) -> bool {
         let senders = other.correct_senders.len() as u64;
         let is_among_all = other.round.is_some() && senders > 1 && other.copies >= 2 * senders;
@@ -70,23 +77,25 @@ impl Wave {
 /// The messages in flight at the end of the indexed events.
 #[derive(Default)]
 pub(super) struct Traffic {
-    /// The first event that is not indexed, and the time of the last that is.
+    /// The first event that is not yet indexed. `now` is the time of the last indexed event.
     after: EventId,
     now: Time,
-    /// Oldest first.
+    /// The waves that do not lead, oldest first.
     waves: Vec<Wave>,
     leading: Option<Wave>,
     /// The number of correct servers.
     correct: usize,
-    /// In ascending order.
+    /// The Byzantine nodes, in ascending order.
     traitors: Vec<NodeId>,
     /// How many requests are open, in a system with clients.
     open: Option<usize>,
-    /// Whether they wait for a leader change, which their retransmissions do not end.
+    /// Whether the requests wait for a leader change. Retransmitting a request does not end that
+    /// wait.
     awaits_leader: bool,
     /// When the latest message of a leader change was sent.
     last_leader_change: Time,
-    /// The kinds that several phases list, and those that were sent, as bit masks.
+    /// The kinds of message that several phases list, as a bit mask. `sent` has the kinds that were
+    /// sent.
     pipelined: u64,
     sent: u64,
     /// The undecided slots of a pipeline that hold requests.
@@ -94,7 +103,8 @@ pub(super) struct Traffic {
 }
 
 impl Traffic {
-    /// Those of a phase's kinds that belong to the other variant, of a system with a pipelined one.
+    /// Returns those of a phase's `kinds` that belong to the variant which this run does not use,
+    /// in a system that also has a pipelined variant.
     pub(super) const fn unused(&self, kinds: u64) -> u64 {
         match self.sent & self.pipelined & kinds {
             0 => kinds & self.pipelined,
@@ -106,8 +116,10 @@ impl Traffic {
         self.leading.iter_mut().chain(&mut self.waves)
     }
 
-    /// In a pipeline, each proposal after the oldest request's own begins its next phase. The one
-    /// that is sent when the request is decided begins the last.
+    /// Returns how many phases the oldest request in a pipeline has advanced.
+    ///
+    /// Each proposal after the request's own begins the request's next phase. The proposal that is
+    /// sent when the request is decided begins the `last` phase.
     fn depth(
         &mut self,
         log: &EventLog,
@@ -116,21 +128,25 @@ impl Traffic {
         is_correct: bool,
     ) -> Option<usize> {
         let now = self.now;
-        let decided = |slot: &u64| log.decided.get(slot).map_or(Time::NEVER, |it| it.at);
+        let decided = |slot: &u64| {
+            log.decided
+                .get(slot)
+                .map_or(Time::NEVER, |decision| decision.at)
+        };
         if log.value(label.digest).is_some_and(|ops| !ops.is_empty())
             && !self.pipeline.contains(&label.sequence)
         {
             self.pipeline.push(label.sequence);
         }
         self.pipeline
-            .retain(|it| *it <= label.sequence && now <= decided(it));
+            .retain(|slot| *slot <= label.sequence && now <= decided(slot));
         let slot = self.pipeline.first()?;
         // The log holds no decision of a Byzantine leader.
         let later = ((label.sequence - slot) as usize).min(last - usize::from(is_correct));
         Some(if decided(slot) == now { last } else { later })
     }
 
-    /// A message's rank, which is its phase and its place in that, and its caption.
+    /// Returns a message's rank (its phase, and its place within that phase) and its caption.
     fn rank(
         &mut self,
         world: &dyn World,
@@ -160,8 +176,8 @@ impl Traffic {
             // A vote that no phase lists belongs to the proposal that it answers.
             let proposal = self
                 .all()
-                .filter(|it| it.round == Some(label.view) && !it.is_leader_change)
-                .max_by_key(|it| it.rank)?;
+                .filter(|wave| wave.round == Some(label.view) && !wave.is_leader_change)
+                .max_by_key(|wave| wave.rank)?;
             let phase = proposal.rank.0;
             return ranked(phase, &briefs[own]).filter(|_| phase + 1 < last_phase(phases));
         };
@@ -172,6 +188,8 @@ impl Traffic {
         ranked(first + depth, &briefs[own + depth])
     }
 
+    /// Adds a sent message to its wave, and creates the wave if necessary. Returns `None` if the
+    /// message joins no wave.
     fn send(&mut self, world: &dyn World, phases: &[Phase], event: &Event) -> Option<()> {
         let &EventKind::Sent {
             message,
@@ -200,12 +218,12 @@ impl Traffic {
         }
         let round = (about != About::Request).then_some(label.view);
         let slot = Some(label.sequence)
-            .filter(|it| about == About::Number && *it > 0 && !is_leader_change);
-        let is_own = |it: &&mut Wave| {
-            let is_same_request = round.is_some() || it.stretch.label.sequence == label.sequence;
-            (it.rank, it.round, it.slot) == (rank, round, slot) && is_same_request
+            .filter(|slot| about == About::Number && *slot > 0 && !is_leader_change);
+        let is_own = |wave: &&mut Wave| {
+            let is_same_request = round.is_some() || wave.stretch.label.sequence == label.sequence;
+            (wave.rank, wave.round, wave.slot) == (rank, round, slot) && is_same_request
         };
-        if !self.all().any(|it| is_own(&it)) {
+        if !self.all().any(|wave| is_own(&wave)) {
             if self.waves.len() == MAX_WAVES {
                 self.waves.remove(0);
             }
@@ -243,8 +261,9 @@ impl Traffic {
         Some(())
     }
 
-    /// Whether a message is about requests that have their responses, while another request waits.
-    /// A new leader proposes those again, which is not what the viewer waits for.
+    /// Returns whether a message is about requests that already have their responses, while another
+    /// request waits. A new leader proposes such requests again, which is not what the viewer waits
+    /// for.
     fn is_settled(&self, log: &EventLog, label: Label) -> bool {
         let is_answered = |op: &Op| {
             let requests = log.requests.get(op.client.index());
@@ -259,13 +278,17 @@ impl Traffic {
                 .is_some_and(|ops| !ops.is_empty() && ops.iter().all(is_answered))
     }
 
-    /// The index of the wave that takes the lead now, if one does.
+    /// Returns the index of the wave that takes the lead now, if any does.
     fn next(&self) -> Option<usize> {
-        let waves = self.waves.iter().enumerate().filter(|(_, it)| !it.is_past);
+        let waves = self
+            .waves
+            .iter()
+            .enumerate()
+            .filter(|(_, wave)| !wave.is_past);
         let fresh = || {
             waves
                 .clone()
-                .find(|(_, it)| 2 * it.in_flight > it.copies)
+                .find(|(_, wave)| 2 * wave.in_flight > wave.copies)
                 .map(|wave| wave.0)
         };
         let Some(leading) = &self.leading else {
@@ -273,15 +296,15 @@ impl Traffic {
         };
         let next = waves
             .clone()
-            .filter(|(_, it)| it.follows(leading) && it.overtakes(leading, self.correct));
+            .filter(|(_, wave)| wave.follows(leading) && wave.overtakes(leading, self.correct));
         let next = next
-            .min_by_key(|(_, it)| (it.rank.0 != leading.rank.0, it.rank))
-            .map(|it| it.0);
+            .min_by_key(|(_, wave)| (wave.rank.0 != leading.rank.0, wave.rank))
+            .map(|entry| entry.0);
         next.or_else(|| (leading.in_flight == 0).then(fresh)?)
     }
 }
 
-/// The last phase of the normal case.
+/// Returns the index of the last phase of the normal case.
 fn last_phase(phases: &[Phase]) -> usize {
     phases
         .iter()
@@ -307,7 +330,10 @@ impl Phases {
             .open
             .or((!scenario.spec.workload.is_empty()).then_some(0));
         let mut listed = 0;
-        for kinds in phases.iter().map(|it| scenario.spec.mask_of(it.kinds)) {
+        for kinds in phases
+            .iter()
+            .map(|phase| scenario.spec.mask_of(phase.kinds))
+        {
             self.traffic.pipelined |= listed & kinds;
             listed |= kinds;
         }
@@ -319,7 +345,7 @@ impl Phases {
             let corrupts =
                 |index: u32| scenario.script[index as usize].fault.name == names::CORRUPT;
             if traffic.after == 0
-                || matches!(event.kind, EventKind::ActionStarted(it) if corrupts(it) && event.at > Time::ZERO)
+                || matches!(event.kind, EventKind::ActionStarted(action) if corrupts(action) && event.at > Time::ZERO)
             {
                 traffic.traitors = Vec::from_iter(scenario.byzantine_by(event.at));
                 traffic.correct =
@@ -329,26 +355,29 @@ impl Phases {
             match &event.kind {
                 EventKind::Sent { .. }
                     if scenario.membership.is_client(event.node)
-                        || repeats.binary_search_by_key(&event.id, |it| it.0).is_err() =>
+                        || repeats
+                            .binary_search_by_key(&event.id, |repeat| repeat.0)
+                            .is_err() =>
                 {
                     traffic.send(world, phases, event);
                 }
                 EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                     let is_own =
-                        |it: &&mut Wave| it.messages.binary_search(&transit.message).is_ok();
+                        |wave: &&mut Wave| wave.messages.binary_search(&transit.message).is_ok();
                     if let Some(wave) = traffic.all().find(is_own) {
                         wave.in_flight = wave.in_flight.saturating_sub(1);
                     }
                 }
                 EventKind::Requested { .. } => {
-                    (traffic.open, traffic.awaits_leader) = (traffic.open.map(|it| it + 1), false);
+                    (traffic.open, traffic.awaits_leader) =
+                        (traffic.open.map(|open| open + 1), false);
                 }
                 EventKind::Claimed(Claim::Answered { .. } | Claim::Failed { .. }) => {
-                    traffic.open = traffic.open.map(|it| it.saturating_sub(1));
+                    traffic.open = traffic.open.map(|open| open.saturating_sub(1));
                     // The client needs no further reply.
                     let replies = traffic
                         .leading
-                        .take_if(|it| it.stretch.is_final && it.round.is_none());
+                        .take_if(|wave| wave.stretch.is_final && wave.round.is_none());
                     traffic.waves.extend(replies);
                 }
                 _ => {}
@@ -362,11 +391,11 @@ impl Phases {
         let now = self.traffic.now;
         let traffic = &mut self.traffic;
         traffic.waves.retain(|wave| wave.in_flight > 0);
-        let next = traffic.next().map(|it| traffic.waves.remove(it));
+        let next = traffic.next().map(|index| traffic.waves.remove(index));
         let over = traffic
             .leading
-            .take_if(|it| it.in_flight == 0 || next.is_some());
-        traffic.waves.extend(over.filter(|it| it.in_flight > 0));
+            .take_if(|wave| wave.in_flight == 0 || next.is_some());
+        traffic.waves.extend(over.filter(|wave| wave.in_flight > 0));
         if let Some(last) = self
             .stretches
             .last_mut()
@@ -380,7 +409,7 @@ impl Phases {
             wave.is_past |= next.follows(wave) && !wave.is_leader_change && wave.rank < next.rank;
         }
         (next.is_past, traffic.awaits_leader) = (true, next.is_leader_change);
-        self.stretches.pop_if(|it| it.from == now);
+        self.stretches.pop_if(|stretch| stretch.from == now);
         if self.stretches.len() == MAX_STRETCHES {
             self.stretches.drain(..MAX_STRETCHES / 2);
         }

@@ -1,5 +1,7 @@
-//! Phases that consist of work. The current one is that whose rule a node applied last, so a job
-//! whose map task is repeated is in that phase again.
+//! Tracks phases that consist of work rather than of messages.
+//!
+//! The current phase is the one whose rule a node applied last. A job whose map task is repeated is
+//! therefore in the map phase again.
 
 use super::{PhaseProgress, PhaseState, Position};
 use quorumscope_engine::base::time::Time;
@@ -42,7 +44,7 @@ impl Starts {
         }
     }
 
-    /// Enters the progress and the start of each phase of the present job.
+    /// Sets the progress and the start of each phase of the present job in `states`.
     pub(super) fn mark(&self, states: &mut [PhaseState], present: Position) {
         let begun = &self.all[..self
             .all

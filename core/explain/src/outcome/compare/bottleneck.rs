@@ -1,7 +1,8 @@
-//! What limits the throughput of a run: a processor, an uplink, the clients or the protocol's rounds.
+//! Finds what limits the throughput of a run: a processor, an uplink, the clients or the protocol's
+//! rounds.
 //!
-//! A saturated device is measured. That the clients are the limit is tested by a replay in which
-//! they have more requests in flight.
+//! A saturated device shows in the run's own measurements. To test whether the clients are the
+//! limit, the run is replayed with more requests in flight.
 
 use crate::outcome::measure::Record;
 use quorumscope_engine::analysis::load::{
@@ -15,11 +16,12 @@ use quorumscope_engine::model::workload::{ARRIVALS, CONCURRENCY, REQUESTS, has_s
 use quorumscope_engine::replay::trials::Trials;
 use quorumscope_engine::world::{Device, World, issued_requests};
 
-/// From this utilization on, a device is saturated.
+/// The utilisation from which a device counts as saturated.
 const SATURATED: f64 = 0.85;
 /// If messages queue somewhere for this share of the time, the queues outweigh the network.
 const CONTENDED: f64 = 0.5;
-/// With twice the requests in flight, clients that are the bottleneck gain this factor.
+/// The factor by which doubling the requests in flight must raise the throughput, for the clients
+/// to count as the bottleneck.
 const CLIENT_GAIN: f64 = 1.3;
 
 /// What limits the throughput.
@@ -45,11 +47,12 @@ pub(crate) struct Bottleneck {
     pub(crate) overload: Option<String>,
 }
 
-/// The bottleneck of an ended run whose messages have a cost, or whose clients are under load.
+/// Finds the bottleneck of an ended run whose messages have a cost, or whose clients are under
+/// load.
 pub(super) async fn find_bottleneck(world: &dyn World, run: &Record) -> Option<Bottleneck> {
     let devices = Device::ALL
         .into_iter()
-        .filter_map(|it| Some((it, busiest(world, it)?)));
+        .filter_map(|device| Some((device, busiest(world, device)?)));
     let top = devices.max_by(|one, other| one.1.1.utilization.total_cmp(&other.1.1.utilization));
     let found = |limit, node, share| {
         Some(Bottleneck {
@@ -59,13 +62,15 @@ pub(super) async fn find_bottleneck(world: &dyn World, run: &Record) -> Option<B
             overload: overload(world),
         })
     };
-    if let Some((device, (node, usage))) = top.filter(|it| it.1.1.utilization >= SATURATED) {
+    if let Some((device, (node, usage))) =
+        top.filter(|candidate| candidate.1.1.utilization >= SATURATED)
+    {
         return found(Limit::Saturated(device), Some(node), usage.utilization);
     }
     if let Some((device, (node, _))) = overloaded(world) {
         return found(Limit::Overloaded(device), Some(node), 0.0);
     }
-    let contended = Device::ALL.map(|it| (it, world.contention(it)));
+    let contended = Device::ALL.map(|device| (device, world.contention(device)));
     let (device, share) = contended[usize::from(contended[1].1 > contended[0].1)];
     // Other systems have limits that are not measured here, such as their own work.
     let top = top.filter(|_| has_sizes(run.setup.spec.workload));
@@ -77,8 +82,10 @@ pub(super) async fn find_bottleneck(world: &dyn World, run: &Record) -> Option<B
     }
 }
 
-/// Whether more requests in flight raise the throughput. `None` if the clients are not under load,
-/// faults or the start-up would blur the answer, or the replay is too long.
+/// Returns whether more requests in flight raise the throughput.
+///
+/// Returns `None` if the clients are not under load, if faults or the start-up would blur the
+/// answer, or if the replay is too long.
 async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
     let scenario = world.scenario();
     let concurrency = scenario.workload.number(CONCURRENCY.name)?;
@@ -105,12 +112,14 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
     };
     set(CONCURRENCY.name, 2 * concurrency);
     set(REQUESTS.name, 2 * requests);
-    // An open loop gains no more than it offers, so it is asked whether its queues are gone.
+    // An open loop cannot gain more than the load that it offers, so it is enough that its queues
+    // are gone.
     let trial = Trials::of(world).run(&wider).await?;
     Some(throughput(&*trial)? >= CLIENT_GAIN * before || !is_closed && !waits_at_clients(&*trial))
 }
 
-/// Whether the answered requests spent most of their time at their clients, before they were sent.
+/// Returns whether the answered requests spent most of their time waiting at their clients, before
+/// they were sent.
 fn waits_at_clients(world: &dyn World) -> bool {
     let mut waiting = Span::ZERO;
     let mut sent = Span::ZERO;

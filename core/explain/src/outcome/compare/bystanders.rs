@@ -1,8 +1,13 @@
-//! Tells the faults that a failure needs from the bystanders, which were only there.
+//! Separates the faults that a failure needs from the *bystanders*, which merely occurred in the
+//! same run.
 //!
-//! A set of faults suffices if the same failure occurs in a replay that has no other. A fault is a
-//! cause if some sufficient set cannot do without it. So of three crashes of which any two take the
-//! quorum, all are causes, while a crash that was repaired before the outage is none.
+//! A set of faults is sufficient if the same failure occurs in a replay that has no other fault. A
+//! fault is a cause if some sufficient set cannot do without it. For example, if any two of three
+//! crashes destroy the quorum, all three are causes. A crash that was repaired before the outage is
+//! a bystander.
+//!
+//! The search first shrinks the faults to one sufficient set, and then looks for other faults that
+//! can stand in for each member of that set.
 
 use super::causes::Inquiry;
 use super::diagnosis::Finding;
@@ -15,13 +20,13 @@ use quorumscope_engine::replay::trials::{LONGEST_RUN, Trials};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 
-/// The most replays of one search, which bounds the cost of a long script.
+/// The maximum number of replays in one search, which bounds the cost of a long script.
 const MAX_REPLAYS: usize = 64;
-/// The most events of those replays.
+/// The maximum number of events in all replays of one search.
 const BUDGET: u64 = 2 * LONGEST_RUN;
 
-/// The actions among the `suspects` that have no part in the failure. `None` if the search exceeds
-/// its budget.
+/// Returns the actions among the `suspects` that play no part in the failure, or `None` if the
+/// search exceeds its budget.
 pub(super) async fn among(inquiry: &Inquiry<'_>, suspects: &[Cause]) -> Option<Factor> {
     let mut search = BystanderSearch::new(inquiry, suspects);
     let mut bystanders = Vec::new();
@@ -69,7 +74,7 @@ impl<'a> BystanderSearch<'a> {
         }
     }
 
-    /// The faults that no sufficient set needs; `None` if the replays cannot tell.
+    /// Returns the faults that no sufficient set needs, or `None` if the replays cannot tell.
     async fn bystanders(&mut self) -> Option<Vec<usize>> {
         let mut spare = Vec::from_iter(0..self.faults.len());
         let first = self.needed(&[], &spare).await?;
@@ -96,8 +101,10 @@ impl<'a> BystanderSearch<'a> {
         Some(spare)
     }
 
-    /// Those of the `candidates` that the failure needs beside the `given` faults. All of them
-    /// together must suffice. It drops halves before single faults, and late faults before early ones.
+    /// Returns the `candidates` that the failure needs in addition to the `given` faults. All of
+    /// them together must be sufficient.
+    ///
+    /// The search tries to drop halves before single faults, and late faults before early ones.
     async fn needed(&mut self, given: &[usize], candidates: &[usize]) -> Option<Vec<usize>> {
         let mut needed = candidates.to_vec();
         let mut parts = Vec::from_iter(halves(candidates));
@@ -113,7 +120,8 @@ impl<'a> BystanderSearch<'a> {
         Some(needed)
     }
 
-    /// Whether the same failure occurs with only these faults; `None` beyond the budget.
+    /// Returns whether the same failure occurs with only the `present` faults, or `None` if the
+    /// budget has run out.
     async fn suffices(&mut self, present: &[usize]) -> Option<bool> {
         let mut absent = Vec::new();
         for (index, fault) in self.faults.iter().enumerate() {
@@ -132,7 +140,8 @@ impl<'a> BystanderSearch<'a> {
         Some(occurs)
     }
 
-    /// Whether the same failure occurs in a changed scenario; `None` beyond the budget.
+    /// Returns whether the same failure occurs in a changed scenario, or `None` if the budget has
+    /// run out.
     async fn has_failure(&mut self, scenario: &Scenario) -> Option<bool> {
         let Inquiry {
             run,
@@ -140,7 +149,8 @@ impl<'a> BystanderSearch<'a> {
             explainer,
             ..
         } = *self.inquiry;
-        // The inquiry's own replays lack the shortages that an outage is compared by.
+        // The inquiry's own replays do not record shortages of voters, which are needed to compare
+        // outages.
         let needs_shortages = matches!(finding, Finding::Recovered) || !finding.kind().is_failure();
         if let Some(replay) = self.inquiry.known(scenario).filter(|_| !needs_shortages) {
             return Some(has_same_failure(finding, run, &replay));
@@ -166,7 +176,8 @@ fn halves(faults: &[usize]) -> impl Iterator<Item = &[usize]> {
     faults.chunks(faults.len().div_ceil(2).max(1))
 }
 
-/// Whether a replay has the failure that the run's reason tells, and no smaller one.
+/// Returns whether a replay has the failure that the run's reason describes, and to at least the
+/// same degree.
 fn has_same_failure(finding: &Finding, run: &Record, replay: &Record) -> bool {
     match finding {
         Finding::Violated(property) => has_same_violation(property, run, replay),
@@ -191,8 +202,9 @@ fn has_same_failure(finding: &Finding, run: &Record, replay: &Record) -> bool {
     }
 }
 
-/// Whether the same nodes commit the told violation as early, with the same values. The time alone
-/// would not tell: other nodes may violate the property at that very instant.
+/// Returns whether the replay has the run's violation: by the same nodes, with the same values, and
+/// no later. The time alone is not enough, since other nodes may violate the property at that very
+/// instant.
 fn has_same_violation(property: &Property, run: &Record, replay: &Record) -> bool {
     let [told, ..] = witnesses(&run.properties, property) else {
         return false;

@@ -1,9 +1,12 @@
 //! Finds the faults and settings that cause the failure of a run.
 //!
-//! Removing one of several faults changes the schedule, and what the others strike. So a fault is
-//! named only if it is necessary and sufficient: the failure is gone without it, occurs with it
-//! alone, and is absent from the run without faults. Otherwise all faults share the blame, apart
-//! from the `bystanders`.
+//! An `Inquiry` replays the scenario without a fault, or with a setting at its default. A replay
+//! that goes better than the run becomes a `Contrast`.
+//!
+//! Removing one of several faults changes the schedule, and thus what the other faults strike. So a
+//! single fault is named only if it is necessary and sufficient: the failure is gone without it,
+//! occurs with it alone, and is absent from the run without faults. Otherwise all faults share the
+//! blame, apart from the `bystanders`.
 
 use super::bystanders;
 use super::diagnosis::Finding;
@@ -21,16 +24,17 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use std::cell::{OnceCell, RefCell};
 
-/// A figure differs if it changes by more than one part in this many. Jitter does less.
+/// A measurement counts as different if it changes by more than one part in this many. Jitter
+/// changes it by less.
 const PARTS: u64 = 3;
 
-/// Up to this many changed settings are also reset in pairs.
+/// The maximum number of changed settings for which pairs of settings are also reset.
 const MAX_PAIRED: usize = 5;
 
-/// Up to this many faults that share the blame get a replay without just them.
+/// The maximum number of jointly blamed faults for which a replay lacks just those faults.
 const MAX_NAMED: usize = 3;
 
-/// Whether a figure is clearly greater than another.
+/// Returns whether `more` is clearly greater than `less`.
 pub(super) const fn exceeds(more: u64, less: u64) -> bool {
     more > less + less / PARTS
 }
@@ -51,20 +55,21 @@ pub(crate) enum Gain {
 /// What a replay has changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Scope {
-    /// It lacks the one fault that is to blame, or the few that are left without the bystanders.
+    /// The replay lacks the one fault that is to blame, or the few faults that are not bystanders.
     Fault,
-    /// It lacks all faults, because no single one explains the failure.
+    /// The replay lacks all faults, because no single fault explains the failure.
     AllFaults,
     Settings,
-    /// The run fails without its faults too, so it lacks them as well.
+    /// The replay resets settings and also lacks the faults, since the run fails without its faults
+    /// too.
     SettingsWithoutFaults,
 }
 
-/// A replay that went better.
+/// A replay that went better than the run.
 pub(crate) struct Contrast {
-    /// The faults that it lacks, and the settings that it has at their defaults.
+    /// The faults that the replay lacks, and the settings that it has at their defaults.
     pub(crate) removed: Factor,
-    /// Those of them that are causes.
+    /// The removed inputs that are causes.
     pub(crate) blamed: Factor,
     pub(crate) scope: Scope,
     pub(crate) replay: Record,
@@ -92,7 +97,8 @@ pub(super) struct Inquiry<'a> {
     pub(super) finding: &'a Finding,
     pub(super) explainer: &'a Explainer,
     pub(super) trials: &'a Trials,
-    /// What the whole run violates, once that is known. Its record ends at the violation that is told.
+    /// The properties that the whole run violates, once they are known. The record `run` cannot
+    /// tell, because it ends at the violation being explained.
     pub(super) broken: OnceCell<Vec<&'static str>>,
     /// The run without faults, once it has been replayed. It stays empty if no fault has acted.
     pub(super) baseline: OnceCell<Record>,
@@ -102,36 +108,45 @@ pub(super) struct Inquiry<'a> {
 }
 
 impl Inquiry<'_> {
-    /// That of the faults, and then those of the settings; none if the budget runs out.
+    /// Returns the contrast for the faults, followed by the contrasts for the settings. The list is
+    /// empty if the budget runs out.
     pub(super) async fn contrasts(&self) -> Vec<Contrast> {
         let mut of_faults = self.of_faults().await;
         let mut settings = Vec::new();
         if self.finding.kind().is_failure() {
             settings = self.of_settings(of_faults.as_ref()).await;
         }
-        // A crash calls for one election. That a correct leader is replaced too is the latency's doing.
-        if settings.iter().any(|it| it.gain == Gain::NoReplacement) && !self.run.is_unfinished {
+        // A crash accounts for one election. If a correct leader is replaced too, the latency is to
+        // blame.
+        if settings
+            .iter()
+            .any(|contrast| contrast.gain == Gain::NoReplacement)
+            && !self.run.is_unfinished
+        {
             let is_crash = |cause: &Cause| {
                 cause.action(self.scenario).is_some_and(|action| {
                     matches!(action.fault.name, names::CRASH | names::RESTART)
                 })
             };
-            of_faults.take_if(|it| it.removed.iter().all(is_crash));
+            of_faults.take_if(|contrast| contrast.removed.iter().all(is_crash));
         }
         let all = of_faults.into_iter().chain(settings);
         all.filter(|_| !self.trials.is_exceeded()).collect()
     }
 
-    /// The replay without the one fault that is to blame, or else without all.
+    /// Returns the replay without the one fault that is to blame, or else the replay without any
+    /// faults.
     async fn of_faults(&self) -> Option<Contrast> {
         // Without a failure and without requests, there is no cost that a replay could measure.
         if !self.finding.kind().is_failure() && self.run.requests.asked == 0 {
             return None;
         }
-        let mut calm = self.without_all(|it| !it.is_in_baseline()).await;
+        let mut calm = self.without_all(|action| !action.is_in_baseline()).await;
         // Stress is a cause only where the failures are not.
         if calm.is_none() && self.run.acted().any(|begun| begun.action.is_in_baseline()) {
-            calm = self.without_all(|it| it.kind() != ActionKind::Input).await;
+            calm = self
+                .without_all(|action| action.kind() != ActionKind::Input)
+                .await;
         }
         let calm = calm?;
         let mut partial = Vec::new();
@@ -166,8 +181,10 @@ impl Inquiry<'_> {
         Some(self.of_several(calm, partial).await)
     }
 
-    /// The contrast for a failure that no single fault explains, given the `calm` replay without all
-    /// faults, and the `partial` ones that have gained something without one.
+    /// Returns the contrast for a failure that no single fault explains.
+    ///
+    /// `calm` is the replay without any faults. Each of the `partial` replays lacks one fault, and
+    /// went somewhat better than the run.
     async fn of_several(&self, calm: Contrast, mut partial: Vec<Contrast>) -> Contrast {
         let mut blamed = calm.removed.clone();
         let has_failure = self.finding.kind().is_failure() || self.run.voters.holdup.is_some();
@@ -211,8 +228,8 @@ impl Inquiry<'_> {
         }
     }
 
-    /// Whether a replay is faster by much more than the run's outages have lasted. Its fault then
-    /// has a cost of its own to tell, although it has caused no outage.
+    /// Returns whether a replay is faster by much more than the run's outages have lasted. The
+    /// removed fault then has a cost worth reporting, although it has caused no outage.
     fn saves_more_than_outages(&self, found: &Contrast) -> bool {
         let (Finding::Recovered, Gain::Slowest(usual), Some((own, ..))) =
             (self.finding, &found.gain, self.run.requests.slowest)
@@ -223,21 +240,21 @@ impl Inquiry<'_> {
         outages.fold(*usual, |sum, outage| sum + outage.length().times(2)) < own
     }
 
-    /// The replay without the actions that pass a test, if one of them has acted.
+    /// Replays the run without the actions that pass `test`, if any of them has acted.
     async fn without_all(&self, test: fn(&FaultInjection) -> bool) -> Option<Contrast> {
         self.run.acted().find(|fault| test(&fault.action))?;
         self.replay(&self.actions(test)).await
     }
 
-    /// The script's actions that pass a test.
+    /// Returns the script's actions that pass `test`.
     pub(super) fn actions(&self, test: fn(&FaultInjection) -> bool) -> Factor {
         let script = self.scenario.script.iter().enumerate();
         let passing = script.filter(|(_, action)| test(action));
         passing.map(|(index, _)| Cause::Action(index)).collect()
     }
 
-    /// The replay without these actions, if the failure occurs in it: at all if it `is_curable`, or
-    /// else in full.
+    /// Replays the run without `others`, and returns the replay if the failure recurs. If the
+    /// failure `is_curable`, it may recur to any degree; otherwise it must recur in full.
     async fn recurrence(&self, others: &[Cause], is_curable: bool) -> Option<Record> {
         let scenario = factors::lacking(self.scenario, others)?;
         let mut replay = self.measure(&scenario).await?;
@@ -256,11 +273,12 @@ impl Inquiry<'_> {
         Some(replay)
     }
 
-    /// The settings that help, although the faults that the failure needs still act.
+    /// Returns the contrasts for settings whose reset helps, even though the faults that the
+    /// failure needs still act.
     pub(super) async fn of_settings(&self, of_faults: Option<&Contrast>) -> Vec<Contrast> {
         let needed = of_faults
-            .filter(|it| it.is_cure)
-            .map_or(&[][..], |it| &it.removed);
+            .filter(|contrast| contrast.is_cure)
+            .map_or(&[][..], |contrast| &contrast.removed);
         let mut found = Vec::new();
         let changed = factors::settings(self.run, self.finding, !needed.is_empty());
         for setting in &changed {
@@ -277,10 +295,15 @@ impl Inquiry<'_> {
         // A rule prevents the very messages that the later faults of its counterexample strike.
         let rule = [Cause::Setting(format!("settings.{}", removable::SETTING))];
         let is_needed = |fault: &Fault| factors::is_among(fault, needed);
-        found.retain(|it| it.removed == rule || !self.run.loses_in(&it.replay, is_needed));
+        found.retain(|contrast| {
+            contrast.removed == rule || !self.run.loses_in(&contrast.replay, is_needed)
+        });
         found
     }
 
+    /// Replays the run without the `removed` inputs, and returns the contrast if the replay goes
+    /// better. If the removal changes the draws of a random fault, a control replay with the
+    /// original draws must agree.
     async fn replay(&self, removed: &[Cause]) -> Option<Contrast> {
         if removed.is_empty() || self.trials.is_exceeded() {
             return None;
@@ -302,7 +325,7 @@ impl Inquiry<'_> {
         }
     }
 
-    /// The record of a changed scenario, if it has been replayed already.
+    /// Returns the record of a changed scenario, if that scenario has already been replayed.
     pub(super) fn known(&self, scenario: &Scenario) -> Option<Record> {
         let measured = self.measured.borrow();
         let (_, record) = measured.iter().find(|(known, _)| known == scenario)?;
@@ -332,7 +355,8 @@ impl Inquiry<'_> {
         Some(replay)
     }
 
-    /// Compares a changed scenario with the run.
+    /// Replays a changed scenario, and returns a contrast if the replay is a real improvement on
+    /// the run.
     async fn judge(&self, scenario: &Scenario, removed: &[Cause]) -> Option<Contrast> {
         let is_setting = matches!(removed.first()?, Cause::Setting(_));
         let property = self.violated();
@@ -346,8 +370,8 @@ impl Inquiry<'_> {
         {
             return None;
         }
-        // Another setting gives quite another run. That it lacks the violation is luck, unless it
-        // meets the assumption that the run breaks.
+        // A different setting gives quite a different run. If that run lacks the violation, this is
+        // luck, unless it meets the assumption that the original breaks.
         let is_sound = property.map_or(is_cure && !is_lucky(self.run, &replay), |property| {
             let [old, new] = [self.run, &replay].map(|run| run.assumptions.guarantee(property));
             new.is_guaranteed() || replay.acted().count() > 0 && new.why_not() != old.why_not()
@@ -369,15 +393,15 @@ impl Inquiry<'_> {
         })
     }
 
-    /// Whether a replay violates a property that the run keeps.
+    /// Returns whether a replay violates a property that the run keeps.
     async fn breaks_more(&self, replay: &Record) -> bool {
         let broken = replay.broken();
-        let is_within = |known: &Vec<&str>| broken.iter().all(|it| known.contains(it));
+        let is_within = |known: &Vec<&str>| broken.iter().all(|name| known.contains(name));
         let violated = |all: &[PropertyStatus]| {
             Vec::from_iter(
                 all.iter()
-                    .filter(|it| !it.holds())
-                    .map(|it| it.promise.name),
+                    .filter(|status| !status.holds())
+                    .map(|status| status.promise.name),
             )
         };
         if is_within(&violated(&self.run.properties)) {
@@ -386,13 +410,14 @@ impl Inquiry<'_> {
         if self.broken.get().is_none() && matches!(self.finding, Finding::Violated(..)) {
             let whole = Trials::of_one_run().run(self.scenario).await;
             self.broken
-                .get_or_init(|| whole.map_or(Vec::new(), |it| violated(it.properties())));
+                .get_or_init(|| whole.map_or(Vec::new(), |world| violated(world.properties())));
         }
         !self.broken.get().is_some_and(is_within)
     }
 }
 
-/// Of the replays that each lack a fault, the one that gains most, unless another fault ties with it.
+/// Picks the replay that gains most, among replays that each lack one fault. Returns `None` if two
+/// different faults tie.
 fn costliest(mut replays: Vec<Contrast>) -> Option<Contrast> {
     let cost = |contrast: &Contrast| match contrast.gain {
         Gain::Failed(count) => Some(count as u64),
@@ -408,8 +433,8 @@ fn costliest(mut replays: Vec<Contrast>) -> Option<Contrast> {
         .then_some(first)
 }
 
-/// Whether another setting can have helped only by chance: a cluster that is still too small, or
-/// slower messages against a timeout.
+/// Returns whether a different setting can have helped only by chance: the cluster is still too
+/// small, or messages are slower although the problem is a timeout.
 fn is_lucky(run: &Record, replay: &Record) -> bool {
     let old = &run.setup;
     let new = &replay.setup;
@@ -419,7 +444,8 @@ fn is_lucky(run: &Record, replay: &Record) -> bool {
             && new.latency.p999() >= old.latency.p999()
 }
 
-/// How a replay went better than the run, and whether the failure is gone.
+/// Returns how a replay went better than the run, and whether the failure is gone. Returns `None`
+/// if the replay is no better.
 pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)> {
     let before = run.requests;
     let after = replay.requests;

@@ -1,4 +1,11 @@
 //! Decides which kind of outcome a run without a violation has.
+//!
+//! `diagnose` tests the possible explanations in turn: a missing quorum, timeouts that are too
+//! short, unfinished work, failed requests and an outage. Some of the tests need replays, for
+//! example with a later time limit.
+//!
+//! A run that finished well is still not called "tolerated" if its faults never struck, if theory
+//! gives no guarantee, or if nothing was checked.
 
 use super::causes::exceeds;
 use super::factors;
@@ -22,7 +29,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
 
-/// A kind of outcome, with what the record of its run does not hold.
+/// A kind of outcome, together with the details that the run's record does not hold.
 pub(crate) enum Finding {
     Violated(&'static Property),
     NoQuorum,
@@ -46,7 +53,8 @@ pub(crate) enum Finding {
 }
 
 impl Finding {
-    /// The index of the violated property that it is about, which may be `progress`.
+    /// Returns the index of the violated property that the finding is about, which may be
+    /// `progress`.
     pub(crate) fn property(&self, run: &Record) -> Option<usize> {
         let name = match self {
             Self::Violated(property) => property.name,
@@ -76,13 +84,14 @@ impl Finding {
     }
 }
 
+/// Measures an ended run, and returns its record and its finding.
 pub(crate) async fn diagnose(
     world: &dyn World,
     explainer: &Explainer,
     trials: &Trials,
 ) -> (Record, Finding) {
     let mut run = Record::of(world, explainer);
-    // This comes first, so that longer replays cannot use up its budget.
+    // Read the history first, so that longer replays cannot use up its budget.
     run.add_history(world, explainer, trials).await;
     let sequel = if run.is_unfinished {
         Some(sequel(world, trials).await)
@@ -105,9 +114,11 @@ pub(crate) async fn diagnose(
         return (run, Finding::TimeoutTooShort);
     }
     let finding = match sequel {
-        Some(it) if it.is_stuck() || run.setup.spec.is_programmable() => Finding::Stuck(it),
+        Some(sequel) if sequel.is_stuck() || run.setup.spec.is_programmable() => {
+            Finding::Stuck(sequel)
+        }
         _ if run.requests.failed > 0 => Finding::RequestsFailed,
-        Some(it) => Finding::OutOfTime(it),
+        Some(sequel) => Finding::OutOfTime(sequel),
         None if has_recovered => Finding::Recovered,
         None => match excused(world, explainer, &run).await {
             Some(property) => Finding::Excused(property),
@@ -122,8 +133,10 @@ pub(crate) async fn diagnose(
     (run, finding)
 }
 
-/// The gravest property that is violated once the idle traitors and silences are dropped, if that
-/// leaves the traffic as it is. Checkers bind only correct nodes, so such faults can hide a violation.
+/// Returns the most severe property that is violated once the idle traitors and silences are
+/// removed, provided that the traffic stays the same.
+///
+/// Checkers bind only correct nodes, so such faults can hide a violation.
 async fn excused(
     world: &dyn World,
     explainer: &Explainer,
@@ -153,7 +166,8 @@ async fn baseline(world: &dyn World) -> Option<Box<dyn World>> {
     Trials::of(world).run(&world.scenario().baseline()).await
 }
 
-/// Removes the outages that have delayed no request. If the longest has not, the run had none.
+/// Removes the outages that have delayed no request. If even the longest outage has delayed none,
+/// all are removed.
 async fn forget_unfelt(world: &dyn World, voters: &mut Voters) {
     if voters.outages.is_empty() && voters.holdup.is_none() {
         return;
@@ -168,30 +182,36 @@ async fn forget_unfelt(world: &dyn World, voters: &mut Voters) {
     voters.holdup.take_if(|holdup| !is_felt(holdup));
 }
 
-/// Whether each request that was open at an instant took no longer than it does in the `calm` run.
+/// Returns whether each request that was open at `at` took no longer than it does in the `calm` run
+/// without faults.
 fn is_unfelt(world: &dyn World, calm: &dyn World, at: Time) -> bool {
     let latency = |request: &RequestRecord| Some(request.response?.0.since(request.at).0);
     let mut open = issued_requests(world)
         .filter(|request| request.at <= at && request.response.is_none_or(|end| end.0 >= at));
     open.all(|request| {
         let mut usual = calm.event_log().requests[request.op.client.index()].iter();
-        let usual = usual.find(|it| it.op.number == request.op.number);
+        let usual = usual.find(|other| other.op.number == request.op.number);
         latency(request)
             .zip(usual.and_then(latency))
             .is_some_and(|(own, usual)| !exceeds(own, usual))
     })
 }
 
-/// The finding if no responses show that the work was done, and the property that would show it went
-/// unchecked: one of a program's workload, or one of the final state that is checked without faults.
+/// Returns `Unchecked` if no responses show that the work was done, and the property that would
+/// show it was not checked.
+///
+/// That property is either one that a program's workload asks for, or a property of the final state
+/// that is checked in a run without faults.
 async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
     // A check that waits for all messages never comes while a fault holds one back.
     let mut ongoing = world.ongoing_faults().into_iter();
     let is_held =
         ongoing.any(|(_, action)| action.fault.name == names::PAUSE || action.args.flag("hold"));
     let own = run.properties.iter().take(run.setup.spec.properties.len());
-    let mut open = own.enumerate().filter(|(_, it)| {
-        run.requests.asked == 0 && !it.checked && (is_held || it.promise.name != PROGRESS.name)
+    let mut open = own.enumerate().filter(|(_, status)| {
+        run.requests.asked == 0
+            && !status.checked
+            && (is_held || status.promise.name != PROGRESS.name)
     });
     let (index, status) = if run.setup.spec.is_programmable() {
         // A high latency prevents a check, but the workload still asks for it.
@@ -199,7 +219,7 @@ async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
             latency: Latency::Constant(Span::ZERO),
             ..run.setup.clone()
         };
-        open.find(|it| programmable::applies(&prompt, it.1.promise))?
+        open.find(|candidate| programmable::applies(&prompt, candidate.1.promise))?
     } else {
         let is_due = |status: &PropertyStatus| is_held || status.promise.is_state_based();
         let mut open = open.filter(|(_, status)| is_due(status)).peekable();
@@ -218,7 +238,7 @@ async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
     Some(Finding::Unchecked(Some((status.promise, why))))
 }
 
-/// The finding for a run that has done its work without trouble.
+/// Returns the finding for a run that has done its work without trouble.
 async fn finished(
     world: &dyn World,
     explainer: &Explainer,
@@ -231,10 +251,10 @@ async fn finished(
     else {
         let mut script = world.scenario().script.iter();
         let idle = script.position(|action| action.fault.family != Family::Control);
-        let idle = idle.and_then(|it| {
+        let idle = idle.and_then(|index| {
             Some(Finding::NotAttacked(
-                it,
-                no_effect::warning(world, it as u32)?,
+                index,
+                no_effect::warning(world, index as u32)?,
             ))
         });
         return idle
@@ -257,7 +277,8 @@ async fn finished(
     })
 }
 
-/// The finding if a fault that must act has found no node, so that the run is not the one meant.
+/// Returns `NotAttacked` if a fault that must act has found no node, so that the run is not the
+/// intended one.
 fn missed(world: &dyn World) -> Option<Finding> {
     let scenario = world.scenario();
     (0..).zip(&scenario.script).find_map(|(index, action)| {
@@ -271,7 +292,7 @@ fn missed(world: &dyn World) -> Option<Finding> {
     })
 }
 
-/// Whether all work is done before an instant.
+/// Returns whether all work is done before `at`.
 async fn is_done_before(
     world: &dyn World,
     explainer: &Explainer,
@@ -294,23 +315,32 @@ async fn is_done_before(
         scenario.until = end;
     }
     let past = trials.run_until(&scenario, end, &|_| false).await;
-    past.is_some_and(|it| {
-        !work::is_unfinished(&*it, explainer)
-            && work::termination(&*it).is_none_or(PropertyStatus::is_satisfied)
-            && (explainer.achieved)(&*it) == (explainer.achieved)(world)
+    past.is_some_and(|replay| {
+        !work::is_unfinished(&*replay, explainer)
+            && work::termination(&*replay).is_none_or(PropertyStatus::is_satisfied)
+            && (explainer.achieved)(&*replay) == (explainer.achieved)(world)
     })
 }
 
-/// The finding if theory does not guarantee the system's most severe property, or its bound is exceeded.
-/// A property that not even the default scenario guarantees comes last, and counts only after a fault.
+/// Returns `Unguaranteed` if theory does not guarantee the system's most severe property, or if the
+/// system's bound is exceeded.
+///
+/// A property that not even the default scenario guarantees ranks last, and counts only after a
+/// fault.
 fn unguaranteed(run: &Record, explainer: &Explainer, has_faults: bool) -> Option<Finding> {
     let spec = run.setup.spec;
     let default = FaultAssumptions::with_byzantine(&Scenario::of(spec), 0);
     let own = run.properties.iter().take(spec.properties.len()).rev();
     let checked =
         own.filter(|property| property.holds() && (property.checked || explainer.is_consensus));
-    let ranked = checked.map(|it| (default.guarantee(it.promise).is_guaranteed(), it.promise));
-    let (is_usual, gravest) = ranked.max_by_key(|(is_usual, it)| (*is_usual, it.severity))?;
+    let ranked = checked.map(|status| {
+        (
+            default.guarantee(status.promise).is_guaranteed(),
+            status.promise,
+        )
+    });
+    let (is_usual, gravest) =
+        ranked.max_by_key(|(is_usual, property)| (*is_usual, property.severity))?;
     let is_void = (is_usual || has_faults) && !run.assumptions.guarantee(gravest).is_guaranteed();
     (is_void || run.exceeded_bound().is_some())
         .then_some(Finding::Unguaranteed(is_void.then_some(gravest)))

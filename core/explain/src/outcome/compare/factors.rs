@@ -1,4 +1,8 @@
-//! The inputs of a scenario that can be the cause of an outcome, and the scenario without them.
+//! Lists the inputs of a scenario that can cause an outcome, and builds the scenario without them.
+//!
+//! An input is a script action or a setting that differs from its default. Inputs that belong
+//! together, such as a crash and its restart, form a *factor*, and a replay removes a factor as a
+//! whole.
 
 use super::diagnosis::Finding;
 use crate::outcome::explainer;
@@ -12,7 +16,7 @@ use quorumscope_engine::scenario::resize::resized;
 use quorumscope_engine::scenario::top_level::{self, FieldType, Purpose};
 use serde_json::{Value, json};
 
-/// More actions of one type than this are dropped only together.
+/// If more actions than this have the same type, they are removed only together.
 const MAX_SEPARATE: usize = 6;
 
 /// Up to this many faults that differ only in their node are also dropped one by one.
@@ -29,7 +33,7 @@ pub enum Cause {
 }
 
 impl Cause {
-    /// Its entry in a report.
+    /// Returns the JSON for this cause in a report.
     pub(crate) fn to_value(&self) -> Value {
         match self {
             Self::Action(index) => json!({ "action": index }),
@@ -37,7 +41,7 @@ impl Cause {
         }
     }
 
-    /// Its action in a scenario, if it is one.
+    /// Returns the script action that this cause refers to, or `None` for a setting.
     #[must_use]
     pub fn action<'a>(&self, scenario: &'a Scenario) -> Option<&'a FaultInjection> {
         match self {
@@ -50,22 +54,23 @@ impl Cause {
 /// Inputs that are dropped together, such as a crash and its restart.
 pub(crate) type Factor = Vec<Cause>;
 
-/// The script actions of some faults.
+/// Returns the script actions that make up `faults`.
 pub(crate) fn actions<'a>(faults: impl IntoIterator<Item = &'a Fault>) -> Factor {
     let indices = faults.into_iter().flat_map(|fault| &fault.indices);
     indices.map(|index| Cause::Action(*index)).collect()
 }
 
-/// Whether a fault is one of these causes.
+/// Returns whether a fault is one of `causes`.
 pub(crate) fn is_among(fault: &Fault, causes: &[Cause]) -> bool {
     causes.contains(&Cause::Action(fault.indices[0]))
 }
 
-/// The faults that acted. Those that differ only in their node are one factor.
+/// Returns the faults that acted, as factors. Faults that differ only in their node form one
+/// factor.
 pub(crate) fn faults(run: &Record) -> Vec<Factor> {
     let mut groups: Vec<Vec<&Fault>> = Vec::new();
     for fault in run.acted() {
-        let is_of_type = |it: &Fault| it.action.fault.name == fault.action.fault.name;
+        let is_of_type = |other: &Fault| other.action.fault.name == fault.action.fault.name;
         let are_many = run
             .acted()
             .filter(|begun| is_of_type(begun))
@@ -79,7 +84,7 @@ pub(crate) fn faults(run: &Record) -> Vec<Factor> {
             None => groups.push(vec![fault]),
         }
     }
-    // Of a few, one alone may be what matters.
+    // In a small group, a single member may be what matters, so each is also tried alone.
     let small = groups
         .iter()
         .filter(|group| (2..=MAX_SPLIT).contains(&group.len()));
@@ -90,15 +95,17 @@ pub(crate) fn faults(run: &Record) -> Vec<Factor> {
         .collect()
 }
 
-/// The settings that differ from their defaults. If the failure `needs_faults`, they are only those
-/// that decide how many faults are tolerated. Of the workload only the load counts: the rest is the task.
+/// Returns the settings that differ from their defaults and might explain the finding.
+///
+/// If the failure `needs_faults`, only settings that decide how many faults are tolerated count. Of
+/// the workload, only the load counts, because the rest defines the task.
 pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> Vec<Factor> {
     let setup = &run.setup;
     let document = run.setup.canonical();
-    let fields = top_level::ALL.iter().filter(|it| {
-        it.purpose == Purpose::SetUp
-            && it.value_type != FieldType::Section
-            && document.get(it.name).is_some()
+    let fields = top_level::ALL.iter().filter(|field| {
+        field.purpose == Purpose::SetUp
+            && field.value_type != FieldType::Section
+            && document.get(field.name).is_some()
     });
     let mut paths = Vec::from_iter(fields.map(|field| String::from(field.name)));
     for section in ["cast", "settings", "workload"] {
@@ -130,8 +137,11 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
     Vec::from_iter(paths.into_iter().map(|path| vec![Cause::Setting(path)]))
 }
 
-/// The scenario in which these actions never begin, if dropping them would renumber a random fault.
-/// Its draws depend on its index, so it would then strike other messages.
+/// Returns the scenario with these actions postponed beyond its end, if removing them would
+/// renumber a random fault.
+///
+/// The draws of a random fault depend on its index in the script, so a renumbered fault would
+/// strike other messages.
 pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
     let mut changed = scenario.unannotated();
     let mut has_gap = false;
@@ -139,7 +149,7 @@ pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenari
     for (index, action) in changed.script.iter_mut().enumerate() {
         action.unbind();
         if causes.contains(&Cause::Action(index)) {
-            // It is not meant to strike, so it cannot miss.
+            // A postponed action is not meant to strike, so it must not count as a miss.
             action.must_act = false;
             (action.at, action.until, has_gap) = (scenario.until + Span(1), None, true);
         } else {
@@ -149,12 +159,13 @@ pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenari
     is_redrawn.then_some(changed)
 }
 
-/// The scenario in which these actions do not occur, and the others keep their random draws.
+/// Returns the scenario in which `actions` do not occur, and the other actions keep their random
+/// draws.
 pub(crate) fn lacking(scenario: &Scenario, actions: &[Cause]) -> Option<Scenario> {
     postponed(scenario, actions).or_else(|| without(scenario, actions))
 }
 
-/// The index of the role whose size a path sets.
+/// Returns the index of the role whose size the field at `path` sets.
 pub(crate) fn role_at(scenario: &Scenario, path: &str) -> Option<usize> {
     match path.strip_prefix("cast.") {
         Some(plural) => scenario
@@ -166,8 +177,10 @@ pub(crate) fn role_at(scenario: &Scenario, path: &str) -> Option<usize> {
     }
 }
 
-/// The scenario without these actions, and with these settings at their defaults. `None` if it lacks
-/// one of them, or would be invalid.
+/// Returns the scenario without the actions in `causes`, and with the settings in `causes` at their
+/// defaults.
+///
+/// Returns `None` if the scenario lacks one of the causes, or if the result would be invalid.
 #[must_use]
 pub fn without(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
     let mut changed = scenario.unannotated();
@@ -204,5 +217,5 @@ pub fn without(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
     }
     Scenario::from_value(&document)
         .ok()
-        .filter(|it| it.spec.name == scenario.spec.name)
+        .filter(|parsed| parsed.spec.name == scenario.spec.name)
 }

@@ -14,10 +14,11 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use std::cell::{OnceCell, RefCell};
 
-/// The run without faults, if faults acted and it fails too. With it come its replays in which a
-/// setting helps, unless something is `known` to help the run itself.
+/// Returns the record of the run without faults, if faults acted and that run fails too, together
+/// with the replays of it in which a setting helps.
 ///
-/// It replays nothing in that case, so the budget cannot run out once a cause has been found.
+/// If something is already `known` to help the original run, nothing is replayed. The budget
+/// therefore cannot run out once a cause has been found.
 pub(super) async fn find_first_cause(
     inquiry: &Inquiry<'_>,
     known: &[Contrast],
@@ -54,7 +55,8 @@ pub(super) async fn find_first_cause(
     Some((calm, found))
 }
 
-/// An overloaded run without its faults and at one request a second, if requests fail there too.
+/// Replays an overloaded run without its faults and at one request a second. Returns that scenario
+/// and its record if requests fail there too.
 pub(super) async fn despite_light_load(
     world: &dyn World,
     run: &Record,
@@ -68,7 +70,7 @@ pub(super) async fn despite_light_load(
     (replay.requests.failed > 0).then_some((light, replay))
 }
 
-/// Whether the run without faults has the failure of this finding too.
+/// Returns whether the run without faults also has the failure of this finding.
 fn fails_alike(finding: &Finding, calm: &Record) -> bool {
     match finding {
         Finding::Violated(property) => violated_at(&calm.properties, property).is_some(),

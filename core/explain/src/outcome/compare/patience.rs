@@ -1,4 +1,8 @@
-//! Whether timeouts are to blame, by replays with longer ones.
+//! Decides whether timeouts are to blame for a failure, by replaying the run with longer timeouts.
+//!
+//! Timeouts are to blame if the longer ones keep correct leaders from being replaced, or let the
+//! run finish. Longer timeouts change the whole schedule, so a replay counts as evidence only if
+//! the faults still strike in it and it violates no further property.
 
 use super::factors;
 use super::sequel::Sequel;
@@ -18,7 +22,8 @@ use quorumscope_engine::world::World;
 /// A timeout of this many round trips is long enough for any one operation.
 const AMPLE_TRIPS: u64 = 8;
 
-/// Whether longer timeouts prevent the replacement of correct leaders, or let the run finish.
+/// Returns whether longer timeouts prevent the replacement of correct leaders, or let the run
+/// finish.
 pub(super) async fn are_timeouts_to_blame(
     world: &dyn World,
     explainer: &Explainer,
@@ -38,7 +43,7 @@ pub(super) async fn are_timeouts_to_blame(
         let may_lose = is_tight || before > 0 && replay.acted().count() > 0;
         (may_lose || !run.loses_in(&replay, |_| true))
             && replay.untargeted() <= run.untargeted()
-            && replay.broken().iter().all(|it| known.contains(it))
+            && replay.broken().iter().all(|name| known.contains(name))
     };
     match sequel {
         _ if timeouts.is_empty() => return false,
@@ -53,7 +58,8 @@ pub(super) async fn are_timeouts_to_blame(
         }
         _ => return false,
     }
-    // If the latency alone is no reason, one trial might be spared by chance.
+    // If the latency alone does not explain the timeouts, one replay might go well by chance, so
+    // two must agree.
     let factors: &[u64] = if is_tight { &[2] } else { &[4, 16] };
     for factor in factors.iter().map(|factor| factor * fitting) {
         let patient = longer(&scaled(scenario, timeouts, factor), factor);
@@ -72,7 +78,8 @@ pub(super) async fn are_timeouts_to_blame(
     before > 0 || !trials.is_exceeded()
 }
 
-/// Longer timeouts postpone the first election, so the script's later actions move with it.
+/// Adjusts the script of `patient`, a scenario with longer timeouts. Such timeouts postpone the
+/// first election, so the later actions are delayed by as much.
 async fn aligned(world: &dyn World, explainer: &Explainer, mut patient: Scenario) -> Scenario {
     if patient.script.is_empty() || explainer.first_round.is_none() || explainer.collects_votes {
         return patient;
@@ -84,7 +91,7 @@ async fn aligned(world: &dyn World, explainer: &Explainer, mut patient: Scenario
     let mut beginning = patient.clone();
     beginning.script.retain(|action| action.at <= old);
     let new = first_election(&beginning, &trials).await;
-    let delay = new.map_or(Span::ZERO, |it| it.max(old).since(old));
+    let delay = new.map_or(Span::ZERO, |election| election.max(old).since(old));
     for action in &mut patient.script {
         let moved = |at: Time| if at > old { at + delay } else { at };
         (action.at, action.until) = (moved(action.at), action.until.map(moved));
@@ -99,8 +106,10 @@ async fn first_election(scenario: &Scenario, trials: &Trials) -> Option<Time> {
     Some(trials.run_to_first(scenario, has_leader).await?.now())
 }
 
-/// If slow messages make a run fail, in a system without an explainer: the round trip, and a
-/// shorter timeout that makes it fail even when all others are ample.
+/// Looks for a timeout that is too short for slow messages, in a system without an explainer.
+///
+/// Returns the round-trip time and the name of a shorter timeout that makes the run fail even when
+/// all other timeouts are ample.
 pub(super) async fn short_timeout(
     scenario: &Scenario,
     run: &Record,

@@ -1,4 +1,5 @@
-//! Whether more time helps an unfinished run.
+//! Finds out whether more time helps an unfinished run, by replaying it with later time limits. The
+//! answer is the run's *sequel*.
 
 use crate::outcome::is_unfinished;
 use crate::outcome::time_limit::{COARSE, LimitSearch};
@@ -12,22 +13,22 @@ const MAX_EXTENDED_EVENTS: u64 = 40_000;
 /// What a later time limit does for an unfinished run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sequel {
-    /// Nothing: no message or timer is pending.
+    /// A later limit changes nothing, because no message or timer is pending.
     Idle,
-    /// With this limit, it finishes.
+    /// The run finishes with this limit.
     Finishes(Time),
-    /// With this limit it ends, but only because its clients give up.
+    /// The run ends with this limit, but only because its clients give up.
     GivesUp(Time),
-    /// At this limit, it is unfinished, and responses still arrive.
+    /// The run is unfinished at this limit, but responses still arrive.
     Advances(Time),
-    /// At this limit, it is unfinished, and responses have ceased.
+    /// The run is unfinished at this limit, and responses have ceased.
     Stalls(Time),
-    /// It was not tried.
+    /// No later limit was tried.
     Unknown,
 }
 
 impl Sequel {
-    /// The limit with which the run finishes, if one was found.
+    /// Returns the limit with which the run finishes, if one was found.
     pub(crate) const fn finishing_limit(self) -> Option<Time> {
         match self {
             Self::Finishes(limit) | Self::GivesUp(limit) => Some(limit),
@@ -35,7 +36,7 @@ impl Sequel {
         }
     }
 
-    /// Whether more time is known not to have helped.
+    /// Returns whether more time is known not to have helped.
     pub(crate) const fn is_stuck(self) -> bool {
         matches!(self, Self::Idle | Self::Stalls(_))
     }
@@ -54,7 +55,7 @@ pub(crate) async fn sequel(world: &dyn World, trials: &Trials) -> Sequel {
     let search = LimitSearch {
         factors: COARSE,
         max_events: MAX_EXTENDED_EVENTS,
-        is_finished: &|it| !is_unfinished(it),
+        is_finished: &|replay| !is_unfinished(replay),
     };
     search.run(scenario, trials).await
 }

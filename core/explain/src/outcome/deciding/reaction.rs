@@ -1,4 +1,7 @@
-//! How a protocol reacted to faults: the rules that it applied only because of them.
+//! Finds when a protocol's reaction to faults is over.
+//!
+//! The reaction consists of the narrated rules that the run applies, but that the same run without
+//! the faults never does.
 
 use crate::outcome::compare::factors::{Cause, without};
 use quorumscope_engine::base::time::{Span, Time};
@@ -10,7 +13,8 @@ use quorumscope_engine::world::World;
 /// A reaction is over once none of its rules has applied for this many message delays.
 const QUIET_DELAYS: u64 = 4;
 
-/// When the first reaction to some actions is over, from an instant on.
+/// Returns when the first reaction to `faults`, at or after `since`, is over. Returns `None` if no
+/// reaction is found.
 pub(super) async fn end(world: &dyn World, faults: &[Cause], since: Time) -> Option<Time> {
     let scenario = world.scenario();
     let trials = Trials::of(world);
@@ -23,7 +27,7 @@ pub(super) async fn end(world: &dyn World, faults: &[Cause], since: Time) -> Opt
     let mut found = None::<Time>;
     replay(&*calm, &mut |_, events| {
         for rule in events.iter().filter_map(notable) {
-            usual.extend(Some(rule.name).filter(|it| !usual.contains(it)));
+            usual.extend(Some(rule.name).filter(|name| !usual.contains(name)));
         }
         until(false)
     })

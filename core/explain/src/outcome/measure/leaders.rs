@@ -1,4 +1,12 @@
-//! The history of a run's leaders: who was replaced, and whether a fault explains it.
+//! Reconstructs the history of a run's leaders: who was replaced, and whether a fault explains it.
+//!
+//! A `Reader` follows a replay event by event, and tracks the current round and its leader. When
+//! another round begins, the reader asks whether the old leader could still have led. If it could,
+//! and a timeout began the change, the change was *needless*, which suggests that the timeout is
+//! too short. If the old leader was faulty, the change is a *failover*.
+//!
+//! A node that is cut off from the leader times out with good reason. Such a node is a *stray*, and
+//! its higher round may make a working leader step down later.
 
 use super::voters::shortage;
 use crate::outcome::explainer::{Explainer, Leadership};
@@ -14,7 +22,8 @@ use quorumscope_engine::text::template::Fields;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{InFlight, World};
 
-/// From this many disruptions on, a run has no stable leader. One or two follow any partition.
+/// The number of disruptions from which a run has no stable leader. Any partition causes one or
+/// two.
 const UNSTABLE: u32 = 3;
 
 /// The leader changes of a run.
@@ -22,15 +31,17 @@ const UNSTABLE: u32 = 3;
 pub(crate) struct Leaders {
     /// How often a correct, reachable leader was replaced after a timeout.
     pub(crate) needless: u32,
-    /// Each such leader, and when it was replaced. Proposers that compete replace nobody.
+    /// Each working leader that was replaced after a timeout, and when. Proposers that compete
+    /// replace nobody.
     pub(crate) deposed: Vec<(NodeId, Time)>,
-    /// The timeout that began the first such change.
+    /// The timeout that began the first needless change.
     pub(crate) first_needless: Option<Suspicion>,
     /// How often a leader took office, apart from one that leads from the start.
     pub(crate) elections: u32,
-    /// How many of those followed a leader that could have gone on, and that no timeout suspected.
+    /// How many elections replaced a leader that could have gone on, and that no timeout suspected.
     disruptions: u32,
-    /// The first replacement of a faulty leader since the last fault that one followed.
+    /// The first replacement of a faulty leader since the latest fault that led to such a
+    /// replacement.
     pub(crate) failover: Option<Failover>,
     /// Each time that another node took over, for whatever reason.
     pub(crate) changes: Vec<Failover>,
@@ -43,20 +54,22 @@ pub(crate) struct Leaders {
 }
 
 impl Leaders {
-    /// Whether working leaders are deposed again and again, as by a follower that hears nothing.
+    /// Returns whether working leaders are deposed again and again, for example by a follower that
+    /// hears nothing.
     pub(crate) const fn is_unstable(&self) -> bool {
         self.disruptions >= UNSTABLE
     }
 }
 
-/// A node's timeout while its leader worked.
+/// A timeout that expired at a node although its leader was working.
 #[derive(Clone, Debug)]
 pub(crate) struct Suspicion {
     pub(crate) node: NodeId,
     pub(crate) leader: NodeId,
     /// When the node's timer was set, and when it expired.
     pub(crate) timer: (Time, Time),
-    /// The messages that were then on their way to it, or else between any nodes.
+    /// The messages that were then on their way to the node or, if there were none, between any
+    /// nodes.
     pub(crate) late: Vec<InFlight>,
 }
 
@@ -67,7 +80,7 @@ pub(crate) struct Failover {
     pub(crate) old: NodeId,
     pub(crate) new: NodeId,
     pub(crate) round: u32,
-    /// The slot, where each counts its rounds anew; otherwise 0.
+    /// The slot, if each slot counts its rounds anew; otherwise 0.
     pub(crate) slot: u64,
     pub(crate) at: Time,
     /// Whether the turn has passed to a node that is down, paused or silent.
@@ -75,7 +88,8 @@ pub(crate) struct Failover {
 }
 
 impl Failover {
-    /// Adds `old`, `new`, `round` and, beyond the first, the `height` whose round it is.
+    /// Adds the template fields `old`, `new` and `round`, and `height` for any slot after the
+    /// first.
     pub(crate) fn named_in<'a>(&self, fields: Fields<'a>) -> Fields<'a> {
         let nodes = fields.node("old", self.old).node("new", self.new);
         let fields = nodes.number("round", self.round);
@@ -95,13 +109,13 @@ pub(crate) struct Disturbance {
     pub(crate) at: Time,
 }
 
-/// The state of the replay.
+/// The state that is tracked while the events of a replay are read.
 struct Reader<'a> {
     explainer: &'a Explainer,
     /// When each fault that acted began.
     onsets: Vec<Time>,
     leaders: Leaders,
-    /// The latest slot that a correct node has begun, if each counts its rounds anew.
+    /// The latest slot that a correct node has begun, if each slot counts its rounds anew.
     slot: u64,
     /// The latest round that a correct node has entered, and its leader.
     current: Option<(u32, NodeId)>,
@@ -116,7 +130,8 @@ struct Reader<'a> {
     strays: Vec<(u32, NodeId)>,
     /// For each node, until when it was last cut off from the leader; [`Time::NEVER`] while it is.
     cut_off: Vec<Time>,
-    /// Whether such a round has made the current leader step down. Timeouts then replace nobody.
+    /// Whether the round of a stray node has made the current leader step down. Timeouts then
+    /// replace nobody.
     is_deposed: bool,
     /// For each node, when each of its timers was last set.
     timers: Vec<Vec<(&'static str, Time)>>,
@@ -124,7 +139,8 @@ struct Reader<'a> {
     expired: Vec<Option<(Time, Time)>>,
 }
 
-/// Replays the run as far as its leaders change.
+/// Returns the history of a run's leaders, by replaying the run up to the last change. The history
+/// is empty if the run never leaves its first round, or if `trials` cannot afford the replay.
 pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &Trials) -> Leaders {
     let servers = (0..world.scenario().servers()).map(NodeId);
     let correct = servers.filter(|node| world.node_status(*node).honest);
@@ -180,6 +196,7 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
 }
 
 impl Reader<'_> {
+    /// Handles the events of one step of the replay. `past` is the replay after that step.
     fn read(&mut self, past: &dyn World, events: &[Event]) {
         // A script action can make a timer expire at once.
         let is_scripted =
@@ -211,7 +228,11 @@ impl Reader<'_> {
                 self.follow(past, event, leadership);
                 if self.current != before {
                     (self.returned, self.is_deposed) = (None, false);
-                    for until in self.cut_off.iter_mut().filter(|it| **it == Time::NEVER) {
+                    for until in self
+                        .cut_off
+                        .iter_mut()
+                        .filter(|until| **until == Time::NEVER)
+                    {
                         *until = Time::ZERO;
                     }
                     self.note_absence(past);
@@ -221,12 +242,13 @@ impl Reader<'_> {
         }
     }
 
-    /// A leader that is back when its successor takes over was still replaced for its absence.
+    /// Tracks whether the current leader is away, has returned or steps down. A leader that is back
+    /// when its successor takes over still counts as replaced for its absence.
     fn watch_leader(&mut self, past: &dyn World, event: &Event) {
         match event.kind {
             EventKind::ActionStarted(index) => {
                 let action = &past.scenario().script[index as usize];
-                let leader = self.current.map(|it| it.1);
+                let leader = self.current.map(|current| current.1);
                 if action.fault.name == names::RESTART && action.args.node("node") == leader {
                     self.returned = Some(event.at);
                 }
@@ -257,6 +279,7 @@ impl Reader<'_> {
         }
     }
 
+    /// Records a disturbance if the working leader has just moved to the round of a stray node.
     fn note_step_down(&mut self, past: &dyn World, event: &Event) {
         let Some((led, leader)) = self.current.filter(|(_, leader)| *leader == event.node) else {
             return;
@@ -281,12 +304,13 @@ impl Reader<'_> {
         }
     }
 
+    /// Updates which nodes are cut off from the leader, and whether the leader itself is away.
     fn note_absence(&mut self, past: &dyn World) {
         let network = Connectivity::of(past);
         for (node, until) in (0..).map(NodeId).zip(&mut self.cut_off) {
             let is_cut_off = self
                 .current
-                .is_some_and(|it| !network.connected(node, it.1));
+                .is_some_and(|current| !network.connected(node, current.1));
             *until = if is_cut_off {
                 Time::NEVER
             } else {
@@ -305,6 +329,8 @@ impl Reader<'_> {
         };
     }
 
+    /// Handles an event that concerns leadership. A new slot resets the rounds, and events of
+    /// earlier slots are ignored.
     fn follow(&mut self, past: &dyn World, event: &Event, leadership: Leadership) {
         let slot = self.explainer.slots.map_or(0, |slot| (slot.of)(event));
         match leadership {
@@ -328,6 +354,8 @@ impl Reader<'_> {
         }
     }
 
+    /// Handles a timeout that asks for `round`. The node is a stray if it was cut off from the
+    /// leader. Otherwise the timeout is a suspicion, if the leader could still lead.
     fn time_out(&mut self, past: &dyn World, event: &Event, round: u32) {
         self.note_round(round, event.at);
         if self.suspicions.iter().any(|suspicion| suspicion.0 == round) {
@@ -345,13 +373,16 @@ impl Reader<'_> {
             return;
         }
         let mut late = Vec::new();
-        past.in_flight(&mut |it| {
-            if it.lost.is_none() && it.arrives_at < Time::NEVER && it.transit.sent < event.at {
-                late.push(it);
+        past.in_flight(&mut |message| {
+            if message.lost.is_none()
+                && message.arrives_at < Time::NEVER
+                && message.transit.sent < event.at
+            {
+                late.push(message);
             }
         });
-        if late.iter().any(|it| it.transit.to == node) {
-            late.retain(|it| it.transit.to == node);
+        if late.iter().any(|message| message.transit.to == node) {
+            late.retain(|message| message.transit.to == node);
         }
         let suspicion = Suspicion {
             node,
@@ -370,6 +401,8 @@ impl Reader<'_> {
         }
     }
 
+    /// Handles the start of `round` under the leader `new`, and classifies the change as needless,
+    /// as a disruption or as a failover.
     fn enter(&mut self, past: &dyn World, round: u32, new: NodeId) {
         if self.current.is_some_and(|(current, _)| round <= current) {
             return;
@@ -380,7 +413,7 @@ impl Reader<'_> {
             .suspicions
             .iter()
             .find(|suspicion| suspicion.0 <= round);
-        let suspicion = suspicion.map(|it| it.1.clone());
+        let suspicion = suspicion.map(|entry| entry.1.clone());
         self.suspicions.retain(|suspicion| suspicion.0 > round);
         self.leaders.elections += 1;
         let Some((_, old)) = self.current.replace((round, new)) else {
@@ -430,8 +463,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether a leader is correct, up, able to propose, and connected to a quorum of nodes that
-    /// may vote.
+    /// Returns whether a leader is correct, up, able to propose, and connected to a quorum of nodes
+    /// that may vote.
     fn can_lead(&self, past: &dyn World, leader: NodeId) -> bool {
         let groups = (self.explainer.electorates)(past);
         let mut rolls = groups.iter().map(|group| roll(past, leader, group));
@@ -441,8 +474,8 @@ impl Reader<'_> {
     }
 }
 
-/// Whether a fault loses every proposal of a leader: the message that follows a request. It is then
-/// replaced for that fault, and not for a short timeout.
+/// Returns whether a fault drops every proposal of a leader (the message that follows a request).
+/// Such a leader is replaced because of that fault, and not because of a short timeout.
 fn loses_proposals(past: &dyn World, leader: NodeId) -> bool {
     let spec = past.scenario().spec;
     let proposal = spec.mask_of(spec.normal_path.get(1..2).unwrap_or_default());

@@ -1,4 +1,11 @@
-//! The voters of a run over time.
+//! Tracks how many voters are available in the course of a run, and finds the periods without a
+//! quorum.
+//!
+//! A `VoterRoll` lists the voters as one node, the *asker*, sees them. Rolls are counted in two
+//! ways: with the votes that traitors may give, and with the correct voters alone.
+//!
+//! A period without a quorum is a *shortage*. It is an *outage* if work had to wait for its end,
+//! and a *holdup* if work waited while only the correct voters were too few.
 
 use super::{Fault, Record};
 use crate::outcome::explainer::Explainer;
@@ -31,7 +38,7 @@ pub(crate) struct Voters {
 }
 
 impl Voters {
-    /// The outage that a reason explains.
+    /// Returns the last outage, which is the one that a reason explains.
     pub(crate) fn last_outage(&self) -> Option<&Outage> {
         self.outages.last()
     }
@@ -52,7 +59,7 @@ impl Outage {
         self.to.since(self.from)
     }
 
-    /// Whether one of these intervals covers all of it.
+    /// Returns whether one of `intervals` covers the whole outage.
     pub(crate) fn is_within(&self, intervals: &[(Time, Time)]) -> bool {
         (intervals.iter()).any(|(from, to)| *from <= self.from && self.to <= *to)
     }
@@ -66,8 +73,8 @@ struct Shortage {
 }
 
 impl Shortage {
-    /// Enters the votes at an instant if they are too few. Otherwise it ends and returns the
-    /// `current` shortage.
+    /// Advances the `current` shortage to `at`. If the votes are `short`, records them. Otherwise
+    /// ends the shortage, if there is one, and returns it.
     fn follow(
         current: &mut Option<Self>,
         at: Time,
@@ -85,7 +92,8 @@ impl Shortage {
         None
     }
 
-    /// `None` if it took no time.
+    /// Converts the shortage to an outage that ends at `to`. Returns `None` if the shortage took no
+    /// time.
     fn ended(self, to: Time) -> Option<Outage> {
         let lasting = self.counts.into_iter().filter(|(since, ..)| *since < to);
         let (_, votes, roll) = lasting.min_by_key(|(_, votes, _)| *votes)?;
@@ -98,7 +106,8 @@ impl Shortage {
     }
 }
 
-/// The correct voters for the first asker that lacks a quorum of them, or else for the first.
+/// Returns the roll of the first asker that lacks a quorum of correct voters, or else the roll of
+/// the first asker.
 pub(super) fn correct_roll(
     world: &dyn World,
     explainer: &Explainer,
@@ -107,8 +116,8 @@ pub(super) fn correct_roll(
     roll_by(world, explainer, askers, &VoterRoll::answering)
 }
 
-/// The correct voters, if their number tells whether there is a quorum. It does not if they are too
-/// few, and traitors that vote could make up for that.
+/// Returns the roll of correct voters, if their number decides whether there is a quorum. Returns
+/// `None` if they are too few, but the votes of traitors could make up for that.
 pub(crate) fn roll_for(
     world: &dyn World,
     explainer: &Explainer,
@@ -118,7 +127,8 @@ pub(crate) fn roll_for(
         .filter(|roll| !roll.is_short() || shortage(world, explainer, askers).is_some())
 }
 
-/// The voters for the first asker that lacks a quorum even with the votes of traitors, if one does.
+/// Returns the roll of the first asker that lacks a quorum even with the votes of traitors, if
+/// there is such an asker.
 pub(crate) fn shortage(
     world: &dyn World,
     explainer: &Explainer,
@@ -128,6 +138,8 @@ pub(crate) fn shortage(
     (roll.votes(world) < roll.needed).then_some(roll)
 }
 
+/// Returns the roll of the first asker for which `count` gives too few votes, or else the roll of
+/// the first asker.
 fn roll_by(
     world: &dyn World,
     explainer: &Explainer,
@@ -151,7 +163,7 @@ fn roll_by(
 #[derive(Clone, Copy)]
 pub(crate) struct BrokenClient {
     pub(crate) node: NodeId,
-    /// If it is neither down nor paused, it is cut off.
+    /// Whether the client is down. A client that is neither down nor paused is cut off.
     pub(crate) is_down: bool,
     pub(crate) is_paused: bool,
 }
@@ -164,7 +176,7 @@ impl BrokenClient {
         let node = waiting.first().copied().or_else(|| clients.find(is_down))?;
         waiting
             .iter()
-            .all(|it| is_lone_client(world, *it))
+            .all(|node| is_lone_client(world, *node))
             .then(|| Self {
                 node,
                 is_down: is_down(&node),
@@ -173,7 +185,7 @@ impl BrokenClient {
     }
 }
 
-/// The first asker that lacks a quorum which the voters have among themselves.
+/// Returns the first asker that lacks a quorum although the voters have one among themselves.
 pub(super) fn cut_off(
     world: &dyn World,
     explainer: &Explainer,
@@ -189,7 +201,8 @@ pub(super) fn cut_off(
         .filter(|_| !is_short(&[]))
 }
 
-/// Replays a run up to the last end of one of these `faults`. From then on, voters can only be lost.
+/// Returns the history of the voters, by replaying a run until the last of `faults` has ended. From
+/// then on, voters can only be lost.
 pub(super) async fn history(
     world: &dyn World,
     explainer: &Explainer,

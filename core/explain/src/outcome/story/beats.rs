@@ -1,4 +1,7 @@
-//! Gives each beat of a story its time.
+//! Gives each beat of a story an interval of time.
+//!
+//! The events of a story can follow each other too quickly to be seen. Beats are therefore shifted
+//! so that they do not overlap, and their lengths are based on the message delay.
 
 use super::{Beat, BeatRole};
 use quorumscope_engine::base::time::{Span, Time};
@@ -50,9 +53,9 @@ impl Beats {
         self.all.push(beat);
     }
 
-    /// The beats that begin before an instant, cut short there.
+    /// Returns the beats that begin before `end`, cut off at that instant.
     pub(super) fn until(mut self, end: Time) -> Vec<Beat> {
-        self.all.retain(|it| it.during.start < end);
+        self.all.retain(|beat| beat.during.start < end);
         for beat in &mut self.all {
             beat.during.end = beat.during.end.min(end);
         }

@@ -1,7 +1,9 @@
-//! What becomes of the few nodes that a traitor in office has deceived, while the others go on.
+//! Tells what becomes of the few nodes that a Byzantine leader has deceived, while the others go
+//! on.
 //!
-//! They vote for a value that gets no quorum, complain in vain, and then execute what the others did.
-//! That ends the story of such an attack, whose requests say nothing of these nodes.
+//! The deceived nodes vote for a value that gets no quorum, complain in vain, and then execute what
+//! the others did. These beats end the story of such an attack, because the fate of the requests
+//! says nothing about those nodes.
 
 use super::plot::{CueWave, Plot};
 use super::{Beat, BeatRole, words};
@@ -11,7 +13,7 @@ use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 
-/// A correct node executes another value than the one that it has voted for.
+/// An occasion on which a correct node executes a different value from the one that it voted for.
 pub(super) struct Correction {
     at: Time,
     node: NodeId,
@@ -28,6 +30,8 @@ pub(super) struct Corrections {
 }
 
 impl Corrections {
+    /// Notes a node's first vote in a slot, and records a correction if the node later executes
+    /// another value.
     pub(super) fn read(&mut self, past: &dyn World, event: &Event) {
         let Some(values) = past.scenario().spec.values else {
             return;
@@ -62,7 +66,8 @@ impl Corrections {
 }
 
 impl Plot<'_> {
-    /// The beats after the fault, if the run has all of them and the traitor stays in office.
+    /// Returns the beats that follow the fault, if the run has all of them and the traitor stays in
+    /// office.
     pub(super) fn dissent(&self) -> Option<Vec<Beat>> {
         let (complaint, outvoted) = self.vain_complaint()?;
         let corrections = self.corrections(complaint)?;
@@ -111,7 +116,8 @@ impl Plot<'_> {
         Some(beats)
     }
 
-    /// The first timeout that accuses the traitor in office, and the words for its failure.
+    /// Returns the first timeout that accuses the Byzantine leader, and the template that says why
+    /// the complaint fails.
     fn vain_complaint(&self) -> Option<(&CueWave<'_>, &'static str)> {
         let is_replaced = self.waves.iter().any(|wave| wave.cue.sign == Sign::Leader);
         if is_replaced || !self.subjects.contains(&self.onset.leader?) {
@@ -122,12 +128,13 @@ impl Plot<'_> {
             let cue = cues.find(|cue| (cue.sign, cue.role) == (wave.cue.sign, CueRole::Masked))?;
             Some((wave, cue.caption))
         })?;
-        // More would make the others join.
+        // More complaints than this would make the other nodes join in.
         let is_few = complaint.nodes.len() < self.scenario().quorums()?.weak() as usize;
         is_few.then_some((complaint, sentence))
     }
 
-    /// The first correction at a node that complains, and the same one at the others, in order.
+    /// Returns the first correction at a complaining node, followed by the same correction at the
+    /// other such nodes.
     fn corrections(&self, complaint: &CueWave<'_>) -> Option<Vec<&Correction>> {
         let mut own = self.run.corrections.iter().filter(|correction| {
             (self.onset.at..self.next).contains(&correction.at)
@@ -138,7 +145,7 @@ impl Plot<'_> {
         Some([first].into_iter().chain(same).collect())
     }
 
-    /// Whether the value that has lost is a request, which gets its response after the correction.
+    /// Returns whether the losing value is a request that gets its response after the correction.
     fn is_answered_after(&self, correction: &Correction) -> bool {
         let world = &*self.run.world;
         let ops = world.event_log().value(correction.held.digest);

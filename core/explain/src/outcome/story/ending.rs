@@ -1,4 +1,11 @@
-//! What became of the work that a fault concerned, measured against the run without faults.
+//! Decides how a story ends: what became of the work that its fault concerned.
+//!
+//! In a system with clients, a story follows one request, preferably one that suffers from the
+//! fault. In a system without clients, the work is the nodes' decisions. Either is compared with
+//! the run without faults (`calm`), to tell whether the work was on time, late, failed or stalled.
+//!
+//! `Plot::finale` makes that comparison, and `Plot::closing` turns the result into the story's last
+//! beats.
 
 use super::plot::{CueWave, Plot};
 use super::watch::Seen;
@@ -21,12 +28,14 @@ use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
 use std::ops::Range;
 
-/// Work is late from this many message delays on. Less is what a changed quorum or cache does.
+/// The number of message delays from which work counts as late. A different quorum or cache can
+/// cause smaller differences.
 const LATE_DELAYS: u64 = 2;
 
-/// The run when a story has had all its time.
+/// The state of the run at the end of a story's time: just before the next story, or at the end of
+/// the run.
 pub(super) struct State {
-    /// That instant.
+    /// The instant that this state describes.
     pub(super) at: Time,
     pub(super) roll: Option<VoterRoll>,
     broken_client: Option<BrokenClient>,
@@ -34,11 +43,11 @@ pub(super) struct State {
     alert: Option<String>,
     /// Whether a running node waits for work to finish.
     is_waiting: bool,
-    /// The result, in the system's words, after the last decision or else at that instant.
+    /// The result in the system's words, taken after the last decision, or else at `at`.
     conclusion: String,
     /// Whether some of the running nodes cannot reach each other.
     is_split: bool,
-    /// The nodes that are up and no traitors.
+    /// The nodes that are up and are not traitors.
     pub(super) running: Vec<NodeId>,
 }
 
@@ -48,26 +57,28 @@ impl State {
     }
 }
 
-/// The end of a story's work.
+/// How and when the work that a story follows has ended.
 pub(super) struct Finale {
     pub(super) ending: Option<StoryEnding>,
     /// When the work was done or given up; [`Time::NEVER`] if it was neither.
     pub(super) done: Time,
-    /// When clients were served again, which is later if that work failed.
+    /// When clients were served again, which is later than `done` if the work failed.
     pub(super) served: Time,
-    /// The request that it is about.
+    /// The request that the story follows.
     request: Option<RequestRecord>,
 }
 
-/// The last decision of a run in a span of time, at another node than `except`.
+/// Returns the time of the last decision within `span`, ignoring the nodes in `except`.
 fn last_decision(seen: &Seen, span: Range<Time>, except: &[NodeId]) -> Option<Time> {
     let mut all = seen.decisions.iter().rev();
     let found = all.find(|(at, node)| span.contains(at) && !except.contains(node));
     found.map(|decision| decision.0)
 }
 
-/// Sorts beats and the `closing` one by their starts. A wait that lies mostly after that beat begins
-/// there, or else the beat would be told only when the wait is over.
+/// Sorts `beats` and the `closing` beat by their start times.
+///
+/// A wait that lies mostly after the start of the closing beat is moved to begin just after that
+/// start. Otherwise the closing beat would be shown only when the wait is over.
 fn in_order(beats: Vec<Beat>, closing: Beat) -> Vec<Beat> {
     let at = closing.during.start;
     let mut sorted = Vec::with_capacity(beats.len() + 1);
@@ -76,20 +87,22 @@ fn in_order(beats: Vec<Beat>, closing: Beat) -> Vec<Beat> {
         if beat.during.contains(&at) && end.since(at) > at.since(start) {
             beat.during.start = at + Span(1);
         }
-        let place = sorted.partition_point(|it: &Beat| it.during.start <= beat.during.start);
+        let place = sorted.partition_point(|other: &Beat| other.during.start <= beat.during.start);
         sorted.insert(place, beat);
     }
     sorted
 }
 
-/// The latency of a request without faults, or else that of the last one that is answered then.
+/// Returns the latency of a request in the `calm` run without faults. If the request does not end
+/// there, the last earlier request that does is used.
 fn usual_latency(request: &RequestRecord, calm: &dyn World) -> Option<Span> {
     let all = calm.event_log().requests.get(request.op.client.index())?;
     let mut earlier = all.iter().take(request.op.number as usize).rev();
     earlier.find_map(|usual| Some(usual.end()?.since(usual.at)))
 }
 
-/// By how much a request is late at its end, or else `now`; `None` if it is not.
+/// Returns how late a request is at its end, or at `now` if it is still open. Returns `None` if the
+/// request is not late.
 pub(super) fn lateness(
     request: &RequestRecord,
     now: Time,
@@ -101,7 +114,7 @@ pub(super) fn lateness(
     (late > delay.times(LATE_DELAYS)).then_some(late)
 }
 
-/// Whether the message that the arguments of an action describe is about a request.
+/// Returns whether the message that an action's arguments describe belongs to the request `op`.
 fn belongs_to(message: &Args, op: Op, world: &dyn World) -> bool {
     let mut kinds = world.kinds().iter();
     let kind = kinds.find(|kind| message.names("kinds").contains(&kind.name));
@@ -162,7 +175,7 @@ impl Plot<'_> {
         }
     }
 
-    /// Whether the run is over at the end of this story.
+    /// Returns whether the run is over at the end of this story.
     pub(super) fn is_final(&self) -> bool {
         self.next == Time::NEVER && self.run.world.ended()
     }
@@ -176,19 +189,22 @@ impl Plot<'_> {
         lateness(request, now, &*self.calm.world, self.delay)
     }
 
-    /// Whether a request has failed, and does not without faults.
+    /// Returns whether a request has failed by `now`, although it does not fail without faults.
     pub(super) fn has_failed(&self, request: &RequestRecord, now: Time) -> bool {
         let all = &self.calm.world.event_log().requests[request.op.client.index()];
         let usual = all.get(request.op.number as usize - 1);
         self.whole.adds_failures
-            && request.failed.is_some_and(|it| it.0 <= now)
-            && usual.is_none_or(|it| it.failed.is_none())
+            && request.failed.is_some_and(|failure| failure.0 <= now)
+            && usual.is_none_or(|usual| usual.failed.is_none())
     }
 
-    /// The request that suffers from the faults: the one that the first timeout was for, or else the
-    /// first. Without such a request, it is the first that shows that nobody waits.
+    /// Chooses the request that the story follows.
+    ///
+    /// If requests suffer from the faults, the choice is the request that the first timeout was
+    /// for, or else the earliest of them. Otherwise it is the first request that shows that nobody
+    /// has to wait.
     fn request(&self, state: &State) -> Option<RequestRecord> {
-        // Other clients' requests say nothing of one that is down.
+        // The requests of other clients say nothing about a client that is down.
         if state
             .broken_client
             .is_some_and(|client| client.is_down && self.subjects == [client.node])
@@ -210,25 +226,33 @@ impl Plot<'_> {
             });
             (!is_awaited, request.at)
         };
-        let suffers = |it: &&&RequestRecord| {
-            (!self.is_repair() || it.at < self.onset.at)
-                && (self.has_failed(it, state.at) || self.lateness(it, state.at).is_some())
+        let suffers = |request: &&&RequestRecord| {
+            (!self.is_repair() || request.at < self.onset.at)
+                && (self.has_failed(request, state.at)
+                    || self.lateness(request, state.at).is_some())
         };
-        let victim = all.iter().filter(suffers).min_by_key(rank).map(|it| **it);
+        let victim = all
+            .iter()
+            .filter(suffers)
+            .min_by_key(rank)
+            .map(|request| **request);
         // A request that fails after a repair was lost to the fault before it.
-        if victim.is_some_and(|it| !self.is_repair() || it.failed.is_none()) {
+        if victim.is_some_and(|request| !self.is_repair() || request.failed.is_none()) {
             return victim;
         }
-        let answered = all.iter().filter_map(|it| Some((it.response?.0, **it)));
-        let answered = answered.filter(|it| it.0 <= state.at);
-        // One that was under way may have passed the faulty node already.
+        let answered = all
+            .iter()
+            .filter_map(|request| Some((request.response?.0, **request)));
+        let answered = answered.filter(|response| response.0 <= state.at);
+        // Prefer a later request, since one that was under way may have passed the faulty node
+        // already.
         let witness = answered.min_by_key(|(end, request)| {
             (!self.strikes(request), request.at < self.onset.at, *end)
         });
         witness.map(|witness| witness.1).or(victim)
     }
 
-    /// Whether the story is that of a fault of one message, which belongs to this request.
+    /// Returns whether the story's fault strikes a single message that belongs to `request`.
     fn strikes(&self, request: &RequestRecord) -> bool {
         let scenario = self.scenario();
         let mut actions = self.onset.changes.iter().filter_map(|change| change.action);
@@ -239,13 +263,14 @@ impl Plot<'_> {
         })
     }
 
-    /// Why work that waits at the end of the story stands still, if the run shows that it does.
+    /// Returns the ending for work that still waits at the end of the story, or `None` if the run
+    /// does not show that the work is stalled.
     fn stall(&self, state: &State) -> Option<StoryEnding> {
         // Before the next story, only a timeout that comes again in vain is evidence.
         let has_repeated = || {
             let mut later = self.detections().map(|detection| detection.first);
             let first = later.next();
-            first.is_some_and(|first| later.any(|it| it.cue == first.cue))
+            first.is_some_and(|first| later.any(|mark| mark.cue == first.cue))
                 && self
                     .waves
                     .iter()
@@ -261,6 +286,7 @@ impl Plot<'_> {
         }
     }
 
+    /// Determines how and when the story's work ends.
     pub(super) fn finale(&self, state: &State) -> Finale {
         let mut done = Time::NEVER;
         let mut request = None;
@@ -295,7 +321,8 @@ impl Plot<'_> {
         }
     }
 
-    /// The ending in a system without clients, whose work is its nodes' decisions.
+    /// Returns the ending in a system without clients, whose work is its nodes' decisions. Sets
+    /// `done` to the time of the last decision, if the work is done.
     fn decided(&self, state: &State, done: &mut Time) -> Option<StoryEnding> {
         let span = self.onset.at..self.next;
         let waits = !self.is_final() && (state.is_waiting || state.alert.is_some());
@@ -325,7 +352,8 @@ impl Plot<'_> {
         })
     }
 
-    /// The system's sentence for a story in which its subjects are masked, or block the work.
+    /// Returns the system's own sentence for a story whose faulty nodes are masked or block the
+    /// work, according to `role`.
     fn own_words(&self, role: CueRole) -> Option<String> {
         let scenario = self.scenario();
         let is_slow = |index: &usize| {
@@ -348,15 +376,16 @@ impl Plot<'_> {
         Some(words::about(scenario, cue.caption, &self.subjects))
     }
 
-    /// The sentence for a story whose subject is a client that stays down or cut off.
+    /// Returns the sentence for a story about a client that stays down or cut off.
     fn client_words(&self, state: &State) -> Option<String> {
         let client = state
             .broken_client
-            .filter(|it| self.subjects.contains(&it.node))?;
+            .filter(|client| self.subjects.contains(&client.node))?;
         Some(broken_client(self.scenario(), client))
     }
 
-    /// The beats that close the story, in order.
+    /// Returns the beats that close the story, in order. `told` holds the waves of events that the
+    /// story tells.
     pub(super) fn closing(
         &self,
         finale: &Finale,
@@ -366,7 +395,7 @@ impl Plot<'_> {
         let mut beats = self.catching_up(state);
         let is_reacting = told
             .iter()
-            .any(|it| it.is_reaction() && it.first.at <= finale.done);
+            .any(|wave| wave.is_reaction() && wave.first.at <= finale.done);
         let world = &*self.run.world;
         let request = finale.request.as_ref();
         let mut at = finale.done;
@@ -399,18 +428,20 @@ impl Plot<'_> {
                 if let (StoryEnding::Late(late), false) = (ending, is_reacting) {
                     beats.extend(self.holdup(finale, late));
                 }
-                let has_given_up = request.is_some_and(|it| matches!(it.failed, Some((_, false))));
+                let has_given_up =
+                    request.is_some_and(|request| matches!(request.failed, Some((_, false))));
                 // A result about all nodes is no recovery while they are apart or in conflict.
                 let is_partial = request.is_none() && (state.is_split || self.is_violated_by(at));
-                let part = if is_partial || has_given_up && told.iter().any(|it| it.first.at > at) {
-                    BeatRole::Result
-                } else if has_given_up {
-                    BeatRole::NoRecovery
-                } else if is_reacting || is_repair && ending != StoryEnding::OnTime {
-                    BeatRole::Recovery
-                } else {
-                    BeatRole::Result
-                };
+                let part =
+                    if is_partial || has_given_up && told.iter().any(|wave| wave.first.at > at) {
+                        BeatRole::Result
+                    } else if has_given_up {
+                        BeatRole::NoRecovery
+                    } else if is_reacting || is_repair && ending != StoryEnding::OnTime {
+                        BeatRole::Recovery
+                    } else {
+                        BeatRole::Result
+                    };
                 let is_extra = !is_partial
                     && last_decision(self.calm, self.onset.at..Time::NEVER, subjects).is_none();
                 (
@@ -428,13 +459,13 @@ impl Plot<'_> {
                     self.client_words(state)
                         .or_else(|| self.own_words(CueRole::Blocked))
                 };
-                let sentence = (roll.map(|it| words::no_quorum(self.scenario(), it)))
+                let sentence = (roll.map(|roll| words::no_quorum(self.scenario(), roll)))
                     .or_else(own)
                     .unwrap_or_else(|| words::stalled(world, request, state.alert.as_deref()));
                 (BeatRole::NoRecovery, sentence)
             }
         };
-        let nodes = request.map_or(subjects.to_vec(), |it| vec![it.op.client]);
+        let nodes = request.map_or(subjects.to_vec(), |request| vec![request.op.client]);
         let closing = Beat::new(part, at..at, sentence, nodes).about(self.subject(
             finale,
             state,
@@ -443,7 +474,7 @@ impl Plot<'_> {
         in_order(beats, closing)
     }
 
-    /// What the closing beat is about.
+    /// Returns what the closing beat is about.
     fn subject(&self, finale: &Finale, state: &State, has_request: bool) -> About {
         let cause = || {
             (state.alert.clone().filter(|_| !has_request))
@@ -459,7 +490,7 @@ impl Plot<'_> {
         }
     }
 
-    /// The closing beat of a masked fault: its part and its sentences.
+    /// Returns the role and the sentence of the closing beat for a masked fault.
     fn masking(&self, state: &State, request: Option<&RequestRecord>) -> (BeatRole, String) {
         let world = &*self.run.world;
         let roll = state.roll.as_ref().filter(|_| !self.loses_some());
@@ -483,7 +514,8 @@ impl Plot<'_> {
         (part, why.unwrap_or_else(done))
     }
 
-    /// Whether the other nodes work on time, notice nothing, and decide as they do without faults.
+    /// Returns whether the fault is masked: the other nodes work on time, notice nothing, and
+    /// decide as they do without faults.
     pub(super) fn is_masked(&self, finale: &Finale, state: &State) -> bool {
         let is_other = |node: &NodeId| !self.subjects.contains(node);
         let mut reactions = self
@@ -508,11 +540,12 @@ impl Plot<'_> {
             })
     }
 
-    /// Whether the fault leaves its node neither reachable nor absent.
+    /// Returns whether the fault is partial, so that its node is neither fully reachable nor fully
+    /// absent.
     fn loses_some(&self) -> bool {
         let mut actions = self.onset.changes.iter().filter_map(|change| change.action);
-        actions.any(|it| {
-            let action = &self.scenario().script[it];
+        actions.any(|index| {
+            let action = &self.scenario().script[index];
             !matches!(
                 action.fault.name,
                 names::CRASH
@@ -523,18 +556,18 @@ impl Plot<'_> {
                     | names::SLOW
             ) || ["to", "kinds", "per_mille"]
                 .iter()
-                .any(|it| action.args.0.contains_key(it))
+                .any(|argument| action.args.0.contains_key(argument))
         })
     }
 
-    /// When a stall shows: once the last timeout that is told has gone unanswered, or else once the
-    /// work is overdue.
+    /// Returns when a stall becomes visible: once the story's last timeout has gone unanswered, or
+    /// else once the work is overdue.
     fn stall_time(&self, finale: &Finale, told: &[CueWave<'_>]) -> Time {
         let due = |request: RequestRecord| {
             request.at + usual_latency(&request, &*self.calm.world).unwrap_or_default()
         };
         let usual = last_decision(self.calm, self.onset.at..self.next, &[]);
-        let last = told.last().map(|it| it.first.at);
+        let last = told.last().map(|wave| wave.first.at);
         let since = last
             .or(finale.request.map(due))
             .or(usual.filter(|_| self.is_brief()));
@@ -543,18 +576,19 @@ impl Plot<'_> {
         since + self.delay.times(LATE_DELAYS)
     }
 
-    /// Whether the run without faults ends by itself, with one round of decisions.
+    /// Returns whether the run without faults ends by itself, after one round of decisions.
     fn is_brief(&self) -> bool {
         self.calm.decisions.len() <= self.calm.world.nodes()
     }
 
-    /// The wait for a slow node: the longest span for which it has kept something of the late work.
+    /// Returns the beat that shows the wait for a slow node. The beat covers the longest span for
+    /// which that node held up a message or a piece of the late work.
     fn holdup(&self, finale: &Finale, late: Span) -> Option<Beat> {
         let from = (finale.request).map_or(self.onset.at, |request| request.at.max(self.onset.at));
         let within = self.run.holdups.iter().rev().filter(|(node, span)| {
             self.subjects.contains(node) && from < span.end && span.end <= finale.done
         });
-        let (node, span) = within.max_by_key(|(_, it)| it.end.since(it.start))?;
+        let (node, span) = within.max_by_key(|(_, span)| span.end.since(span.start))?;
         let held = span.end.since(span.start).min(late);
         Some(Beat::new(
             BeatRole::Wait,
@@ -564,7 +598,8 @@ impl Plot<'_> {
         ))
     }
 
-    /// The beat in which a node that has returned gets what it missed, or fails to.
+    /// Returns the beats in which a node that has returned is stale, and then catches up or fails
+    /// to.
     fn catching_up(&self, state: &State) -> Vec<Beat> {
         let Some((node, caught_up)) = self.onset.laggard else {
             return Vec::new();

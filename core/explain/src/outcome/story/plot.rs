@@ -1,4 +1,12 @@
-//! Chooses the events that one story tells.
+//! Chooses the events that a story tells, and assembles them into beats.
+//!
+//! The input is the list of *marks* that `watch` has noted: the events for which the system has a
+//! *cue*, a declared sentence. Marks of one cue that occur together form a *wave*, such as the
+//! timeouts of all backups. Only waves that the faults have caused count, which a comparison with
+//! the run without faults shows.
+//!
+//! `Plot::told` picks a few of those waves, and `Plot::tell` places them between the fault and the
+//! ending.
 
 use super::beats::Beats;
 use super::ending::State;
@@ -12,7 +20,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::issued_requests;
 
-/// A story tells at most this many events, apart from waits, its fault and its ending.
+/// The maximum number of waves that a story tells, apart from waits, its fault and its ending.
 const MAX_WAVES: usize = 6;
 /// A response follows from a retry if it comes within this many message delays.
 const RESPONSE_DELAYS: u64 = 10;
@@ -22,19 +30,20 @@ pub(super) struct CueWave<'a> {
     pub(super) cue: &'a Cue,
     pub(super) first: &'a Mark,
     pub(super) nodes: Vec<NodeId>,
-    /// The mark of each of them.
+    /// The mark of each node in `nodes`.
     marks: Vec<&'a Mark>,
     /// Whether the story has told this cue already.
     pub(super) is_again: bool,
 }
 
 impl CueWave<'_> {
-    /// Whether its nodes do something that they would not do otherwise. A round ends anyway.
+    /// Returns whether the wave's nodes do something that they would not do otherwise. Missing a
+    /// message is no reaction, since a round ends anyway.
     pub(super) fn is_reaction(&self) -> bool {
         self.cue.sign != Sign::Misses
     }
 
-    /// When its last node acts.
+    /// Returns when the wave's last node acts.
     pub(super) fn end(&self) -> Time {
         self.marks
             .iter()
@@ -42,21 +51,22 @@ impl CueWave<'_> {
             .fold(self.first.at, Time::max)
     }
 
-    /// When the nodes have acted that follow the first within `jitter`, and so act together.
+    /// Returns the time of the last mark within `jitter` of the first. Those nodes count as acting
+    /// together.
     fn start(&self, jitter: Span) -> Time {
         let times = self.marks.iter().map(|mark| mark.at);
         let together = times.filter(|time| *time <= self.first.at + jitter);
         together.max().unwrap_or(self.first.at)
     }
 
-    /// The nodes that have acted by an instant.
+    /// Returns the nodes that have acted by `at`.
     fn nodes_by(&self, at: Time) -> Vec<NodeId> {
         let acted = self.marks.iter().filter(|mark| mark.at <= at);
         acted.map(|mark| mark.node).collect()
     }
 }
 
-/// One story in the making.
+/// A story that is being assembled.
 pub(super) struct Plot<'a> {
     pub(super) run: &'a Seen,
     /// The run without any fault.
@@ -74,7 +84,8 @@ pub(super) struct Plot<'a> {
 }
 
 impl<'a> Plot<'a> {
-    /// The story of an onset. Of random crashes and repairs, only the first of each has one.
+    /// Begins the story of the onset at `index`. Returns `None` for any random crash or repair but
+    /// the first of each.
     pub(super) fn new(
         [run, calm]: [&'a Seen; 2],
         whole: &'a Whole<'a>,
@@ -83,12 +94,15 @@ impl<'a> Plot<'a> {
     ) -> Option<Self> {
         let onset = &run.onsets[index];
         let scenario = run.world.scenario();
-        let random = |it: &Onset| {
-            let first = it.changes.first().filter(|change| change.action.is_none());
+        let random = |onset: &Onset| {
+            let first = onset
+                .changes
+                .first()
+                .filter(|change| change.action.is_none());
             first.map(|change| change.is_repair)
         };
         let earlier = &run.onsets[..index];
-        if random(onset).is_some() && earlier.iter().any(|it| random(it) == random(onset)) {
+        if random(onset).is_some() && earlier.iter().any(|other| random(other) == random(onset)) {
             return None;
         }
         let mut plot = Self {
@@ -113,18 +127,19 @@ impl<'a> Plot<'a> {
         self.run.world.scenario()
     }
 
-    /// Whether it begins with repairs alone.
+    /// Returns whether the story begins with repairs alone.
     pub(super) fn is_repair(&self) -> bool {
         self.onset.changes.iter().all(|change| change.is_repair)
     }
 
-    /// The marks of a run while this story lasts.
+    /// Returns the marks of `seen` that fall within this story's time.
     fn marks(&self, seen: &'a Seen) -> &'a [Mark] {
         let index = |time| seen.marks.partition_point(|mark| mark.at < time);
         &seen.marks[index(self.onset.at)..index(self.next)]
     }
 
-    /// A cue is the faults' doing if it comes more often than without them.
+    /// Groups the marks that the faults have caused into waves. A cue counts as caused by the
+    /// faults if it occurs more often than without them.
     fn find_waves(&self) -> Vec<CueWave<'a>> {
         let marks = self.marks(self.run);
         let usual = self.marks(self.calm);
@@ -133,9 +148,9 @@ impl<'a> Plot<'a> {
             count(marks) > count(usual)
         }));
         let is_usual = |mark: &Mark| {
-            let later = &usual[usual.partition_point(|it| it.at < mark.at)..];
-            let mut instant = later.iter().take_while(|it| it.at == mark.at);
-            instant.any(|it| (it.cue, it.node) == (mark.cue, mark.node))
+            let later = &usual[usual.partition_point(|other| other.at < mark.at)..];
+            let mut instant = later.iter().take_while(|other| other.at == mark.at);
+            instant.any(|other| (other.cue, other.node) == (mark.cue, mark.node))
         };
         let mut waves: Vec<CueWave<'a>> = Vec::new();
         for mark in marks
@@ -143,8 +158,9 @@ impl<'a> Plot<'a> {
             .filter(|mark| is_caused[mark.cue] && !is_usual(mark))
         {
             let recent = waves.iter_mut().rev();
-            let mut recent = recent.take_while(|it| mark.at.since(it.first.at) < self.delay);
-            // One sentence must be true of all nodes of a wave.
+            let mut recent = recent.take_while(|wave| mark.at.since(wave.first.at) < self.delay);
+            // A single sentence must be true of all nodes of a wave, so their marks must agree on
+            // what it names.
             let names_round = self.cues[mark.cue].caption.contains("{round}");
             let key = |mark: &Mark| (mark.cue, mark.other, names_round.then_some(mark.label.view));
             match recent.find(|wave| key(wave.first) == key(mark)) {
@@ -167,7 +183,7 @@ impl<'a> Plot<'a> {
         let is_own = |wave: &CueWave<'_>| {
             wave.first
                 .other
-                .is_some_and(|it| self.subjects.contains(&it))
+                .is_some_and(|node| self.subjects.contains(&node))
         };
         let mut has_own = vec![false; self.cues.len()];
         for wave in &waves {
@@ -180,13 +196,15 @@ impl<'a> Plot<'a> {
         waves
     }
 
-    /// The waves to tell. Each cue is told once, and a client's retry once more if it gets the
-    /// response after a recovery. After the work is `done`, only a suspicion of the subjects counts,
-    /// with the repairs that it begins.
+    /// Chooses the waves to tell.
+    ///
+    /// Each cue is told once, and a client's retry once more if it gets the response after a
+    /// recovery. After the work is `done`, only a suspicion of the story's nodes counts, together
+    /// with the repairs that it sets off.
     fn told(&self, done: Time, ending: Option<StoryEnding>) -> Vec<CueWave<'a>> {
         let has_major = |role| {
-            let mut waves = self.waves.iter().take_while(|it| it.first.at <= done);
-            waves.any(|it| it.cue.role == role && !it.cue.is_minor)
+            let mut waves = self.waves.iter().take_while(|wave| wave.first.at <= done);
+            waves.any(|wave| wave.cue.role == role && !wave.cue.is_minor)
         };
         let has_detection = has_major(CueRole::Detection);
         let has_repair = has_major(CueRole::Recovery);
@@ -199,12 +217,12 @@ impl<'a> Plot<'a> {
             let cue = wave.cue;
             let times = told
                 .iter()
-                .filter(|it| it.first.cue == wave.first.cue)
+                .filter(|earlier| earlier.first.cue == wave.first.cue)
                 .count();
             let has_recovered = has_recovery(&told);
             let follows = told
                 .last()
-                .is_some_and(|it| at.since(it.first.at) < self.delay);
+                .is_some_and(|last| at.since(last.first.at) < self.delay);
             let is_told = match cue.role {
                 // Without a quorum, the first timeout shows that nothing helps.
                 _ if ending == Some(StoryEnding::NoQuorum) => {
@@ -213,7 +231,7 @@ impl<'a> Plot<'a> {
                         && !(cue.is_minor && has_detection)
                 }
                 CueRole::Detection if *at > done => {
-                    times == 0 && other.is_some_and(|it| self.subjects.contains(&it))
+                    times == 0 && other.is_some_and(|suspect| self.subjects.contains(&suspect))
                 }
                 CueRole::Detection
                     if has_recovered && self.scenario().membership.is_client(*node) =>
@@ -239,7 +257,10 @@ impl<'a> Plot<'a> {
                 CueRole::Setback => *at <= done && !is_stalled && self.is_setback(index),
                 _ if cue.is_minor
                     && !is_stalled
-                    && self.onset.laggard.is_some_and(|it| it.1 >= Some(*at)) =>
+                    && self
+                        .onset
+                        .laggard
+                        .is_some_and(|laggard| laggard.1 >= Some(*at)) =>
                 {
                     true
                 }
@@ -258,15 +279,17 @@ impl<'a> Plot<'a> {
         told
     }
 
-    /// Whether a wave is the last at its node before the work is done, and shortly before that.
+    /// Returns whether the wave at `index` comes shortly before the work is `done`, and is the last
+    /// at its node until then.
     fn leads_to(&self, index: usize, done: Time) -> bool {
         let mark = self.waves[index].first;
         let mut later = self.waves[index + 1..].iter().map(|wave| wave.first);
         (mark.at..=mark.at + self.delay.times(RESPONSE_DELAYS)).contains(&done)
-            && !later.any(|it| it.at <= done && it.node == mark.node)
+            && !later.any(|next| next.at <= done && next.node == mark.node)
     }
 
-    /// Whether a wave's round gets no leader, and a server times out before anything is repaired.
+    /// Returns whether a wave's round gets no leader, and a server times out before anything is
+    /// repaired.
     fn is_setback(&self, index: usize) -> bool {
         let round = self.waves[index].first.label.view;
         if self.run.succession.led.contains(&round) {
@@ -283,7 +306,7 @@ impl<'a> Plot<'a> {
         })
     }
 
-    /// Since when the node of a detection has waited.
+    /// Returns the time since which the node of a detection has waited.
     fn waited_since(&self, mark: &Mark) -> Option<Time> {
         let Mark { node, at, .. } = *mark;
         if self.cues[mark.cue].sign == Sign::Suspects {
@@ -291,11 +314,15 @@ impl<'a> Plot<'a> {
         }
         let (set, _) = mark.timer.as_ref()?;
         // A client may keep the deadlines of all its requests on one timer.
-        let open = issued_requests(&*self.run.world)
-            .filter(|it| it.op.client == node && it.at < at && it.end().is_none_or(|it| it >= at));
-        Some(open.map(|it| it.at).min().unwrap_or(*set))
+        let open = issued_requests(&*self.run.world).filter(|request| {
+            request.op.client == node
+                && request.at < at
+                && request.end().is_none_or(|end| end >= at)
+        });
+        Some(open.map(|request| request.at).min().unwrap_or(*set))
     }
 
+    /// Assembles the story. `state` describes the run at the end of the story's time.
     pub(super) fn tell(&self, state: &State) -> Story {
         let scenario = self.scenario();
         let changes = &self.onset.changes;
@@ -349,7 +376,7 @@ impl<'a> Plot<'a> {
             means: told
                 .iter()
                 .map(|wave| wave.cue.means)
-                .find(|it| !it.is_empty()),
+                .find(|means| !means.is_empty()),
             noticed: (told
                 .iter()
                 .filter(|wave| wave.cue.role == CueRole::Detection))
@@ -360,7 +387,7 @@ impl<'a> Plot<'a> {
         }
     }
 
-    /// The beat of its faults or repairs, unless those only make nodes Byzantine.
+    /// Returns the beat of the story's faults or repairs, unless they only make nodes Byzantine.
     fn cause(&self) -> Option<Beat> {
         let scenario = self.scenario();
         let &Onset { at, leader, .. } = self.onset;
@@ -382,7 +409,8 @@ impl<'a> Plot<'a> {
         ))
     }
 
-    /// The fault, the waves and the `closing` beats in order, and then the beat of a worse ending.
+    /// Returns all beats of the story: the fault, then the `told` waves and the `closing` beats in
+    /// order of time, and finally the beat of a `worse` ending.
     fn beats(
         &self,
         told: &[CueWave<'_>],
@@ -404,10 +432,11 @@ impl<'a> Plot<'a> {
         beats.add(part, self.onset.at, sentence, &self.subjects);
         let mut closing = closing.into_iter().peekable();
         for (index, wave) in told.iter().enumerate() {
-            while let Some(beat) = closing.next_if(|it| it.during.start < wave.first.at) {
+            while let Some(beat) = closing.next_if(|beat| beat.during.start < wave.first.at) {
                 beats.insert(beat);
             }
-            // Playback rests on the last beat, which so waits for all of its nodes.
+            // Playback pauses on the last beat, so that beat waits until all of its nodes have
+            // acted.
             let is_last = index + 1 == told.len() && closing.peek().is_none() && worse.is_none();
             let at = if is_last {
                 wave.end()
@@ -417,10 +446,11 @@ impl<'a> Plot<'a> {
             self.add_wave(&mut beats, wave, at, has_recovery(&told[..index]));
         }
         let ends_on_wave = closing.peek().is_none();
-        closing.for_each(|it| beats.insert(it));
+        closing.for_each(|beat| beats.insert(beat));
         let suspect = self.living_suspect(told, state);
         let last = beats.all.last_mut().filter(|_| ending.is_some());
-        if let Some(last) = last.filter(|it| !matches!(it.part, BeatRole::Fault | BeatRole::Return))
+        if let Some(last) =
+            last.filter(|beat| !matches!(beat.part, BeatRole::Fault | BeatRole::Return))
         {
             let wave = told
                 .last()
@@ -430,14 +460,15 @@ impl<'a> Plot<'a> {
             let is_own = |node: NodeId| self.subjects.contains(&node);
             let wave = wave.filter(|wave| is_first || wave.first.other.is_some_and(is_own));
             let note = suspect.or_else(|| Some(words::took(wave?.end().since(self.onset.at))));
-            last.sentence.extend(note.map(|it| format!(" {it}")));
+            last.sentence.extend(note.map(|note| format!(" {note}")));
         }
         let last_beat = worse.or_else(|| self.summary(beats.all.last()?, ending?));
         last_beat.into_iter().for_each(|beat| beats.insert(beat));
         beats.until(self.next)
     }
 
-    /// The wait that a wave ends, of those nodes that wait throughout.
+    /// Returns the beat for the wait that a wave ends. The beat names only nodes that wait
+    /// throughout.
     fn wait(&self, wave: &CueWave<'_>) -> Option<Beat> {
         let at = wave.first.at;
         let since = self
@@ -475,6 +506,8 @@ impl<'a> Plot<'a> {
         })
     }
 
+    /// Adds the beat of a wave at `at`, after the wait that the wave ends. Once the system
+    /// `has_recovered`, a client's timeout is a retry, and counts as part of the recovery.
     fn add_wave(&self, beats: &mut Beats, wave: &CueWave<'_>, at: Time, has_recovered: bool) {
         let world = &*self.run.world;
         if let Some(usurpation) = self.usurpation(wave) {
@@ -504,7 +537,8 @@ impl<'a> Plot<'a> {
         }
     }
 
-    /// The sentence that a node on which another has timed out was running all the time.
+    /// Returns a sentence which says that the node that others have timed out on was running all
+    /// the time, if that is so.
     fn living_suspect(&self, told: &[CueWave<'_>], state: &State) -> Option<String> {
         let [node] = self.subjects[..] else {
             return None;

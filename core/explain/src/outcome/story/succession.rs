@@ -1,4 +1,7 @@
-//! Follows the leaders of a run, for the changes of leader that no timeout explains.
+//! Follows the leaders of a run, to explain the changes of leader that no timeout accounts for.
+//!
+//! There are two such changes. After a repair, a leader may step down because it hears of a higher
+//! round. And a traitor may lead a round without having won an election.
 
 use super::plot::{CueWave, Plot};
 use super::watch::Mark;
@@ -19,7 +22,7 @@ pub(super) struct Turn {
     round: u32,
 }
 
-/// The leaders that a replay has seen.
+/// The history of the leaders that a replay has seen.
 #[derive(Default)]
 pub(super) struct Succession {
     /// The rounds in which a leader took office.
@@ -33,6 +36,7 @@ pub(super) struct Succession {
 }
 
 impl Succession {
+    /// Updates the history with one event of the replay.
     pub(super) fn read(&mut self, past: &dyn World, event: &Event) {
         let turn = |node, round| Turn {
             at: event.at,
@@ -44,7 +48,7 @@ impl Succession {
             event.kind
         {
             (self.step_downs).pop_if(|last| (last.node, last.at) == (event.node, event.at));
-            // One that has moved on by itself has no office left to lose.
+            // A leader that has moved on by itself has no office left to lose.
             self.latest.take_if(|leader| leader.node == event.node);
         }
         match &event.kind {
@@ -79,7 +83,8 @@ impl Succession {
         }
     }
 
-    /// The traitor that correct nodes follow in a round in which nobody has won.
+    /// Returns the traitor that correct nodes follow in `round`, if no correct node has won that
+    /// round.
     pub(super) fn usurper(&self, round: u32) -> Option<Turn> {
         let turn = self.followed.iter().find(|turn| turn.round == round)?;
         (!self.led.contains(&round)).then_some(*turn)
@@ -87,7 +92,8 @@ impl Succession {
 }
 
 impl Plot<'_> {
-    /// The beat in which a repair deposes the leader, if the story goes on to tell a timeout.
+    /// Returns the beat in which a repair deposes the leader, if the story goes on to tell a
+    /// timeout.
     pub(super) fn step_down(&self, told: &[CueWave<'_>]) -> Option<Beat> {
         let is_timeout = |mark: &Mark| {
             self.cues[mark.cue].role == CueRole::Detection
@@ -115,7 +121,7 @@ impl Plot<'_> {
         })
     }
 
-    /// The beat that takes the place of a setback in a round that a traitor has seized.
+    /// Returns the beat that replaces a setback in a round that a traitor has seized.
     pub(super) fn usurpation(&self, wave: &CueWave<'_>) -> Option<Beat> {
         let turn = self.run.succession.usurper(wave.first.label.view)?;
         let fields = fields(self.scenario())

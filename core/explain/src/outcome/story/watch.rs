@@ -1,4 +1,12 @@
 //! Replays a run, and notes the few events that a story can tell.
+//!
+//! A long run has far more events than a story needs, so a `Watcher` reads them during the replay
+//! and keeps only notes. An `Onset` notes the faults that begin or end at one instant. A `Mark`
+//! notes an event for which the system declares a sentence (a `Cue`), such as a timeout or the
+//! arrival of a new leader.
+//!
+//! The watcher also tracks timers and messages, so that a story can say who has waited, and since
+//! when.
 
 use super::dissent::{Correction, Corrections};
 use super::succession::Succession;
@@ -18,12 +26,12 @@ use quorumscope_engine::trace::{Event, EventKind, Transit};
 use quorumscope_engine::world::World;
 use std::ops::Range;
 
-/// The events that one replay may take.
+/// The maximum number of events in one replay.
 const MAX_EVENTS: u64 = 2_000_000;
-/// How many marks, and how many holdups, are kept.
+/// The maximum number of notes of each kind, such as marks or holdups.
 const MAX_NOTES: usize = 50_000;
 
-/// What a replay has seen.
+/// The notes taken during a replay.
 pub(super) struct Seen {
     /// The run, as far as it was replayed.
     pub(super) world: Box<dyn World>,
@@ -52,12 +60,12 @@ pub(super) struct Onset {
 /// The beginning or the end of one fault.
 #[derive(Clone, Copy)]
 pub(super) struct Change {
-    /// Its script action; `None` for a random crash or its repair.
+    /// The index of the script action, or `None` for a random crash or its repair.
     pub(super) action: Option<usize>,
-    /// Whether that action ends.
+    /// Whether the action ends, rather than begins.
     pub(super) is_lifted: bool,
     pub(super) is_repair: bool,
-    /// The node of its event.
+    /// The node at which the change occurs.
     pub(super) node: NodeId,
 }
 
@@ -67,17 +75,18 @@ pub(super) struct Mark {
     pub(super) cue: usize,
     pub(super) at: Time,
     pub(super) node: NodeId,
-    /// The node that it suspects or trusts.
+    /// The node that `node` suspects or trusts.
     pub(super) other: Option<NodeId>,
     pub(super) label: Label,
-    /// When its node last got a message from that other.
+    /// When `node` last received a message from `other`.
     pub(super) heard: Time,
-    /// Whether its node is a client that has received a reply to the request of its label.
+    /// Whether `node` is a client that has received a reply to the request in `label`.
     pub(super) has_replies: bool,
-    /// When the timer was set whose expiry has led to it, and all who ran that timer.
+    /// When the timer whose expiry led to this event was set, and all nodes that ran such a timer.
     pub(super) timer: Option<(Time, Vec<NodeId>)>,
 }
 
+/// Takes notes on the events of a replay.
 struct Watcher<'a> {
     explainer: &'a Explainer,
     cues: &'a [Cue],
@@ -103,6 +112,8 @@ struct Watcher<'a> {
     seeks_leader: bool,
 }
 
+/// Replays a scenario, and returns the notes. The replay stops early if the run has too many events
+/// or marks.
 pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]) -> Seen {
     let mut watcher = Watcher {
         explainer,
@@ -172,7 +183,8 @@ fn lags(world: &dyn World, node: NodeId) -> bool {
     staleness::lags(world, node, world.now()) == Some(true)
 }
 
-/// The most that another server has executed. A restart may have made it forget some.
+/// Returns the most that any other server has executed. A restart may have made that server forget
+/// some of it.
 fn foremost_other(world: &dyn World, node: NodeId) -> u64 {
     let servers = (0..world.scenario().servers()).map(NodeId);
     let others = servers.filter(|other| *other != node);
@@ -182,13 +194,14 @@ fn foremost_other(world: &dyn World, node: NodeId) -> u64 {
         .unwrap_or(0)
 }
 
-/// Whether a correct node has executed less than another.
+/// Returns whether `node` is correct and has executed less than another server.
 fn is_laggard(world: &dyn World, node: NodeId) -> bool {
     NodeCondition::of(world, node).is_correct()
         && lags(world, node)
         && world.summary(node).done < foremost_other(world, node)
 }
 
+/// Returns whether no other node can hear from `node`.
 fn is_unheard(world: &dyn World, node: NodeId) -> bool {
     let mut others = (0..world.scenario().total_nodes())
         .map(NodeId)
@@ -199,6 +212,7 @@ fn is_unheard(world: &dyn World, node: NodeId) -> bool {
 }
 
 impl Watcher<'_> {
+    /// Handles the events of one step of the replay. `past` is the replay after that step.
     fn read(&mut self, past: &dyn World, events: &[Event]) {
         self.timers.resize(past.nodes(), Vec::new());
         self.down.resize(past.nodes(), false);
@@ -209,7 +223,7 @@ impl Watcher<'_> {
             let node = event.node;
             let timers = &mut self.timers[event.node.index()];
             let mut stop = |timer| {
-                let place = timers.iter().position(|it| it.0 == timer)?;
+                let place = timers.iter().position(|running| running.0 == timer)?;
                 Some(timers.swap_remove(place))
             };
             match &event.kind {
@@ -280,7 +294,8 @@ impl Watcher<'_> {
         }
     }
 
-    /// When the work began that a slow node continues at an instant. A task may run in slices.
+    /// Returns the start of the work that a slow node continues at `at`. A task may run in several
+    /// slices.
     fn busy_since(&self, node: NodeId, at: Time) -> Time {
         if !self.slow.contains(&node) {
             return at;
@@ -290,17 +305,19 @@ impl Watcher<'_> {
             .iter()
             .rev()
             .take_while(|holdup| holdup.1.end >= at);
-        let before = recent.filter(|it| it.0 == node && it.1.end == at);
-        before.map(|it| it.1.start).min().unwrap_or(at)
+        let before = recent.filter(|holdup| holdup.0 == node && holdup.1.end == at);
+        before.map(|holdup| holdup.1.start).min().unwrap_or(at)
     }
 
+    /// Adds the beginning or end of a fault to the onset of the current instant. Actions that are
+    /// not failures, or that have no effect, are ignored.
     fn note_change(&mut self, past: &dyn World, event: &Event) {
         let (action, is_lifted) = match event.kind {
             EventKind::ActionStarted(index) => (Some(index as usize), false),
             EventKind::ActionEnded(index) => (Some(index as usize), true),
             _ => (None, false),
         };
-        let fault = action.map(|it| &past.scenario().script[it]);
+        let fault = action.map(|index| &past.scenario().script[index]);
         let is_idle = |index: usize| {
             let log = past.event_log();
             let index = &(index as u32);
@@ -321,9 +338,9 @@ impl Watcher<'_> {
         if is_lifted && fault.is_some_and(|own| ongoing.any(|(_, other)| are_alike(own, other))) {
             return;
         }
-        let node = fault.and_then(|it| it.args.node("node").or(it.args.node("from")));
+        let node = fault.and_then(|action| action.args.node("node").or(action.args.node("from")));
         let node = node.unwrap_or(event.node);
-        let name = fault.map(|it| it.fault.name);
+        let name = fault.map(|action| action.fault.name);
         let is_up = past.node_status(node).up;
         let was_down = std::mem::replace(&mut self.down[node.index()], !is_up);
         if !is_up || name == Some("restart") {
@@ -332,14 +349,14 @@ impl Watcher<'_> {
         if matches!(name, Some(names::SLOW | names::WEAKEN)) {
             self.slow.push(node);
         }
-        if self.onsets.last().is_none_or(|it| it.at < event.at) {
+        if self.onsets.last().is_none_or(|onset| onset.at < event.at) {
             // A crash leaves a node's state as it was, and a deposed leader may not know it yet.
             let servers = (0..past.scenario().servers()).map(NodeId);
-            let leaders = servers.filter(|it| past.summary(*it).leads);
+            let leaders = servers.filter(|server| past.summary(*server).leads);
             self.onsets.push(Onset {
                 at: event.at,
                 changes: Vec::new(),
-                leader: leaders.max_by_key(|it| past.summary(*it).round),
+                leader: leaders.max_by_key(|leader| past.summary(*leader).round),
                 laggard: None,
             });
         }
@@ -354,12 +371,12 @@ impl Watcher<'_> {
                 .map_or(vec![node], FaultInjection::subjects)
                 .into_iter();
             let laggard = returned.find(|node| is_laggard(past, *node));
-            onset.laggard = onset.laggard.or(laggard.map(|it| (it, None)));
+            onset.laggard = onset.laggard.or(laggard.map(|node| (node, None)));
         }
         // New faults come before repairs, since the story is theirs.
         let place = onset
             .changes
-            .partition_point(|it| is_repair || !it.is_repair);
+            .partition_point(|change| is_repair || !change.is_repair);
         onset.changes.insert(
             place,
             Change {
@@ -371,6 +388,7 @@ impl Watcher<'_> {
         );
     }
 
+    /// Notes decisions, and the time at which a node that has returned catches up.
     fn note_progress(&mut self, past: &dyn World, event: &Event, claim: &Claim) {
         let stages = past.scenario().spec.stages;
         match claim {
@@ -406,7 +424,8 @@ impl Watcher<'_> {
         }
     }
 
-    /// The sign of an event, its label, and the other node that it is about.
+    /// Returns the sign by which an event's cue is found, the event's label, and the other node
+    /// that the event is about.
     fn sign(&mut self, past: &dyn World, event: &Event) -> Option<(Sign, Label, Option<NodeId>)> {
         Some(match &event.kind {
             EventKind::RuleApplied(rule, label) => (Sign::Rule(rule.name), *label, None),
@@ -424,14 +443,15 @@ impl Watcher<'_> {
                     .cues
                     .iter()
                     .find_map(|cue| (cue.missed)(past, event.node))?;
-                let pair = Some((event.node, missed)).filter(|it| !self.suspected.contains(it))?;
+                let pair =
+                    Some((event.node, missed)).filter(|pair| !self.suspected.contains(pair))?;
                 self.suspected.push(pair);
                 (Sign::Misses, Label::default(), Some(missed))
             }
             // A first registration ends no suspicion.
             EventKind::Claimed(Claim::Suspects { node, on: false }) => {
                 let pair = (event.node, *node);
-                let place = self.suspected.iter().position(|it| *it == pair)?;
+                let place = self.suspected.iter().position(|known| *known == pair)?;
                 self.suspected.swap_remove(place);
                 (Sign::Trusts, Label::default(), Some(*node))
             }
@@ -439,6 +459,8 @@ impl Watcher<'_> {
         })
     }
 
+    /// Records a mark if the event has a cue. `expired` is the timer that the current step handles,
+    /// and the time at which it was set.
     fn mark(&mut self, past: &dyn World, event: &Event, expired: Option<(&'static str, Time)>) {
         let cues = self.cues;
         let find = |sign| cues.iter().position(|cue| cue.sign == sign);
@@ -491,8 +513,8 @@ impl Watcher<'_> {
         self.marks.push(mark);
     }
 
-    /// The slot in which the node of an event is, where each slot counts its rounds anew. A claim
-    /// names none, so it is that of the rule before it.
+    /// Returns the slot of an event's node, in a system where each slot counts its rounds anew. A
+    /// claim names no slot, so the slot is taken from the rule before it.
     fn slot_at(&self, past: &dyn World, event: &Event) -> Option<u64> {
         let slots = self.explainer.slots?;
         let events = past.event_log().events.iter().rev();
@@ -500,7 +522,7 @@ impl Watcher<'_> {
         own.map(slots.of).find(|slot| *slot > 0)
     }
 
-    /// The round and the working leader that an event installs after a timeout.
+    /// Returns the round and the working leader that an event installs after a timeout.
     fn new_leader(&mut self, past: &dyn World, event: &Event) -> Option<(u32, NodeId)> {
         self.seeks_leader.then_some(())?;
         let leadership = (self.explainer.leadership)(past, event).or(claimed_leadership(event))?;
@@ -518,13 +540,14 @@ impl Watcher<'_> {
         (round > 0).then_some((round, leader))
     }
 
-    /// The node of an event, and the servers of its role whose same timeout has run about as long.
+    /// Returns the node of an event, and the other servers of its role on which the same timeout
+    /// has run for about as long.
     fn waiters(&self, past: &dyn World, event: &Event, timer: &str, set: Time) -> Vec<NodeId> {
         let scenario = past.scenario();
         let node = event.node;
         let is_shared =
             scenario.spec.timeouts.contains(&timer) && !scenario.membership.is_client(node);
-        // One mark of an instant is enough for that.
+        // The peers need to be listed only for the first mark of an instant.
         let is_known = self.marks.last().is_some_and(|mark| mark.at == event.at);
         if !is_shared || is_known {
             return vec![node];
@@ -538,16 +561,16 @@ impl Watcher<'_> {
             timers.any(|(name, since)| *name == timer && *since <= latest)
                 && NodeCondition::of(past, *peer).is_correct()
         };
-        Vec::from_iter(peers.map(NodeId).filter(|it| *it == node || runs(it)))
+        Vec::from_iter(peers.map(NodeId).filter(|peer| *peer == node || runs(peer)))
     }
 }
 
-/// The usual time between the events of one wave, such as the timeouts of several nodes.
+/// Returns the usual time between the events of one wave, such as the timeouts of several nodes.
 pub(super) fn delay(scenario: &Scenario) -> Span {
     scenario.latency.sampled_mean().max(Span(4))
 }
 
-/// Whether two actions differ at most in how much they delay.
+/// Returns whether two actions differ at most in how much they delay.
 fn are_alike(one: &FaultInjection, other: &FaultInjection) -> bool {
     let without_amount = |action: &FaultInjection| {
         let mut args = action.args.clone();

@@ -1,5 +1,7 @@
-//! Makes a story end as the run does. A story follows one request, which may be answered while
-//! others fail, or while a property is violated.
+//! Keeps the ending of a story consistent with the outcome of the whole run.
+//!
+//! A story follows one request, which may be answered while others fail, or while a property is
+//! violated. In those cases the story gets a worse ending, or a last beat that sums up the run.
 
 use super::ending::State;
 use super::plot::Plot;
@@ -36,14 +38,14 @@ impl<'a> Whole<'a> {
 }
 
 impl Plot<'_> {
-    /// Whether a property is violated by an instant.
+    /// Returns whether a property has been violated by `at`.
     pub(super) fn is_violated_by(&self, at: Time) -> bool {
         self.whole
             .violation
             .is_some_and(|violation| violation.witness.at <= at)
     }
 
-    /// The ending of the last story, if the run has work left.
+    /// Returns the ending of the last story, if the run has work left.
     pub(super) fn unfinished(&self, state: &State) -> Option<StoryEnding> {
         let sequel = self.whole.sequel.filter(|_| self.is_final())?;
         Some(match sequel {
@@ -56,7 +58,8 @@ impl Plot<'_> {
         })
     }
 
-    /// The beat after a last one that leaves open what became of the requests, or hides their loss.
+    /// Returns a beat that sums up the run's requests, if the `last` beat leaves their fate open or
+    /// hides their loss.
     pub(super) fn summary(&self, last: &Beat, ending: StoryEnding) -> Option<Beat> {
         let at = last.during.end;
         let has_losses = self.whole.adds_failures || self.whole.sequel.is_some();
@@ -76,7 +79,8 @@ impl Plot<'_> {
         })
     }
 
-    /// The ending and the last beat, if the run went worse than the work that the story follows.
+    /// Returns a worse ending and its beat, if the run went worse than the work that the story has
+    /// `followed`.
     pub(super) fn worse_than(
         &self,
         followed: Option<StoryEnding>,
@@ -88,8 +92,8 @@ impl Plot<'_> {
             followed,
             Some(StoryEnding::Failed | StoryEnding::NoQuorum | StoryEnding::Blocked)
         );
-        // Playback rests on a violation that comes during the run. One that only the end reveals
-        // adds nothing to failed work.
+        // Playback pauses on a violation that occurs during the run. A violation that only the end
+        // reveals adds nothing to failed work.
         if let Some(FirstViolation { witness, .. }) = self.whole.violation
             && (self.onset.at..self.next).contains(&witness.at)
             && (!has_failed || followed == Some(StoryEnding::Failed) && witness.at < world.now())

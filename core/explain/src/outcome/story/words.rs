@@ -1,4 +1,5 @@
-//! The sentences of a story that fit every system.
+//! Provides the sentences of a story that are the same for every system: its faults, its waits and
+//! its ending. Sentences that are specific to a protocol come from the system's cues.
 
 use super::StoryEnding;
 use super::watch::{Change, Mark};
@@ -16,14 +17,15 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
 
-/// How many nodes a sentence names. It counts more.
+/// The maximum number of nodes that a sentence names. Longer lists are replaced by a count.
 const MAX_NAMED: usize = 2;
 
 fn tell(scenario: &Scenario, template: &str, fields: &Fields<'_>) -> String {
     say(template, fields).counting(&scenario.membership, MAX_NAMED)
 }
 
-/// The nodes that these changes are about. Of a partition, they are those of its smallest group.
+/// Returns the nodes that `changes` are about, sorted. For a partition, these are the nodes of its
+/// smallest group.
 pub(super) fn subjects(scenario: &Scenario, changes: &[Change]) -> Vec<NodeId> {
     let mut all = Vec::new();
     for change in changes {
@@ -40,11 +42,11 @@ pub(super) fn subjects(scenario: &Scenario, changes: &[Change]) -> Vec<NodeId> {
     all
 }
 
-/// What fails or returns at one instant, before which `leader` has led.
+/// Describes what fails or returns at one instant. `leader` is the node that led just before.
 pub(super) fn onset(scenario: &Scenario, changes: &[Change], leader: Option<NodeId>) -> String {
     let action = |change: &Change| Some(&scenario.script[change.action?]);
     let are_all = |name| {
-        let is = |it: &Change| action(it).is_some_and(|action| action.fault.name == name);
+        let is = |change: &Change| action(change).is_some_and(|action| action.fault.name == name);
         changes.iter().all(is)
     };
     let nodes = subjects(scenario, changes);
@@ -82,12 +84,12 @@ pub(super) fn onset(scenario: &Scenario, changes: &[Change], leader: Option<Node
     }
 }
 
-/// A sentence about some nodes.
+/// Fills in a template whose only subject is the nodes `who`.
 pub(super) fn about(scenario: &Scenario, template: &str, who: &[NodeId]) -> String {
     tell(scenario, template, &fields(scenario).nodes("who", who))
 }
 
-/// A cue's sentence for a mark.
+/// Fills in a cue's template for a mark and the nodes `who`.
 pub(super) fn cue(world: &dyn World, template: &str, mark: &Mark, who: &[NodeId]) -> String {
     let scenario = world.scenario();
     let mut fields = fields(scenario)
@@ -105,7 +107,7 @@ pub(super) fn took(span: Span) -> String {
     t!("That took {time}.", time = duration(span))
 }
 
-/// What was really wrong with a node that others could not tell from a crashed one.
+/// Says what was really wrong with a node that others could not tell from a crashed one.
 pub(super) fn was_alive(
     scenario: &Scenario,
     action: &FaultInjection,
@@ -127,7 +129,8 @@ fn request_fields<'a>(world: &'a dyn World, request: &RequestRecord) -> Fields<'
         .text("op", Operations::of(world).name(request.op))
 }
 
-/// The result of a fault that begins `at` an instant, and keeps no correct client waiting.
+/// Describes the result of a fault that begins `at` an instant, and keeps no correct client
+/// waiting.
 pub(super) fn idle(world: &dyn World, at: Time, lacks_quorum: bool) -> String {
     let ends_later = issued_requests(world).any(|request| request.end() > Some(at));
     if world.scenario().spec.is_programmable() {
@@ -141,7 +144,8 @@ pub(super) fn idle(world: &dyn World, at: Time, lacks_quorum: bool) -> String {
     }
 }
 
-/// How many requests are answered in the end. A run without requests gets here only with work left.
+/// Says how many requests are answered in the end. A run without requests gets here only if it has
+/// work left.
 pub(super) fn whole_run(world: &dyn World) -> String {
     let requests = work::requests(world);
     if requests.asked == 0 {
@@ -150,7 +154,7 @@ pub(super) fn whole_run(world: &dyn World) -> String {
     in_whole_run(world.scenario().spec, &requests)
 }
 
-/// [`whole_run`], against the run without faults if requests fail there too.
+/// Like [`whole_run`], but compares the failures with the `calm` run if requests fail there too.
 pub(super) fn losses(world: &dyn World, calm: &dyn World) -> String {
     match [world, calm].map(|run| work::requests(run).failed) {
         [_, 0] => whole_run(world),
@@ -170,7 +174,7 @@ pub(super) fn out_of_time(world: &dyn World) -> String {
     )
 }
 
-/// Why nobody waits for some nodes, if a quorum shows it.
+/// Explains why nobody waits for `subjects`, if the other voters form a quorum without them.
 pub(super) fn masked(world: &dyn World, subjects: &[NodeId], roll: &VoterRoll) -> Option<String> {
     let others = Vec::from_iter(
         roll.members
@@ -199,8 +203,8 @@ pub(super) fn masked(world: &dyn World, subjects: &[NodeId], roll: &VoterRoll) -
         .then(|| tell(world.scenario(), template, &fields))
 }
 
-/// How a request, or else the run's work, has ended. Work `is_extra` if only the faults have made it
-/// necessary.
+/// Describes how a request, or else the run's work, has ended. Work `is_extra` if only the faults
+/// have made it necessary.
 pub(super) fn done(
     world: &dyn World,
     request: Option<&RequestRecord>,
@@ -294,7 +298,8 @@ pub(super) fn stays_behind(scenario: &Scenario, node: NodeId) -> String {
     about(scenario, template, &[node])
 }
 
-/// The stage's name for the value of a vote. An empty value has its system's term.
+/// Returns the stage's name for the value of a vote. An empty value is named by the system's own
+/// term.
 fn value(world: &dyn World, vote: Label) -> Option<String> {
     let spec = world.scenario().spec;
     let name = (spec.values?.name)(world, vote.digest).1.full;
@@ -304,6 +309,7 @@ fn value(world: &dyn World, vote: Label) -> Option<String> {
     })
 }
 
+/// Says that deceived nodes have no quorum for the value that they hold.
 pub(super) fn holds(world: &dyn World, who: &[NodeId], held: Label) -> String {
     let template =
         "{Who} {who:has|have} no quorum for {held}, so {who:it executes|they execute} nothing.";
@@ -313,7 +319,7 @@ pub(super) fn holds(world: &dyn World, who: &[NodeId], held: Label) -> String {
     tell(world.scenario(), template, &fields)
 }
 
-/// A cue's sentence for complaints that are too few.
+/// Fills in a cue's template which says that `count` complaints are too few.
 pub(super) fn outvoted(scenario: &Scenario, template: &str, count: usize) -> String {
     let fields = fields(scenario)
         .number("count", count as u64)
@@ -321,7 +327,8 @@ pub(super) fn outvoted(scenario: &Scenario, template: &str, count: usize) -> Str
     say(template, &fields).text
 }
 
-/// That deceived nodes execute the right value, and whether the one that they held `is_answered`.
+/// Says that deceived nodes execute the right value after all. If the request that they held
+/// `is_answered` later, a second sentence says so.
 pub(super) fn corrected(
     world: &dyn World,
     who: &[NodeId],

@@ -1,4 +1,4 @@
-//! The sentence and the report's entry for what limits the throughput.
+//! Describes what limits the throughput of a run, for the ending and for the report.
 
 use super::fields;
 use crate::outcome::compare::bottleneck::{Bottleneck, Limit};
@@ -6,7 +6,8 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::Device::{Processor, Uplink};
 
-/// Its name in reports, and its sentence. A queue that grows has only that of the report.
+/// Returns the bottleneck's name in reports, and its sentence. For a growing queue the sentence is
+/// empty, because `Bottleneck::overload` describes it.
 pub(super) fn told(setup: &Scenario, found: &Bottleneck) -> (&'static str, String) {
     let (name, template) = match found.limit {
         Limit::Saturated(Processor) => (

@@ -1,4 +1,8 @@
-//! What the replays show: the sentences about the causes, and the one about what would have helped.
+//! Puts what the replays show into words: the causes of an outcome, and what would have helped.
+//!
+//! Several replays (*contrasts*) may have gone better than the run, but an ending describes only
+//! one of them, which `chosen` picks. The sentence must say exactly which faults that replay lacks,
+//! and is left out if they have no short, exact name.
 
 use super::faults::{self, ToldFaults};
 use super::{CauseSentence, fields, settings, since_start};
@@ -17,7 +21,7 @@ fn of_faults(evidence: &Evidence) -> Option<&Contrast> {
     (evidence.contrasts.iter()).find(|contrast| contrast.is_of_faults())
 }
 
-/// The replay with other settings that explains a failure best.
+/// Returns the replay with other settings that best explains a failure.
 fn best_setting(evidence: &Evidence) -> Option<&Contrast> {
     // What more time does has its own sentence.
     let time_limit = [Cause::Setting("until_ms".into())];
@@ -32,7 +36,7 @@ fn best_setting(evidence: &Evidence) -> Option<&Contrast> {
     settings.min_by_key(|contrast| contrast.blamed != latency)
 }
 
-/// The one replay that an ending tells.
+/// Returns the one replay that the ending describes.
 pub(super) fn chosen(evidence: &Evidence) -> Option<&Contrast> {
     let of_faults = of_faults(evidence);
     let has_quorums = evidence.seen.own.iter().any(|own| own.quorums.is_some());
@@ -49,13 +53,14 @@ pub(super) fn chosen(evidence: &Evidence) -> Option<&Contrast> {
     }
 }
 
-/// Whether the faults are all traitors, whom a table of votes shows.
+/// Returns whether all faults are traitors that the outcome's table of votes already shows.
 fn shows_all_faults(Evidence { run, seen, .. }: &Evidence) -> bool {
     let figure = seen.own.as_ref().and_then(|own| own.figure.as_ref());
     matches!(figure, Some(Figure::Votes(_))) && run.acted().all(Fault::is_traitor)
 }
 
-/// The faults that an ending tells: the causes of a failure, or else all faults that acted.
+/// Returns the faults that the ending mentions: the causes of a failure, or else all faults that
+/// acted.
 fn told_faults(evidence: &Evidence) -> ToldFaults<'_> {
     let Evidence {
         run, finding, seen, ..
@@ -79,7 +84,8 @@ fn told_faults(evidence: &Evidence) -> ToldFaults<'_> {
     faults::tell(&run.setup, &told, replayed)
 }
 
-/// One sentence for each cause or tolerated fault. Settings come first, since they hold from the start.
+/// Returns one sentence for each cause or tolerated fault. Settings come first, since they hold
+/// from the start.
 pub(super) fn causes(evidence: &Evidence) -> Vec<CauseSentence> {
     let Evidence { run, seen, .. } = evidence;
     let mut all = Vec::new();
@@ -145,7 +151,7 @@ fn with_missing_faults<'a>(
     })
 }
 
-/// What the faults have cost, or else what would have helped, as the chosen replay shows.
+/// Says what the faults have cost, or else what would have helped, as the chosen replay shows.
 pub(super) fn replay(evidence: &Evidence) -> Option<String> {
     let contrast = chosen(evidence)?;
     if let Gain::Slowest(usual) = contrast.gain {
@@ -232,7 +238,7 @@ fn remedy_template(evidence: &Evidence, contrast: &Contrast) -> Option<&'static 
     })
 }
 
-/// How long the slowest request took, against the `usual` time in a replay without faults.
+/// Compares the time of the slowest request with the `usual` time in a replay without faults.
 fn cost(evidence: &Evidence, contrast: &Contrast, usual: Span) -> Option<String> {
     let run = &evidence.run;
     let (own, ..) = run.requests.slowest?;
@@ -258,9 +264,9 @@ fn cost(evidence: &Evidence, contrast: &Contrast, usual: Span) -> Option<String>
     Some(say(template, &with_missing_faults(fields, evidence, contrast)?).text)
 }
 
-/// Says that the faults are not the first cause.
+/// Says that the run would have failed without its faults too, if that is so.
 pub(super) fn fails_anyway(evidence: &Evidence) -> Option<String> {
-    // A replay without them has said it with a figure.
+    // The sentence about a replay without the faults has already said this, with a number.
     let is_told = chosen(evidence).is_some_and(Contrast::is_of_faults);
     (evidence.seen.failing_baseline.is_some() && !is_told)
         .then(|| t!("The run would have failed even if there had been no faults.").into())

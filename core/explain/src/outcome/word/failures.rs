@@ -1,4 +1,7 @@
-//! The sentences for a run that has violated a property, stalled or lost requests.
+//! Drafts the ending of a run that has violated a property, stalled or lost requests.
+//!
+//! Each kind of finding has its own function, which chooses the result sentence, the picture and
+//! the notes.
 
 use super::contrasts::{causes, fails_anyway, replay};
 use super::figures::{late_messages, stall_figure};
@@ -18,7 +21,7 @@ use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 
-/// `None` if nothing went wrong.
+/// Drafts the ending for the evidence's finding. Returns `None` if nothing went wrong.
 pub(super) fn draft(evidence: &Evidence) -> Option<Draft> {
     match evidence.finding {
         Finding::Violated(property) => violated(evidence, property),
@@ -36,7 +39,7 @@ pub(super) fn draft(evidence: &Evidence) -> Option<Draft> {
 }
 
 /// Adds the causes that are a mismatch of two numbers: a timeout below the round trip, and a load
-/// above the capacity. Returns whether there is one.
+/// above the capacity. Returns whether any was added.
 fn add_mismatches(draft: &mut Draft, evidence: &Evidence) -> bool {
     let Evidence { run, seen, .. } = evidence;
     let timeout = seen.short_timeout.and_then(|(trip, name)| {
@@ -63,6 +66,7 @@ fn add_mismatches(draft: &mut Draft, evidence: &Evidence) -> bool {
     has_mismatch
 }
 
+/// Drafts the ending of a run that violates `property`.
 fn violated(evidence: &Evidence, property: &Property) -> Option<Draft> {
     let Evidence { run, seen, .. } = evidence;
     let result = violation_sentence(run, seen.violation?);
@@ -88,6 +92,7 @@ fn violated(evidence: &Evidence, property: &Property) -> Option<Draft> {
     Some(draft)
 }
 
+/// Drafts the ending of a run in which requests failed or got only a fallback response.
 fn requests_failed(evidence: &Evidence) -> Option<Draft> {
     let Evidence { run, seen, .. } = evidence;
     let requests = &run.requests;
@@ -132,7 +137,7 @@ fn requests_failed(evidence: &Evidence) -> Option<Draft> {
     Some(draft)
 }
 
-/// What more time does, in a sentence.
+/// Says what a later time limit would do for the run.
 fn more_time(run: &Record, sequel: Sequel) -> String {
     let now = since_start(run.end);
     match sequel {
@@ -161,6 +166,7 @@ fn more_time(run: &Record, sequel: Sequel) -> String {
     }
 }
 
+/// Drafts the ending of a run that ends without a quorum.
 fn no_quorum(evidence: &Evidence) -> Option<Draft> {
     let run = &evidence.run;
     let roll = run.roll.clone()?;
@@ -187,6 +193,7 @@ fn no_quorum(evidence: &Evidence) -> Option<Draft> {
     Some(draft)
 }
 
+/// Drafts the ending of a run that finished its work after an outage.
 fn recovered(evidence: &Evidence) -> Option<Draft> {
     let run = &evidence.run;
     let outage = run.voters.last_outage()?;
@@ -207,7 +214,8 @@ fn recovered(evidence: &Evidence) -> Option<Draft> {
     Some(draft)
 }
 
-/// The ending of a run that longer timeouts would finish, although no working leader was replaced.
+/// Drafts the ending of a run that longer timeouts would finish, although no working leader was
+/// replaced.
 fn timeouts_too_short(evidence: &Evidence) -> Draft {
     let mut draft = Draft::new(results::achieved(evidence), causes(evidence), Dated::End);
     draft.figure = stall_figure(&evidence.run);
@@ -218,7 +226,7 @@ fn timeouts_too_short(evidence: &Evidence) -> Draft {
     draft
 }
 
-/// The ending of a run in which timeouts have replaced working leaders.
+/// Drafts the ending of a run in which timeouts have replaced working leaders.
 fn needless_changes(evidence: &Evidence, suspicion: &Suspicion) -> Draft {
     let Evidence { run, explainer, .. } = evidence;
     let (set, expired) = suspicion.timer;
@@ -259,7 +267,7 @@ fn needless_changes(evidence: &Evidence, suspicion: &Suspicion) -> Draft {
     draft
 }
 
-/// The ending of a run that only shows one schedule, and is not meant to finish.
+/// Drafts the ending of a run that only shows one schedule, and is not meant to finish.
 fn staged(evidence: &Evidence) -> Draft {
     let Evidence { run, seen, .. } = evidence;
     let kept = seen.kept.map(|property| {
@@ -274,7 +282,7 @@ fn staged(evidence: &Evidence) -> Draft {
     draft
 }
 
-/// The ending of a run with work left, although enough nodes may vote.
+/// Drafts the ending of a run with work left, although enough nodes may vote.
 fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
     let Evidence { run, seen, .. } = evidence;
     let is_stuck = sequel.is_stuck();

@@ -1,7 +1,8 @@
-//! The sentences that say what faults did, such as "Replica 2 crashed at 500 ms."
+//! Writes the sentences that say what faults did, such as "Replica 2 crashed at 500 ms."
 //!
-//! Faults whose sentences would differ only in their node share one sentence. So do many similar
-//! faults of links or of clocks, which are one schedule rather than separate events.
+//! Each fault is first reduced to a `Wording`: a template and its details, without the node that
+//! the fault strikes. Faults with equal wordings share one sentence. So do many similar faults of
+//! links or of clocks, which are one schedule rather than separate events.
 
 use super::settings::percent;
 use super::since_start;
@@ -16,10 +17,12 @@ use quorumscope_engine::text;
 use quorumscope_engine::text::language::numeral;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// The most sentences about faults. If more would be needed, the last counts the remaining faults.
+/// The maximum number of sentences about faults. If more would be needed, the last sentence counts
+/// the remaining faults.
 const MAX_SENTENCES: usize = 4;
 
-/// This many similar faults of links or of clocks share a sentence without their details.
+/// The number from which similar faults of links or of clocks share a sentence without their
+/// details.
 const MANY: usize = 3;
 
 const SOME: &str = text!("share" | "some");
@@ -45,24 +48,24 @@ const CORRUPTED: &str = "{Share|All}[{?share} of the][ {kind}] messages[ from {f
 const QUEUED: &str = "The queue for messages[ from {from}][ to {to}][ on {links:one link|# links}] \
     had room for only {number:one message|# messages}[ from {start} until {end}][ from {since} on].";
 
-/// Some faults, and the one sentence that tells them.
+/// A group of faults, and the one sentence that describes them.
 pub(super) struct FaultGroup<'a> {
     pub(super) faults: Vec<&'a Fault>,
     pub(super) nodes: Vec<NodeId>,
     pub(super) sentence: String,
-    /// The latest instant that the sentence tells of.
+    /// The latest instant that the sentence mentions.
     pub(super) known_from: Time,
     wording: Wording,
 }
 
-/// The faults that an ending tells, in the order of their beginnings.
+/// The faults that an ending mentions, in the order in which they began.
 pub(super) struct ToldFaults<'a> {
     pub(super) groups: Vec<FaultGroup<'a>>,
     /// The faults that are only counted.
     pub(super) rest: Vec<&'a Fault>,
 }
 
-/// All that a sentence says about a fault, apart from the node that the fault strikes.
+/// Everything that a sentence says about a fault, apart from the node that the fault strikes.
 #[derive(Clone, Default, PartialEq)]
 struct Wording {
     template: &'static str,
@@ -81,8 +84,8 @@ struct Wording {
     is_singled_out: bool,
 }
 
-/// Words some faults. Those that are `singled_out` share no sentence with the others, so that a
-/// later sentence can refer to them alone.
+/// Groups `faults` into sentences. Faults that are `singled_out` share no sentence with the others,
+/// so that a later sentence can refer to them alone.
 pub(super) fn tell<'a>(
     setup: &Scenario,
     faults: &[&'a Fault],
@@ -180,8 +183,8 @@ impl Wording {
         }
     }
 
-    /// This and the following methods add the details of one family of faults, and return the
-    /// template that has them.
+    /// Adds the details of a fault of a link, and returns the template that uses them. The methods
+    /// that follow do the same for the other families of faults.
     fn add_link(&mut self, setup: &Scenario, action: &FaultInjection) -> &'static str {
         let args = &action.args;
         let [from, to] = match (action.fault.name, args.name("direction")) {
@@ -219,7 +222,7 @@ impl Wording {
         self.from = args.fixed_node("from");
         self.to = args.fixed_node("to");
         self.amount = args.span("extra_ms").map(duration);
-        // These sentences give no time, so faults at different times can be counted in one.
+        // The sentences below give no time, so faults at different times can be counted together.
         self.at = Time::ZERO;
         self.add_kind(setup, action);
         match (args.name("how"), args.name("choice")) {
@@ -357,7 +360,7 @@ impl Wording {
         })
     }
 
-    /// The wording that many faults like this one can share, if there is such a wording.
+    /// Returns a less detailed wording that many faults like this one can share, if there is one.
     fn summary(&self, fault: &Fault) -> Option<Self> {
         let mut summary = self.clone();
         match fault.action.fault.name {
@@ -383,7 +386,8 @@ impl Wording {
         Some(summary)
     }
 
-    /// Renders the sentence for the faults that share this wording, each with its own wording.
+    /// Renders the sentence for a group of faults that share this wording. `members` pairs each
+    /// fault with its own, more detailed wording.
     fn group<'a>(&self, setup: &Scenario, members: &[(Self, &'a Fault)]) -> FaultGroup<'a> {
         let mut nodes = Vec::new();
         let mut links = Vec::new();
@@ -418,6 +422,7 @@ impl Wording {
         }
     }
 
+    /// Adds the template fields that name the ends of a link.
     fn with_route<'a>(&self, fields: Fields<'a>) -> Fields<'a> {
         match (self.from, self.to) {
             (Some(one), Some(other)) if self.is_two_way => {

@@ -1,4 +1,5 @@
-//! The timelines that go with a reason.
+//! Builds the pictures that illustrate the reason for a stall or a needless timeout: timelines of
+//! messages and of rounds.
 
 use super::{fields, since_start};
 use crate::outcome::figure::{Bar, DeadlineBars, Figure};
@@ -9,10 +10,10 @@ use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 
-/// The most bars of a timeline.
+/// The maximum number of bars in a timeline.
 const MAX_BARS: usize = 5;
 
-/// The timer that expired, and the messages that were still on their way.
+/// Returns a timeline of the timer that expired, and of the messages that were still on their way.
 pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> DeadlineBars {
     let membership = &run.setup.membership;
     let (set, expired) = suspicion.timer;
@@ -26,18 +27,25 @@ pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> DeadlineBars
     let is_normal = |kind: u8| {
         (run.setup.spec.normal_path).contains(&run.setup.spec.kinds[usize::from(kind)].name)
     };
-    let has_normal = suspicion.late.iter().any(|it| is_normal(it.transit.kind));
+    let has_normal = suspicion
+        .late
+        .iter()
+        .any(|message| is_normal(message.transit.kind));
     let kinds = (0u8..).zip(run.setup.spec.kinds);
     for (index, kind) in kinds.filter(|kind| is_normal(kind.0) || !has_normal) {
-        let of_kind = suspicion.late.iter().filter(|it| it.transit.kind == index);
-        let last = of_kind.max_by_key(|it| (it.arrives_at, it.transit.from, it.transit.to));
-        bars.extend(last.map(|it| {
-            let from = membership.short(it.transit.from);
-            let to = membership.short(it.transit.to);
+        let of_kind = suspicion
+            .late
+            .iter()
+            .filter(|message| message.transit.kind == index);
+        let last = of_kind
+            .max_by_key(|message| (message.arrives_at, message.transit.from, message.transit.to));
+        bars.extend(last.map(|message| {
+            let from = membership.short(message.transit.from);
+            let to = membership.short(message.transit.to);
             Bar {
                 title: format!("{} {from} → {to}", t(kind.title)),
-                from: it.transit.sent,
-                to: it.arrives_at,
+                from: message.transit.sent,
+                to: message.arrives_at,
             }
         }));
     }
@@ -49,7 +57,8 @@ pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> DeadlineBars
     }
 }
 
-/// The last rounds if leaders keep changing, and else the voters.
+/// Returns the picture for a stalled run: a timeline of the last rounds if leaders keep changing,
+/// or else the voters.
 pub(super) fn stall_figure(run: &Record) -> Option<Figure> {
     let is_changing = |(_, at): &(u32, Time)| run.requests.last_response < Some(*at);
     if !run.leaders.rounds.last().is_some_and(is_changing) || run.end < run.setup.until {
@@ -62,7 +71,8 @@ pub(super) fn stall_figure(run: &Record) -> Option<Figure> {
     }))
 }
 
-/// The last rounds. The final one lasts until the next timeout, which may lie beyond the time limit.
+/// Returns one bar for each of the last rounds. The final round lasts until the next timeout, which
+/// may lie beyond the time limit.
 fn round_bars(run: &Record) -> Vec<Bar> {
     let leaders = &run.leaders;
     let deadlines = leaders.deadlines.iter().flatten().copied();

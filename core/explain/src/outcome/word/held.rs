@@ -1,4 +1,9 @@
-//! The sentences and the picture for a run that has done its work.
+//! Drafts the ending of a run that has done its work.
+//!
+//! After the result and the faults, the ending explains how the system withstood those faults, for
+//! example by a change of leader or with a quorum to spare. Caveats follow if the good result
+//! proves less than it seems to: a fault had no effect, a property was not checked, or theory gives
+//! no guarantee.
 
 use super::contrasts::{causes, replay};
 use super::{
@@ -18,6 +23,7 @@ use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::event_log::ActionWarning;
 
+/// Drafts the ending of a run whose finding is not a failure.
 pub(super) fn draft(evidence: &Evidence) -> Draft {
     let Evidence {
         run, finding, seen, ..
@@ -55,7 +61,7 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
     draft
 }
 
-/// Adds how the system withstood its faults.
+/// Adds the sentences that say how the system withstood its faults.
 fn add_mechanism(draft: &mut Draft, evidence: &Evidence) {
     let Evidence {
         run, finding, seen, ..
@@ -68,7 +74,7 @@ fn add_mechanism(draft: &mut Draft, evidence: &Evidence) {
     // Beyond the bound, the system's own argument would explain a safety that is not there.
     let is_lucky = matches!(finding, Finding::Unguaranteed(_)) && possible_attack(run).is_some();
     if let Some(own) = seen.own.as_ref().filter(|_| !is_lucky) {
-        // What a traitor did stands among the causes.
+        // What a traitor did is already listed among the causes.
         draft.add(own.traitors.is_empty().then(|| own.fact.clone()));
         draft.add([own.cause.clone(), own.details.clone()]);
     }
@@ -83,7 +89,7 @@ fn add_mechanism(draft: &mut Draft, evidence: &Evidence) {
     }
 }
 
-/// Adds why the good result proves less than it seems to.
+/// Adds the sentences that say why the good result proves less than it seems to.
 fn add_caveats(draft: &mut Draft, evidence: &Evidence) {
     let Evidence { run, finding, .. } = evidence;
     if let Finding::Excused(property) = finding {
@@ -111,7 +117,7 @@ fn add_caveats(draft: &mut Draft, evidence: &Evidence) {
     }
 }
 
-/// The ending of work that has waited until the correct voters alone were a quorum again.
+/// Drafts the ending of a run whose work waited until the correct voters alone were a quorum again.
 fn held_up(evidence: &Evidence, holdup: &Outage) -> Draft {
     let fields = outage_fields(&evidence.run, holdup);
     let result = say("The work had to wait from {time} to {end}.", &fields).text;
@@ -125,7 +131,7 @@ fn held_up(evidence: &Evidence, holdup: &Outage) -> Draft {
     draft
 }
 
-/// The system's own picture, or else the voters at their fewest.
+/// Returns the system's own picture, or else a picture of the voters when they were fewest.
 fn figure(
     Evidence {
         run, finding, seen, ..
@@ -138,7 +144,7 @@ fn figure(
     own.or(roll.map(Figure::Roll))
 }
 
-/// The ending of a run in which the fault at this index of the script had no effect.
+/// Drafts the ending of a run in which the fault at `index` of the script had no effect.
 fn not_attacked(evidence: &Evidence, index: usize, warning: &str) -> Draft {
     let run = &evidence.run;
     let mut draft = Draft::new(results::achieved(evidence), causes(evidence), Dated::End);
@@ -217,7 +223,7 @@ fn deposed(run: &Record) -> Option<String> {
     Some(say(template, &fields(&run.setup).node("old", *old)).text)
 }
 
-/// The sentences about the most telling change of leader.
+/// Describes the most informative change of leader.
 pub(super) fn leader_change(run: &Record) -> Vec<String> {
     let mut sentences = failover(run);
     if sentences.is_empty() {
@@ -241,7 +247,8 @@ fn disturbance(run: &Record) -> Option<String> {
     Some(say(template, &fields).text)
 }
 
-/// Says who has replaced a faulty leader. Of several changes, it counts all and tells the last.
+/// Says who has replaced a faulty leader. If there were several changes, counts them and describes
+/// the last.
 pub(super) fn failover(run: &Record) -> Vec<String> {
     let Some(first) = &run.leaders.failover else {
         return Vec::new();
@@ -270,7 +277,7 @@ pub(super) fn failover(run: &Record) -> Vec<String> {
 const LAST_CHANGE: &str =
     "The last to take over was {new}, in {term} {round}[ of height {height}] at {time}.";
 
-/// How near the run came to losing its quorum, if any voter was missing.
+/// Says how near the run came to losing its quorum, if any voter was missing.
 fn voters(run: &Record) -> Option<String> {
     // A voter that loses some of its messages is neither reachable nor absent.
     if run
@@ -304,7 +311,8 @@ fn idle_traitors(run: &Record) -> Option<String> {
     (!idle.is_empty()).then(|| say(template, &fields(&run.setup).nodes("who", &idle)).text)
 }
 
-/// What this many traitors could do to quorums of this size, beyond a bound such as n ≥ 3f + 1.
+/// Says what the run's traitors could do with its quorum sizes, if the run exceeds a bound such as
+/// n ≥ 3f + 1.
 fn possible_attack(run: &Record) -> Option<String> {
     run.exceeded_bound()
         .filter(|bound| bound.threshold.is_some())?;
@@ -317,7 +325,7 @@ fn possible_attack(run: &Record) -> Option<String> {
     let false_repliers = behaviours
         .filter(|behaviour| *behaviour == "corrupt-reply")
         .count() as u32;
-    // It takes two correct nodes to disagree.
+    // A fork needs two correct nodes that can disagree.
     let can_fork = !run.assumptions.safe() && !sizes.safe_with(traitors) && sizes.n - traitors >= 2;
     let template =
         if false_repliers >= run.assumptions.accepted_replies() && run.requests.answered > 0 {

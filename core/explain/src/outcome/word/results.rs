@@ -1,4 +1,4 @@
-//! The sentences that say how much of its work a run has done.
+//! Writes the sentences that say how much of its work a run has done.
 
 use crate::outcome::compare::Evidence;
 use crate::outcome::measure::Record;
@@ -7,8 +7,8 @@ use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::t;
 
-/// What the run has achieved. Where the stage has not yet counted all responses, the sentence says
-/// what it counts.
+/// Says what the run has achieved. If the stage has not yet counted all responses, the sentence
+/// makes clear what it counts.
 pub(super) fn achieved(Evidence { run, seen, .. }: &Evidence) -> String {
     if seen.has_later_faults && run.requests.asked > 0 {
         t!(
@@ -24,7 +24,7 @@ pub(super) fn achieved(Evidence { run, seen, .. }: &Evidence) -> String {
     }
 }
 
-/// The count of responses, for an instant at which some of them are still to come.
+/// Counts the responses of the whole run, for an instant at which some of them are still to come.
 pub(in crate::outcome) fn in_whole_run(spec: &Spec, requests: &Requests) -> String {
     let count = requests.answered;
     let asked = requests.asked;
@@ -43,7 +43,7 @@ pub(in crate::outcome) fn in_whole_run(spec: &Spec, requests: &Requests) -> Stri
     }
 }
 
-/// The result of a run without faults, which also says how long its requests took.
+/// Returns the result of a run without faults, which also says how long its requests took.
 pub(super) fn timed(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     if seen.is_ahead || seen.has_later_faults {
         return None;
@@ -75,7 +75,8 @@ pub(super) fn timed(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     })
 }
 
-/// The result of a run with requests left, which has either stalled or only run out of time.
+/// Returns the result of a run with requests left, which has either stalled or only run out of
+/// time.
 pub(super) fn unfinished(evidence: &Evidence, is_stuck: bool) -> String {
     let Evidence { run, seen, .. } = evidence;
     let count = run.requests.answered;

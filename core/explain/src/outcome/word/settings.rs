@@ -1,4 +1,4 @@
-//! Words the settings of a run in the terms in which the user entered them.
+//! Describes the settings of a run in the terms in which the user entered them.
 
 use crate::outcome::compare::factors::{Cause, role_at};
 use crate::outcome::measure::Record;
@@ -20,7 +20,7 @@ pub(super) fn percent(per_mille: i64) -> String {
     )
 }
 
-/// The paths of the settings among some causes.
+/// Returns the paths of the settings among `causes`.
 pub(super) fn paths(causes: &[Cause]) -> impl Iterator<Item = &str> {
     causes.iter().filter_map(|cause| match cause {
         Cause::Setting(path) => Some(path.as_str()),
@@ -28,7 +28,7 @@ pub(super) fn paths(causes: &[Cause]) -> impl Iterator<Item = &str> {
     })
 }
 
-/// The sentence that names a setting of the run as a cause.
+/// Returns the sentence that names the setting at `path` as a cause.
 pub(super) fn sentence(run: &Record, path: &str) -> String {
     let setup = &run.setup;
     if let Some(role) = role_at(setup, path) {
@@ -52,7 +52,8 @@ pub(super) fn sentence(run: &Record, path: &str) -> String {
     }
 }
 
-/// The values that these settings have in a replay, as a list that can follow the word "with".
+/// Lists the values that the settings among `causes` have in a replay, in a form that can follow
+/// the word "with".
 pub(super) fn values(replay: &Record, causes: &[Cause]) -> String {
     let setup = &replay.setup;
     list(&Vec::from_iter(paths(causes).map(|path| {
@@ -72,7 +73,7 @@ pub(super) fn values(replay: &Record, causes: &[Cause]) -> String {
     })))
 }
 
-/// The literature's term for the rule that a scenario removes.
+/// Returns the literature's term for the rule that a scenario removes.
 fn removed_rule(setup: &Scenario) -> Option<&'static str> {
     let removed = removable::removed(&setup.settings)?;
     let mut parameters = setup.spec.parameters.iter();
@@ -96,12 +97,12 @@ fn size(setup: &Scenario, role: usize) -> String {
     format!("{count} {}", t(noun))
 }
 
-/// The last part of a setting's path.
+/// Returns the last part of a setting's path.
 fn name(path: &str) -> &str {
     path.split_once('.').map_or(path, |(_, name)| name)
 }
 
-/// The English title of a setting, or else its name.
+/// Returns the English title of a setting, or else its name.
 pub(super) fn title<'a>(setup: &Scenario, path: &'a str) -> &'a str {
     let parameters = if path.starts_with("workload.") {
         setup.spec.workload
@@ -116,7 +117,7 @@ pub(super) fn title<'a>(setup: &Scenario, path: &'a str) -> &'a str {
         .unwrap_or(name(path))
 }
 
-/// The value of a setting, if it is short.
+/// Formats the value of a setting. Returns `None` if the value has no short form.
 pub(super) fn value(run: &Record, path: &str) -> Option<String> {
     let setup = &run.setup;
     let flag = |is_on| String::from(if is_on { t!("on") } else { t!("off") });
