@@ -12,7 +12,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 
-/// Twenty edges with a thousand keys.
+/// Returns a scenario with twenty edge caches, a thousand keys and this many GET requests.
 fn scenario(gets: u32) -> Scenario {
     const CLIENTS: u32 = 50;
     let per_client = gets / CLIENTS;
@@ -44,7 +44,8 @@ fn gets(c: &mut Criterion) {
     group.finish();
 }
 
-/// A history of ten clients: every tenth operation writes, and each read returns the latest write.
+/// Returns a history of ten clients, in which every tenth operation writes and each read returns
+/// the latest write.
 fn history(length: u64, keys: u32) -> Vec<Operation> {
     const CLIENTS: u64 = 10;
     let mut last = vec![0; keys as usize];

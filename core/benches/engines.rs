@@ -1,7 +1,7 @@
-//! Each system on the engine with all properties checked, and the same nodes on a plain binary
-//! heap.
+//! Measures the engine's overhead. Each system runs on the engine with all properties checked, and
+//! the same nodes then run on a plain binary heap.
 //!
-//! The ratio between a system's two rows is the engine's overhead.
+//! The ratio between a system's two rows is the overhead.
 
 mod allocator;
 
@@ -75,7 +75,7 @@ fn engines(c: &mut Criterion) {
     );
 }
 
-/// The successors of pBFT, with the requests of its first row.
+/// Benchmarks the successors of pBFT, with the same requests as pBFT's first row.
 fn successors(c: &mut Criterion) {
     let document = |system: &str, settings: &str| {
         format!(
@@ -88,7 +88,7 @@ fn successors(c: &mut Criterion) {
     compare_engines::<hotstuff::Node>(c, "hotstuff, basic", &basic);
 }
 
-/// The systems without clients, whose work is a setting or a script.
+/// Benchmarks the systems without clients, whose work comes from a setting or a script.
 fn algorithms(c: &mut Criterion) {
     compare_engines::<broadcast::Node>(
         c,

@@ -50,7 +50,7 @@ fn job(c: &mut Criterion) {
     group.finish();
 }
 
-/// One concurrent job per client: 99,968 tasks in all.
+/// A scenario with one concurrent job per client, and 99,968 tasks in all.
 const JOBS: &str = r#"{"protocol":"hadoop","cast":{"workers":1000,"clients":64},"until_ms":10000000,
     "settings":{"blocks":1561,"reduces":1,"heartbeat_ms":3000,"dead_after_ms":630000,
     "job_timeout_ms":600000}}"#;
@@ -71,7 +71,8 @@ fn take_snapshots(world: &mut dyn World) -> Vec<(Snapshot, Time)> {
     snapshots
 }
 
-/// Worst-case seeks: each iteration loads another snapshot and replays until just before the next.
+/// Measures worst-case seeks: each iteration loads another snapshot, and replays until just before
+/// the next.
 fn jobs(c: &mut Criterion) {
     let mut world = open(&Scenario::parse(JOBS).expect("a valid scenario"));
     let snapshots = take_snapshots(world.as_mut());

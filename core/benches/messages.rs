@@ -29,7 +29,7 @@ fn run(scenario: &Scenario, recorded: bool) -> Box<dyn World> {
     world
 }
 
-/// Messages per second by cluster size, latency model, event recording and message loss.
+/// Measures messages per second by cluster size, latency model, event recording and message loss.
 fn messages(c: &mut Criterion) {
     for (name, latency, recorded, script) in [
         ("constant", CONSTANT, false, ""),
@@ -61,7 +61,7 @@ fn messages(c: &mut Criterion) {
     }
 }
 
-/// The same runs without and with the audit.
+/// Measures the same runs without and with the audit.
 fn audit(c: &mut Criterion) {
     let mut group = c.benchmark_group("audit");
     group.sample_size(10);

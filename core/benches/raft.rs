@@ -17,7 +17,7 @@ fn scenario(nodes: u32, clients: u32, requests: u32) -> Scenario {
     Scenario::parse(&text).expect("a valid scenario")
 }
 
-/// Runs until every request is answered: heartbeats would go on for ever.
+/// Runs a scenario until every request is answered, since its heartbeats would go on for ever.
 fn run(scenario: &Scenario, responses: u64) -> Box<dyn World> {
     let mut world = open(scenario);
     let clients = scenario.servers()..scenario.total_nodes();

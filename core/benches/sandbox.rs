@@ -35,7 +35,7 @@ fn start(handler: &str) -> Process {
     process
 }
 
-/// Whether the program survives a request.
+/// Sends the program one request, and returns whether it survives.
 fn request(process: &mut Process) -> bool {
     let input = Input::Message {
         src: Address::Client(0),
@@ -44,13 +44,14 @@ fn request(process: &mut Process) -> bool {
     process.step(input, Now::default()).failure.is_none()
 }
 
-/// Makes [`STEPS`] requests of a new server.
+/// Starts a new server, and sends it [`STEPS`] requests.
 fn serve(handler: &str) {
     let mut process = start(handler);
     assert!((0..STEPS).all(|_| request(&mut process)));
 }
 
-/// Does `work` with a host, on a new thread, since each thread keeps the instances that it has made.
+/// Runs `work` with the given JavaScript host. Uses a new thread, since each thread keeps the
+/// instances that it has made.
 fn on_host<T: Send>(host: fn() -> Rc<dyn Host>, work: impl FnOnce() -> T + Send) -> T {
     let hosted = || {
         quorumscope_sandbox::install(host());
@@ -59,7 +60,7 @@ fn on_host<T: Send>(host: fn() -> Rc<dyn Host>, work: impl FnOnce() -> T + Send)
     std::thread::scope(|scope| scope.spawn(hosted).join()).expect("the work ends")
 }
 
-/// Prints how long compiling takes, and how many times as fast wasmtime then is.
+/// Prints how long wasmtime takes to compile, and how many times as fast it then runs.
 #[cfg(feature = "jit")]
 #[expect(clippy::disallowed_types, reason = "a benchmark reads the clock")]
 fn compare_hosts() {

@@ -9,7 +9,8 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 
-/// Servers at 80 % utilization, with Poisson arrivals and exponential service times.
+/// Returns a scenario of servers at 80 % utilisation, with Poisson arrivals and exponential service
+/// times.
 fn scenario(servers: u32, policy: &str, requests: u32) -> Scenario {
     const CLIENTS: u32 = 50;
     let per_client = requests / CLIENTS;
@@ -30,7 +31,7 @@ fn run(scenario: &Scenario) -> Box<dyn World> {
     world
 }
 
-/// Events per second, by policy and number of servers.
+/// Measures events per second, by policy and number of servers.
 fn events(c: &mut Criterion) {
     let mut group = c.benchmark_group("service/events");
     group.sample_size(10);

@@ -1,4 +1,4 @@
-//! The cost of saving and restoring a snapshot.
+//! Measures the cost of saving and restoring a snapshot of a run.
 
 mod allocator;
 
@@ -17,7 +17,7 @@ fn world(nodes: u32) -> Box<dyn World> {
     world
 }
 
-/// Save, load, and 50,000 steps from a snapshot, by cluster size.
+/// Measures saving, loading, and 50,000 steps from a snapshot, by cluster size.
 fn travel(c: &mut Criterion) {
     let mut group = c.benchmark_group("travel");
     group.sample_size(10);

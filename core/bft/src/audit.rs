@@ -1,11 +1,15 @@
-//! The names of the requests behind the digests in an audit's statements.
+//! Names the requests behind the digests that appear in an audit.
+//!
+//! An audit examines the statements that nodes have sent, and a statement identifies a batch of
+//! requests only by its digest. The functions here turn a digest back into a name for the reader.
 
 use crate::request::{NULL, hex};
 use quorumscope_engine::audit::Audit;
 use quorumscope_engine::model::protocol::value_name;
 use quorumscope_engine::t;
 
-/// The requests behind a digest as reports name them, or the digest if no proposal has had it.
+/// Returns the name that reports use for the requests with this digest, or the digest in
+/// hexadecimal if no proposal has carried it.
 #[must_use]
 pub fn name_of(audit: &Audit<'_>, digest: u64) -> String {
     match audit.requests(digest) {
@@ -15,7 +19,8 @@ pub fn name_of(audit: &Audit<'_>, digest: u64) -> String {
     }
 }
 
-/// The same name for a sentence, in which a digest would tell the reader nothing.
+/// Like [`name_of`], but for use in a sentence. An unknown digest would tell the reader nothing
+/// there, so it becomes "an unknown request".
 #[must_use]
 pub fn phrase_of(audit: &Audit<'_>, digest: u64) -> String {
     if digest == NULL || audit.requests(digest).is_some() {

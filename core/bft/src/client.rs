@@ -1,5 +1,8 @@
-//! The client of a protocol whose leader rotates: it sends each request to all servers, again at
-//! each timeout, and accepts f + 1 matching replies.
+//! The client for protocols whose leader rotates.
+//!
+//! The client does not track who leads. Instead, it sends each request to all servers, and sends it
+//! again after every timeout. The client accepts a result once f + 1 servers have replied with it,
+//! because at least one of those servers is correct.
 
 use crate::node::{Node, Server, ServiceClient};
 use crate::request::request_label;
@@ -19,7 +22,7 @@ pub trait Replicated: Server {
     const RETRY: Self::Timer;
     /// The rule that sends a request.
     const SEND_REQUEST: &'static Rule;
-    /// The rule that sends it again.
+    /// The rule that sends a request again after a timeout.
     const RESEND_REQUEST: &'static Rule;
     /// The rule that accepts a result.
     const ACCEPT_REPLY: &'static Rule;
@@ -27,14 +30,14 @@ pub trait Replicated: Server {
     /// Returns how long a client waits before it sends a request again.
     fn client_timeout(settings: &Self::Settings) -> Span;
 
-    /// The message that carries a request.
+    /// Returns the message that carries a request.
     fn request(op: Op) -> Self::Msg;
 
-    /// The request and its result, if this message is a reply.
+    /// Returns the request and its result, if this message is a reply.
     fn reply_in(msg: &Self::Msg) -> Option<(Op, u64)>;
 }
 
-/// A client of the service: one request at a time.
+/// A client of the service, which has one request outstanding at a time.
 #[derive(Clone, Debug)]
 pub struct Client {
     membership: Membership,
@@ -50,24 +53,28 @@ impl Client {
         &self.session
     }
 
+    /// Sends the next queued request, unless a request is still outstanding.
     fn send_next<S: Replicated>(&mut self, out: &mut Out<Node<S>>) {
         if let Some(op) = self.session.begin_next() {
             self.send(op, S::SEND_REQUEST, out);
         }
     }
 
+    /// Sends a request to all servers, and starts the timer for sending it again.
     fn send<S: Replicated>(&self, op: Op, rule: &'static Rule, out: &mut Out<Node<S>>) {
         out.record_rule(rule, request_label(op));
         out.multicast(S::request(op));
         out.set_timer(S::RETRY, self.timeout);
     }
 
+    /// Counts a reply to the outstanding request, and accepts the result once f + 1 servers agree.
     fn on_reply<S: Replicated>(
         &mut self,
         from: AuthenticatedSender,
         result: u64,
         out: &mut Out<Node<S>>,
     ) {
+        // Only servers may reply, and they have the IDs below n.
         if u32::from(from.sender().0) >= self.quorums.n {
             return;
         }
@@ -128,6 +135,7 @@ impl<S: Replicated> Sequential<Node<S>> for Client {
                 Some((op, result)) if self.session.awaits(op) => self.on_reply(from, result, out),
                 _ => {}
             },
+            // A request at time 0 arrives before `Start`, and must not be sent twice.
             Input::Start if self.session.has_sent() => {}
             Input::Start | Input::Timer(_) => {
                 if let Some(op) = self.session.retry() {

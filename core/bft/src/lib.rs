@@ -1,11 +1,12 @@
-//! What the protocols for Byzantine state machine replication share: requests, the replicated
-//! service, the client, the node that is a server or a client, and the parts of their pictures and
-//! explanations that are about these.
+//! Code that the Byzantine replication protocols (pBFT, Tendermint and HotStuff) share.
 //!
-//! The protocols differ in how they order requests. Their properties are the engine's
+//! These protocols differ in how they order requests, but the rest is the same: clients send
+//! requests, every replica executes them on its own copy of a service, and a client accepts a
+//! result once enough replies match. This crate provides those parts, and the pictures and
+//! explanations that go with them. The protocols' properties are the engine's
 //! `check::common_properties`.
 //!
-//! This crate is internal.
+//! Start with [`node`], which defines what a protocol must implement. This crate is internal.
 
 pub mod audit;
 pub mod client;

@@ -114,7 +114,8 @@ pub trait Server: Clone + Debug + 'static {
     fn before_twin_step(&mut self, input: &Input<'_, Node<Self>>, out: &mut Out<Node<Self>>);
 }
 
-/// One identity of a client of the servers `S`, which has one request outstanding at a time.
+/// A client identity of the protocol whose replicas are of type `S`. Each identity has one request
+/// outstanding at a time, so a client node uses several identities to send concurrent requests.
 pub trait ServiceClient<S: Server>: Sequential<Node<S>> + Debug + 'static {
     /// Creates a client in its initial state.
     fn new(context: NodeContext<S::Settings>) -> Self;
@@ -142,7 +143,8 @@ impl<S: Server> Node<S> {
         self.replica().map(S::service)
     }
 
-    /// Returns the session that a client's card is about: the one with the oldest request.
+    /// Returns the session that a client's card shows, which is the session with the oldest
+    /// request.
     pub(crate) fn session(&self) -> Option<&Session> {
         match self {
             Self::Replica(_) => None,

@@ -1,4 +1,8 @@
-//! The experiment that crashes the leader, and the scenario edits behind those with traitors.
+//! Building blocks for the experiments that a protocol's overview offers.
+//!
+//! An experiment is a ready-made change to the current run, such as crashing the leader or adding a
+//! traitor. The functions that edit a scenario return `None` when their experiment does not apply
+//! to it.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::attack::Attacks;
@@ -10,7 +14,8 @@ use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::json;
 
-/// Crashes the leader while requests are left, so that another takes over.
+/// Returns the experiment that crashes the leader while requests remain, so that another server
+/// must take over.
 #[must_use]
 pub const fn crash_leader(title: &'static str) -> Experiment {
     Experiment::inject(title, |_| Some(json!({ "do": "crash", "node": "leader" })))
@@ -21,8 +26,7 @@ pub const fn crash_leader(title: &'static str) -> Experiment {
         )
 }
 
-/// The scenario whose only faults are these traitors. A preset may have all its requests in its
-/// script, which is cleared, so each client then gets one request for the traitors to act on.
+/// Returns a copy of the scenario whose only faults are `count` traitors with this behaviour.
 fn with_only_traitors(
     attacks: &Attacks,
     scenario: &Scenario,
@@ -30,19 +34,22 @@ fn with_only_traitors(
     behaviour: &str,
 ) -> Scenario {
     let mut changed = attacks.with_only_traitors(scenario, count, behaviour);
+    // A preset may have all its requests in its script, which has just been cleared. Each client
+    // then gets one request for the traitors to act on.
     if changed.workload.number(REQUESTS.name) == Some(0) {
         changed.workload.0.insert(REQUESTS.name, Value::Number(1));
     }
     changed
 }
 
-/// The visitor chooses the messages of one traitor.
+/// Returns the scenario in which the visitor chooses the messages of one traitor.
 #[must_use]
 pub fn played_traitor(attacks: &Attacks, scenario: &Scenario) -> Scenario {
     with_only_traitors(attacks, scenario, 1, "puppet")
 }
 
-/// The first leader is two-faced, unless it lies already.
+/// Returns the scenario in which the first leader is two-faced, or `None` if that leader already
+/// lies.
 #[must_use]
 pub fn lying_leader(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> {
     let behaviour = scenario.behaviour_of(NodeId(0), Time::ZERO);
@@ -50,8 +57,11 @@ pub fn lying_leader(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> 
     (!lies).then(|| with_only_traitors(attacks, scenario, 1, "two-faced"))
 }
 
-/// As many servers are two-faced as two quorums share, unless there are that many traitors, or
-/// fewer than two honest servers would be left to disagree.
+/// Returns the scenario with as many two-faced servers as two quorums share, which is enough to
+/// break agreement.
+///
+/// Returns `None` if there are already that many traitors, or if fewer than two honest servers
+/// would be left to disagree.
 #[must_use]
 pub fn too_many_traitors(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> {
     let overlap = scenario.votes().overlap().max(1);
@@ -60,7 +70,8 @@ pub fn too_many_traitors(attacks: &Attacks, scenario: &Scenario) -> Option<Scena
         .then(|| with_only_traitors(attacks, scenario, overlap as usize, "two-faced"))
 }
 
-/// There are 3f + 1 servers for the f traitors, if that is more than now.
+/// Returns the scenario with 3f + 1 servers for its f traitors. Returns `None` if there are already
+/// enough servers, or if the system does not allow that many.
 #[must_use]
 pub fn enough_servers(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> {
     let needed = u16::try_from(3 * byzantine_count(scenario) + 1).ok()?;

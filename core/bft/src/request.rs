@@ -1,4 +1,8 @@
-//! Requests, batches and their digests.
+//! Batches of requests, and the digests that identify them.
+//!
+//! A leader proposes a batch, and votes and labels refer to the batch by its digest. The simulator
+//! uses no real cryptography: a digest is a 64-bit hash, and a field of the request records whether
+//! its signature would verify.
 
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::protocol::{Label, Op};
@@ -10,7 +14,7 @@ pub type Batch = Rc<[Op]>;
 /// The digest of the empty batch.
 pub const NULL: u64 = 0;
 
-/// The digest of a batch; [`NULL`] if it is empty.
+/// Returns the digest of a batch, which is [`NULL`] for the empty batch.
 #[inline]
 #[must_use]
 pub fn digest(batch: &[Op]) -> u64 {
@@ -18,7 +22,7 @@ pub fn digest(batch: &[Op]) -> u64 {
     batch.iter().fold(NULL, fold)
 }
 
-/// The digest of one request: never 0.
+/// Returns the digest of one request, which is never 0.
 #[inline]
 #[must_use]
 pub const fn op_digest(op: Op) -> u64 {
@@ -27,7 +31,8 @@ pub const fn op_digest(op: Op) -> u64 {
     mix((name ^ tampering).wrapping_add(0x5EED)) | 1
 }
 
-/// The requests as a Byzantine server alters them. It cannot sign them for their clients.
+/// Returns the requests as a Byzantine server alters them. The server cannot sign for their
+/// clients, so the altered requests fail [`is_authentic`].
 #[must_use]
 pub fn altered(batch: &[Op]) -> Batch {
     let alter = |op: &Op| Op {
@@ -38,20 +43,21 @@ pub fn altered(batch: &[Op]) -> Batch {
     batch.iter().map(alter).collect()
 }
 
-/// Whether every request has its client's signature.
+/// Returns whether every request has its client's signature.
 #[inline]
 #[must_use]
 pub fn is_authentic(batch: &[Op]) -> bool {
     batch.iter().all(|op| op.unverified_by == 0)
 }
 
-/// The wrong result on which all Byzantine servers agree.
+/// Returns the wrong result on which all Byzantine servers agree.
 #[must_use]
 pub const fn false_result(op: Op) -> u64 {
     op_digest(op).rotate_left(13)
 }
 
-/// The label of a request, and of the rules that handle it.
+/// Returns the label that identifies a request in the trace, both on messages and on the rules that
+/// handle the request.
 #[inline]
 #[must_use]
 pub const fn request_label(op: Op) -> Label {
@@ -62,7 +68,7 @@ pub const fn request_label(op: Op) -> Label {
     }
 }
 
-/// A digest as reports print it.
+/// Formats a digest as reports print it.
 #[must_use]
 pub fn hex(digest: u64) -> String {
     format!("{digest:016x}")

@@ -1,4 +1,13 @@
-//! The replicated service, with the stored replies that make execution at most once.
+//! The service that the servers replicate.
+//!
+//! Every server applies the ordered requests to its own [`Service`]. The state is a hash chain of
+//! the executed writes, so servers that execute different writes, or the same writes in a different
+//! order, end up in different states. In a run that stores keys, the service also holds a key-value
+//! [`Store`].
+//!
+//! Clients send a request again after a timeout, so the same request may be ordered twice. The
+//! service therefore keeps its last reply to each client, which lets it execute each request at
+//! most once.
 
 use crate::request::{Batch, false_result, op_digest};
 use crate::spec::OLD_VALUE;
@@ -9,14 +18,14 @@ use quorumscope_engine::model::protocol::{NodeContext, Op, Results};
 /// The stored reply to a client's last executed request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LastReply {
-    /// Timestamp of the last request executed.
+    /// The number of the last executed request, which serves as its timestamp.
     pub number: u32,
-    /// Its result.
+    /// The result of that request.
     pub result: u64,
 }
 
-/// One server's copy of the service. A request returns the state after it, or, in a run that
-/// stores keys, the value of its key.
+/// A server's copy of the service. The result of a request is the state after its execution or, in
+/// a run that stores keys, the value of its key.
 #[derive(Clone, Debug)]
 pub struct Service {
     /// A hash chain of the executed writes.
@@ -33,7 +42,7 @@ pub struct Service {
 }
 
 impl Service {
-    /// The initial state.
+    /// Creates the service in its initial state.
     #[must_use]
     pub fn new<S>(context: &NodeContext<S>) -> Self {
         let concurrency = usize::from(context.concurrency());
@@ -50,7 +59,8 @@ impl Service {
         }
     }
 
-    /// The index of a request's client identity in `last_replies`; `None` if it is no client.
+    /// Returns the index in `last_replies` of the client identity that sent a request, or `None` if
+    /// the sender is not a client.
     #[inline]
     #[must_use]
     pub fn client_index(&self, op: Op) -> Option<usize> {
@@ -59,7 +69,7 @@ impl Service {
         (index < self.last_replies.len()).then_some(index)
     }
 
-    /// Whether a request of a known client has not been executed yet.
+    /// Returns whether a request comes from a known client and has not been executed yet.
     #[inline]
     #[must_use]
     pub fn is_unexecuted(&self, op: Op) -> bool {
@@ -67,7 +77,7 @@ impl Service {
             .is_some_and(|client| self.last_replies[client].number < op.number)
     }
 
-    /// The result of a request, if it is the last one that was executed for its client.
+    /// Returns the result of a request, if it is the last request that was executed for its client.
     #[inline]
     #[must_use]
     pub fn stored_reply(&self, op: Op) -> Option<u64> {
@@ -75,8 +85,10 @@ impl Service {
         (last.number == op.number).then_some(last.result)
     }
 
-    /// Filters a batch for at-most-once execution: keeps requests of known clients whose timestamp
-    /// exceeds that client's last one, in `last_replies` and earlier in the batch.
+    /// Returns the requests of a batch that still need to be executed.
+    ///
+    /// A request is kept if its client is known, and if its timestamp is newer than both that
+    /// client's last executed request and the client's earlier requests in the batch.
     #[must_use]
     pub fn unexecuted(&self, batch: &Batch) -> Batch {
         let is_new = |(index, op): (usize, &Op)| {
@@ -108,7 +120,7 @@ impl Service {
         result
     }
 
-    /// The result of a read in the present state.
+    /// Returns the result that a read has in the current state.
     #[must_use]
     pub fn read(&self, op: Op) -> u64 {
         if self.stores_keys {
@@ -118,7 +130,7 @@ impl Service {
         }
     }
 
-    /// The results that these requests would have, computed on a copy.
+    /// Returns the results that these requests would have, without changing the service.
     pub fn preview(&self, ops: &[Op]) -> impl Iterator<Item = (Op, u64)> {
         let mut state = self.state;
         let mut store = self.stores_keys.then(|| self.store.clone());
@@ -135,7 +147,7 @@ impl Service {
     }
 }
 
-/// Changes the state by one request, and returns the result.
+/// Applies one request to the state and to the store, if there is one, and returns the result.
 #[inline]
 fn perform(state: &mut u64, store: Option<&mut Store>, op: Op) -> u64 {
     *state = next_state(*state, op);
@@ -149,8 +161,10 @@ fn perform(state: &mut u64, store: Option<&mut Store>, op: Op) -> u64 {
     result
 }
 
-/// What a Byzantine server replies in place of `result`: an invented result, or for the choice
-/// [`OLD_VALUE`] the value that the last write replaced. Only a read of a written key has that.
+/// Returns what a Byzantine server replies in place of `result`.
+///
+/// The reply is an invented result, unless `choice` is [`OLD_VALUE`]. That choice gives the value
+/// that the last write replaced, and returns `None` unless `op` is a read of a written key.
 #[must_use]
 pub fn wrong_result(liar: &Service, choice: &str, op: Op, result: u64) -> Option<u64> {
     if choice != OLD_VALUE {
@@ -160,8 +174,8 @@ pub fn wrong_result(liar: &Service, choice: &str, op: Op, result: u64) -> Option
     (op.read && entry.write == result).then_some(entry.overwritten)
 }
 
-/// The state after `op`: a hash chain, so it depends on the order of writes. Reads do not change
-/// it.
+/// Returns the state after `op`. The state is a hash chain, so it depends on the order of the
+/// writes. Reads do not change it.
 #[inline]
 #[must_use]
 pub const fn next_state(state: u64, op: Op) -> u64 {
@@ -172,8 +186,8 @@ pub const fn next_state(state: u64, op: Op) -> u64 {
     }
 }
 
-/// Appends a request to a server's pending ones, in place of its session's older ones. Returns
-/// false if it is there already.
+/// Appends a request to a server's pending requests, and removes older requests of the same
+/// session. Returns `false` if the request is already pending.
 #[inline]
 pub fn enqueue(pending: &mut Vec<Op>, op: Op) -> bool {
     let session = op.session();

@@ -1,4 +1,8 @@
-//! What every client keeps: its requests, one of them outstanding, and the replies to that one.
+//! The bookkeeping that the clients of all protocols share.
+//!
+//! A [`Session`] queues a client's requests, keeps one of them outstanding, and groups the replies
+//! to that request by their result. The protocol's client owns the session, and decides where to
+//! send a request and how many matching replies are enough.
 
 use crate::request::hex;
 use quorumscope_engine::check::common_properties::{describe_write, write_of};
@@ -10,13 +14,18 @@ use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{t, text};
 use std::collections::VecDeque;
 
-/// A client's requests and replies. It sends nothing: its owner decides where requests go.
+/// A client's requests and the replies to them. A session sends no messages itself.
 #[derive(Clone, Debug, Default)]
 pub struct Session {
+    /// The outstanding request.
     current: Option<Op>,
+    /// The requests that wait to be sent, oldest first.
     queue: VecDeque<Op>,
+    /// The replies to the outstanding request, grouped by result.
     replies: Vec<Replies>,
+    /// The number of requests that have been answered.
     answered: u64,
+    /// How often the latest request has been sent since the client started.
     attempts: u32,
     stores_keys: bool,
     /// How the last request was answered, in a run that stores keys.
@@ -54,14 +63,14 @@ pub struct Tally {
 pub struct Replies {
     /// The result.
     pub result: u64,
-    /// Those that had committed the request.
+    /// The servers that had committed the request when they replied.
     pub committed: Voters,
-    /// Those, and the ones that replied tentatively.
+    /// All servers that replied with this result, including those that replied tentatively.
     pub all: Voters,
 }
 
 impl Session {
-    /// A session without requests.
+    /// Creates a session without requests.
     #[must_use]
     pub fn new<S>(context: &NodeContext<S>) -> Self {
         Self {
@@ -76,28 +85,30 @@ impl Session {
         self.queue.push_back(op);
     }
 
-    /// The outstanding request.
+    /// Returns the outstanding request.
     #[inline]
     #[must_use]
     pub const fn current(&self) -> Option<Op> {
         self.current
     }
 
-    /// Whether a reply to `op` is for the outstanding request.
+    /// Returns whether `op` is the outstanding request.
     #[inline]
     #[must_use]
     pub fn awaits(&self, op: Op) -> bool {
         self.current.is_some_and(|mine| mine.number == op.number)
     }
 
-    /// Whether a request was sent since the last start. One at time 0 precedes `Input::Start`.
+    /// Returns whether a request has been sent since the client last started. A request at time 0
+    /// is sent before `Input::Start` arrives.
     #[inline]
     #[must_use]
     pub const fn has_sent(&self) -> bool {
         self.attempts > 0
     }
 
-    /// The next request to send, if none is outstanding.
+    /// Makes the next queued request the outstanding one, and returns it. Returns `None` if the
+    /// queue is empty or a request is still outstanding.
     #[inline]
     pub fn begin_next(&mut self) -> Option<Op> {
         if self.current.is_some() {
@@ -108,13 +119,14 @@ impl Session {
         self.current
     }
 
-    /// The outstanding request, to be sent again.
+    /// Counts another attempt to send the outstanding request, and returns that request.
     pub fn retry(&mut self) -> Option<Op> {
         self.attempts += u32::from(self.current.is_some());
         self.current
     }
 
-    /// Counts a reply to the outstanding request, and returns all that have its result.
+    /// Counts a reply to the outstanding request, and returns all replies that have the same
+    /// result.
     #[inline]
     pub fn count(&mut self, from: AuthenticatedSender, result: u64, tentative: bool) -> &Replies {
         let known = self.replies.iter().position(|reply| reply.result == result);
@@ -134,7 +146,7 @@ impl Session {
         matching
     }
 
-    /// The replies to the outstanding request, or else to the last one.
+    /// Returns the replies to the outstanding request, or else to the last answered request.
     #[must_use]
     pub fn tally(&self) -> Option<Tally> {
         let open = self.current.map(|op| Tally {
@@ -164,7 +176,7 @@ impl Session {
         open.or(self.accepted)
     }
 
-    /// Ends the outstanding request with this result, and returns it.
+    /// Accepts a result for the outstanding request, and returns that request.
     #[inline]
     pub fn finish(&mut self, result: u64) -> Option<Op> {
         let op = self.current.take()?;
@@ -187,7 +199,8 @@ impl Session {
         Some(op)
     }
 
-    /// The session after a restart. Its requests survive unless the disk is lost.
+    /// Returns the session after a restart. The requests survive unless the disk is lost, but the
+    /// replies to the outstanding request do not.
     #[must_use]
     pub fn rebooted(&self, kept: DiskState) -> Self {
         match kept {
@@ -204,7 +217,7 @@ impl Session {
         }
     }
 
-    /// The summary of a client that needs this many matching replies.
+    /// Returns the summary of a client that needs `needed` matching replies.
     #[must_use]
     pub fn summary(&self, needed: u32) -> NodeSummary {
         let best = self.leading_replies().map(|reply| reply.all.count());
@@ -225,7 +238,8 @@ impl Session {
         }
     }
 
-    /// The details of a client with this summary: its requests, and who has replied what.
+    /// Returns what the client's inspector shows: the summary, the waiting requests, and which
+    /// servers have replied with which result.
     #[must_use]
     pub fn details(&self, summary: NodeSummary, membership: Membership) -> NodeDetails {
         let waiting = self.current.iter().chain(&self.queue);

@@ -1,5 +1,8 @@
-//! Parts of a `Spec`: message kinds, and the lies that every protocol with proposals and votes can
-//! tell. `Protocol::false_messages` gets the names of the lies.
+//! The parts of a `Spec` that the protocols share: workload settings and Byzantine behaviours.
+//!
+//! The behaviours are lies that any protocol with proposals and votes can tell. A behaviour only
+//! names its lie. The protocol receives that name in `Protocol::false_messages`, and builds the
+//! false messages itself.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};
@@ -22,7 +25,7 @@ pub const WORKLOAD: &[Parameter] = &[
     REQUEST_BYTES,
 ];
 
-/// Equivocation: a leader sends every recipient two conflicting proposals.
+/// Returns the behaviour in which a leader sends every recipient two conflicting proposals.
 #[must_use]
 pub const fn equivocate(description: &'static str) -> Behaviour {
     Behaviour::new("equivocate", |scope| {
@@ -34,7 +37,7 @@ pub const fn equivocate(description: &'static str) -> Behaviour {
     .parameters(&[TO, PER_MILLE])
 }
 
-/// A server votes for two conflicting values.
+/// Returns the behaviour in which a server votes for two conflicting values.
 #[must_use]
 pub const fn double_vote(description: &'static str) -> Behaviour {
     Behaviour::new("double-vote", |scope| {
@@ -49,10 +52,10 @@ pub const fn double_vote(description: &'static str) -> Behaviour {
 /// The name of the lie that answers a read with the value before the last write.
 pub const OLD_VALUE: &str = "old-value";
 
-/// That lie, for one reply.
+/// The choice that makes a manually controlled node tell the [`OLD_VALUE`] lie in one reply.
 pub const OLD_VALUE_CHOICE: Choice = Choice::new(OLD_VALUE, "a reply with the old value");
 
-/// Which wrong result [`CORRUPT_REPLY`] gives.
+/// The parameter that selects which wrong result [`CORRUPT_REPLY`] gives.
 pub const RESULT: Parameter = Parameter::new(
     "result",
     ParameterType::Choice(&[INVENTED, OLD_VALUE]),
@@ -69,15 +72,15 @@ const INVENTED: &str = "invented-result";
 pub mod phrases {
     use quorumscope_engine::text;
 
-    /// The parameter.
+    /// The phrase for the parameter itself.
     pub const RESULT: (&str, &str) = (super::RESULT.name, text!("with the {value}"));
-    /// Its default.
+    /// The phrase for the default value, an invented result.
     pub const INVENTED: (&str, &str) = (super::INVENTED, text!("invented result"));
-    /// Its other value.
+    /// The phrase for the other value, the value before the last write.
     pub const OLD_VALUE: (&str, &str) = (super::OLD_VALUE, text!("old value"));
 }
 
-/// A server gives clients a [wrong result](crate::service::wrong_result).
+/// The behaviour in which a server gives clients a [wrong result](crate::service::wrong_result).
 pub const CORRUPT_REPLY: Behaviour = Behaviour::new("corrupt-reply", |scope| {
     let lie = match scope.args.name(RESULT.name) {
         Some(OLD_VALUE) => OLD_VALUE,
@@ -90,14 +93,14 @@ pub const CORRUPT_REPLY: Behaviour = Behaviour::new("corrupt-reply", |scope| {
 .description("Replies to clients with a wrong result.")
 .parameters(&[TO, PER_MILLE, RESULT]);
 
-/// A server proposes although another one leads.
+/// The behaviour in which a server proposes although another server is the leader.
 pub const OUT_OF_TURN: Behaviour = Behaviour::strategy("out-of-turn")
     .title("Proposal out of turn")
     .misdeed("{Who} {who:was a traitor|were traitors} and proposed out of turn.")
     .description("Proposes an empty block whenever it is another node's turn.")
     .nodes(NodeFilter::Serving);
 
-/// A leader proposes [altered](crate::request::altered) requests.
+/// The behaviour in which a leader proposes [altered](crate::request::altered) requests.
 pub const INVALID_BLOCK: Behaviour = Behaviour::strategy("invalid-block")
     .title("Invalid block")
     .misdeed(

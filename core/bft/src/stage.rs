@@ -1,4 +1,8 @@
-//! Requests and clients on the stage, which look the same in every protocol.
+//! Describes how requests and clients appear on the stage.
+//!
+//! A request has the same short name, such as `m3`, and the same colour in every protocol and in
+//! every picture. This module derives both from the request's number, and builds the card of a
+//! client. The submodules add the rings of votes, and the values of a run that stores keys.
 
 pub mod rings;
 pub mod stored;
@@ -17,17 +21,20 @@ use quorumscope_engine::trace::Transit;
 use quorumscope_engine::trace::event_log::{EventLog, Executed};
 use quorumscope_engine::world::World;
 
-/// Stands for every digest that no proposal had, since a faulty server can invent any number.
+/// The placeholder for every digest that no proposal has carried. All such digests share one
+/// placeholder, because a faulty server can invent any number of them.
 pub const INVENTED: u64 = u64::MAX;
 
-/// The name of such a digest.
+/// Returns the name that is shown for an [`INVENTED`] digest.
 #[must_use]
 pub fn forged() -> &'static str {
     t!("forged")
 }
 
-/// A request in a few characters, numbered across all clients: `m3`. A conflicting request with the
-/// same timestamp is `m3b`, a batch of three that starts with it `m3+2`, and no request `empty`.
+/// Returns a short name for a batch, or `empty` if the batch has no requests.
+///
+/// Requests are numbered across all clients, as in `m3`. A conflicting request with the same
+/// timestamp is `m3b`, and a batch of three that starts with `m3` is `m3+2`.
 #[must_use]
 pub fn batch_name(world: &dyn World, batch: &[Op], empty: &str) -> String {
     let Some((op, others)) = batch.split_first() else {
@@ -40,7 +47,8 @@ pub fn batch_name(world: &dyn World, batch: &[Op], empty: &str) -> String {
     }
 }
 
-/// The colour of a batch in all pictures: that of its first request, or grey if it is empty.
+/// Returns the colour of a batch in all pictures: the colour of its first request, or grey if the
+/// batch is empty.
 #[must_use]
 pub fn batch_hue(world: &dyn World, batch: &[Op]) -> Hue {
     (batch.first()).map_or(Hue::SLATE, |op| request_hue(Operations::of(world), *op))
@@ -50,7 +58,7 @@ fn request_hue(names: Operations<'_>, op: Op) -> Hue {
     Hue::of_request(names.value(op.client, op.number) + u64::from(op.variant))
 }
 
-/// The colour of the request that a message is about, for `Spec::value_hue`.
+/// Returns the colour of the request that a message is about, for `Spec::value_hue`.
 #[must_use]
 pub fn message_hue(scenario: &Scenario, log: &EventLog, transit: &Transit) -> Option<Hue> {
     let names = Operations::new(scenario, Some(log));
@@ -60,8 +68,8 @@ pub fn message_hue(scenario: &Scenario, log: &EventLog, transit: &Transit) -> Op
     Some(request_hue(names, names.carried(transit)?))
 }
 
-/// The rank and the name of the batch with this digest, for `Values::name`. Requests rank by their
-/// number, before the empty batch and invented digests.
+/// Returns the rank and the name of the batch with this digest, for `Values::name`. Requests rank
+/// by their number, before the empty batch and invented digests.
 #[must_use]
 pub fn ranked_name(world: &dyn World, digest: u64, empty: &str) -> (u64, Text) {
     let batch = match world.event_log().value(digest) {
@@ -75,7 +83,8 @@ pub fn ranked_name(world: &dyn World, digest: u64, empty: &str) -> (u64, Text) {
     (rank, batch_name(world, batch, empty).into())
 }
 
-/// The value that a proposal or a vote with this digest states, for `Values::stated`.
+/// Returns the value that a proposal or a vote with this digest states, for `Values::stated`. Every
+/// unknown digest maps to [`INVENTED`].
 #[must_use]
 pub fn stated_value(log: &EventLog, digest: u64) -> u64 {
     if digest == NULL || log.value(digest).is_some() {
@@ -85,22 +94,25 @@ pub fn stated_value(log: &EventLog, digest: u64) -> u64 {
     }
 }
 
-/// The execution by the node with this index in a violation of agreement.
+/// Finds one of the conflicting executions in a violation of agreement. `index` selects the node
+/// and the value from the witness.
 #[must_use]
 pub fn execution<'a>(log: &'a EventLog, witness: &Witness, index: usize) -> Option<&'a Executed> {
     let executed = log.executed[witness.nodes.get(index)?.index()].iter();
-    let mut executed = executed.take_while(|it| it.at <= witness.at);
+    let mut executed = executed.take_while(|entry| entry.at <= witness.at);
     let value = witness.values.get(index)?;
-    executed.find(|it| it.sequence == witness.sequence && value_name(&it.ops) == *value)
+    executed.find(|entry| entry.sequence == witness.sequence && value_name(&entry.ops) == *value)
 }
 
-/// The gauge of votes towards a quorum; it shows `text` while the node counts no votes.
+/// Returns the gauge that shows a node's votes towards a quorum. The gauge shows `text` instead
+/// while the node is down or counts no votes.
 #[must_use]
 pub fn vote_gauge(world: &dyn World, node: NodeId, text: Text) -> Row {
-    /// The gauge has a mark for each of so many votes, which can be counted at a glance.
+    /// The most votes whose marks on the gauge can be counted at a glance.
     const MAX_COUNTABLE: u32 = 5;
     let mut row = world.votes_row(node);
-    // A narrow card then has better use for its text: which votes these are.
+    // When the marks already show the count, a narrow card uses its text to say which kind of votes
+    // these are.
     if let (Row::Arc { of, text, .. }, Some(votes)) = (&mut row, world.summary(node).votes)
         && *of <= MAX_COUNTABLE
     {
@@ -117,7 +129,7 @@ pub fn vote_gauge(world: &dyn World, node: NodeId, text: Text) -> Row {
     }
 }
 
-/// The matching replies that a client holds, and its latest request.
+/// Returns a client's card, which shows its matching replies and its latest request.
 #[must_use]
 pub fn client_card(world: &dyn World, node: NodeId) -> Card {
     let mut card = world.default_card(node);
@@ -136,8 +148,8 @@ pub fn client_card(world: &dyn World, node: NodeId) -> Card {
     card
 }
 
-/// The rank and the name of a digest in the tables of transcripts. Requests rank by their number,
-/// before the empty batch and digests that no proposal has had.
+/// Returns the rank and the name of a digest in the tables of transcripts. Requests rank by their
+/// number, before the empty batch and digests that no proposal has carried.
 #[must_use]
 pub fn ranked(world: &dyn World, audit: &Audit<'_>, digest: u64, empty: &str) -> (u64, String) {
     const NULL_RANK: u64 = 1 << 62;
@@ -152,7 +164,7 @@ pub fn ranked(world: &dyn World, audit: &Audit<'_>, digest: u64, empty: &str) ->
     }
 }
 
-/// A client's latest request, filled by the matching replies.
+/// Returns a client's main value: its latest request, which fills up as matching replies arrive.
 #[must_use]
 pub fn client_main_value(world: &dyn World, node: NodeId) -> MainValue {
     let mut main_value = MainValue::of_row(latest_request(world, node));
@@ -164,6 +176,7 @@ pub fn client_main_value(world: &dyn World, node: NodeId) -> MainValue {
     main_value
 }
 
+/// Returns a row that shows the client's outstanding request, or else its last answered request.
 fn latest_request(world: &dyn World, node: NodeId) -> Row {
     let summary = world.summary(node);
     let waits = summary.slot > 0;

@@ -1,4 +1,7 @@
-//! The key-value map of the service. As in all systems, a value is held as the identity of its write.
+//! The key-value map of the replicated service.
+//!
+//! As in all systems, the map holds no real data. A value is represented by the ID of the write
+//! that stored it.
 
 use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::base::rng::mix;
@@ -10,9 +13,10 @@ use quorumscope_engine::model::protocol::Op;
 pub struct Entry {
     /// The key.
     pub key: u32,
-    /// Its last write.
+    /// The ID of the last write to the key.
     pub write: u64,
-    /// The write before that one, or 0. Only a lie uses it.
+    /// The ID of the write before the last, or 0 if there was none. Only a lying server uses this
+    /// field.
     pub overwritten: u64,
 }
 
@@ -33,24 +37,24 @@ impl PartialEq for Store {
 impl Eq for Store {}
 
 impl Store {
-    /// The written keys, in ascending order.
+    /// Returns the entries of the written keys, in ascending order of key.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.0.iter().map(|(_, entry)| entry)
     }
 
-    /// The number of written keys.
+    /// Returns the number of written keys.
     #[must_use]
     pub const fn key_count(&self) -> usize {
         self.0.len()
     }
 
-    /// The state of a key, if it was written.
+    /// Returns the state of a key, if the key has been written.
     #[must_use]
     pub fn entry(&self, key: u32) -> Option<Entry> {
         self.0.get(key).copied()
     }
 
-    /// The last write to a key; 0 if there is none.
+    /// Returns the ID of the last write to a key, or 0 if there is none.
     #[must_use]
     pub fn read(&self, key: u32) -> u64 {
         self.entry(key).map_or(0, |entry| entry.write)
@@ -71,10 +75,11 @@ impl Store {
         entry.write
     }
 
-    /// Extends a digest by all entries. An empty store leaves it as it is.
+    /// Returns the digest `start`, extended by all entries. An empty store returns `start` itself.
     ///
-    /// Each step depends on `start`, so no part of the work can be kept for the next write. A digest
-    /// that could be updated would change the checkpoints in the traces of stored links.
+    /// Each step depends on `start`, so no part of the work can be kept for the next write.
+    /// Switching to a digest that can be updated would change the checkpoints in the traces of
+    /// stored links.
     #[must_use]
     pub fn digest(&self, start: u64) -> u64 {
         let extend = |hash: u64, word: u64| mix(hash.rotate_left(7) ^ word);

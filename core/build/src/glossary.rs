@@ -1,35 +1,38 @@
-//! The glossary's folder: one Markdown file for each topic, in the order of their names.
+//! Compiles the glossary from Markdown into a Rust expression.
 //!
-//! `# Title` names the topic and `## Name` a term. A paragraph defines the term, and a list of
-//! `- field: value` follows.
+//! The glossary's folder has one Markdown file for each topic, and the topics are ordered by file
+//! name. In a file, `# Title` names the topic and each `## Name` starts a term. A paragraph defines
+//! the term, and a list of `- field: value` lines follows.
 
 use crate::{Mistake, files, generate};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+/// The fields that every term must have.
 const REQUIRED: [&str; 2] = ["id", "source"];
 const OPTIONAL: [&str; 6] = ["synonyms", "preset", "chapter", "view", "section", "step"];
 
-/// The file of one topic.
+/// The parsed file of one topic.
 #[derive(Clone, Debug)]
 pub struct Topic {
-    /// Its path.
+    /// The path of the Markdown file.
     pub path: PathBuf,
     title: String,
     terms: Vec<Term>,
 }
 
+/// A term as its file describes it.
 #[derive(Clone, Debug, Default)]
 struct Term {
     line: usize,
     name: String,
     definition: Vec<String>,
     fields: BTreeMap<String, String>,
-    /// The chapter and the number of its step.
+    /// The chapter and the step number from the field `step`, if the term has that field.
     step: Option<(String, usize)>,
 }
 
-/// Writes the glossary as an expression: a slice of each topic's title and terms.
+/// Generates `glossary.rs`, which holds one expression: a slice of each topic's title and terms.
 pub fn build() {
     generate("glossary", |folder| {
         let topics = Vec::from_iter(read(folder)?.iter().map(Topic::code));
@@ -37,7 +40,7 @@ pub fn build() {
     });
 }
 
-/// The topics of a folder.
+/// Reads all topics in a folder, in the order of their file names.
 ///
 /// # Errors
 /// Reports the first mistake.
@@ -46,6 +49,8 @@ pub fn read(folder: &Path) -> Result<Vec<Topic>, Mistake> {
     all.map(|(path, source)| parse(&path, &source)).collect()
 }
 
+/// Parses the file of one topic, and checks that each term has a definition and the required
+/// fields.
 fn parse(path: &Path, source: &str) -> Result<Topic, Mistake> {
     let lines = (1..).zip(source.lines().map(str::trim));
     let mut lines = lines.filter(|(_, text)| !text.is_empty());
@@ -80,7 +85,8 @@ fn parse(path: &Path, source: &str) -> Result<Topic, Mistake> {
 }
 
 impl Topic {
-    /// Its texts, for translation. A citation is the same in every language.
+    /// Returns the topic's texts that need translation. Citations are left out, because they are
+    /// the same in every language.
     pub fn texts(&self) -> impl Iterator<Item = String> {
         let of_terms = self.terms.iter().flat_map(|term| {
             let own = [term.name.clone(), term.definition.join(" ")];
@@ -89,6 +95,7 @@ impl Topic {
         std::iter::once(self.title.clone()).chain(of_terms)
     }
 
+    /// Returns the Rust expression for the pair of the topic's title and its terms.
     fn code(&self) -> String {
         let terms = Vec::from_iter(self.terms.iter().map(Term::code));
         format!("({:?}, &[{}])", self.title, terms.join(",\n"))
@@ -96,6 +103,7 @@ impl Topic {
 }
 
 impl Term {
+    /// Adds a line of the file to this term. Lines before the first field belong to the definition.
     fn add(&mut self, line: &str) -> Result<(), String> {
         if self.fields.is_empty() && !line.starts_with("- ") {
             self.definition.push(line.into());

@@ -1,5 +1,8 @@
-//! What the build scripts of the core call: it turns the files of presets and of the glossary into
-//! Rust constants, so that no program needs their parsers. It depends on no system.
+//! Helpers for the build scripts of the core's crates.
+//!
+//! The presets are written in YAML and the glossary in Markdown. This crate turns those files into
+//! Rust constants at build time, so that no program needs their parsers. A mistake in a file fails
+//! the build, and is reported with its path and line. The crate depends on no system.
 //!
 //! This crate is internal: programs use `quorumscope_core`.
 
@@ -10,12 +13,12 @@ mod yaml;
 use std::path::{Path, PathBuf};
 use std::{env, fmt, fs};
 
-/// A mistake in a file.
+/// A mistake in a preset or glossary file, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// The file.
+    /// The path of the file that has the mistake.
     pub file: PathBuf,
-    /// Its line, from 1.
+    /// The number of the line, counted from 1.
     pub line: usize,
     /// What is wrong.
     pub message: String,
@@ -39,8 +42,10 @@ impl fmt::Display for Mistake {
 
 impl std::error::Error for Mistake {}
 
-/// The path and the text of each file in a folder, by name. All must have this extension, since a
-/// file that was silently left out would be hard to find.
+/// Returns the path and the text of each file in a folder, sorted by name.
+///
+/// Hidden files and editors' backups are skipped. Any other file without the given extension is an
+/// error, since a file that was silently left out would be hard to find.
 fn files(folder: &Path, extension: &str) -> Result<Vec<(PathBuf, String)>, Mistake> {
     let unreadable = |error| Mistake::new(folder, 1, error);
     let mut all = Vec::new();
@@ -49,7 +54,7 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<(PathBuf, String)>, Mista
         let name = entry.file_name();
         let path = entry.path();
         let name = name.to_string_lossy();
-        // File managers and editors leave such files.
+        // File managers and editors leave hidden files and backups behind.
         if name.starts_with(['.', '#']) || name.ends_with('~') {
             continue;
         }
@@ -64,7 +69,8 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<(PathBuf, String)>, Mista
     Ok(all)
 }
 
-/// Writes `FOLDER.rs` for the package that is being built, or fails its build.
+/// Calls `code` on a folder of the package that is being built, and writes the result to
+/// `FOLDER.rs` in Cargo's output directory. Fails the build if `code` finds a mistake.
 fn generate(folder: &str, code: fn(&Path) -> Result<String, Mistake>) {
     println!("cargo::rerun-if-changed={folder}");
     let variable = |name| PathBuf::from(env::var_os(name).expect("Cargo sets it"));

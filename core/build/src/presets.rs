@@ -1,12 +1,17 @@
-//! A system's folder `presets/`. Each file is a scenario with the further field `preset`, which
-//! `docs/maintainers/system-crates.md` describes.
+//! Compiles a system's folder `presets/` into Rust constants.
+//!
+//! Each YAML file is a scenario with one extra field, `preset`, which
+//! `docs/maintainers/system-crates.md` describes. This module checks that field and turns it into
+//! two expressions: a `Preset` for the gallery, and a `PresetPoint`, which says what the preset is
+//! meant to show. The rest of the file is embedded as JSON, because only the system can judge the
+//! scenario.
 
 use crate::yaml::{Field, Fields};
 use crate::{Mistake, files, generate};
 use saphyr::{LoadableYamlNode, MarkedYaml};
 use std::path::{Path, PathBuf};
 
-/// The variants of `Chapter`, by their names in a file.
+/// Maps each chapter's name in a preset file to its variant of `Chapter`.
 const CHAPTERS: &[(&str, &str)] = &[
     ("normal", "Normal"),
     ("crashes", "Crashes"),
@@ -16,7 +21,7 @@ const CHAPTERS: &[(&str, &str)] = &[
     ("byzantine", "Byzantine"),
     ("beyond-the-bound", "BeyondTheBound"),
 ];
-/// Those of `DropReason`, by their names in reports.
+/// Maps each drop reason's name in reports to its variant of `DropReason`.
 const DROPS: &[(&str, &str)] = &[
     ("crashed", "Crashed"),
     ("silent", "Silent"),
@@ -27,7 +32,7 @@ const DROPS: &[(&str, &str)] = &[
     ("chosen", "Chosen"),
     ("withheld", "Withheld"),
 ];
-/// Those of `Picture`, by their names in links.
+/// Maps each view's name in links to its variant of `Picture`.
 const VIEWS: &[(&str, &str)] = &[
     ("stage", "Stage"),
     ("votes", "Votes"),
@@ -57,28 +62,30 @@ const POINT_FIELDS: &[&str] = &[
     "twin",
 ];
 
-/// The file of one preset.
+/// The parsed file of one preset.
 #[derive(Clone, Debug)]
 pub struct PresetFile {
-    /// Its path.
+    /// The path of the YAML file.
     pub path: PathBuf,
-    /// The preset's name, which is that of the file.
+    /// The preset's name, which is the file's name without its extension.
     pub name: String,
-    /// Its texts, for translation.
+    /// The preset's texts that need translation.
     pub texts: Vec<String>,
     source: String,
     position: u32,
-    /// The Rust expressions of its `Preset` and its `PresetPoint`.
+    /// The Rust expression of the `Preset`. The field `point` holds the expression of the
+    /// `PresetPoint`.
     preset: String,
     point: String,
 }
 
-/// The whole build script of a system. It defines what `include_presets!` includes.
+/// Generates the code that `include_presets!` includes. A system's build script only calls this
+/// function.
 pub fn build() {
     generate("presets", |folder| Ok(module(&read(folder)?)));
 }
 
-/// The presets of a folder, in the order of the gallery.
+/// Reads all presets in a folder, and returns them in the order of the gallery.
 ///
 /// # Errors
 /// Reports the first mistake. Only the system can judge the scenario: see [`PresetFile::mistake`].
@@ -92,13 +99,15 @@ pub fn read(folder: &Path) -> Result<Vec<PresetFile>, Mistake> {
 }
 
 impl PresetFile {
-    /// A mistake at the line of a field, which has a path such as `script[2].node`.
+    /// Creates a mistake that points to the line of `field`, which is a path such as
+    /// `script[2].node`.
     #[must_use]
     pub fn mistake(&self, field: &str, message: &str) -> Mistake {
         let line = with_root(&self.path, &self.source, |root| Ok(root.line_of(field)));
         Mistake::new(&self.path, line.unwrap_or(1), format!("{field} {message}"))
     }
 
+    /// Returns the name of the preset's Rust constant, which cannot begin with a digit.
     fn constant(&self) -> String {
         let name = self.name.to_uppercase().replace('-', "_");
         if name.starts_with(char::is_numeric) {
@@ -109,6 +118,7 @@ impl PresetFile {
     }
 }
 
+/// Parses `source` as a single YAML document, and passes its root to `read`.
 fn with_root<T>(
     file: &Path,
     source: &str,
@@ -127,6 +137,8 @@ fn with_root<T>(
     })
 }
 
+/// Splits a preset's file into the field `preset` and the scenario, and generates the code for
+/// both.
 fn parse(root: Field<'_>, source: &str) -> Result<PresetFile, Mistake> {
     let name = root.file.file_stem().unwrap_or_default().to_string_lossy();
     if !(name.chars()).all(|sign| matches!(sign, 'a'..='z' | '0'..='9' | '-')) {
@@ -158,6 +170,7 @@ fn parse(root: Field<'_>, source: &str) -> Result<PresetFile, Mistake> {
     })
 }
 
+/// Returns the Rust expression of the `Expect`, which describes the run's expected result.
 fn expects(field: Field<'_>) -> Result<String, Mistake> {
     let names = ["violated", "answered", "views", "drops"];
     let mut fields = field.fields()?.only(&names)?;
@@ -172,10 +185,10 @@ fn expects(field: Field<'_>) -> Result<String, Mistake> {
     ))
 }
 
-/// The range of a count that is not stated.
+/// The range that accepts any count. Applies when a file does not state the count.
 const ANY: (u32, u32) = (0, u32::MAX);
 
-/// A number, or its `min` and `max`.
+/// Reads an inclusive range, which is written as one number or as a mapping with `min` and `max`.
 fn range(field: Field<'_>) -> Result<(u32, u32), Mistake> {
     let Ok(bounds) = field.fields() else {
         return field.number().map(|exact| (exact, exact));
@@ -185,6 +198,8 @@ fn range(field: Field<'_>) -> Result<(u32, u32), Mistake> {
     Ok((min, bounds.optional("max", Field::number)?.unwrap_or(ANY.1)))
 }
 
+/// Returns the Rust expression of the `PresetPoint` for the preset `name`. Adds the point's
+/// sentence, if any, to `texts`.
 fn point(name: &str, field: Field<'_>, texts: &mut Vec<String>) -> Result<String, Mistake> {
     let mut fields = field.fields()?.only(POINT_FIELDS)?;
     let setting = fields.required("control")?.text()?;
@@ -207,6 +222,8 @@ fn point(name: &str, field: Field<'_>, texts: &mut Vec<String>) -> Result<String
     ))
 }
 
+/// Returns the Rust expression of a point's optional `PointStatement`. The fields `at_ms`, `proof`
+/// and `violation` are only allowed together with a `sentence`.
 fn statement(fields: &mut Fields<'_>, texts: &mut Vec<String>) -> Result<String, Mistake> {
     let Some(sentence) = fields.optional("sentence", Field::text)? else {
         let mut others = ["at_ms", "proof", "violation"].into_iter();
@@ -224,7 +241,7 @@ fn statement(fields: &mut Fields<'_>, texts: &mut Vec<String>) -> Result<String,
     ))
 }
 
-/// A constant for each preset, and the lists `ALL` and `POINTS`.
+/// Returns the generated code: a constant for each preset, and the lists `ALL` and `POINTS`.
 fn module(files: &[PresetFile]) -> String {
     let mut code = String::new();
     for file in files {

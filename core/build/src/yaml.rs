@@ -1,11 +1,15 @@
-//! Reads the values of a YAML file, and reports each mistake at its line.
+//! Reads typed values from a YAML file, and reports each mistake at its line.
+//!
+//! A [`Field`] pairs a YAML node with its name and location, so that a failed conversion can say
+//! which field is wrong. [`Fields`] holds the entries of a mapping. Reading an entry removes it,
+//! which lets the caller convert the remaining entries to JSON.
 
 use crate::Mistake;
 use saphyr::{MarkedYaml, Scalar, YamlData};
 use serde_json::Value;
 use std::path::Path;
 
-/// A value, and where it stands.
+/// A YAML value, with the name and the location that error messages give for it.
 #[derive(Clone, Copy)]
 pub(crate) struct Field<'a> {
     pub(crate) file: &'a Path,
@@ -14,17 +18,20 @@ pub(crate) struct Field<'a> {
     pub(crate) node: &'a MarkedYaml<'a>,
 }
 
-/// The fields of a mapping.
+/// The fields of a mapping that have not been taken yet.
 pub(crate) struct Fields<'a> {
     parent: Field<'a>,
     all: Vec<Field<'a>>,
 }
 
 impl<'a> Field<'a> {
+    /// Creates a mistake at this field. `message` continues a sentence that begins with the field's
+    /// name.
     pub(crate) fn refuse(self, message: &str) -> Mistake {
         Mistake::new(self.file, self.line, format!("{} {message}", self.name))
     }
 
+    /// Reads a string that is not empty, without its trailing white space.
     pub(crate) fn text(self) -> Result<&'a str, Mistake> {
         let text = self.node.data.as_str().filter(|text| !text.is_empty());
         let text = text.ok_or_else(|| self.refuse("must be a text"))?;
@@ -32,6 +39,7 @@ impl<'a> Field<'a> {
         Ok(text.trim_end())
     }
 
+    /// Reads an integer that is not negative and fits into `T`.
     pub(crate) fn number<T: TryFrom<i64>>(self) -> Result<T, Mistake> {
         let number = self.node.data.as_integer().filter(|number| *number >= 0);
         let number = number.and_then(|number| number.try_into().ok());
@@ -42,7 +50,7 @@ impl<'a> Field<'a> {
         (self.node.data.as_bool()).ok_or_else(|| self.refuse("must be true or false"))
     }
 
-    /// The value of one of these names.
+    /// Reads one of the names in `choices`, and returns the value that is paired with that name.
     pub(crate) fn choice<T: Copy>(self, choices: &[(&str, T)]) -> Result<T, Mistake> {
         let given = self.node.data.as_str();
         let found = choices.iter().find(|(name, _)| Some(*name) == given);
@@ -51,6 +59,7 @@ impl<'a> Field<'a> {
         found.map(|(_, value)| *value).ok_or_else(unknown)
     }
 
+    /// Reads a list, and converts each item with `read`.
     pub(crate) fn list<T>(
         self,
         read: impl Fn(Self) -> Result<T, Mistake>,
@@ -66,6 +75,7 @@ impl<'a> Field<'a> {
         items.iter().map(item).map(read).collect()
     }
 
+    /// Reads a mapping whose keys are all strings.
     pub(crate) fn fields(self) -> Result<Fields<'a>, Mistake> {
         let YamlData::Mapping(entries) = &self.node.data else {
             return Err(self.refuse("must have fields"));
@@ -86,6 +96,7 @@ impl<'a> Field<'a> {
         Ok(Fields { parent: self, all })
     }
 
+    /// Converts the value and everything inside it to JSON.
     pub(crate) fn json(self) -> Result<Value, Mistake> {
         Ok(match &self.node.data {
             YamlData::Value(Scalar::Null) => Value::Null,
@@ -98,7 +109,8 @@ impl<'a> Field<'a> {
         })
     }
 
-    /// The line of the value at a path such as `script[2].node`, or of the nearest one around it.
+    /// Returns the line of the value at a path such as `script[2].node`. If that value does not
+    /// exist, returns the line of the nearest enclosing value.
     pub(crate) fn line_of(self, path: &str) -> usize {
         let mut field = self;
         for step in path.split(['.', '[', ']']).filter(|step| !step.is_empty()) {
@@ -114,7 +126,7 @@ impl<'a> Field<'a> {
 }
 
 impl<'a> Fields<'a> {
-    /// Rejects all other names.
+    /// Fails if the mapping has a field that is not in `names`.
     pub(crate) fn only(self, names: &[&str]) -> Result<Self, Mistake> {
         match self.all.iter().find(|field| !names.contains(&field.name)) {
             Some(field) => Err(field.refuse(&format!("is not one of: {}", names.join(", ")))),
@@ -122,16 +134,20 @@ impl<'a> Fields<'a> {
         }
     }
 
+    /// Removes and returns the field with this name, if there is one.
     pub(crate) fn take(&mut self, name: &str) -> Option<Field<'a>> {
         let place = self.all.iter().position(|field| field.name == name)?;
         Some(self.all.remove(place))
     }
 
+    /// Removes and returns the field with this name, or fails if it is missing.
     pub(crate) fn required(&mut self, name: &str) -> Result<Field<'a>, Mistake> {
         let parent = self.parent;
         (self.take(name)).ok_or_else(|| parent.refuse(&format!("lacks the field {name}")))
     }
 
+    /// Removes the field with this name and converts it with `read`. Returns `None` if the field is
+    /// missing.
     pub(crate) fn optional<T>(
         &mut self,
         name: &str,
@@ -140,7 +156,7 @@ impl<'a> Fields<'a> {
         self.take(name).map(read).transpose()
     }
 
-    /// Those that have not been taken, as an object.
+    /// Converts the fields that have not been taken to a JSON object.
     pub(crate) fn json(&self) -> Result<Value, Mistake> {
         let entry = |field: &Field<'a>| Ok((field.name, field.json()?));
         self.all.iter().map(entry).collect()

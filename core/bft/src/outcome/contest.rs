@@ -1,4 +1,9 @@
-//! A slot in which two values got votes, and why at most one of them could be decided.
+//! Explains why at most one value could be decided, although two values got votes.
+//!
+//! A slot is a view together with a sequence number, and a *contest* is a slot in which two
+//! different digests get votes. [`Contests`] scans the votes of a run for the first contest.
+//! [`reason`] then shows the votes of both sides as a table, and argues from the overlap of quorums
+//! that only one side could win.
 
 use super::{Premise, Side, argue};
 use quorumscope_engine::declarations::overview::{Vote, VoteCount};
@@ -11,23 +16,25 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 /// How many of the latest slots are watched for a conflict.
 const MAX_SLOTS: usize = 256;
 
-/// Why correct servers voted for both values.
+/// The explanation for a correct server that voted for both values.
 const FORGOT: &str = "{Peer} lost {peer:its|their} state between the two votes.";
 
 /// Finds the first slot, a view and a sequence number, in which two digests get votes.
 #[derive(Debug, Default)]
 pub struct Contests {
+    /// The votes in each watched slot, by view and sequence number.
     slots: BTreeMap<(u32, u64), VoteCount>,
     /// The slots in the order of their first votes.
     order: VecDeque<(u32, u64)>,
+    /// The first slot in which two digests got votes.
     first: Option<(u32, u64)>,
 }
 
 impl Contests {
-    /// Counts a vote.
+    /// Counts a vote. Once a contest has been found, votes in other slots are ignored.
     pub fn count(&mut self, Vote { voter, label }: Vote) {
         let slot = (label.view, label.sequence);
-        if self.first.is_some_and(|it| it != slot) {
+        if self.first.is_some_and(|contested| contested != slot) {
             return;
         }
         let tally = self.slots.entry(slot).or_default();
@@ -44,14 +51,20 @@ impl Contests {
         }
     }
 
-    /// That slot's view and sequence number, and its two values with the most votes, by rank.
-    /// `named` gives the rank and the name of a digest.
+    /// Returns the view and sequence number of the first contested slot, together with the two
+    /// values that got the most votes there, ordered by rank.
+    ///
+    /// `named` returns the rank and the name of a digest.
     pub fn first(&self, named: &dyn Fn(u64) -> (u64, String)) -> Option<((u32, u64), [Side; 2])> {
         let slot = self.first?;
         let tally = self.slots.get(&slot)?;
         let most = |except: Option<u64>| {
-            let others = tally.0.iter().rev().filter(|it| Some(it.0) != except);
-            others.max_by_key(|it| it.1.len())
+            let others = tally
+                .0
+                .iter()
+                .rev()
+                .filter(|candidate| Some(candidate.0) != except);
+            others.max_by_key(|candidate| candidate.1.len())
         };
         let leading = most(None)?;
         let mut both = [leading, most(Some(leading.0))?].map(|(digest, voters)| {
@@ -71,15 +84,15 @@ impl Contests {
 /// both), `quorum`, `n` and `overlap`.
 #[derive(Clone, Copy, Debug)]
 pub struct Wording {
-    /// One value got a quorum.
+    /// The sentence for when exactly one value got a quorum.
     pub one: &'static str,
-    /// Both did.
+    /// The sentence for when both values got a quorum.
     pub both: &'static str,
-    /// Neither did.
+    /// The sentence for when neither value got a quorum.
     pub neither: &'static str,
-    /// Why they cannot both be decided.
+    /// The argument that the two values cannot both be decided.
     pub cause: &'static str,
-    /// A value's name in a sentence, given its name on the stage.
+    /// Converts a value's name on the stage to its name in a sentence.
     pub shown: fn(&str) -> String,
 }
 
@@ -102,7 +115,8 @@ impl Wording {
     };
 }
 
-/// The votes for two values as a table with this heading, and why they were not both decided.
+/// Explains why two contested values were not both decided, and shows their votes in a table with
+/// the given heading.
 pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wording) -> Reason {
     let sizes = past.scenario().votes();
     let quorum = sizes.quorum as usize;
@@ -116,7 +130,7 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
         };
         VoteRow::unanimous(t!("for {name}", name), voters, value, result)
     };
-    let values = Vec::from_iter(both.iter().map(|it| it.name.clone()));
+    let values = Vec::from_iter(both.iter().map(|side| side.name.clone()));
     let table = VoteCounts::new(past, heading, values, vec![row(0), row(1)]);
     let table = table.marking_overlap(t!("voted for both"));
     let ahead = usize::from(both[1].voters.len() > both[0].voters.len());
@@ -135,6 +149,8 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
         .number("quorum", sizes.quorum)
         .number("n", sizes.n)
         .number("overlap", sizes.overlap().max(0).unsigned_abs());
+    // The usual argument says that no correct server votes twice. If a correct server did, the
+    // argument is replaced when lost state explains the second vote, and is dropped otherwise.
     let mut correct = table.marked.clone();
     correct.retain(|node| !table.traitors.contains(node));
     let (cause, premise) = if correct.is_empty() {

@@ -1,4 +1,7 @@
-//! The two quorums behind conflicting decisions of two correct servers.
+//! Shows how two correct servers came to decide conflicting values.
+//!
+//! Such a fork violates agreement. Each server decided on a quorum of votes, so the explanation is
+//! a table that sets the two quorums side by side.
 
 use super::Side;
 use quorumscope_engine::model::protocol::NodeId;
@@ -6,8 +9,11 @@ use quorumscope_engine::outcome::figure::{VoteCounts, VoteRow};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// A row of votes for each of two servers, with what it did on them, given their count and the
-/// value's name. `past` is the run at the moment of the violation.
+/// Builds a table with one row for each of the two servers, which lists the votes that the server
+/// counted.
+///
+/// `past` is the run at the moment of the violation. `result` describes what a server did, given
+/// its number of votes and the name of the value.
 pub fn table(
     past: &dyn World,
     heading: String,

@@ -1,4 +1,9 @@
-//! The lies that a single check defeats.
+//! Explains the lies that a single check defeats.
+//!
+//! Some Byzantine behaviours fail for a simple reason. For example, every correct node ignores a
+//! proposal that is made out of turn. A [`Guard`] pairs such a behaviour with the sentences that
+//! explain its failure. This module lists the guards that all protocols share, and each protocol
+//! may add its own.
 
 use super::Premise;
 use crate::spec::{CORRUPT_REPLY, INVALID_BLOCK, OUT_OF_TURN};
@@ -13,6 +18,7 @@ use std::collections::BTreeSet;
 /// A behaviour's name, and the parts of the [`Defence`](super::Defence) against it.
 pub type Guard = (&'static str, &'static str, &'static str, Premise);
 
+/// The guards that every protocol of the family has.
 const COMMON: &[Guard] = &[
     (
         INVALID_BLOCK.name,
@@ -42,19 +48,23 @@ const COMMON: &[Guard] = &[
     ),
 ];
 
-/// Explains the first behaviour, of a protocol's own and the common ones, that has acted and whose
-/// premise holds.
+/// Explains why a lie did no harm, using the first guard whose behaviour has acted and whose
+/// premise holds. The protocol's `own` guards are tried before the common ones.
 #[must_use]
 pub fn explain(world: &dyn World, own: &[Guard]) -> Option<Reason> {
     let sizes = world.scenario().votes();
     let begun = world.begun_actions();
-    // A silence may have kept every lie from the others, so that no check met one.
+    // A traitor that was also silent may have kept every lie from the others, in which case no
+    // check ever met a lie.
     let is_silenced = |node: &NodeId| {
         let mut silences = (begun.iter())
             .filter(|other| other.has_acted && other.action.fault.name == names::SILENCE);
         silences.any(|silence| silence.action.args.node("node") == Some(*node))
     };
-    let mut guards = own.iter().chain(COMMON).filter(|it| it.3.holds(world));
+    let mut guards = own
+        .iter()
+        .chain(COMMON)
+        .filter(|guard| guard.3.holds(world));
     guards.find_map(|(name, fact, cause, _)| {
         let acted = (begun.iter())
             .filter(|begun| begun.has_acted && begun.action.args.name("behaviour") == Some(name));

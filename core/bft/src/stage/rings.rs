@@ -1,5 +1,8 @@
-//! The parts of the rings of votes that are the same in every protocol: the client's ring of
-//! replies, the value of a server, and the values that a run stores.
+//! Builds the parts of the rings of votes that are the same in every protocol.
+//!
+//! The stage draws a node as a disc that shows the value on which the node is working. Rings around
+//! the disc fill up as votes arrive. Each protocol supplies the rings of its own servers. This
+//! module supplies a server's value, a client's ring of replies, and the cells beside a node.
 
 use super::stored;
 use super::{batch_hue, batch_name};
@@ -95,7 +98,7 @@ pub fn with_cells<S: Server>(
         if let Some(leading) = rings.cells.first().filter(|_| !is_server) {
             rings.value.hue = Some(leading.hue);
         }
-        // A traitor's false answer is the point of its picture.
+        // A traitor's false answer is the point of its picture, so the note replaces any other.
         if row.note.observed {
             rings.note = row.note;
         }
@@ -103,7 +106,8 @@ pub fn with_cells<S: Server>(
     rings
 }
 
-/// Returns the cells of a log by the names of their values, without their positions.
+/// Returns the cells of a log, labelled with the names of their values but not with their
+/// positions.
 fn cells_of(row: Row) -> Vec<Cell> {
     let Row::Cells(mut row) = row else {
         return Vec::new();

@@ -1,6 +1,8 @@
-//! The values of a run that stores keys: on the cards, on the replies, and in reports.
+//! Shows the values of a run that stores keys: on the cards, on the replies, and in reports.
 //!
-//! Each function adds to what the protocol shows, and leaves any other run as it is.
+//! In such a run, the viewer can follow which value each server holds and which value each reply
+//! claims, so that a traitor's false answer becomes visible. Each function adds to what the
+//! protocol already shows, and changes nothing in a run that stores no keys.
 
 use super::{forged, request_hue};
 use crate::node::{Node, Server};
@@ -26,7 +28,8 @@ use std::cmp::Reverse;
 /// The name of the replies in all three protocols, as a kind of message.
 const REPLY: &str = "reply";
 
-/// A server's card with its values first, or a client's with its replies by value.
+/// Adds the stored values to a node's card. A server gets a first row with its values, and a
+/// client's rows are replaced by its replies, grouped by value.
 #[must_use]
 pub fn card<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut card: Card) -> Card {
     if !run.world.scenario().stores_keys() {
@@ -47,7 +50,7 @@ pub fn card<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut card: Card
     card
 }
 
-/// A server's first value, or the result that leads at a client.
+/// Returns a server's first value, or the result that leads among a client's replies.
 #[must_use]
 pub(crate) fn main_value<S: Server>(
     run: &Observer<'_, Node<S>>,
@@ -60,7 +63,7 @@ pub(crate) fn main_value<S: Server>(
     main_value.hue.is_some().then_some(main_value)
 }
 
-/// The label of a reply: the value that it claims.
+/// Returns the label of a reply, which shows the value that the reply claims.
 #[must_use]
 pub fn label(world: &dyn World, transit: &Transit) -> Option<MessageLabel> {
     let op = answered(world.scenario(), world.event_log(), transit)?;
@@ -75,7 +78,7 @@ pub fn label(world: &dyn World, transit: &Transit) -> Option<MessageLabel> {
     })
 }
 
-/// A server's state in reports, with its `values`.
+/// Adds the field `values` to a server's state in reports.
 #[must_use]
 pub fn state<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut state: Value) -> Value {
     let service = run.node(node).service();
@@ -91,7 +94,7 @@ pub fn state<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut state: Va
     state
 }
 
-/// The request that a message answers, if it is a reply in a run that stores keys.
+/// Returns the request that a message answers, if the message is a reply in a run that stores keys.
 pub(super) fn answered(scenario: &Scenario, log: &EventLog, transit: &Transit) -> Option<Op> {
     let kind = scenario.spec.kinds.get(usize::from(transit.kind))?;
     if kind.name != REPLY || !scenario.stores_keys() {
@@ -101,7 +104,8 @@ pub(super) fn answered(scenario: &Scenario, log: &EventLog, transit: &Transit) -
     Some(log.requests.get(transit.to.index())?.get(index)?.op)
 }
 
-/// A result in the colour of the write that it identifies: the value of a read, or `ok`.
+/// Returns a cell that shows a result, in the colour of the write that the result identifies. The
+/// text is the value for a read, and `ok` for a write.
 pub(super) fn result_cell(names: Operations<'_>, op: Op, result: u64) -> Cell {
     let is_invented = value_of(result) != result;
     let text = if op.read {
@@ -118,6 +122,8 @@ pub(super) fn result_cell(names: Operations<'_>, op: Op, result: u64) -> Cell {
     Cell::new(text.clone(), hue, Fill::Solid, text)
 }
 
+/// Returns the row of a server's values. A note shows what the server has falsely claimed, if
+/// anything.
 fn values_row<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, service: &Service) -> Row {
     let names = Operations::of(run.world);
     let cell = |entry: &Entry| {
@@ -143,7 +149,8 @@ fn values_row<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, service: &Se
     })
 }
 
-/// What a traitor has answered to a client's latest read, unless that is the value which it holds.
+/// Returns what a traitor has answered to a client's latest read, if the answer differs from the
+/// value that the traitor holds.
 fn false_claim<S: Server>(
     run: &Observer<'_, Node<S>>,
     node: NodeId,
@@ -166,8 +173,11 @@ fn false_claim<S: Server>(
     })
 }
 
-/// The replies by their result, the accepted or leading one first, and how many that one needs.
-/// All counts share the first row, since a small card has no other.
+/// Returns the rows of a client's card: the number of replies for each result, and the progress
+/// towards accepting one.
+///
+/// The accepted or leading result comes first. All counts share the first row, because a small card
+/// shows no other row.
 fn tally_rows(world: &dyn World, node: NodeId, tally: &Tally) -> Vec<Row> {
     let is_accepted = |replies: &Replies| tally.accepted == Some(replies.result);
     let mut ranked = Vec::from_iter(&tally.replies);
@@ -211,7 +221,7 @@ fn tally_rows(world: &dyn World, node: NodeId, tally: &Tally) -> Vec<Row> {
     ]
 }
 
-/// A client's request, or the value that it has read.
+/// Returns the tag of a client's card: the value that the client has read, or else its request.
 fn client_tag(names: Operations<'_>, tally: &Tally) -> Text {
     match tally
         .accepted
