@@ -1,8 +1,13 @@
-//! The critical path of a response: the messages, work and waits that determined its latency.
+//! Computes the critical path of a response: the messages, work and waits that determined its
+//! latency.
 //!
-//! The path follows the response's causal chain backwards. An event has one cause, the input that
-//! came last, so that chain may lead to another request or to a periodic timer. There this request
-//! was waiting, and the path continues with the message that had brought it to that node.
+//! The path follows the response's causal chain backwards. An event has a single cause, the input
+//! that arrived last, so the chain may lead to another request or to a periodic timer. At such a
+//! point the request was waiting, and the path continues with the message that had brought the
+//! request to that node.
+//!
+//! [`Paths`] indexes a recorded run. `request` decides which messages belong to a request, `walk`
+//! cuts its latency into segments, and `quorum` adds whom each node was waiting for.
 
 mod quorum;
 mod request;
@@ -35,7 +40,7 @@ impl SegmentKind {
     /// All kinds.
     pub const ALL: [Self; 4] = [Self::Network, Self::Processing, Self::Queue, Self::Timer];
 
-    /// Its name in files.
+    /// Returns the name of this kind in exported files.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -47,7 +52,7 @@ impl SegmentKind {
     }
 }
 
-/// What a segment is about.
+/// The message, work or timer that a segment's time is attributed to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SegmentSubject {
     /// A message, and the event of its delivery.
@@ -66,22 +71,22 @@ pub enum SegmentSubject {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Segment {
-    /// What its time is spent on.
+    /// What the segment's time is spent on.
     pub kind: SegmentKind,
-    /// What it is about.
+    /// The message, work or timer that takes the time.
     pub subject: SegmentSubject,
-    /// Its start.
+    /// The start of the segment.
     pub from: Time,
-    /// Its end.
+    /// The end of the segment.
     pub to: Time,
-    /// Where it starts and ends. The two differ only on the network.
+    /// The nodes at which the segment starts and ends. They differ only for a network segment.
     pub nodes: [NodeId; 2],
-    /// The quorum that its message completed, if it is on the network and did.
+    /// For a network segment, the quorum that its message completed, if any.
     pub quorum: Option<Quorum>,
 }
 
 impl Segment {
-    /// Its length.
+    /// Returns the duration of the segment.
     #[must_use]
     pub fn span(&self) -> Span {
         self.to.since(self.from)
@@ -94,23 +99,23 @@ impl Segment {
 pub struct CriticalPath {
     /// The request.
     pub op: Op,
-    /// When it was issued.
+    /// The time at which the request was issued.
     pub from: Time,
-    /// When its client accepted the response.
+    /// The time at which the client accepted the response.
     pub to: Time,
     /// The segments, which cover that interval without a gap or an overlap.
     pub segments: Vec<Segment>,
 }
 
 impl CriticalPath {
-    /// The time spent on one kind of segment.
+    /// Returns the total time spent on one kind of segment.
     #[must_use]
     pub fn total(&self, kind: SegmentKind) -> Span {
         let segments = self.segments.iter().filter(|segment| segment.kind == kind);
         Span(segments.map(|segment| segment.span().0).sum())
     }
 
-    /// The nodes that are not on the path, and that none of its quorums waited for.
+    /// Returns the nodes that are not on the path, and that none of its quorums waited for.
     #[must_use]
     pub fn never_awaited(&self) -> Vec<NodeId> {
         let quorums = || {
@@ -122,9 +127,10 @@ impl CriticalPath {
             self.segments
                 .iter()
                 .any(|segment| segment.nodes.contains(node))
-                || quorums().any(|it| it.heard.contains(node))
+                || quorums().any(|quorum| quorum.heard.contains(node))
         };
-        let mut nodes = (quorums().next()).map_or_else(Vec::new, |it| it.not_awaited.clone());
+        let mut nodes =
+            (quorums().next()).map_or_else(Vec::new, |quorum| quorum.not_awaited.clone());
         nodes.retain(|node| !is_needed(node));
         nodes
     }
@@ -139,7 +145,8 @@ pub struct Paths<'a> {
 }
 
 impl<'a> Paths<'a> {
-    /// Prepares for the requests that were issued and answered between two instants.
+    /// Indexes the events between two instants, for the requests that were issued and answered in
+    /// that range.
     #[must_use]
     pub fn between(world: &'a dyn World, from: Time, to: Time) -> Self {
         let events = during(&world.event_log().events, from, to);
@@ -161,17 +168,19 @@ impl<'a> Paths<'a> {
         }
     }
 
-    /// The path of a request; `None` if it has no response, or its events are not in the log.
+    /// Returns the critical path of a request, or `None` if it has no response or its events are
+    /// not in the log.
     #[must_use]
     pub fn of(&self, record: &RequestRecord) -> Option<CriticalPath> {
         let op = record.op;
         let from = record.at;
         let (to, _) = record.response?;
-        let at_client = |at| (during(self.events, at, at).iter()).filter(|it| it.node == op.client);
-        let issued =
-            at_client(from).find(|it| it.kind == EventKind::Requested { number: op.number })?;
-        let response = at_client(to).find(|it| {
-            matches!(it.kind, EventKind::Claimed(Claim::Answered { op: it, .. }) if it.number == op.number)
+        let at_client =
+            |at| (during(self.events, at, at).iter()).filter(|event| event.node == op.client);
+        let issued = at_client(from)
+            .find(|event| event.kind == EventKind::Requested { number: op.number })?;
+        let response = at_client(to).find(|event| {
+            matches!(event.kind, EventKind::Claimed(Claim::Answered { op: answered, .. }) if answered.number == op.number)
         })?;
         let request = Request::new(self, op, issued, response);
         let mut segments = walk::segments(&request);
@@ -188,21 +197,22 @@ impl<'a> Paths<'a> {
         self.world.event_log().event(event.cause)
     }
 
-    /// The input of the step in which an event happened.
+    /// Returns the input that triggered the step in which an event happened.
     fn input(&self, event: &Event) -> Option<&'a Event> {
         let mut chain = self.world.event_log().causal_chain(event.cause);
-        chain.find(|it| !matches!(it.kind, EventKind::RuleApplied(..)))
+        chain.find(|link| !matches!(link.kind, EventKind::RuleApplied(..)))
     }
 
-    /// The events of the step that an input triggered.
+    /// Returns the events of the step that an input triggered.
     fn effects(&self, input: &'a Event) -> impl Iterator<Item = &'a Event> {
         let later = (input.id + 1..).map_while(|id| self.world.event_log().event(id));
-        later.take_while(|it| {
-            (it.at, it.node) == (input.at, input.node) && (input.id..it.id).contains(&it.cause)
+        later.take_while(|event| {
+            (event.at, event.node) == (input.at, input.node)
+                && (input.id..event.id).contains(&event.cause)
         })
     }
 
-    /// The input upon which a delivered message was sent.
+    /// Returns the input that made the sender send a delivered message.
     fn trigger(&self, delivery: &Event) -> Option<&'a Event> {
         self.input(self.cause(delivery)?)
     }
@@ -214,13 +224,13 @@ impl<'a> Paths<'a> {
     }
 }
 
-/// The events between two instants, inclusive.
+/// Returns the events between two instants, inclusive.
 fn during(events: &[Event], from: Time, to: Time) -> &[Event] {
     let events = &events[events.partition_point(|event| event.at < from)..];
     &events[..events.partition_point(|event| event.at <= to)]
 }
 
-/// The kind and the label of the message that an event sends.
+/// Returns the kind and the label of the message that an event sends, if any.
 const fn sent(event: &Event) -> Option<(u8, Label)> {
     match event.kind {
         EventKind::Sent { kind, label, .. } => Some((kind, label)),
@@ -228,7 +238,7 @@ const fn sent(event: &Event) -> Option<(u8, Label)> {
     }
 }
 
-/// The message that an event delivers.
+/// Returns the message that an event delivers, if any.
 const fn delivered(event: &Event) -> Option<&Transit> {
     match &event.kind {
         EventKind::Delivered(transit) => Some(transit),

@@ -1,7 +1,9 @@
-//! What a diagram of a time range shows, whatever its format: messages, marks, bars, cuts and notes.
+//! Describes what a diagram of a time range shows, independently of its format: messages, marks,
+//! bars, cuts and notes.
 //!
-//! Every text comes from the system, through the functions that the page calls too. Formats only
-//! arrange and escape them, and read no field of a message.
+//! A mark is something that happens at a node, and a bar is a node's stay in a critical section.
+//! Every text comes from the system, through the same functions that the page calls. The formats
+//! only arrange and escape these texts, and read no field of a message.
 
 mod marks;
 mod messages;
@@ -24,15 +26,16 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::{DropReason, EventId};
 use quorumscope_engine::world::World;
 
-/// The description of a diagram.
+/// The contents of a diagram, from which every diagram format is written.
 pub(crate) struct Diagram<'a> {
     pub(crate) world: &'a dyn World,
     pub(crate) stretch: Stretch,
-    /// The events of a system that scripts them one by one.
+    /// The logical timeline, for a system whose events are scripted one by one.
     pub(crate) timeline: Option<LogicalTimeline>,
-    /// Those that end in the time range, in that order, and then those in flight at its end.
+    /// The messages that end in the time range, in order of their ends, followed by those still in
+    /// flight.
     pub(crate) messages: Vec<Message>,
-    /// In the order of their events.
+    /// The marks, in the order of their events.
     pub(crate) marks: Vec<Mark>,
     pub(crate) bars: Vec<Bar>,
     pub(crate) cuts: Cuts,
@@ -44,19 +47,21 @@ pub(crate) struct Diagram<'a> {
 /// A node's stay in the critical section.
 pub(crate) struct Bar {
     pub(crate) node: NodeId,
-    /// Its start and its end: a time, and the event of the mark there if the range has one.
+    /// The start and the end of the stay. Each is a time, with the event of the mark there if the
+    /// range has one.
     pub(crate) ends: [(Time, Option<EventId>); 2],
     /// Whether another node is inside at the same time.
     pub(crate) overlaps: bool,
 }
 
 impl<'a> Diagram<'a> {
-    /// Describes a time range, with the timestamps that only scripted events have.
+    /// Describes a time range. Only scripted events get timestamps.
     pub(crate) fn of(world: &'a dyn World, stretch: Stretch) -> Result<Self, Problem> {
         Self::from_replay(world, stretch, &mut Replay::new(world, stretch.from))
     }
 
-    /// The same, with a replay that serves all ranges of this start.
+    /// Describes a time range like [`Self::of`], but reuses a replay, which serves all ranges with
+    /// the same start.
     pub(crate) fn from_replay(
         world: &'a dyn World,
         stretch: Stretch,
@@ -106,7 +111,8 @@ impl<'a> Diagram<'a> {
         self
     }
 
-    /// The author's title and description; either may be empty.
+    /// Returns the author's title and description. Either may be empty, and both are in an
+    /// exercise.
     pub(crate) fn heading(&self) -> (String, String) {
         let scenario = self.world.scenario();
         if self.is_exercise {
@@ -116,7 +122,7 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// Why a message is lost, if it is and that may be told.
+    /// Returns why a message was lost, or `None` if it was not lost or the diagram is an exercise.
     pub(crate) fn loss(&self, message: &Message) -> Option<DropReason> {
         message.arrow.lost.filter(|_| !self.is_exercise)
     }
@@ -131,7 +137,8 @@ impl<'a> Diagram<'a> {
 }
 
 impl Bar {
-    /// The bar of a stay. The marks at its ends then say what it stands for.
+    /// Creates the bar of a stay, and rewrites the marks at its ends to say that the node enters or
+    /// leaves.
     fn of(stay: &Stay, marks: &mut [Mark]) -> Self {
         let [start, end] = stay.times;
         let mut mark_at = |at: Time, is_start: bool| {
@@ -159,7 +166,8 @@ impl Bar {
         }
     }
 
-    /// What a format without colours must add to the marks at its ends.
+    /// Returns the remark that a format without colours must add, if the marks at the bar's ends do
+    /// not tell the whole story.
     pub(crate) fn remark(&self) -> Option<&'static str> {
         if self.overlaps {
             Some(t!("this stay in the critical section overlaps another"))
@@ -168,7 +176,7 @@ impl Bar {
         }
     }
 
-    /// What it stands for.
+    /// Returns what the bar stands for, in words.
     pub(crate) fn description(&self) -> &'static str {
         if self.overlaps {
             t!("in the critical section with another node")

@@ -1,4 +1,8 @@
-//! Exports of an exercise (`reveal=0`), which show what the nodes do but not what is wrong with them.
+//! Supports the export of exercises (`reveal=0`), which show what the nodes do but not what is
+//! wrong with them.
+//!
+//! A format that can hide faults has a variant that leaves out the faults, the violations and the
+//! author's commentary.
 
 use crate::Format;
 use crate::formats::{events_csv, events_jsonl, mermaid, shiviz, space_time};
@@ -17,7 +21,7 @@ pub(crate) const NAMES: [(&str, &str); 7] = [
     ("events-jsonl", "events-jsonl-exercise"),
 ];
 
-/// Those variants.
+/// The variants that hide faults, in the order of [`NAMES`].
 pub(crate) const FORMATS: [&Format; NAMES.len()] = [
     &space_time::SVG_EXERCISE,
     &space_time::STAMPS_EXERCISE,
@@ -28,7 +32,7 @@ pub(crate) const FORMATS: [&Format; NAMES.len()] = [
     &events_jsonl::EXERCISE,
 ];
 
-/// The name of a format's variant without faults, violations and commentary, if it has one.
+/// Returns the name of a format's variant without faults, violations and commentary, if it has one.
 #[must_use]
 pub fn variant_of(format: &str) -> Option<&'static str> {
     NAMES
@@ -37,7 +41,8 @@ pub fn variant_of(format: &str) -> Option<&'static str> {
         .map(|name| name.1)
 }
 
-/// Whether a value of the parameter `reveal` hides the faults. A mistyped one does.
+/// Returns whether a value of the parameter `reveal` hides the faults. A mistyped value hides them
+/// too.
 #[must_use]
 pub fn is_hiding(reveal: &str) -> bool {
     !["", "1", "true", "yes", "on"].contains(&&*reveal.to_ascii_lowercase())
@@ -67,7 +72,7 @@ pub const fn reveals_fault(event: &Event) -> bool {
 }
 
 impl Format {
-    /// Whether it is a variant that hides faults.
+    /// Returns whether this format is a variant that hides faults.
     #[must_use]
     pub fn is_exercise(&self) -> bool {
         NAMES.iter().any(|name| name.1 == self.name)

@@ -1,4 +1,7 @@
-//! Exports at a target size, and the search for a time range that fits it.
+//! Exports a figure at a target size, such as a slide or a column.
+//!
+//! If the figure would be unreadable at that size, the export is refused. The refusal suggests the
+//! longest time range with the same start that does fit, found by binary search.
 
 use crate::formats::{exam, latex, space_time};
 use crate::{Format, Size, Stretch, Way, warning};
@@ -11,9 +14,9 @@ use quorumscope_engine::world::World;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Exported {
-    /// Its contents.
+    /// The contents of the file.
     pub text: String,
-    /// What its author should know, such as a symbol that pdflatex lacks.
+    /// Warnings for the author, for example about a symbol that pdflatex lacks.
     pub warnings: Vec<String>,
 }
 
@@ -23,7 +26,8 @@ pub struct Exported {
 pub struct Refusal {
     /// The reason.
     pub problem: Problem,
-    /// If the figure is not readable at its size: a time range with the same start that is.
+    /// If the figure is unreadable at its size, a time range with the same start that would be
+    /// readable.
     pub fitting: Option<Stretch>,
 }
 
@@ -45,7 +49,7 @@ impl From<String> for Exported {
     }
 }
 
-/// Writes a figure at a size, or at the size that it needs.
+/// A function that writes a figure at a given size, or at its natural size for `None`.
 type Writer = fn(&dyn World, Stretch, Option<Size>) -> Result<Exported, Refusal>;
 
 fn writer(format: &Format) -> Option<Writer> {
@@ -54,11 +58,11 @@ fn writer(format: &Format) -> Option<Writer> {
         .map(|writer| writer.1)
 }
 
-/// The formats that take a size, each with its name.
+/// The writers of the formats that take a size, each with the format's name.
 pub(crate) type Writers = &'static [(&'static str, Writer)];
 
 impl Format {
-    /// Whether it is a figure that takes a [`Size`].
+    /// Returns whether this format is a figure that takes a [`Size`].
     #[must_use]
     pub fn takes_size(&self) -> bool {
         writer(self).is_some()
@@ -88,9 +92,11 @@ pub fn export_at(
     Ok(file)
 }
 
-/// The text of a figure at the size that it needs.
+/// Reduces the result of a [`Writer`] to its text or its problem, for a figure at its natural size.
 pub(crate) fn text_of(written: Result<Exported, Refusal>) -> Result<String, Problem> {
-    written.map(|it| it.text).map_err(|it| it.problem)
+    written
+        .map(|file| file.text)
+        .map_err(|refusal| refusal.problem)
 }
 
 /// Refuses a time range that is not readable at a size, and searches for a shorter one that `fits`.

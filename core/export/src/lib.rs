@@ -97,7 +97,7 @@ pub fn supports(spec: &Spec, format: &str) -> bool {
     spec.uses.events || !LOGICAL_NAMES.contains(&format)
 }
 
-/// A warning about a probable mistake in a scenario that is exported in this format.
+/// Returns a warning if exporting this scenario in this format is probably a mistake.
 #[must_use]
 pub fn warning(format: &Format, scenario: &Scenario) -> Option<String> {
     let scripted = (scenario.script.iter()).any(|action| action.fault.name == names::EVENT);
@@ -113,7 +113,7 @@ pub fn warning(format: &Format, scenario: &Scenario) -> Option<String> {
     })
 }
 
-/// The format of this name.
+/// Returns the format with this name, including the variants for exercises.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Format> {
     let mut all = ALL.iter().copied().chain(exercise::FORMATS);
@@ -123,26 +123,27 @@ pub fn find(name: &str) -> Option<&'static Format> {
 /// A file format for a run, or for a time range of it.
 #[derive(Clone, Copy, Debug)]
 pub struct Format {
-    /// Its name on the command line.
+    /// The format's name on the command line.
     pub name: &'static str,
     /// A title for menus.
     pub title: &'static str,
-    /// A one-sentence description of its use.
+    /// A one-sentence description of what the format is for.
     pub description: &'static str,
-    /// Its MIME type.
+    /// The MIME type of the file.
     pub mime: &'static str,
-    /// Its file name extension.
+    /// The file name extension, without the dot.
     pub extension: &'static str,
-    /// Its writer.
+    /// The functions that write the format.
     pub write: Way,
 }
 
 /// How a format is written.
 #[derive(Clone, Copy, Debug)]
 pub enum Way {
-    /// All at once; the writer rejects a time range that is too long.
+    /// The file is written all at once. The writer rejects a time range that is too long.
     Whole(fn(&dyn World, Stretch) -> Result<String, Problem>),
-    /// Streamed, without a size limit: one function for the header and one for each event's line.
+    /// The file is streamed, without a size limit. The first function writes the header, and the
+    /// second writes each event's line.
     Lines(fn(&dyn World) -> String, fn(&Event, &Spec) -> String),
 }
 
@@ -151,7 +152,7 @@ pub enum Way {
 pub struct Stretch {
     /// The start of the time range.
     pub from: Time,
-    /// Its last instant.
+    /// The last instant of the time range.
     pub to: Time,
 }
 
@@ -179,7 +180,8 @@ impl Stretch {
         Err(Problem::new("span", message))
     }
 
-    /// The range clamped to the simulated part: up to the last event or the current time.
+    /// Clamps the range to the part that has been simulated, which ends at the last event or the
+    /// current time.
     fn known(self, world: &dyn World) -> Self {
         let last = world.event_log().events.last();
         let known = last.map_or(Time::ZERO, |event| event.at).max(world.now());
@@ -206,7 +208,8 @@ pub fn export(format: &Format, world: &dyn World, stretch: Stretch) -> Result<St
     }
 }
 
-/// Rejects more items than a format supports, and says where the range would have to end.
+/// Fails if there are more than `most` items, and says where the range would have to end.
+/// `instants` holds the time of each item, and `what` names the items.
 fn at_most(most: usize, what: &str, instants: &[Time], stretch: Stretch) -> Result<(), Problem> {
     if instants.len() <= most {
         return Ok(());

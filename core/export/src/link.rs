@@ -78,7 +78,12 @@ pub struct LinkExtras {
 pub fn encode(scenario: &Scenario, extras: &LinkExtras) -> String {
     let mut document = scenario.canonical();
     // Another version's defaults would apply to what the link omits.
-    if scenario.spec.is_programmable() && extras.engine.as_ref().is_some_and(|it| it != ENGINE) {
+    if scenario.spec.is_programmable()
+        && extras
+            .engine
+            .as_ref()
+            .is_some_and(|version| version != ENGINE)
+    {
         document["workload"] = scenario.to_value()["workload"].take();
     }
     if let Some(fields) = document.as_object_mut() {
@@ -92,6 +97,7 @@ pub fn pack(document: &Value) -> String {
     packed(document, true)
 }
 
+/// Compresses and encodes a document. The checksum is included only if `checked` is set.
 fn packed(document: &Value, checked: bool) -> String {
     let unchecked = if checked { 0 } else { CHECK };
     let mut text = document.to_string();
@@ -101,15 +107,16 @@ fn packed(document: &Value, checked: bool) -> String {
         if !payload.ends_with(['_', '-']) {
             return format!("{CODEC}.{payload}");
         }
-        // Markdown leaves these signs out at the end of a link. Every reader ignores the space.
+        // Markdown drops a trailing `_` or `-` from a link, so append a space and compress again.
+        // Every parser ignores the space.
         text.push(' ');
     }
 }
 
-/// The URL fragment to share, starting with `#s=`.
+/// Returns the URL fragment to share, starting with `#s=`.
 ///
 /// # Errors
-/// Fails if the code would exceed [`MAX_CODE`]; such a scenario must be shared as a file.
+/// Fails if the code would exceed [`MAX_CODE`]. Such a scenario must be shared as a file.
 pub fn fragment(scenario: &Scenario, extras: &LinkExtras) -> Result<String, Problem> {
     let code = encode(scenario, extras);
     if code.len() <= MAX_CODE {
@@ -173,7 +180,7 @@ pub fn read_packed(code: &str) -> Result<Value, Problem> {
     json::parse(&unpack(&packed).ok_or_else(damaged)?)
 }
 
-/// The error for a payload that is not whole.
+/// Returns the error for a payload that is damaged or incomplete.
 #[must_use]
 pub fn damaged() -> Problem {
     Problem::new(
@@ -182,7 +189,7 @@ pub fn damaged() -> Problem {
     )
 }
 
-/// The repaired link in a text, or else the text.
+/// Returns the repaired link in a text, or the text itself if there is nothing to repair.
 ///
 /// # Errors
 /// Fails as [`repair`] does.
@@ -201,7 +208,8 @@ pub fn open(text: &str) -> Result<(Scenario, LinkExtras), Problem> {
     open_as_is(&repaired(text)?)
 }
 
-/// As [`open`], without the repair and its code.
+/// Opens a link like [`open`], but without repairing it, so that callers do not need the code for
+/// repairs.
 ///
 /// # Errors
 /// Fails as [`open`] does.
@@ -264,9 +272,11 @@ impl LinkExtras {
     }
 }
 
-/// The systems to load, in this order, before [`open`] can read a link in either form.
+/// Returns the systems that must be loaded, in this order, before [`open`] can read a link in
+/// either form.
 ///
-/// Only the names are read, and nothing is [repaired](repair). A damaged link or an unknown name needs nothing: [`open`] reports it.
+/// Only the names are read, and nothing is [repaired](repair). A damaged link or an unknown name
+/// needs no system, since [`open`] reports it.
 #[must_use]
 pub fn missing_systems(text: &str) -> Vec<Absent> {
     let mut required = required_systems(text);
@@ -279,7 +289,8 @@ pub fn missing_systems(text: &str) -> Vec<Absent> {
     required
 }
 
-/// The next part to load before [`Scenario::from_value`] can read a document, and it can run.
+/// Returns the next part that must be loaded before [`Scenario::from_value`] can read a document
+/// and the scenario can run.
 #[must_use]
 pub fn missing_system(document: &Value) -> Option<Absent> {
     let system = system_name(document).and_then(|name| registry::system(name).missing_to_run());
@@ -288,8 +299,8 @@ pub fn missing_system(document: &Value) -> Option<Absent> {
         .or_else(|| polyfills::absent_for_document(document))
 }
 
-/// The built-in systems that a link names, whether or not they are loaded, and the polyfills if
-/// they are missing.
+/// Returns the built-in systems that a link names, whether or not they are loaded, and the
+/// polyfills if they are missing.
 fn required_systems(text: &str) -> Vec<Absent> {
     let Some(code) = find_in(text) else {
         return query::required_systems(&query_of(text));

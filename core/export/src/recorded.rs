@@ -1,7 +1,11 @@
-//! Import of recorded runs: reads a file, replays its scenario and compares the two.
+//! Imports recorded runs: reads a file, replays its scenario and compares the two.
 //!
 //! Scenario documents, reports and traces are distinguished by their content. A recording that
 //! differs from its replay is not an error: the result says where the two diverge.
+//!
+//! A report may come from another version or language. Before the comparison, the parts that
+//! legitimately differ, such as explanatory sentences and newer fields, are aligned with the
+//! recording.
 
 use crate::report::{report, trace_hash};
 use crate::{source, trace_json};
@@ -25,7 +29,7 @@ pub const MAX_EVENTS: u64 = 3_000_000;
 /// An imported file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Recorded {
-    /// Its scenario.
+    /// The scenario that the file holds.
     pub scenario: Scenario,
     /// The comparison with the replay; `None` for a plain scenario.
     pub verdict: Option<ReplayComparison>,
@@ -70,7 +74,7 @@ pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
     }
 }
 
-/// The scenario in a text: a document, or that of a report or a recorded trace.
+/// Reads the scenario in a text, which may be a scenario file, a report or a recorded trace.
 ///
 /// # Errors
 /// Describes what is invalid, and where.
@@ -78,12 +82,13 @@ pub fn scenario(text: &str) -> Result<Scenario, Problem> {
     Ok(source::scenario(text)?)
 }
 
-/// The first line that is not empty, if it is JSON.
+/// Parses the first non-empty line, if it is JSON.
 fn head(text: &str) -> Option<Value> {
     let first = text.lines().find(|line| !line.trim().is_empty())?;
     json::parse(first).ok()
 }
 
+/// Reads a scenario file or a report. A report is also compared with its replay.
 fn document(text: &str) -> Result<Recorded, Problem> {
     let (scenario, report) = source::document(text)?;
     let verdict = match report.filter(|report| report.get("trace_hash").is_some()) {
@@ -93,7 +98,7 @@ fn document(text: &str) -> Result<Recorded, Problem> {
     Ok(Recorded { scenario, verdict })
 }
 
-/// The scenario that a recording holds.
+/// Parses the scenario inside a recording. The path of an error starts with `scenario`.
 fn inside(own: &Value) -> Result<Scenario, Problem> {
     Scenario::from_value(own).map_err(|problem| {
         let path = format!("scenario.{}", problem.path);
@@ -101,6 +106,7 @@ fn inside(own: &Value) -> Result<Scenario, Problem> {
     })
 }
 
+/// Runs a scenario up to `until`, and fails if it has more than [`MAX_EVENTS`] events.
 fn replay(scenario: &Scenario, record: bool, until: Time) -> Result<Box<dyn World>, Problem> {
     let mut world = open(scenario);
     world.record(record);
@@ -116,6 +122,7 @@ fn replay(scenario: &Scenario, record: bool, until: Time) -> Result<Box<dyn Worl
     Ok(world)
 }
 
+/// Replays a scenario, and compares the new report with the `recorded` one.
 fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayComparison, Problem> {
     let world = replay(scenario, false, Time::NEVER)?;
     let mut here = report(world.as_ref());
@@ -134,7 +141,8 @@ fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayCompari
     for pointer in ["/scenario/settings", "/metrics"] {
         drop_additions(recorded.pointer(pointer), here.pointer_mut(pointer));
     }
-    // The workload's newer parameters are set to what that version did.
+    // Workload parameters that the recording lacks are left out. The scenario has set them to what
+    // the recording's version did.
     if let Some(Value::Object(now)) = here.pointer_mut("/scenario/workload") {
         now.retain(|name, _| recorded["scenario"]["workload"].get(name).is_some());
     }
@@ -155,8 +163,8 @@ fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayCompari
     })
 }
 
-/// Keeps what a report says about its run: its sentences and its causes. They change with the version
-/// and the language, while the run does not.
+/// Copies the recorded report's explanatory sentences and causes into the replay's report. These
+/// change with the version and the language, while the run does not.
 fn keep_explanations(recorded: &Value, here: &mut Value) {
     let mut pointers = Vec::from_iter(
         ["/outcome/causes", "/outcome/confirmed", "/stalled/reason"].map(String::from),
@@ -177,7 +185,8 @@ fn keep_explanations(recorded: &Value, here: &mut Value) {
     }
 }
 
-/// Keeps the rates and the bottleneck of a version whose throughput refers to the whole run.
+/// Copies the recorded rates and bottleneck into the replay's report, if the recording's version
+/// measured throughput over the whole run.
 fn keep_whole_run_rates(recorded: &Value, here: &mut Value) {
     let number = |value: &Value| value.as_f64().unwrap_or(f64::NAN);
     let whole = number(&here["metrics"]["answered"]) * 1000.0 / number(&here["ended_at_ms"]);
@@ -211,10 +220,16 @@ fn drop_unchecked_additions(recorded: &Value, here: &mut Value) {
         recorded["properties"].as_array(),
         here.get_mut("properties"),
     ) {
-        while now.len() > then.len() && now.pop_if(|it| it["status"] == "not-checked").is_some() {}
+        while now.len() > then.len()
+            && now
+                .pop_if(|property| property["status"] == "not-checked")
+                .is_some()
+        {}
     }
 }
 
+/// Compares a recorded trace with its replay, line by line. Without a header, the trace is compared
+/// with a run of `present`.
 fn trace(head: Option<&Value>, text: &str, present: &Scenario) -> Result<Recorded, Problem> {
     let scenario = match head {
         Some(head) => source::as_recorded(inside(&head["scenario"])?, head),
@@ -246,7 +261,7 @@ fn trace(head: Option<&Value>, text: &str, present: &Scenario) -> Result<Recorde
     Ok(Recorded { scenario, verdict })
 }
 
-/// The time of the last recorded event, after which the replay can stop.
+/// Returns the time of the last recorded event, after which the replay can stop.
 fn last_instant(text: &str) -> Time {
     let last = text.lines().rev().find(|line| !line.trim().is_empty());
     let last = last.and_then(|line| json::parse(line).ok());
@@ -261,7 +276,8 @@ fn on_line(at: usize, problem: &Problem) -> Problem {
     Problem::new(path.trim_end(), message)
 }
 
-/// How an event differs from its replay, if it does.
+/// Describes how a recorded event differs from its replay, or returns `None` if they match. `next`
+/// is the event number that was expected.
 fn against_event(
     recorded: &Value,
     id: EventId,
@@ -306,7 +322,7 @@ fn against_event(
     )
 }
 
-/// The result once all recorded lines have matched: compares the trace hashes if possible.
+/// Returns the result once all recorded lines have matched, comparing the trace hashes if possible.
 fn at_the_end(
     head: Option<&Value>,
     count: u64,
@@ -405,7 +421,7 @@ fn part(recorded: Option<&Value>, here: Option<&Value>, path: &str) -> Option<St
     }
 }
 
-/// A value truncated to fit into a message.
+/// Formats a value, truncated to fit into a message.
 fn clipped(value: &Value) -> String {
     let text = value.to_string();
     match text.char_indices().nth(60) {

@@ -1,4 +1,9 @@
-//! The quorums on a critical path: whom a node had heard from when it went on, and whom not.
+//! Finds the quorums on a critical path: whom a node had heard from when it proceeded, and whom it
+//! did not wait for.
+//!
+//! The quorums are inferred from the kinds and labels of the messages in the trace. In a system
+//! with quorums, a message on the path may be the last vote needed. In other systems, it may be the
+//! last needed reply to a question that went to several nodes.
 
 use super::request::Request;
 use super::{Segment, SegmentKind, SegmentSubject, delivered, sent};
@@ -6,13 +11,14 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{About, NodeId};
 use quorumscope_engine::trace::{Event, EventKind, Recipients, Transit};
 
-/// The votes or replies of one kind at a node, when the last one that it needed arrived.
+/// The state of one kind of vote or reply at a node, at the moment when the last one that it needed
+/// arrived.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Quorum {
     /// The other nodes whose message had arrived, in ascending order.
     pub heard: Vec<NodeId>,
-    /// Those whose message had not, in ascending order.
+    /// The other nodes whose message had not arrived, in ascending order.
     pub not_awaited: Vec<NodeId>,
 }
 
@@ -24,7 +30,7 @@ struct Hop<'a> {
     is_vote: bool,
 }
 
-/// Gives each message that completed a quorum that quorum.
+/// Sets the quorum of each network segment whose message completed one.
 pub(super) fn annotate(request: &Request<'_>, segments: &mut [Segment]) {
     let world = request.run.world;
     let mut hops: Vec<Hop<'_>> = Vec::new();
@@ -48,8 +54,9 @@ pub(super) fn annotate(request: &Request<'_>, segments: &mut [Segment]) {
     }
 }
 
-/// Divides the sender's peers that `may_send` by whether a message that `matches` had arrived.
-/// A reply to something that was sent before `since` does not count.
+/// Divides the sender's peers into those from which a message that `matches` had arrived, and the
+/// rest. Only peers that `may_send` are considered. A reply to a message sent before `since` does
+/// not count.
 fn divide(
     request: &Request<'_>,
     Hop {
@@ -60,11 +67,12 @@ fn divide(
     may_send: impl Fn(NodeId) -> bool,
 ) -> Quorum {
     let arrived = request.at(transit.to, delivery.id + 1);
-    let arrived = arrived.filter(|it| {
-        let question = request.run.trigger(it).and_then(delivered);
+    let arrived = arrived.filter(|event| {
+        let question = request.run.trigger(event).and_then(delivered);
         question.is_none_or(|question| question.sent >= since)
     });
-    let votes = (arrived.filter_map(delivered)).filter(|it| it.kind == transit.kind && matches(it));
+    let votes =
+        (arrived.filter_map(delivered)).filter(|vote| vote.kind == transit.kind && matches(vote));
     let senders = Vec::from_iter(votes.map(|vote| vote.from));
     let membership = &request.run.world.scenario().membership;
     let peers = membership.nodes_of(membership.role_index(transit.from));
@@ -73,7 +81,8 @@ fn divide(
     Quorum { heard, not_awaited }
 }
 
-/// The quorum in a consensus protocol, where every server may vote.
+/// Returns the quorum that a hop completed in a consensus protocol, where every server may vote, or
+/// `None` if the message is not a vote.
 fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> Option<Quorum> {
     let run = request.run;
     let vote = hop.transit;
@@ -123,18 +132,18 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
     (quorum.heard.len() > 1 || is_ack || is_collected || has_voted(vote.to)).then_some(quorum)
 }
 
-/// The quorum of a node that asked several others at once.
+/// Returns the quorum that a hop completed as a reply, if its recipient had asked several nodes at
+/// once.
 fn of_replies(request: &Request<'_>, hop: Hop<'_>, earlier: &[Hop<'_>]) -> Option<Quorum> {
     let reply = hop.transit;
-    let mut earlier = earlier.iter().map(|it| it.transit);
-    let question = earlier.rfind(|it| (it.from, it.to) == (reply.to, reply.from))?;
+    let mut earlier = earlier.iter().map(|hop| hop.transit);
+    let question = earlier.rfind(|transit| (transit.from, transit.to) == (reply.to, reply.from))?;
     if request.is_job {
         return None;
     }
-    let copies =
-        Vec::from_iter(request.at(reply.to, hop.delivery.id).filter(|it| {
-            it.at == question.sent && sent(it) == Some((question.kind, question.label))
-        }));
+    let copies = Vec::from_iter(request.at(reply.to, hop.delivery.id).filter(|event| {
+        event.at == question.sent && sent(event) == Some((question.kind, question.label))
+    }));
     let was_asked = |node| {
         copies.iter().any(|copy| match &copy.kind {
             EventKind::Sent { to, .. } => match to {

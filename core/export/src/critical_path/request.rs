@@ -1,18 +1,22 @@
-//! Which messages belong to a request, and when it reached a node.
+//! Decides which messages belong to a request, and when the request reached a node.
+//!
+//! The trace does not link messages to requests, so they are matched by their labels. A message
+//! belongs to a request if it has the label under which the client sent the request, or the label
+//! of the request's slot in the replicated log.
 
 use super::{Paths, delivered, sent};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{About, Label, NodeId, Op};
 use quorumscope_engine::trace::{Event, EventId, EventKind, Recipients};
 
-/// Whose progress a message serves.
+/// The request whose progress a message serves.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Owner {
-    /// This request's.
+    /// The request that is being analysed.
     This,
-    /// That of another request, or of an earlier slot of the log.
+    /// Another request, or an earlier slot of the log.
     Other,
-    /// Possibly any request's, as with a leader change, a heartbeat or a later block of a chain.
+    /// Possibly any request, as with a leader change, a heartbeat or a later block of a chain.
     Any,
 }
 
@@ -22,11 +26,12 @@ pub(super) struct Request<'a> {
     pub(super) issued: &'a Event,
     pub(super) response: &'a Event,
     op: Op,
-    /// The label under which its client sent it.
+    /// The label under which the client sent the request.
     label: Option<Label>,
-    /// The sequence number and the digest of the value that holds it in a replicated log.
+    /// The sequence number and the digest of the log entry that holds the request, if the system
+    /// has a replicated log.
     pub(super) slot: Option<(u64, u64)>,
-    /// Whether it is a job, whose messages are labelled by block or task.
+    /// Whether the request is a job, whose messages are labelled by block or task.
     pub(super) is_job: bool,
 }
 
@@ -44,11 +49,11 @@ impl<'a> Request<'a> {
         let mut sends = request.at(op.client, response.id).filter_map(sent);
         let numbered = sends.find(|(_, label)| label.sequence == u64::from(op.number));
         let first = numbered.or_else(|| run.effects(issued).find_map(sent));
-        request.label = first.map(|it| it.1);
+        request.label = first.map(|send| send.1);
         request.slot = run.world.event_log().executed.iter().find_map(|log| {
-            let since = log[log.partition_point(|it| it.at < issued.at)..].iter();
-            let mut meanwhile = since.take_while(|it| it.at <= response.at);
-            let entry = meanwhile.find(|it| it.ops.iter().any(|op| request.is(*op)))?;
+            let since = log[log.partition_point(|entry| entry.at < issued.at)..].iter();
+            let mut meanwhile = since.take_while(|entry| entry.at <= response.at);
+            let entry = meanwhile.find(|entry| entry.ops.iter().any(|op| request.is(*op)))?;
             Some((entry.sequence, entry.digest))
         });
         request
@@ -63,7 +68,8 @@ impl<'a> Request<'a> {
         kind.map_or(About::State, |kind| kind.about)
     }
 
-    /// A node's indexed events since the request was issued, and before event `end`.
+    /// Returns a node's indexed events from the issuing of the request up to, but excluding, the
+    /// event `end`.
     pub(super) fn at(
         &self,
         node: NodeId,
@@ -71,14 +77,18 @@ impl<'a> Request<'a> {
     ) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
         let all = self.run.by_node.get(node.index());
         let all = all.map_or(&[][..], Vec::as_slice);
-        let all = &all[all.partition_point(|it| it.id < self.issued.id)..];
-        all[..all.partition_point(|it| it.id < end)].iter().copied()
+        let all = &all[all.partition_point(|event| event.id < self.issued.id)..];
+        all[..all.partition_point(|event| event.id < end)]
+            .iter()
+            .copied()
     }
 
-    /// The owner of the message that an event sends or delivers.
+    /// Returns the owner of the message that an event sends or delivers.
     pub(super) fn owner(&self, event: &Event) -> Owner {
         let (kind, label, to_client) = match &event.kind {
-            EventKind::Delivered(it) => (it.kind, it.label, it.to == self.op.client),
+            EventKind::Delivered(transit) => {
+                (transit.kind, transit.label, transit.to == self.op.client)
+            }
             EventKind::Sent {
                 kind, label, to, ..
             } => (*kind, *label, *to == Recipients::One(self.op.client)),
@@ -101,46 +111,47 @@ impl<'a> Request<'a> {
         }
     }
 
-    /// Whether the step that an input triggered received or sent something of this request.
+    /// Returns whether the step that an input triggered received or sent a message of this request.
     pub(super) fn is_handled_by(&self, input: &'a Event) -> bool {
         let is_own = |event: &Event| self.owner(event) == Owner::This;
         let sends = || !self.is_job && self.run.effects(input).any(is_own);
         is_own(input) || sends()
     }
 
-    /// The input since which the request has been waiting at the node of `event`, if it was there.
+    /// Returns the input since which the request has been waiting at the node of `event`, or `None`
+    /// if the request had not reached that node.
     pub(super) fn arrival_before(&self, event: &Event) -> Option<&'a Event> {
         let at_client = event.node == self.op.client;
         let is_request = |kind| !at_client && self.about(kind) == About::Request;
         let mut earlier = self.at(event.node, event.id).rev();
-        let latest = earlier.find_map(|it| match &it.kind {
-            _ if self.owner(it) != Owner::This => None,
+        let latest = earlier.find_map(|candidate| match &candidate.kind {
+            _ if self.owner(candidate) != Owner::This => None,
             // A vote or a reply that changed nothing was not waited for.
             EventKind::Delivered(transit) => {
-                let has_effect = self.run.effects(it).next().is_some();
-                (self.is_job || is_request(transit.kind) || has_effect).then_some(it)
+                let has_effect = self.run.effects(candidate).next().is_some();
+                (self.is_job || is_request(transit.kind) || has_effect).then_some(candidate)
             }
             _ if self.is_job || at_client => None,
-            _ => (self.run.input(it))
+            _ => (self.run.input(candidate))
                 .filter(|input| matches!(input.kind, EventKind::WorkDone { .. })),
         });
         let mut arrival = latest.or_else(|| at_client.then_some(self.issued))?;
-        let Some(transit) = delivered(arrival).filter(|it| is_request(it.kind)) else {
+        let Some(transit) = delivered(arrival).filter(|transit| is_request(transit.kind)) else {
             return Some(arrival);
         };
         // A retransmission counts only if the node has refused or lost the earlier copy.
         let is_logged = self.slot.is_some();
-        for it in earlier {
-            match &it.kind {
+        for previous in earlier {
+            match &previous.kind {
                 EventKind::Repaired => break,
                 EventKind::ActionStarted(index) if self.is_outage(*index) => break,
-                _ if self.owner(it) != Owner::This => {}
+                _ if self.owner(previous) != Owner::This => {}
                 EventKind::Sent { to, .. } if *to == Recipients::One(transit.from) => break,
                 EventKind::Delivered(copy)
                     if is_logged && is_request(copy.kind)
                         || (copy.kind, copy.from) == (transit.kind, transit.from) =>
                 {
-                    arrival = it;
+                    arrival = previous;
                 }
                 _ => {}
             }

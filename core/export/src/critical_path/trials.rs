@@ -1,4 +1,7 @@
-//! Bounded trial runs, in slices, that tell what a change of the scenario does to its latency.
+//! Makes short trial runs that show how a change to a scenario affects its latency.
+//!
+//! A trial has a bounded number of steps. The steps run in slices with a pause between them, so
+//! that a trial does not block the page.
 
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
@@ -7,18 +10,20 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, open};
 
-/// A trial has at most this many slices, each of this many steps.
+/// The maximum number of slices in a trial. Each slice has `STEPS` steps.
 const SLICES: u32 = 400;
 const STEPS: u64 = 500;
 
-/// The latency of the client that fares worst. Over all requests, it would hide a region.
+/// The latency of the client that fares worst. An average over all requests would hide a slow
+/// region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Measured {
     /// No request ended within the steps of a trial.
     Unknown,
     /// Most requests got a response.
     Of {
-        /// The mean after the first response. A median would hide the turns of a crashed leader.
+        /// The mean latency after the first response. A median would hide the turns of a crashed
+        /// leader.
         mean: Span,
         /// The wait for the first response, which includes an election or a failover.
         first: Span,
@@ -28,7 +33,8 @@ pub enum Measured {
 }
 
 impl Measured {
-    /// The wait for the first response, if it is far above both the mean and its `usual` value.
+    /// Returns the wait for the first response, if it is far above both the mean and its `usual`
+    /// value.
     #[must_use]
     pub fn outage(self, usual: Self) -> Option<Span> {
         let Self::Of { mean, first } = self else {
@@ -42,14 +48,14 @@ impl Measured {
     }
 }
 
-/// Those of these nodes that do not crash at the start.
+/// Returns those of `nodes` that do not crash at the start of the run.
 pub fn running_at_start(scenario: &Scenario, nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
     let mut start = open(scenario);
     start.run_until(Time::ZERO, STEPS);
     nodes.filter(|node| start.node_status(*node).up).collect()
 }
 
-/// Runs a scenario, and measures it.
+/// Runs a trial of a scenario, and returns the latency of its worst client.
 pub async fn measure(scenario: &Scenario) -> Measured {
     let mut world = open(scenario);
     for _ in 0..SLICES {
@@ -63,6 +69,7 @@ pub async fn measure(scenario: &Scenario) -> Measured {
     each.max().unwrap_or(Measured::Unknown)
 }
 
+/// Measures the latency of one client's requests. `has_ended` is false if the trial was cut short.
 fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
     let answered = Vec::from_iter(
         requests
@@ -80,8 +87,8 @@ fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
         return Measured::Unknown;
     };
     let mean_since = |from: Time| {
-        let later = answered.iter().filter(|it| it.1 >= from);
-        let total: u64 = later.clone().map(|it| it.0.since(it.1).0).sum();
+        let later = answered.iter().filter(|times| times.1 >= from);
+        let total: u64 = later.clone().map(|times| times.0.since(times.1).0).sum();
         total.checked_div(later.count() as u64)
     };
     Measured::Of {
@@ -90,7 +97,7 @@ fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
     }
 }
 
-/// The first node that leads, and whether another one does later.
+/// Runs a trial, and returns the first node that leads, and whether another node leads later.
 pub async fn first_leader(scenario: &Scenario) -> (Option<NodeId>, bool) {
     let mut world = open(scenario);
     let mut first = None;

@@ -1,4 +1,11 @@
-//! The walk from a response back to its request, which cuts the time between them into segments.
+//! Walks from a response back to its request, and cuts the time between them into segments.
+//!
+//! The walk follows each event's cause, and attributes the time in between to the network,
+//! processing, a queue or a timer. When the chain reaches an event that does not belong to the
+//! request, the walk leaves it, and rejoins the request at its arrival on that node.
+//!
+//! Some messages, such as heartbeats, may or may not serve the request. The walk follows them, but
+//! remembers a [`Fork`] to which it can return.
 
 use super::SegmentKind::{Network, Processing, Queue, Timer};
 use super::request::{Owner, Request};
@@ -7,7 +14,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::{Event, EventKind, Transit};
 
-/// The segments of a request's path, in order of time.
+/// Returns the segments of a request's path, in order of time.
 pub(super) fn segments(request: &Request<'_>) -> Vec<Segment> {
     let mut walk = Walk {
         request,
@@ -31,18 +38,20 @@ pub(super) fn segments(request: &Request<'_>) -> Vec<Segment> {
     walk.segments
 }
 
-/// Where the walk left a node that had the request, along a message that may not be due to it.
+/// A point where the walk left a node that held the request, along a message that may be unrelated
+/// to the request.
 #[derive(Clone, Copy)]
 struct Fork<'a> {
-    /// What had brought the request there.
+    /// The input that had brought the request to that node.
     arrival: &'a Event,
-    /// The number of segments until then.
+    /// The number of segments that the walk had when it left the node.
     kept: usize,
 }
 
+/// The state of a backward walk along one request's path.
 struct Walk<'a> {
     request: &'a Request<'a>,
-    /// The latest first.
+    /// The segments found so far, latest first.
     segments: Vec<Segment>,
     fork: Option<Fork<'a>>,
 }
@@ -70,12 +79,14 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Accounts for the time before an event, and returns the event to go on from.
+    /// Accounts for the time before an event, and returns the earlier event at which the walk
+    /// continues.
     fn step(&mut self, event: &'a Event) -> &'a Event {
         let request = self.request;
         let here = [event.node; 2];
         let mut cause = request.run.cause(event);
-        // A deadline that yields to a message of the same instant is set again, for no time.
+        // Skip timers of zero length. A deadline that yields to a message of the same instant is
+        // set again in this way.
         while let Some(set) = cause.filter(
             |cause| matches!(cause.kind, EventKind::TimerSet { until, .. } if until == cause.at),
         ) {
@@ -116,7 +127,8 @@ impl<'a> Walk<'a> {
         cause.unwrap_or_else(|| self.rejoin(None, event.node))
     }
 
-    /// Splits the time from the sending of a message to its delivery.
+    /// Splits the time from a message's sending to its delivery into the sender's queue, the
+    /// network, the receiver's queue and processing.
     fn hop(&mut self, delivery: &Event, transit: Transit) {
         let subject = SegmentSubject::Message(transit, delivery.id);
         let Transit { from, to, .. } = transit;
@@ -134,6 +146,7 @@ impl<'a> Walk<'a> {
         self.extend(transit.sent, Queue, subject, [from; 2]);
     }
 
+    /// Remembers a fork if the request had already reached the node of `delivery`.
     fn note_fork(&mut self, delivery: &Event) {
         if let Some(arrival) = self.request.arrival_before(delivery) {
             let kept = self.segments.len();
@@ -141,21 +154,24 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Whether finished work only made room for the request. A job's pieces build on each other.
+    /// Returns whether finished work only freed a core for the request. This never holds for a job,
+    /// whose pieces of work build on each other.
     fn frees_core(&self) -> bool {
         let starts_work = |segment: &Segment| matches!(segment.subject, SegmentSubject::Work(_));
         !self.request.is_job && self.segments.last().is_some_and(starts_work)
     }
 
-    /// The request's arrival at a node whose timer was already running for another reason.
+    /// Returns the request's arrival at a node, if the timer that `fired` there was already running
+    /// for another reason.
     fn arrival_while_running(&self, fired: &Event, set: Option<&Event>) -> Option<&'a Event> {
         let request = self.request;
-        let input = set.and_then(|it| request.run.input(it));
+        let input = set.and_then(|event| request.run.input(event));
         if input.is_some_and(|input| request.is_handled_by(input)) {
             return None;
         }
         let arrival = request.arrival_before(fired)?;
-        set.is_none_or(|it| it.id < arrival.id).then_some(arrival)
+        set.is_none_or(|event| event.id < arrival.id)
+            .then_some(arrival)
     }
 
     /// Leaves the chain at an input that belongs to another request.
@@ -172,7 +188,8 @@ impl<'a> Walk<'a> {
         self.rejoin(self.request.arrival_before(input), input.node)
     }
 
-    /// Goes on from the request's arrival at `node` or at the fork, whichever came later.
+    /// Continues from the request's arrival at `node` or at the fork, whichever came later, and
+    /// returns that arrival.
     fn rejoin(&mut self, arrival: Option<&'a Event>, node: NodeId) -> &'a Event {
         let is_later = |fork: &Fork<'_>| arrival.is_none_or(|arrival| arrival.id < fork.arrival.id);
         let fork = self.fork.take().filter(is_later);
@@ -183,7 +200,8 @@ impl<'a> Walk<'a> {
         if let Some(first) = self.segments.last_mut() {
             first.from = first.from.max(arrival.at);
         }
-        // Messages that were under way anyway are not the request's: it was queued behind them.
+        // Messages that were under way anyway do not belong to the request, which was only queued
+        // behind them.
         if let Some(Fork { kept, .. }) = fork
             && self
                 .segments

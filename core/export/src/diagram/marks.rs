@@ -1,4 +1,5 @@
-//! The marks of a diagram: what happens at a node, with its label and its timestamps.
+//! Builds the marks of a diagram. A mark is something that happens at a node, with its label and
+//! its logical timestamps.
 
 use crate::Stretch;
 use crate::formats::logical::{self, Item};
@@ -24,7 +25,7 @@ const MAX_TIMESTAMPS: usize = 400;
 /// What a mark stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum MarkKind {
-    /// The three kinds of scripted event.
+    /// A scripted local event. Scripted sends and receives have the next two kinds.
     Local,
     Send,
     Receive,
@@ -36,7 +37,7 @@ pub(crate) enum MarkKind {
 /// The logical time of an event.
 pub(crate) struct Timestamps {
     pub(crate) lamport: u32,
-    /// Empty if there are too many nodes.
+    /// The vector clock as text, or an empty string if there are too many nodes.
     pub(crate) vector: String,
 }
 
@@ -46,12 +47,13 @@ pub(crate) struct Mark {
     pub(crate) at: Time,
     pub(crate) node: Option<NodeId>,
     pub(crate) kind: MarkKind,
-    /// The word or two beside it; empty if its symbol says enough.
+    /// The word or two beside the mark, or an empty string if its symbol says enough.
     pub(crate) label: String,
     /// A short description, for formats that have no symbols.
     pub(crate) description: String,
     pub(crate) timestamps: Option<Timestamps>,
-    /// Whether it begins or ends a stay, until that stay has claimed it.
+    /// Whether the mark begins (`true`) or ends (`false`) a stay in the critical section. The
+    /// stay's bar resets this when it claims the mark.
     pub(super) bounds_stay: Option<bool>,
 }
 
@@ -97,13 +99,13 @@ impl Mark {
         Some(mark)
     }
 
-    /// Whether it is a step of the protocol that has no label on the page either.
+    /// Returns whether the mark is a protocol step that has no label on the page either.
     pub(crate) const fn is_minor(&self) -> bool {
         matches!(self.kind, MarkKind::Sign(kind) if !kind.notable()) && self.label.is_empty()
     }
 }
 
-/// The marks in a time range, in the order of their events.
+/// Returns the marks in a time range, in the order of their events.
 pub(super) fn marks_in(
     world: &dyn World,
     timeline: Option<&LogicalTimeline>,
@@ -159,7 +161,9 @@ pub(super) fn add_timestamps(
     crate::at_most(MAX_TIMESTAMPS, "node events", &instants, stretch)?;
     for (node, stamp) in all {
         let past = (nodes <= MAX_NODES).then(|| cone(events, stamp.event, nodes));
-        let vector = past.flatten().map(|it| format_vector(&stamps.vector(&it)));
+        let vector = past
+            .flatten()
+            .map(|past| format_vector(&stamps.vector(&past)));
         let mut index = marks.partition_point(|mark| mark.event < stamp.event);
         let is_same = |mark: &Mark| (mark.event, mark.node) == (stamp.event, Some(node));
         if !marks.get(index).is_some_and(is_same) {

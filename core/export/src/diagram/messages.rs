@@ -20,23 +20,25 @@ const MAX_KEPT: usize = 1 << 18;
 
 /// A message to one recipient.
 pub(crate) struct Message {
-    /// If it is in flight at the end of the time range, it ends when it is due.
+    /// The message's arrow. For a message still in flight at the end of the range, the arrow ends
+    /// at its due time.
     pub(crate) arrow: MessageArrow,
-    /// The events that send it and that end it, if they are in the time range.
+    /// The event that sends the message, if it is in the time range. `end` is likewise the event
+    /// that ends it.
     pub(crate) start: Option<EventId>,
     pub(crate) end: Option<EventId>,
-    /// The name of its kind.
+    /// The name of the message's kind.
     pub(crate) kind: &'static str,
-    /// What it carries, in full and in short; both are empty if its kind says all.
+    /// The message's contents, in full and in short. Both are empty if the kind says everything.
     pub(crate) label: [String; 2],
-    /// Whether it is routine, as a heartbeat is.
+    /// Whether the message is routine, such as a heartbeat.
     pub(crate) is_routine: bool,
-    /// Whether the network has made it, as a copy of one that has ended before.
+    /// Whether the message is a copy, made by the network, of a message that has already ended.
     pub(crate) is_duplicate: bool,
 }
 
 impl Message {
-    /// Its label, with its kind if the label does not name that.
+    /// Returns the message's label, prefixed with its kind unless the label already names it.
     pub(crate) fn description(&self) -> String {
         let [label, _] = &self.label;
         let first_word = label.split(' ').next().unwrap_or_default();
@@ -92,7 +94,7 @@ impl Replay {
         let world = self.world.as_mut();
         world.load(&self.start);
         let mut waiting = Vec::from_iter(messages);
-        waiting.sort_by_key(|it| (it.arrow.transit.sent, it.arrow.transit.message));
+        waiting.sort_by_key(|message| (message.arrow.transit.sent, message.arrow.transit.message));
         let mut waiting = waiting.into_iter().peekable();
         let mut newest = None;
         loop {
@@ -137,7 +139,7 @@ fn mark_duplicates(messages: &mut [Message], world: &dyn World) {
     }
 }
 
-/// The messages that are in flight at some instant of a time range.
+/// Returns the messages that are in flight at some instant of a time range.
 pub(super) fn messages_in(
     world: &dyn World,
     timeline: Option<&LogicalTimeline>,
@@ -154,7 +156,7 @@ pub(super) fn messages_in(
         let transit = &arrow.transit;
         let scripted = timeline.and_then(|timeline| timeline.send_of(transit.message));
         let start = scripted.map(|send| send.trigger);
-        // What a fault suppresses has no record of being sent.
+        // A message that a fault suppresses has no event for its sending.
         let start = start.or(sends.get(&transit.message).copied()).or(end);
         Message {
             arrow,
@@ -181,7 +183,7 @@ pub(super) fn messages_in(
         message.set_label(&visuals.label(&flight.transit));
         all.push(message);
     });
-    all[ended..].sort_by_key(|it| (it.arrow.transit.message, it.arrow.transit.to));
+    all[ended..].sort_by_key(|message| (message.arrow.transit.message, message.arrow.transit.to));
     mark_duplicates(&mut all, world);
     if let Some(timeline) = timeline {
         for message in &mut all {

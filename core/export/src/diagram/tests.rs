@@ -1,4 +1,4 @@
-//! Tests that all that a diagram describes reaches each format, and is readable at each size.
+//! Tests that everything in a diagram reaches each format, and is readable at each size.
 
 use super::*;
 use crate::formats::{latex, mermaid};
@@ -9,7 +9,7 @@ use quorumscope_engine::world::open;
 use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
 
-/// A run until a few dozen messages have ended, or for some thousand steps.
+/// Runs a scenario until a few dozen messages have ended, or for a few thousand steps.
 fn beginning(scenario: &Scenario) -> (Box<dyn World>, Stretch) {
     let mut world = open(scenario);
     world.record(true);
@@ -24,7 +24,7 @@ fn beginning(scenario: &Scenario) -> (Box<dyn World>, Stretch) {
     (world, Stretch { from, to })
 }
 
-/// What a format must hold of a diagram: any one text of each entry.
+/// Returns the texts that a format must contain for a diagram. Any one text of each entry suffices.
 fn expected(diagram: &Diagram<'_>, format: &str) -> Vec<Vec<String>> {
     let is_drawn = ["svg", "svg-stamps", "tikz"].contains(&format);
     let mut all = Vec::new();
@@ -52,7 +52,7 @@ fn expected(diagram: &Diagram<'_>, format: &str) -> Vec<Vec<String>> {
     all
 }
 
-/// The texts that an image shows, without its tooltips.
+/// Returns the texts that an image shows, without its tooltips.
 fn visible(svg: &str) -> String {
     let lines = svg.lines().filter(|line| line.starts_with("<text"));
     lines.collect()
@@ -85,7 +85,7 @@ fn every_label_mark_and_bar_of_every_preset_reaches_every_format() {
                 _ => (file.text.clone(), str::to_owned, "enters the critical"),
             };
             for any in expected(&diagram, format) {
-                let is_found = any.iter().any(|it| text.contains(&escape(it)));
+                let is_found = any.iter().any(|wanted| text.contains(&escape(wanted)));
                 assert!(is_found, "{place} lacks {any:?}");
             }
             let bars = file.text.matches(bar).count();
@@ -123,14 +123,15 @@ fn a_message_has_the_label_that_the_stage_shows_after_it_was_sent() {
     }
 }
 
-/// Fails unless an image has the size, no smaller type, and no label on another or over its edge.
+/// Asserts that an image fits the size, has no type that is too small, and has no label on another
+/// label or over its edge.
 fn assert_readable(svg: &str, size: Size, place: &str) {
     let tree = roxmltree::Document::parse(svg).expect("XML");
     let root = tree.root_element();
     let number = |node: roxmltree::Node<'_, '_>, name| node.attribute(name)?.parse::<f64>().ok();
     let view = root.attribute("viewBox").expect("a view box").split(' ');
-    let view = Vec::from_iter(view.filter_map(|it| it.parse::<f64>().ok()));
-    let [width, height] = ["width", "height"].map(|it| number(root, it).expect("a size"));
+    let view = Vec::from_iter(view.filter_map(|part| part.parse::<f64>().ok()));
+    let [width, height] = ["width", "height"].map(|name| number(root, name).expect("a size"));
     assert!(
         width <= size.pixels().0 && height <= size.pixels().1,
         "{place}"
@@ -140,7 +141,7 @@ fn assert_readable(svg: &str, size: Size, place: &str) {
         .filter_map(|node| number(node, "font-size"));
     let least = fonts.fold(f64::MAX, f64::min) * width / view[2];
     assert!(least > size.least_type() - 0.05, "{place}: type of {least}");
-    let area = |it| ["x", "y", "width", "height"].map(|name| number(it, name));
+    let area = |element| ["x", "y", "width", "height"].map(|name| number(element, name));
     let labels = tree
         .descendants()
         .filter(|node| node.has_attribute("fill-opacity"));

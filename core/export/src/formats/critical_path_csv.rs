@@ -55,13 +55,16 @@ fn row(world: &dyn World, op: Op, segment: &Segment) -> String {
         SegmentSubject::Action => "action",
     };
     let region = |node| match &scenario.latency {
-        Latency::Regions(it) => it.names.get(it.region_of(node)).map(|name| text_cell(name)),
+        Latency::Regions(regions) => regions
+            .names
+            .get(regions.region_of(node))
+            .map(|name| text_cell(name)),
         _ => None,
     };
-    let not_awaited = segment.quorum.iter().flat_map(|it| &it.not_awaited);
+    let not_awaited = segment.quorum.iter().flat_map(|quorum| &quorum.not_awaited);
     let mut cells = vec![op.to_string(), segment.kind.name().into()];
     cells
-        .extend([segment.from.ms(), segment.to.ms(), segment.span().ms()].map(|it| it.to_string()));
+        .extend([segment.from.ms(), segment.to.ms(), segment.span().ms()].map(|ms| ms.to_string()));
     cells.push(text_cell(subject));
     cells.extend(segment.nodes.map(|node| node.to_string()));
     cells.extend(

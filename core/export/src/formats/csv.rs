@@ -1,8 +1,9 @@
-//! The cells of CSV files.
+//! Writes the cells of CSV files, with quoting and with protection against formula injection.
 
 use serde_json::Value;
 
-/// A cell that no spreadsheet reads as a formula, and that cannot control a terminal.
+/// Neutralises a cell, so that no spreadsheet reads it as a formula and it cannot control a
+/// terminal.
 ///
 /// A spreadsheet that splits at semicolons or tabs ignores quotes that begin in mid-cell, so each
 /// part that could become a cell of its own is guarded.
@@ -32,10 +33,11 @@ pub fn inert(cell: &str) -> String {
     guarded
 }
 
-/// A cell with a text. Any text may come from a user, so all are guarded.
+/// Formats a text as a cell, quoted if necessary. Any text may come from a user, so all are guarded
+/// with [`inert`].
 #[must_use]
 pub fn text_cell(text: &str) -> String {
-    // Nearly all cells of a long table are names.
+    // Take a fast path for plain names, which make up nearly all cells of a long table.
     if let [first, rest @ ..] = text.as_bytes()
         && first.is_ascii_alphanumeric()
         && (rest.iter()).all(|byte| matches!(byte, b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' | b'-'))
@@ -50,7 +52,7 @@ pub fn text_cell(text: &str) -> String {
     }
 }
 
-/// A JSON value as a cell; `null` becomes an empty cell.
+/// Formats a JSON value as a cell. `null` becomes an empty cell.
 pub(super) fn cell(value: &Value) -> String {
     match value {
         Value::Null => String::new(),

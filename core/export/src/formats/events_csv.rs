@@ -93,8 +93,8 @@ fn line(event: &Event, spec: &Spec) -> String {
     row(&trace_json::event(event, spec))
 }
 
-/// A CSV row with the logical time columns. A logical event spans several trace events; the
-/// timestamps go in the row of its `Claim::Reached`.
+/// Returns a CSV row that includes the columns for logical time. A logical event spans several
+/// trace events, and its timestamps go in the row of its `Claim::Reached`.
 pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &LogicalTimeline) -> String {
     let mut fields = trace_json::event(event, spec);
     let about = match &event.kind {

@@ -69,7 +69,8 @@ fn as_svg<const SOLVED: bool>(
     Ok(svg::write(&drawing, zoom).into())
 }
 
-/// Without a size, the sheet fits an A4 page if it is readable there, and else gets a warning.
+/// Writes the sheet as TikZ. Without a size, the sheet is fitted to an A4 page. If it would be
+/// unreadable there, it keeps its natural size and gets a warning.
 fn as_tikz<const SOLVED: bool>(
     world: &dyn World,
     stretch: Stretch,
@@ -86,7 +87,8 @@ fn as_tikz<const SOLVED: bool>(
     }
 }
 
-/// The sheet for a size, and the factor by which it is enlarged.
+/// Lays out the sheet for a size, and returns it with the factor by which it must be scaled. Fails
+/// if the text would become too small.
 fn fitted(
     world: &dyn World,
     stretch: Stretch,

@@ -1,4 +1,8 @@
-//! Text for LaTeX. Only the commands that this module names reach a file, whatever a user writes.
+//! Escapes text for the TikZ exports.
+//!
+//! Titles and labels may come from users, so none of their LaTeX is passed through. Special
+//! characters are escaped, and simple formulas are parsed and written anew. Only the commands that
+//! this module names can therefore reach a file.
 
 mod symbols;
 
@@ -9,22 +13,24 @@ use std::collections::BTreeSet;
 const OTHER_SCRIPTS: &str = "% This has characters that pdflatex lacks. Use lualatex or xelatex, with a \
     font that has them:\n% \\usepackage{fontspec}\\setsansfont{Noto Sans}\n";
 
-/// Ends the picture and the document.
+/// Ends the picture and the document. If pdflatex lacks some of its characters, a comment with
+/// advice is put at the top.
 pub(crate) fn document(tex: &str) -> String {
     let advice = warning(tex).map_or("", |_| OTHER_SCRIPTS);
     format!("{advice}{tex}\\end{{tikzpicture}}\n\\end{{document}}\n")
 }
 
-/// Names the characters of a document that pdflatex cannot typeset.
+/// Returns a warning that names the characters of a document that pdflatex cannot typeset, if there
+/// are any.
 pub(crate) fn warning(tex: &str) -> Option<String> {
-    /// The most characters that are listed.
+    /// The maximum number of characters that are listed.
     const MOST: usize = 8;
     let lines = tex.lines().filter(|line| !line.starts_with('%'));
     let lacking = lines
         .flat_map(str::chars)
-        .filter(|it| !symbols::is_known(*it));
+        .filter(|letter| !symbols::is_known(*letter));
     let lacking = BTreeSet::from_iter(lacking);
-    let name = |it: &char| format!("{it} (U+{:04X})", u32::from(*it));
+    let name = |letter: &char| format!("{letter} (U+{:04X})", u32::from(*letter));
     let mut names = Vec::from_iter(lacking.iter().take(MOST).map(name));
     names.extend((lacking.len() > MOST).then(|| "…".into()));
     (!names.is_empty()).then(|| {
@@ -35,7 +41,7 @@ pub(crate) fn warning(tex: &str) -> Option<String> {
     })
 }
 
-/// The name of an anchor in TikZ.
+/// Returns the TikZ name of an anchor.
 pub(crate) const fn anchor(anchor: Anchor) -> &'static str {
     match anchor {
         Anchor::Start => "base west",
@@ -81,8 +87,8 @@ pub(crate) fn escape(text: &str) -> String {
     tex
 }
 
-/// A formula of letters, digits, known symbols, subscripts and superscripts, written anew from what
-/// was understood. `None` for anything else, such as the text between two amounts of money.
+/// Parses a formula of letters, digits, known symbols, subscripts and superscripts, and writes it
+/// anew. Returns `None` for anything else, such as the text between two amounts of money.
 fn formula(source: &str) -> Option<String> {
     let is_variable =
         source.len() == 1 && source.starts_with(|sign: char| sign.is_ascii_alphabetic());
@@ -96,7 +102,8 @@ fn formula(source: &str) -> Option<String> {
             rest = token(rest, &mut tex)?;
             continue;
         };
-        // Each script has an empty base of its own, so that two of one kind are no error.
+        // Each script gets its own empty base, so that a double subscript or superscript is not an
+        // error.
         tex.extend(["{}", &rest[..1], "{"]);
         rest = match script.strip_prefix('{') {
             Some(group) => {
@@ -151,7 +158,7 @@ mod tests {
         assert_eq!(escape("$P_1$"), r"\ensuremath{P{}_{1}}");
         assert_eq!(escape(r"$a^{i+1}\le b$"), r"\ensuremath{a{}^{i+1}\leq  b}");
         assert_eq!(warning(&escape("P₁ α ≤ → ≠ µ μ x² é Łódź ą … –")), None);
-        assert!(warning(&escape("服 ⌘")).is_some_and(|it| it.contains("⌘ (U+2318), 服")));
+        assert!(warning(&escape("服 ⌘")).is_some_and(|text| text.contains("⌘ (U+2318), 服")));
     }
 
     #[test]

@@ -1,4 +1,8 @@
-//! The diagrams of the system `logical`, in trace order: events, message losses and faults.
+//! Reads the diagram items of the system `logical` from its trace, in trace order: events, message
+//! losses and faults.
+//!
+//! In this system, the script places local, send and receive events one by one, to teach logical
+//! clocks. Each such event spans several trace records, and becomes a single item here.
 
 use crate::Stretch;
 use crate::writing::signs::{self, Sign};
@@ -11,7 +15,7 @@ use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::trace::{Event, EventId, EventKind, Transit};
 use quorumscope_engine::world::World;
 
-/// One element of a diagram.
+/// An element of a diagram.
 pub(crate) enum Item<'a> {
     /// An event, with the message that it receives, if any.
     Event(&'a NodeEvent, Option<&'a Transit>),
@@ -28,7 +32,8 @@ pub(crate) struct TracedItem<'a> {
     pub(crate) item: Item<'a>,
 }
 
-/// The timeline of a run, for the formats that need one.
+/// Returns the logical timeline of a run. Fails if the system has none, for the formats that
+/// require it.
 pub(crate) fn timeline(world: &dyn World) -> Result<LogicalTimeline, Problem> {
     LogicalTimeline::of(world)?.ok_or_else(|| {
         let message = format!(
@@ -39,7 +44,7 @@ pub(crate) fn timeline(world: &dyn World) -> Result<LogicalTimeline, Problem> {
     })
 }
 
-/// The entries in a time range.
+/// Returns the items in a time range, in trace order.
 pub(crate) fn entries<'a>(
     world: &'a dyn World,
     timeline: &'a LogicalTimeline,
@@ -56,6 +61,7 @@ pub(crate) fn entries<'a>(
     records.filter_map(entry).collect()
 }
 
+/// Converts a trace record to an item, or returns `None` if the record is not drawn by itself.
 fn item<'a>(
     world: &dyn World,
     timeline: &'a LogicalTimeline,
@@ -75,13 +81,13 @@ fn item<'a>(
     })
 }
 
-/// The name of a message in transit, such as `m1`.
+/// Returns the name of a message in transit, such as `m1`.
 pub(crate) fn message<'a>(timeline: &'a LogicalTimeline, transit: &Transit) -> &'a str {
     let send = timeline.send_of(transit.message);
     send.map_or("", |send| &send.message)
 }
 
-/// An event in words: `b: sends m1 to n1`.
+/// Describes an event with its name, as in `b: sends m1 to n1`.
 pub(crate) fn words(world: &dyn World, event: &NodeEvent) -> String {
     let does = action(event, &|node| names::brief(world, node));
     match event.name {
@@ -90,7 +96,7 @@ pub(crate) fn words(world: &dyn World, event: &NodeEvent) -> String {
     }
 }
 
-/// What an event does: `sends m1 to n1`.
+/// Describes what an event does, as in `sends m1 to n1`. `name` formats a node.
 pub(crate) fn action(event: &NodeEvent, name: &dyn Fn(NodeId) -> String) -> String {
     let peers = event.peers().iter().map(|node| name(*node));
     let message = &event.message;

@@ -28,13 +28,14 @@ pub(crate) const EXERCISE: Format = Format {
     ..MERMAID
 };
 
-/// Mermaid renders at most 50,000 characters; a line takes about forty.
+/// The maximum number of lines. Mermaid renders at most 50,000 characters, and a line takes about
+/// forty.
 const MOST: usize = 800;
 /// The character budget, which matters with long names, notes and vector clocks.
 const MAX_LETTERS: usize = 48_000;
 
 fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<String, Problem> {
-    // What comes after too many messages is only counted.
+    // Beyond the limit, messages are only counted for the error, and not described.
     let ends = arrows::events(world, stretch)
         .iter()
         .filter_map(MessageArrow::of);
@@ -43,6 +44,7 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     let diagram = Diagram::of(world, Stretch { to, ..stretch })?.concealed_if(is_exercise);
     let mut text = head(&diagram);
     let mut lines = lines(&diagram, true);
+    // If the diagram is too long, try again without its minor marks.
     if fitting(&text, &lines) < lines.len() {
         lines = self::lines(&diagram, false);
     }
@@ -56,7 +58,7 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     Ok(text)
 }
 
-/// How many of the lines Mermaid can render after the head.
+/// Returns how many of the lines Mermaid can render after the head.
 fn fitting(head: &str, lines: &[(Time, String)]) -> usize {
     let mut letters = head.len();
     let fitting = lines.iter().take(MOST).take_while(|(_, line)| {
@@ -66,14 +68,16 @@ fn fitting(head: &str, lines: &[(Time, String)]) -> usize {
     fitting.count()
 }
 
-/// The statements of a diagram with their times, with or without its minor marks.
+/// Returns the Mermaid statements of a diagram with their times. Minor marks are included only if
+/// `with_minor` is set.
 fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
     let world = diagram.world;
     let stretch = diagram.stretch;
     let mut all: Vec<(Time, EventId, String)> = Vec::new();
     for message in &diagram.messages {
         let at = message.arrow.ended;
-        // Mermaid has no arrow that just ends on its way.
+        // An exercise omits lost messages, because Mermaid has no arrow that simply ends on its
+        // way.
         let is_hidden = diagram.is_exercise && message.arrow.lost.is_some();
         let end = message.end.filter(|_| !is_hidden);
         all.extend(end.map(|end| (at, end, arrow(world, message))));
@@ -108,7 +112,7 @@ fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
     lines
 }
 
-/// The title, the participants and the description.
+/// Returns the start of the diagram: the title, the participants and the description.
 fn head(diagram: &Diagram<'_>) -> String {
     let world = diagram.world;
     let (title, description) = diagram.heading();
@@ -127,7 +131,7 @@ fn head(diagram: &Diagram<'_>) -> String {
     head
 }
 
-/// A note with the author's text across all participants.
+/// Returns a note with the author's text, spanning all participants.
 fn caption(world: &dyn World, words: &str) -> String {
     // Mermaid draws participants 200 pixels apart, and notes in a font of 16 pixels.
     let width = 200.0 * world.nodes().saturating_sub(1).clamp(1, 4) as f64;
@@ -148,12 +152,16 @@ fn arrow(world: &dyn World, message: &Message) -> String {
 
 fn note(world: &dyn World, mark: &Mark) -> String {
     let over = (mark.node).map_or_else(|| everyone(world), |node| names::short(world, node));
-    let stamps = mark.timestamps.as_ref().map(|it| format!("{it} "));
+    let stamps = mark
+        .timestamps
+        .as_ref()
+        .map(|timestamps| format!("{timestamps} "));
     let stamps = stamps.unwrap_or_default();
     let description = escape(&mark.description);
     format!("Note over {over}: {stamps}{description}")
 }
 
+/// Returns the first and the last participant, which is how Mermaid spans a note over all of them.
 fn everyone(world: &dyn World) -> String {
     let order = names::order(world);
     let ends = [order.first(), order.last()];
@@ -173,7 +181,7 @@ pub(crate) fn escape(words: &str) -> String {
             // `wrap:` and `nowrap:` are directives, and a scheme such as `javascript:` is removed.
             ':' => !["wrap", "script"]
                 .iter()
-                .any(|it| plain.to_lowercase().ends_with(it)),
+                .any(|word| plain.to_lowercase().ends_with(word)),
             _ => !letter.is_ascii_punctuation() || "().,!?'-=[]/_".contains(letter),
         };
         if is_harmless {

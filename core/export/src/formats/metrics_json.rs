@@ -19,7 +19,7 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     Ok(format!("{:#}\n", value(world, stretch)))
 }
 
-/// The metrics of a time range.
+/// Returns the metrics of a time range as JSON.
 pub(crate) fn value(world: &dyn World, stretch: Stretch) -> Value {
     let mut metrics = Map::new();
     for (metric, of, value) in metrics::rows(world, stretch) {

@@ -1,9 +1,12 @@
-//! ShiViz export: a log with vector clocks, whose first line is the regex that parses it.
+//! Exports a run for ShiViz, as a log with vector clocks. The log's first line is the regex that
+//! parses it.
 //!
 //! Vector clocks count from the start of the time range, so a message sent before it carries no
-//! clock. A system with scripted events has one entry per event. The scenario's title is the label
-//! of the execution, and its notes are appended to entries, so that they add no events. So are the
-//! marks that are no event of a node, such as a partition.
+//! clock. A system with scripted events has one entry per event.
+//!
+//! The scenario's title becomes the label of the execution. Its notes are appended to existing
+//! entries, so that they add no events. Marks that are not an event of a node, such as a partition,
+//! are appended in the same way.
 
 use crate::diagram::{Diagram, MarkKind, Message};
 use crate::writing::{arrows, names, text};
@@ -45,7 +48,7 @@ type Clock = BTreeMap<NodeId, u64>;
 /// An event of a node, with its vector clock and its description.
 type LogEntry = (Time, NodeId, Clock, String);
 
-/// The most recipients of a multicast to a whole role that are named one by one.
+/// The maximum number of recipients that are named individually in a multicast to a whole role.
 const MAX_NAMED: u16 = 8;
 
 fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<String, Problem> {
@@ -57,6 +60,7 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     let instants = Vec::from_iter(events.filter(is_told).map(|event| event.at));
     at_most(MOST / world.nodes().max(1), "entries", &instants, stretch)?;
     let diagram = Diagram::of(world, stretch)?.concealed_if(is_exercise);
+    // A mark either becomes an entry of its own (`told`), or a remark on another entry.
     let mut told = BTreeMap::new();
     let mut remarks = Vec::new();
     for mark in &diagram.marks {
@@ -79,7 +83,7 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     }
     for bar in &diagram.bars {
         let node = names::brief(world, bar.node);
-        remarks.extend((bar.remark()).map(|it| (bar.ends[0].0, format!("{node}: {it}"))));
+        remarks.extend((bar.remark()).map(|remark| (bar.ends[0].0, format!("{node}: {remark}"))));
     }
     let notes = diagram.notes.iter();
     remarks.extend(notes.map(|note| (note.at, format!("note: {}", note.text))));
@@ -91,7 +95,8 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     Ok(log(&diagram, &entries, &remarks))
 }
 
-/// The entries of sends, of deliveries, and of the marks in `told`.
+/// Returns the entries for sends, deliveries and the marks in `told`, and computes their vector
+/// clocks.
 fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<LogEntry> {
     let world = diagram.world;
     let mut sent: BTreeMap<MessageId, &Message> = BTreeMap::new();
@@ -115,10 +120,10 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<Lo
     let marked = BTreeMap::from_iter(marked);
     for event in arrows::events(world, diagram.stretch) {
         let description = match &event.kind {
-            EventKind::Sent { message, to, .. } => sent.get(message).map(|it| {
+            EventKind::Sent { message, to, .. } => sent.get(message).map(|outgoing| {
                 let to = recipients(world, event.node, to);
                 let ms = event.at.ms();
-                format!("sends {} to {to} at {ms} ms", it.description())
+                format!("sends {} to {to} at {ms} ms", outgoing.description())
             }),
             _ => told.remove(&event.id),
         };
@@ -145,7 +150,7 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<Lo
     entries
 }
 
-/// The recipients of a message, by name unless they are many and a whole role.
+/// Names the recipients of a message, or only their role if it has many nodes.
 fn recipients(world: &dyn World, from: NodeId, to: &Recipients) -> String {
     let membership = &world.scenario().membership;
     let nodes = match to {
@@ -163,7 +168,9 @@ fn recipients(world: &dyn World, from: NodeId, to: &Recipients) -> String {
     Vec::from_iter(nodes.into_iter().map(|node| names::brief(world, node))).join(", ")
 }
 
-/// ShiViz requires clocks that start at 1, so the timestamps of the whole run go in the entry text.
+/// Returns the entries of a system with scripted events. ShiViz requires clocks that start at 1, so
+/// the clocks count from the start of the range, and the whole run's timestamps go in the entry
+/// text.
 fn own_entries(
     diagram: &Diagram<'_>,
     timeline: &LogicalTimeline,
@@ -188,6 +195,8 @@ fn own_entries(
     entries.collect()
 }
 
+/// Writes the log. Each remark is appended to the first entry that is not earlier, or else to the
+/// last entry.
 fn log(diagram: &Diagram<'_>, entries: &[LogEntry], remarks: &[(Time, String)]) -> String {
     let mut log = match text::one_line(&diagram.heading().0).as_str() {
         "" => format!("{ENTRY}\n\n"),
@@ -206,7 +215,9 @@ fn log(diagram: &Diagram<'_>, entries: &[LogEntry], remarks: &[(Time, String)]) 
         let host = &hosts[node.index()];
         let description = text::one_line(description);
         let _ = write!(log, "{host} {{{clock}}}\n{description}");
-        while let Some(remark) = remarks.next_if(|it| it.0 <= *at || index + 1 == entries.len()) {
+        while let Some(remark) =
+            remarks.next_if(|remark| remark.0 <= *at || index + 1 == entries.len())
+        {
             let _ = write!(log, " ({})", text::one_line(&remark.1));
         }
         log.push('\n');
@@ -214,7 +225,7 @@ fn log(diagram: &Diagram<'_>, entries: &[LogEntry], remarks: &[(Time, String)]) 
     log
 }
 
-/// The host name of each node: one word, and different from all others.
+/// Returns a host name for each node. Each name is a single word, and differs from all others.
 fn hosts(world: &dyn World) -> Vec<String> {
     let mut hosts: Vec<String> = Vec::new();
     for node in (0..world.nodes() as u16).map(NodeId) {

@@ -1,8 +1,9 @@
-//! The space-time diagram as SVG and TikZ: one line for each node, and time to the right.
+//! Exports the space-time diagram as SVG and TikZ. The diagram has one line for each node, and time
+//! runs to the right.
 //!
-//! Both formats write one picture. Several layouts are tried in turn, and the first is taken in
-//! which no label covers another. Every label of a mark is in it; the labels of messages are
-//! shortened, or at last left out, if they find no room.
+//! Both formats write the same `Picture`. Several layouts are tried in turn, and the first in which
+//! no label covers another is used. Every mark keeps its label. The labels of messages are
+//! shortened if they find no room, and are left out as a last resort.
 
 mod axis;
 mod frame;
@@ -92,7 +93,8 @@ pub(crate) const WRITERS: Writers = &[
     }),
 ];
 
-/// The most messages in an SVG image, in a TikZ picture, and at a target size.
+/// The maximum number of messages in an SVG image. The next two constants are the limits for a TikZ
+/// picture and for a target size.
 const MAX_SVG: usize = 6_000;
 const MAX_TIKZ: usize = 500;
 const MAX_SIZED: usize = 400;
@@ -100,12 +102,13 @@ const MAX_SIZED: usize = 400;
 const MAX_SPREAD: usize = 150;
 /// TeX cannot calculate with numbers above 16383.
 const TEX_LARGEST: f64 = 16_000.0;
-/// Without a target size: the width of a message with the median latency, and the limits of the plot.
+/// Without a target size, the width that a message of median latency should have. `NARROWEST` and
+/// `WIDEST` bound the width of the plot.
 const WIDE: f64 = 76.0;
 const NARROWEST: f64 = 560.0;
 const WIDEST: f64 = 9_000.0;
 
-/// One of the three formats.
+/// The format to write: plain SVG, SVG with logical timestamps, or TikZ.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Style {
     Svg,
@@ -114,6 +117,8 @@ enum Style {
 }
 
 impl Style {
+    /// Draws and writes the diagram of a time range, and warns if some messages got no label at the
+    /// target size.
     fn write<const IS_EXERCISE: bool>(
         self,
         world: &dyn World,
@@ -142,7 +147,7 @@ impl Style {
         })
     }
 
-    /// The picture at the size that it needs.
+    /// Draws the picture at the size that it needs.
     fn unbounded(
         self,
         world: &dyn World,
@@ -152,16 +157,21 @@ impl Style {
         let (most, instants): (_, Vec<Time>) = match self {
             Self::Tikz => {
                 let ended = arrows::ended(world, stretch);
-                (MAX_TIKZ, ended.iter().map(|it| it.ended).collect())
+                (MAX_TIKZ, ended.iter().map(|arrow| arrow.ended).collect())
             }
             _ => {
                 let seen = arrows::seen(world, stretch);
-                (MAX_SVG, seen.iter().map(|it| it.transit.sent).collect())
+                (
+                    MAX_SVG,
+                    seen.iter().map(|arrow| arrow.transit.sent).collect(),
+                )
             }
         };
         at_most(most, "messages", &instants, stretch)?;
         let picture = self.draw(Diagram::of(world, stretch)?.concealed_if(is_exercise), None)?;
-        let (width, height) = picture.as_ref().map_or((f64::MAX, 0.0), |it| it.size);
+        let (width, height) = picture
+            .as_ref()
+            .map_or((f64::MAX, 0.0), |picture| picture.size);
         if self == Self::Tikz && height > TEX_LARGEST {
             let message = "are too many for a TikZ picture: export it as SVG";
             return Err(Problem::new("nodes", message));
@@ -171,7 +181,7 @@ impl Style {
             .ok_or_else(|| Problem::new("span", message))
     }
 
-    /// The picture at a target size.
+    /// Draws the picture at a target size, or refuses and suggests a shorter time range that fits.
     fn fitted(
         self,
         world: &dyn World,
@@ -211,7 +221,7 @@ impl Style {
         Err(refuse(size, stretch, &instants, &mut fits))
     }
 
-    /// The first readable layout of a diagram.
+    /// Draws a diagram in the first readable layout, or returns `None` if there is none.
     fn draw(
         self,
         mut diagram: Diagram<'_>,
@@ -226,7 +236,8 @@ impl Style {
     }
 }
 
-/// The layouts to try, the best first.
+/// Returns the layouts to try, best first. Layouts that label every message come first, and time to
+/// scale is preferred.
 fn layouts(subject: &Subject<'_>) -> Vec<Layout> {
     let diagram = subject.diagram;
     let length = diagram.stretch.to.since(diagram.stretch.from).0 as f64;
@@ -244,7 +255,7 @@ fn layouts(subject: &Subject<'_>) -> Vec<Layout> {
             width,
             is_to_scale,
         };
-        // The times of scripted events only give their order.
+        // The times of scripted events give only their order, so they are never drawn to scale.
         for detail in details.iter().filter(|_| diagram.timeline.is_none()) {
             all.extend(widths.iter().map(|width| layout(detail, *width, true)));
         }

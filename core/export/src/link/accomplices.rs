@@ -1,4 +1,8 @@
-//! A higher `f` on top of a preset whose traitors have their own places and arguments.
+//! Adds traitors to a preset when a link raises its `f`.
+//!
+//! Some presets place their traitors on particular nodes, and give them special arguments.
+//! Replacing those traitors with the usual attack would lose these details. The preset's traitors
+//! are therefore kept, and accomplices that copy the last of them are added.
 
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::parameter::Value;
@@ -6,6 +10,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::resize::is_initial_corruption;
 use quorumscope_engine::scenario::{Scenario, tolerance};
 
+/// Returns the nodes that the script makes Byzantine from the start.
 fn traitors(run: &Scenario) -> Vec<NodeId> {
     let script = run.script.iter();
     let corruptions = script.filter(|action| is_initial_corruption(action, &run.membership));
@@ -14,8 +19,8 @@ fn traitors(run: &Scenario) -> Vec<NodeId> {
         .collect()
 }
 
-/// Whether a traitor has an argument that the `usual` one lacks, such as the result that it gives,
-/// and all its arguments fit any other node.
+/// Returns whether a traitor has an argument that the `usual` traitor lacks, such as the result
+/// that it reports, and all its arguments can be copied to another node.
 fn has_own_arguments(traitor: &FaultInjection, usual: &FaultInjection) -> bool {
     let arguments = || traitor.args.0.iter().filter(|(name, _)| **name != "node");
     let names_no_node = |value: &Value| {
@@ -28,9 +33,11 @@ fn has_own_arguments(traitor: &FaultInjection, usual: &FaultInjection) -> bool {
         && arguments().all(|(_, value)| names_no_node(value))
 }
 
-/// The preset with as many traitors as the usual `attack` has: its own, and the servers after them,
-/// which copy the last one. `None` if that attack serves as well, because it has no more traitors,
-/// makes none of the preset's honest, or loses no argument.
+/// Returns the preset with as many traitors as the usual `attack` has. The preset keeps its own
+/// traitors, and the servers after them copy the last one.
+///
+/// Returns `None` if the usual attack serves as well: it has no more traitors, makes none of the
+/// preset's traitors honest, or loses no argument.
 pub(super) fn joined(preset: &Scenario, attack: &Scenario) -> Option<Scenario> {
     let own = traitors(preset);
     let usual = traitors(attack);

@@ -1,7 +1,7 @@
 //! URL parsing for links: finds the scenario code and decodes the query string.
 
-/// The encoded scenario in a URL (after `#s=` or `?s=`), or the whole text if it is just that
-/// payload.
+/// Returns the encoded scenario in a URL (after `#s=` or `?s=`), or the whole text if it is just
+/// that payload.
 #[must_use]
 pub fn find_in(text: &str) -> Option<&str> {
     let text = text.trim();
@@ -29,8 +29,8 @@ pub fn is_link(text: &str) -> bool {
     whole && code.chars().all(letters) && (address || !code.is_empty())
 }
 
-/// The parameters of a personal link that name its student. They end its fragment, which no server
-/// gets.
+/// Returns the parameters of a personal link that name its student. They stand at the end of the
+/// fragment, which is never sent to a server.
 #[must_use]
 pub fn student_in(address: &str) -> Option<&str> {
     let fragment = address.split('#').nth(1)?;
@@ -41,7 +41,7 @@ pub fn student_in(address: &str) -> Option<&str> {
     }
 }
 
-/// The decoded names and values of a URL's query string; a bare name has an empty value.
+/// Returns the decoded names and values of a URL's query string. A bare name has an empty value.
 #[must_use]
 pub fn query_of(address: &str) -> Vec<(String, String)> {
     let query = address.split_once('?').map_or("", |(_, query)| query);

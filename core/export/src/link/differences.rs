@@ -1,13 +1,14 @@
-//! Writes the parameters of a readable link.
+//! Writes the parameters of a readable link, as the differences between two scenarios.
 
 use super::query::parameters;
 use super::sizes;
 use quorumscope_engine::scenario::{Scenario, top_level, write_value};
 use serde_json::Value;
 
-/// The parameters that turn `from` into `to`, a scenario of the same system; `n` comes first.
+/// Returns the parameters that turn `from` into `to`, a scenario of the same system. The parameter
+/// `n` comes first.
 ///
-/// It leaves out the script, derived defaults, and values that no parameter can express.
+/// The result leaves out the script, derived defaults, and values that no parameter can express.
 #[must_use]
 pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
     let spec = to.spec;
@@ -15,7 +16,7 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
     let new = to.canonical();
     let mut words = Vec::new();
     let mut add =
-        |word: &str, value: Value| words.extend(typed(&value).map(|it| (word.into(), it)));
+        |word: &str, value: Value| words.extend(typed(&value).map(|text| (word.into(), text)));
     let is_resized = |role| from.membership.count(role) != to.membership.count(role);
     for field in top_level::ALL {
         let differs = field
@@ -43,7 +44,7 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
     words
 }
 
-/// A value as a person types it.
+/// Formats a value as a person would type it in a link, or returns `None` if it has no such form.
 fn typed(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,

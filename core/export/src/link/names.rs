@@ -1,4 +1,9 @@
-//! The query parameter names that a hand-written link may use, and those that are ignored.
+//! Resolves the parameter names of a hand-written link, and warns about parameters that have no
+//! effect.
+//!
+//! A parameter may be given by its identifier, an alias, or the label that the page shows for it.
+//! Names that control the page's display, or that trackers and other sites append, are skipped
+//! silently. Any other name gets a warning, with a suggestion if one is close.
 
 use super::query::{
     ATTACK, configured, general_parameters, is_parameter, known_behaviour, parameters,
@@ -12,13 +17,14 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::{Scenario, top_level};
 use quorumscope_engine::t;
 
-/// The query parameters that control the page's display. They win over settings with the same
-/// label.
+/// The query parameters that control the page's display. These take precedence over settings with
+/// the same label.
 const OF_PAGE: &str = "autoplay,autoresize,beside,caption,case,chapter,chart,checker,controls,cost,course,tour,editable,editor,\
     embed,event,figure,hide,instance,keyboard,keyword,lang,lesson,lesson-editor,loop,metric,motion,origin,pace,\
     present,projector,rest,reveal,route,runonclick,s,seeds,speed,step,student,student_id,t,term,theme,then,twin,vary,view";
 
-/// What trackers, caches and learning management systems append; `*` stands for any text.
+/// The parameters that trackers, caches and learning management systems append. `*` stands for any
+/// text.
 const APPENDED: &str = "_*,*clid,*_id,*braid,utm_*,mc_*,mkt_*,mtm_*,pk_*,gad_*,hsa_*,igsh*,si,ref,source,usp,\
     authuser,v,cb,ts,lti*,oauth_*,lis_*,custom_*,ext_*,launch_*,tool_consumer_*,aicc_*,d2l*,ou,roles,\
     endpoint,auth,actor,fetch,registration,activityid,grouping,scoid,attempt,sesskey,forcedownload,\
@@ -33,7 +39,7 @@ const SYNONYMS: [(&str, &str); 5] = [
     ("message_loss", "loss"),
 ];
 
-/// The aliases of all general parameters: (alias, parameter).
+/// Returns the aliases of all general parameters, as pairs of alias and parameter.
 fn aliases() -> impl Iterator<Item = (&'static str, &'static str)> {
     let fields = top_level::ALL.iter();
     fields
@@ -69,15 +75,17 @@ fn is_of_page(name: &str) -> bool {
         .any(|known| known.eq_ignore_ascii_case(name))
 }
 
-/// The parameters of an address that control the page's display, and are no part of its scenario.
+/// Returns the names of the parameters in an address that control the page's display, and are not
+/// part of its scenario.
 #[must_use]
 pub fn page_parameters(address: &str) -> Vec<String> {
-    let names = query_of(address).into_iter().map(|it| it.0);
+    let names = query_of(address).into_iter().map(|pair| pair.0);
     let names = names.filter(|name| is_of_page(name) && name != "s");
     names.map(|name| name.to_ascii_lowercase()).collect()
 }
 
-/// The parameter that a name stands for in a system: an identifier, or the plural of a role.
+/// Resolves a name to the parameter that it stands for in a system: an identifier, or the plural of
+/// a role.
 pub(crate) fn parameter(name: &str, spec: &'static Spec) -> Option<&'static str> {
     let exact = identifiers(spec).find(|known| known.eq_ignore_ascii_case(name));
     if exact.is_some() || is_of_page(name) {
@@ -92,9 +100,10 @@ pub(crate) fn parameter(name: &str, spec: &'static Spec) -> Option<&'static str>
         .find(|role| spells(name, role.title) || spells(name, role.plural));
     // Per-mille settings are not accepted by label: users could mistake the value for a percentage.
     role.map(|role| role.plural)
-        .or(labelled(name, spec).filter(|it| !it.ends_with("per_mille")))
+        .or(labelled(name, spec).filter(|identifier| !identifier.ends_with("per_mille")))
 }
 
+/// Returns the identifier of the setting whose label `name` spells.
 fn labelled(name: &str, spec: &'static Spec) -> Option<&'static str> {
     parameters(spec)
         .find(|parameter| spells(name, parameter.1.title))
@@ -110,7 +119,7 @@ fn is_appended(name: &str) -> bool {
         })
 }
 
-/// Warnings about node numbers in a query's settings that look like another node's name.
+/// Returns warnings about node numbers in a query's settings that look like another node's name.
 fn confusable_nodes(pairs: &[(String, String)], spec: &'static Spec) -> Vec<String> {
     let mut warnings = Vec::new();
     for setting in spec
@@ -131,8 +140,9 @@ fn confusable_nodes(pairs: &[(String, String)], spec: &'static Spec) -> Vec<Stri
     warnings
 }
 
-/// Warnings for the first few query parameters that neither the system nor the page recognizes, and
-/// for node numbers that look like another node's name.
+/// Returns the warnings about a link. They cover the first few parameters that neither the system
+/// nor the page recognises, node numbers that look like another node's name, and parameters that do
+/// not have their stated effect.
 #[must_use]
 pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
     const MAX_WARNINGS: usize = 5;
@@ -145,7 +155,7 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
         .chain(OF_PAGE.split(','))
         .collect();
     let sentence = |name: String| {
-        if actions::accepted_by(spec).any(|it| it.name == name) {
+        if actions::accepted_by(spec).any(|action| action.name == name) {
             return t!(
                 "The link's parameter {name} was ignored: an action needs a scenario file, with a line such as {example}.",
                 name = quoted(&name),
@@ -181,17 +191,18 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
     if find_in(address).is_none() {
         warnings.extend(confusable_nodes(&pairs, spec));
         let found = overruled(&pairs, spec, &|| read_query(&pairs).0.clients());
-        warnings.extend(found.map(|it| it.1));
+        warnings.extend(found.map(|warning| warning.1));
         warnings.extend(
             unmet(&pairs, &read_query(&pairs).0)
                 .into_iter()
-                .map(|it| it.1),
+                .map(|warning| warning.1),
         );
     }
     warnings
 }
 
-/// Warnings about an `f` or a `loss` that does not describe its run, each with the parameter's index.
+/// Returns warnings about an `f` or a `loss` that does not describe the resulting run, each with
+/// the parameter's index.
 pub(crate) fn unmet(pairs: &[(String, String)], run: &Scenario) -> Vec<(usize, String)> {
     let given = |name| {
         pairs
@@ -208,12 +219,12 @@ pub(crate) fn unmet(pairs: &[(String, String)], run: &Scenario) -> Vec<(usize, S
         }
         let count = run
             .byzantine_by(run.until)
-            .filter(|it| !run.membership.is_client(*it))
+            .filter(|node| !run.membership.is_client(*node))
             .count();
         if count > f && given(ATTACK).is_none() {
             warnings.push((at, t!("f is {f}, but with those of its script the run has {count:# traitor|# traitors}.", f, count)));
         }
-        // A larger `f` is refused.
+        // An `f` above the number of servers is refused, so it needs no warning.
         let is_valid = f <= run.servers().into();
         if (1..f).contains(&count) && is_valid && given(ATTACK).is_none() {
             warnings.push((at, too_few(f, count)));
@@ -253,8 +264,10 @@ fn too_few(f: usize, count: usize) -> String {
     )
 }
 
-/// The index of a parameter that has no effect because of another, and a warning: a misspelt
-/// behaviour beside `f=0`, or a number of clients that the attack replaces by `clients`.
+/// Finds a parameter that has no effect because of another, and returns its index with a warning.
+///
+/// There are two cases: a misspelt behaviour beside `f=0`, and a number of clients that the attack
+/// replaces. `clients` returns the number that the run really has.
 pub(crate) fn overruled(
     pairs: &[(String, String)],
     spec: &'static Spec,
@@ -265,7 +278,7 @@ pub(crate) fn overruled(
             .iter()
             .rposition(|pair| parameter(&pair.0, spec) == Some(name))
     };
-    // Alone, `f` sets up the attack of its preset again.
+    // Without `behaviour`, `f` sets up the preset's own attack again.
     let own_attack = given("preset")
         .and(given("f"))
         .filter(|_| given("behaviour").is_none());
@@ -280,7 +293,7 @@ pub(crate) fn overruled(
         });
     }
     let at = given("f")
-        .filter(|it| pairs[*it].1 == "0")
+        .filter(|index| pairs[*index].1 == "0")
         .and(given("behaviour"))?;
     let message = known_behaviour(&pairs[at].1, spec).err()?;
     Some((at, format!("behaviour: {message}")))

@@ -1,7 +1,8 @@
 //! Finds the end of a link's or a result code's payload in running text.
 //!
-//! A payload may be broken over lines and followed by other words, so its end cannot be seen.
-//! Its compressed data says where it ends, and its checksum whether it is whole.
+//! A payload may be broken over several lines and followed by other words, so the text does not
+//! show where it ends. Instead, the pieces are joined and inflated. The compressed data then says
+//! where the payload ends, and the checksum says whether it is complete.
 
 use super::{CHECK, MAX_CODE, MAX_INFLATED, ZLIB_HEAD};
 use base64::Engine as _;
@@ -13,7 +14,7 @@ use std::ops::Range;
 
 const BASE64: GeneralPurpose =
     GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
-/// What Markdown and chat programs may leave out at the end of a link.
+/// The endings that Markdown and chat programs may drop from a link.
 const LOST_ENDS: [&str; 6] = ["", "_", "-", "__", "-_", "_-"];
 
 /// Whether a character belongs to base64url.
@@ -22,8 +23,8 @@ pub(crate) const fn is_code_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '-' || c == '_'
 }
 
-/// The text after what mail and Markdown put into a long word: spaces, line breaks, quotation
-/// marks, backslashes and invisible break points.
+/// Skips what mail and Markdown insert into a long word: spaces, line breaks, quoting marks,
+/// backslashes and invisible break points. Returns the remaining text.
 pub(super) fn after_gap(mut text: &str) -> &str {
     let is_gap = |c: char| c.is_whitespace() || matches!(c, '>' | '\\' | '\u{ad}' | '\u{200b}');
     loop {
@@ -35,7 +36,8 @@ pub(super) fn after_gap(mut text: &str) -> &str {
     }
 }
 
-/// The ranges of base64url characters from `start` on that only gaps separate.
+/// Returns the consecutive ranges of base64url characters from `start` on, which are separated only
+/// by line breaks and similar gaps.
 #[must_use]
 pub fn pieces(text: &str, mut start: usize) -> Vec<Range<usize>> {
     let mut pieces = Vec::new();
@@ -53,7 +55,7 @@ pub fn pieces(text: &str, mut start: usize) -> Vec<Range<usize>> {
     pieces
 }
 
-/// The number of characters up to the end of each piece.
+/// Returns the total number of characters up to the end of each piece.
 pub fn ends(pieces: &[Range<usize>]) -> impl Iterator<Item = usize> {
     pieces.iter().scan(0, |total, piece| {
         *total += piece.len();
@@ -61,7 +63,7 @@ pub fn ends(pieces: &[Range<usize>]) -> impl Iterator<Item = usize> {
     })
 }
 
-/// The length of `bytes` bytes in unpadded base64.
+/// Returns the length of `bytes` bytes in unpadded base64.
 const fn characters(bytes: usize) -> usize {
     (4 * bytes).div_ceil(3)
 }
@@ -110,7 +112,8 @@ impl Stream {
         }
     }
 
-    /// The payload at the start of `data`, if its checksum agrees; a lost last `_` is restored.
+    /// Returns the payload at the start of `data`, if its checksum matches. A lost trailing `_` or
+    /// `-` is restored.
     pub(super) fn checked(&self, data: &str) -> Option<String> {
         let length = characters(self.read + CHECK);
         LOST_ENDS.iter().find_map(|end| {
@@ -121,15 +124,19 @@ impl Stream {
         })
     }
 
-    /// The payload without a checksum, if its compressed data ends exactly where a piece does.
+    /// Returns the payload of a code without a checksum, if its compressed data ends exactly where
+    /// a piece does.
     pub(super) fn unchecked<'a>(&self, data: &'a str, pieces: &[Range<usize>]) -> Option<&'a str> {
         let length = characters(self.read);
         let is_whole = self.status == TINFLStatus::Done && ends(pieces).any(|end| end == length);
         data.get(..length).filter(|_| is_whole)
     }
 
-    /// The payloads that the joined `pieces` may begin with: one whose checksum agrees, or else,
-    /// for a code without one, all up to the end of the piece in which the compressed data ends.
+    /// Returns the payloads that the joined `pieces` may begin with, best first.
+    ///
+    /// The first is the payload whose checksum matches, if there is one. For a code without a
+    /// checksum, the last is everything up to the end of the piece in which the compressed data
+    /// ends.
     #[must_use]
     pub fn candidates(&self, data: &str, pieces: &[Range<usize>]) -> Vec<String> {
         if self.status != TINFLStatus::Done {

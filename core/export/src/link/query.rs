@@ -1,4 +1,9 @@
-//! The readable form of a link: `?protocol=pbft&n=7&f=2&behaviour=two-faced`.
+//! Parses the readable form of a link, such as `?protocol=pbft&n=7&f=2&behaviour=two-faced`.
+//!
+//! Each parameter is an edit of a scenario document. The edits are applied in a fixed order,
+//! whatever their order in the link, and the document is validated after each. An invalid parameter
+//! is therefore skipped with a notice, and the others still apply. Scenario files accept the same
+//! parameters, and reuse these edits.
 
 use super::accomplices;
 use super::names;
@@ -38,11 +43,13 @@ const WORKLOAD: [(&str, &str); 4] = [
 
 /// The parameters that stand for actions, in the order in which they are applied.
 pub(crate) const FAULTS: [&str; 4] = ["loss", "f", "behaviour", ATTACK];
-/// The parameter that sets up a behaviour with its occasion.
+/// The parameter that sets up a Byzantine behaviour together with the clients, settings and faults
+/// that it needs.
 pub(crate) const ATTACK: &str = "attack";
 
-/// The parameters of every system, in the order in which they are applied. Those of the system and
-/// of its workload, such as `batch`, come before the last.
+/// Returns the parameters that every system accepts, in the order in which they are applied. A
+/// system's own settings and workload parameters, such as `batch`, are applied before the last of
+/// them, the attack.
 #[must_use]
 pub fn general_parameters() -> &'static [&'static str] {
     static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
@@ -95,7 +102,8 @@ pub fn read_query(pairs: &[(String, String)]) -> (Scenario, Vec<Problem>) {
     read_from(None, pairs)
 }
 
-/// As [`read_query`], on top of a scenario. A new size always adapts its script and settings.
+/// Builds a scenario like [`read_query`], but starts from `base`. A new size always adapts the
+/// script and the settings.
 #[must_use]
 pub fn read_over(base: &Scenario, pairs: &[(String, String)]) -> (Scenario, Vec<Problem>) {
     read_from(Some(base), pairs)
@@ -115,8 +123,8 @@ fn read_from(base: Option<&Scenario>, pairs: &[(String, String)]) -> (Scenario, 
             continue;
         }
         let is_size =
-            top_level::find(name).is_some_and(|it| it.role(reading.scenario.spec).is_some());
-        if !is_size && !is_void(name, &|it| reading.given(it), &reading.document) {
+            top_level::find(name).is_some_and(|field| field.role(reading.scenario.spec).is_some());
+        if !is_size && !is_void(name, &|word| reading.given(word), &reading.document) {
             reading.apply(name, &|to, text| edit(to, name, text));
         }
         if name == "protocol" {
@@ -129,7 +137,8 @@ fn read_from(base: Option<&Scenario>, pairs: &[(String, String)]) -> (Scenario, 
     }
     let earlier = reading.notices.len();
     reading.apply_settings();
-    // A value may be valid only with a later one, as a minimum above the default maximum is.
+    // A value may be valid only together with a later one, such as a minimum above the default
+    // maximum, so try a second pass.
     if reading.notices.len() > earlier {
         reading.notices.truncate(earlier);
         reading.apply_settings();
@@ -142,11 +151,11 @@ fn read_from(base: Option<&Scenario>, pairs: &[(String, String)]) -> (Scenario, 
     (reading.scenario, reading.notices)
 }
 
-/// Finds the value of a parameter, in a link or a file.
+/// A function that looks up the value of a parameter in a link or a file.
 type Given<'a, 'b> = &'b dyn Fn(&str) -> Option<&'a str>;
 
-/// Whether a parameter adds no action of its own: it belongs to the attack, or is the behaviour of
-/// the traitor that `f=0` excludes.
+/// Returns whether a parameter adds no action of its own. That is so if it belongs to the attack,
+/// or gives a behaviour although `f=0` excludes any traitor.
 pub(crate) fn is_void(name: &str, given: Given<'_, '_>, document: &Value) -> bool {
     let mut script = document["script"].as_array().into_iter().flatten();
     matches!(name, "f" | "behaviour" | ATTACK) && given(ATTACK).is_some()
@@ -155,15 +164,17 @@ pub(crate) fn is_void(name: &str, given: Given<'_, '_>, document: &Value) -> boo
             && !script.any(|action| action["do"] == "corrupt")
 }
 
-/// Whether `f` only changes the number of the traitors that a scenario already has.
+/// Returns whether `f` only changes the number of traitors in a scenario that already has some.
 pub(crate) fn recounts(scenario: &Scenario, given: Given<'_, '_>) -> bool {
     let is_alone = given("behaviour").or(given(ATTACK)).is_none();
     given("f").is_some() && is_alone && byzantine_count(scenario) > 0
 }
 
-/// The scenario with `f` traitors of its own kind, as the page's slider sets them up.
+/// Returns the scenario with `f` traitors that behave like its existing ones, as the page's slider
+/// sets them up.
 pub(crate) fn recounted(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scenario, Problem> {
-    // A preset may have placed its traitors by hand, and given them arguments.
+    // Keep the scenario if the count is unchanged, since a preset may have placed its traitors by
+    // hand and given them arguments.
     if given("f").and_then(|text| text.parse().ok()) == Some(byzantine_count(scenario)) {
         return Ok(scenario.clone());
     }
@@ -176,7 +187,8 @@ pub(crate) fn recounted(scenario: &Scenario, given: Given<'_, '_>) -> Result<Sce
     Ok(accomplices::joined(scenario, &attack).unwrap_or(attack))
 }
 
-/// The scenario under the attack that the parameters name, if any, and configured for their `f`.
+/// Applies the attack that the parameters name, if any, and configures the scenario to tolerate
+/// their `f`.
 pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scenario, Problem> {
     let (spec, Some(name)) = (scenario.spec, given(ATTACK)) else {
         let raised = given("f").and_then(|_| configured(scenario).ok());
@@ -191,7 +203,7 @@ pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scen
     }
     let name = known_behaviour(name, spec).map_err(refuse)?;
     let count = traitor_count(given("f").unwrap_or("1"), scenario.servers().into())
-        .map_err(|it| Problem::new("f", it))?;
+        .map_err(|message| Problem::new("f", message))?;
     let attacks = registry::system(spec.name)
         .attacks_if_loaded()
         .ok_or_else(|| {
@@ -206,7 +218,7 @@ pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scen
         corrupt_clients(&mut changed, count, name)
             .map_err(|problem| refuse(problem.to_string()))?;
     }
-    Scenario::from_value(&changed.canonical()).map_err(|it| refuse(it.to_string()))?;
+    Scenario::from_value(&changed.canonical()).map_err(|problem| refuse(problem.to_string()))?;
     Ok(changed)
 }
 
@@ -226,24 +238,27 @@ fn corrupt_clients(scenario: &mut Scenario, count: usize, behaviour: &str) -> Re
     Ok(())
 }
 
-/// The scenario, configured for the traitors that it has.
+/// Returns the scenario configured for the number of traitors that it has.
 pub(super) fn configured(scenario: &Scenario) -> Result<Scenario, Problem> {
     tolerance::raised(scenario, byzantine_count(scenario) as usize)
 }
 
-/// The system's behaviour that a text spells.
+/// Returns the name of the system's behaviour that a text spells.
 pub(super) fn known_behaviour(text: &str, spec: &Spec) -> Result<&'static str, String> {
     let known = Vec::from_iter(spec.behaviours.iter().map(|behaviour| behaviour.name));
     spelling::find(text, &known).ok_or_else(|| unknown(text!("behaviour"), text, &known))
 }
 
-/// As [`edit`], with an error that names the parameter.
+/// Applies a parameter like [`edit`], but returns an error that names the parameter.
 pub(crate) fn apply(document: &mut Value, name: &str, text: &str) -> Result<(), Problem> {
-    edit(document, name, text).map_err(|it| Problem::new(name, it).lacking(absent(name, text)))
+    edit(document, name, text)
+        .map_err(|message| Problem::new(name, message).lacking(absent(name, text)))
 }
 
-/// The field of a scenario that a link's parameter stands for: its section, which is empty at the
-/// top level, and its key. `None` if it stands for actions, or the system has no such field.
+/// Returns the scenario field that a link's parameter stands for, as its section and its key. The
+/// section is empty at the top level.
+///
+/// Returns `None` if the parameter stands for actions, or the system has no such field.
 #[must_use]
 pub fn field_of(name: &str, spec: &'static Spec) -> Option<(&'static str, &'static str)> {
     let is_meant = |known: &str| match name {
@@ -251,17 +266,17 @@ pub fn field_of(name: &str, spec: &'static Spec) -> Option<(&'static str, &'stat
         _ => known == name && !is_general(name),
     };
     let role = spec.roles.iter().find(|role| role.plural == name);
-    let top = top_level::find(name).filter(|it| it.words.contains(&name));
+    let top = top_level::find(name).filter(|field| field.words.contains(&name));
     let workload = WORKLOAD.iter().find(|parameter| parameter.0 == name);
-    let mut own = parameters(spec).map(|(section, it)| (section, it.name));
+    let mut own = parameters(spec).map(|(section, parameter)| (section, parameter.name));
     match (top, workload) {
         (Some(field), _) => Some(("", field.name)),
         (_, Some((_, key))) => {
-            own.find(|it| it.1 == *key)
+            own.find(|field| field.1 == *key)
                 .or((!matches!(name, "gap" | "requests")).then_some(("workload", key)))
         }
         _ => own
-            .find(|it| is_meant(it.1))
+            .find(|field| is_meant(field.1))
             .or(role.map(|role| ("cast", role.plural))),
     }
 }
@@ -294,7 +309,7 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// The value of the last parameter with this name.
+    /// Returns the value of the last parameter with this name.
     fn given(&self, name: &str) -> Option<&'a str> {
         let mut pairs = self.pairs.iter();
         let found = pairs.rfind(|pair| names::parameter(&pair.0, self.scenario.spec) == Some(name));
@@ -340,7 +355,7 @@ impl<'a> Reading<'a> {
     }
 }
 
-/// The system that must be loaded before a parameter can be applied, if any.
+/// Returns the system that must be loaded before a parameter can be applied, if any.
 fn absent(name: &str, text: &str) -> Option<Absent> {
     match name {
         "preset" if presets::find(text).is_none() => {
@@ -353,7 +368,7 @@ fn absent(name: &str, text: &str) -> Option<Absent> {
     }
 }
 
-/// A system's parameters, each with its section of the scenario: `settings` or `workload`.
+/// Returns a system's parameters, each with its section of the scenario: `settings` or `workload`.
 pub(super) fn parameters(
     spec: &'static Spec,
 ) -> impl Iterator<Item = (&'static str, &'static Parameter)> {
@@ -382,7 +397,7 @@ pub fn is_parameter(name: &str) -> bool {
         .any(|spec| names::parameter(name, spec).is_some())
 }
 
-/// The edited document and its parsed scenario.
+/// Applies an edit to a copy of the document, and returns the copy with its parsed scenario.
 fn edited(document: &Value, edit: &Edit<'_>, text: &str) -> Result<(Value, Scenario), String> {
     let mut document = document.clone();
     edit(&mut document, text)?;
@@ -394,17 +409,19 @@ pub(super) fn read(document: &Value) -> Result<Scenario, String> {
     Scenario::from_value(document).map_err(|problem| problem.message.clone())
 }
 
+/// Sets the field at a dotted path, creating objects as needed.
 pub(super) fn set(document: &mut Value, path: &str, value: Value) -> Result<(), String> {
     let parts = path.split('.');
     *parts.fold(document, |within, part| &mut within[part]) = value;
     Ok(())
 }
 
-/// A value as error messages quote it.
+/// Quotes and shortens a value for an error message.
 fn given(text: &str) -> String {
     quoted(&clipped(text))
 }
 
+/// Applies the parameter `protocol`. Choosing a different system discards the rest of the document.
 fn protocol(document: &mut Value, text: &str) -> Result<(), String> {
     let (name, setting) = protocols::read(text);
     if super::listed_name(name).is_none()
@@ -429,7 +446,7 @@ fn timeout(document: &mut Value, value: Value) -> Result<(), String> {
     }
 }
 
-/// The names of all presets, loaded or not.
+/// Returns the names of all presets, whether or not they are loaded.
 fn preset_names() -> Vec<&'static str> {
     let listed = LISTED.iter().flat_map(|listed| listed.presets);
     let mut names: Vec<&'static str> = listed.copied().collect();
@@ -459,6 +476,7 @@ fn order(document: &mut Value, order: Value) {
     }
 }
 
+/// Applies the parameter `loss`, a percentage, by adding an action that loses messages.
 fn loss(document: &mut Value, text: &str) -> Result<(), String> {
     let text = text.trim_end_matches('%');
     let refuse = || {
@@ -478,7 +496,7 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// The nodes that can be made Byzantine, and their default behaviour.
+/// Returns the nodes that can be made Byzantine, and their default behaviour.
 fn corruptible(scenario: &Scenario) -> Result<(Vec<NodeId>, &'static str), String> {
     let nodes = scenario.membership.matching(NodeFilter::Serving).collect();
     let spec = scenario.spec;
@@ -524,6 +542,7 @@ pub(crate) fn make_room(document: &mut Value, count: usize) -> Result<(), String
     Ok(())
 }
 
+/// Applies the parameter `f`, by giving the first servers the default Byzantine behaviour.
 fn traitors(document: &mut Value, text: &str) -> Result<(), String> {
     let (nodes, behaviour) = corruptible(&read(document)?)?;
     let count = traitor_count(text, nodes.len())?;
@@ -555,7 +574,7 @@ fn behaviour(document: &mut Value, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// The listed systems that `preset` and `protocol` name, loaded or not.
+/// Returns the listed systems that `preset` and `protocol` name, whether or not they are loaded.
 pub(super) fn required_systems(pairs: &[(String, String)]) -> Vec<Absent> {
     let last = |name: &str| {
         let pair = pairs
@@ -575,7 +594,8 @@ pub(super) fn required_systems(pairs: &[(String, String)]) -> Vec<Absent> {
         required.push(Absent::Whole(name));
     }
     // Loading a system's presets also loads the system.
-    if let Some(name) = last("protocol").and_then(|it| super::listed_name(protocols::read(it).0))
+    if let Some(name) =
+        last("protocol").and_then(|text| super::listed_name(protocols::read(text).0))
         && of_preset != Some(name)
     {
         // Only the default system's attacks are there from the start.

@@ -1,4 +1,9 @@
 //! Restores a link that mail, chat or Markdown has changed, or surrounded with other text.
+//!
+//! Links arrive wrapped over lines, percent-encoded several times, hidden in a mail filter's
+//! redirect, or followed by punctuation. A link with a payload can be repaired freely, because its
+//! checksum confirms the result. A readable link has no checksum, so it is rejected if its end is
+//! uncertain.
 
 use super::payload::{Stream, after_gap, is_code_character, pieces};
 use super::{find_in, is_parameter, names, query_of, read_packed, student_in};
@@ -30,14 +35,16 @@ const ENCLOSURES: [(&str, char); 4] = [("](", ')'), ("<", '>'), ("=\"", '"'), ("
 const HTTP_METHODS: [&str; 7] = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 /// The parameters in which the redirects of Outlook, Google and others hold their target.
 const REDIRECT_TARGETS: [&str; 3] = ["url", "q", "u"];
-/// A mail filter encodes a link once more when it wraps it in its own.
+/// The maximum number of layers of encoding that are undone. A mail filter encodes a link once more
+/// when it wraps it in its own.
 const MAX_ENCODINGS: usize = 3;
-/// Only this many marks in a text are examined.
+/// The maximum number of possible starts of a link that are examined in a text.
 const MAX_MARKS: usize = 64;
 /// This many consecutive base64url characters are taken for encoded data, not for a word.
 const LONGER_THAN_A_WORD: usize = 20;
 
-/// Whether [`repair`] may change a page's address. Unlike the repair, this is little code.
+/// Returns whether [`repair`] may change a page's address. This check needs far less code than the
+/// repair itself.
 #[must_use]
 pub fn needs_repair(address: &str) -> bool {
     // A result code may follow the lessons, after a second `#`.
@@ -52,16 +59,17 @@ pub fn needs_repair(address: &str) -> bool {
                 || address.ends_with(PUNCTUATION)
                 || ["%3D", "%3d", "%3E", "%253", ENCODED_STUDENT]
                     .iter()
-                    .any(|it| address.contains(it))
+                    .any(|escape| address.contains(escape))
         }
     };
     is_damaged || address.contains("&amp;")
 }
 
-/// Whether an address's fragment is what remains of a code, and not the name of an anchor.
+/// Returns whether an address's fragment is the remnant of a code, rather than the name of an
+/// anchor.
 #[must_use]
 pub fn has_stray_code(address: &str) -> bool {
-    let fragment = address.split_once('#').map_or("", |(_, it)| it);
+    let fragment = address.split_once('#').map_or("", |(_, fragment)| fragment);
     let student = student_in(address).unwrap_or_default();
     let fragment = fragment.strip_suffix(student).unwrap_or(fragment);
     let mut words = fragment.split(|c| !is_code_character(c));
@@ -69,15 +77,18 @@ pub fn has_stray_code(address: &str) -> bool {
     words.clone().next().is_some_and(is_mark) || words.any(|word| word.len() >= LONGER_THAN_A_WORD)
 }
 
-/// The query and the fragment of the link in a text, as they were written; `None` if it has no link.
+/// Returns the query and the fragment of the link in a text, as they were originally written, or
+/// `None` if the text has no link.
 ///
 /// The fragment holds a run (`#s=`), lessons (`#l=`) or a result code (`#r=`). A payload is changed
-/// only if it then proves to be whole. Any other is returned as it is, for its reader to reject.
+/// only if it then proves to be complete. Any other payload is returned as it is, for its parser to
+/// reject.
 ///
 /// # Errors
 /// Fails if the text holds several links, or a readable link whose end is uncertain.
 pub fn repair(text: &str) -> Result<Option<String>, Problem> {
-    // Decoding all of such a link would also decode the student's name, and cut it at a space.
+    // Decode only the `#` of a personal link. Decoding all of it would also decode the student's
+    // name, and cut the link at a space.
     let text = text.trim().replace(ENCODED_STUDENT, "#student");
     let mut text = text.replace("%23l=", "#l=");
     for _ in 0..MAX_ENCODINGS {
@@ -101,13 +112,14 @@ pub fn repair(text: &str) -> Result<Option<String>, Problem> {
     only(&readable_links(&text)?)
 }
 
-/// A word and the sign that ends it, with a mail program's redirect replaced by its target.
+/// Replaces a mail program's redirect by its target. `piece` is a word with the character that ends
+/// it.
 fn unwrapped(piece: &str) -> String {
     let (word, end) = piece.split_at(piece.trim_end_matches(is_end).len());
     redirect_target(word).map_or_else(|| piece.into(), |target| target + end)
 }
 
-/// The readable link that an address holds in a parameter.
+/// Returns the readable link that a redirect holds in one of its parameters.
 fn redirect_target(address: &str) -> Option<String> {
     let (_, query) = address.split_once('?')?;
     let is_target = |name: &str| REDIRECT_TARGETS.contains(&name);
@@ -115,11 +127,14 @@ fn redirect_target(address: &str) -> Option<String> {
     if is_parameter(first) && !is_target(first) {
         return None;
     }
-    let mut starts = query.match_indices("=http").take(MAX_MARKS).map(|it| it.0);
+    let mut starts = query
+        .match_indices("=http")
+        .take(MAX_MARKS)
+        .map(|found| found.0);
     let at = starts.find(|at| query[..*at].rsplit('&').next().is_some_and(is_target))?;
     let rest = &query[at + 1..];
     let value = rest.split('&').next()?;
-    // In a target that is not encoded, an ampersand is its own.
+    // If the target is not encoded, the following ampersands belong to it.
     let target = if value.contains('=') {
         rest.into()
     } else {
@@ -128,7 +143,8 @@ fn redirect_target(address: &str) -> Option<String> {
     target.contains('?').then_some(target)
 }
 
-/// Whether a text is a query without its `?`, and not the name of a file such as `seed=3.yaml`.
+/// Returns whether a text is a query without its `?`, as opposed to a file name such as
+/// `seed=3.yaml`.
 fn is_bare_query(text: &str) -> bool {
     let has_extension = text
         .rsplit_once('.')
@@ -139,14 +155,17 @@ fn is_bare_query(text: &str) -> bool {
         && !has_extension
 }
 
-/// The link, if all are the same; one that is the beginning of another is its shortened label.
+/// Returns the single link that `links` agree on, or fails if they differ. A link that is a prefix
+/// of another counts as its shortened label.
 fn only(links: &[String]) -> Result<Option<String>, Problem> {
     let run = |link: &str| link.find('#').map_or(link, |at| &link[at..]).to_owned();
     let longest = links
         .iter()
         .max_by_key(|link| (run(link).len(), link.len()));
     let is_same = |link: &String| {
-        longest.is_some_and(|it| it == link || it.contains('#') && run(it).starts_with(&run(link)))
+        longest.is_some_and(|full| {
+            full == link || full.contains('#') && run(full).starts_with(&run(link))
+        })
     };
     if links.iter().all(is_same) {
         Ok(longest.cloned())
@@ -171,7 +190,7 @@ fn decoded(text: &str) -> String {
         .unwrap_or_default()
 }
 
-/// The links with a payload.
+/// Finds the links with a payload in a text, and repairs each.
 fn encoded_links(text: &str) -> Vec<String> {
     let mut links = Vec::new();
     // A payload may stand alone.
@@ -207,7 +226,8 @@ fn is_end(sign: char) -> bool {
     sign.is_whitespace() || DELIMITERS.contains(&sign)
 }
 
-/// The letter of a mark such as `#s=` that follows `sign`, and the text from its version digit on.
+/// Parses a mark such as `#s=`, given its first character `sign` and the text after that. Returns
+/// the mark's letter, and the text from the version digit on.
 fn mark<'a>(sign: &str, text: &'a str) -> Option<(char, &'a str)> {
     let mut rest = after_gap(text).chars();
     let kind = rest.next()?.to_ascii_lowercase();
@@ -222,7 +242,7 @@ fn mark<'a>(sign: &str, text: &'a str) -> Option<(char, &'a str)> {
     Some((kind, equals.find_map(|equal| rest.strip_prefix(equal))?))
 }
 
-/// The query in the last word of a text.
+/// Returns the query in the last word of a text.
 fn query_before(text: &str) -> &str {
     let word = if text.contains(char::is_whitespace) || text.contains(['<', '"', '[']) {
         text.rsplit(is_end).next().unwrap_or_default()
@@ -231,11 +251,14 @@ fn query_before(text: &str) -> &str {
     };
     // The link may itself be a parameter of a mail filter's link.
     let wrapped = word.split_once("?url=http").or(word.split_once("?q=http"));
-    let word = wrapped.map_or(word, |(_, it)| it).trim_end_matches('\\');
+    let word = wrapped
+        .map_or(word, |(_, target)| target)
+        .trim_end_matches('\\');
     word.find('?').map_or("", |at| &word[at..])
 }
 
-/// The code at the start of a text: repaired if that makes it whole, or else its first piece.
+/// Returns the code at the start of a text. The code is repaired if that makes it complete, and is
+/// otherwise cut after its first piece.
 fn code(text: &str, kind: char) -> Option<String> {
     let mut rest = after_gap(text).chars();
     let version = rest.next().filter(char::is_ascii_digit)?;
@@ -249,7 +272,7 @@ fn code(text: &str, kind: char) -> Option<String> {
     Some(format!("{version}.{payload}"))
 }
 
-/// The payload at the start of a text, if it proves to be whole.
+/// Returns the payload at the start of a text, if it proves to be complete.
 fn whole(text: &str, kind: char) -> Option<String> {
     let pieces = pieces(text, 0);
     let data: String = pieces.iter().map(|piece| &text[piece.clone()]).collect();
@@ -257,13 +280,14 @@ fn whole(text: &str, kind: char) -> Option<String> {
     stream.checked(&data).or_else(|| {
         let payload = stream.unchecked(&data, &pieces)?;
         let document = read_packed(&format!("1.{payload}")).ok()?;
-        // Only runs without an engine, or with the first one, were written without a checksum.
+        // Only runs that name no engine, or the first version, were written without a checksum.
         let engine = document["engine"].as_str().unwrap_or("0.1.0");
         (kind == 's' && engine == "0.1.0").then(|| payload.into())
     })
 }
 
-/// The queries that name a run by its parameters. They have no checksum, so nothing is guessed.
+/// Finds the queries that name a run by its parameters. They have no checksum, so nothing is
+/// guessed.
 fn readable_links(text: &str) -> Result<Vec<String>, Problem> {
     let first = text.split(char::is_whitespace).next().unwrap_or_default();
     let is_address = first
@@ -292,9 +316,10 @@ fn readable_links(text: &str) -> Result<Vec<String>, Problem> {
     Ok(links)
 }
 
-/// Whether a query that follows this text names a run. Other sites have parameters such as `n` too,
-/// so it needs a distinctive one, or else its address must be that of a page. A request in a
-/// server's log is never a link.
+/// Returns whether a query, preceded by the text `before`, names a run.
+///
+/// Other sites have parameters such as `n` too, so the query needs a distinctive parameter, or its
+/// address must be that of a page. A request in a server's log is never a link.
 fn is_run(before: &str, query: &str) -> bool {
     let mut words = before.rsplit(is_end);
     let address = words.next().unwrap_or_default();
@@ -315,7 +340,7 @@ fn is_run(before: &str, query: &str) -> bool {
     has(is_parameter) && is_page && !is_logged
 }
 
-/// Repairs a query that is all of its text, such as that of the page's address.
+/// Repairs a query that makes up the whole text, such as that of the page's address.
 fn alone(query: &str) -> String {
     let has_pair = |part: &str| part.contains('=');
     let query = if has_pair(query) {
@@ -330,7 +355,7 @@ fn alone(query: &str) -> String {
     }
 }
 
-/// The name of a query's last parameter.
+/// Returns the name of a query's last parameter.
 fn last_name(query: &str) -> &str {
     let last = query.rsplit('&').next().unwrap_or_default();
     let name = last.split('=').next().unwrap_or_default();
@@ -349,7 +374,8 @@ fn ends_in_free_text(query: &str) -> bool {
     is_free(name) || specs.any(|spec| names::parameter(name, spec).is_some_and(is_free))
 }
 
-/// The query at the start of a text, if markup says where it ends. Its address ends `before`.
+/// Returns the query at the start of `text`, if markup shows where it ends. `before` is the
+/// preceding text, which ends with the link's address.
 fn enclosed<'a>(before: &str, text: &'a str) -> Option<&'a str> {
     let before = before.trim_end_matches(|sign| !is_end(sign));
     let mut enclosures = ENCLOSURES.iter();
@@ -368,7 +394,7 @@ fn enclosed<'a>(before: &str, text: &'a str) -> Option<&'a str> {
     None
 }
 
-/// A query without the punctuation and emphasis of the sentence around it.
+/// Strips the punctuation and emphasis of the surrounding sentence from the end of a query.
 fn without_punctuation(query: &str) -> &str {
     // A caption is a sentence itself.
     if last_name(query).eq_ignore_ascii_case(CAPTION) && query.ends_with(['.', '!', '?']) {
@@ -378,7 +404,8 @@ fn without_punctuation(query: &str) -> &str {
     bare.trim_end_matches(['*', '_', '\'', '?'])
 }
 
-/// The query at the start of a text with its wrapped lines joined, and whether its end is certain.
+/// Returns the query at the start of a text with its wrapped lines joined, and whether its end is
+/// certain.
 fn in_prose(mut text: &str) -> (String, bool) {
     let mut query = String::new();
     loop {

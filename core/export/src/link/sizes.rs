@@ -1,4 +1,7 @@
-//! The parameters that give the size of a role: `n`, and each role's plural.
+//! Applies the link parameters that give the size of a role: `n`, and each role's plural.
+//!
+//! Changing a size can renumber nodes, or leave the script pointing at nodes that no longer exist.
+//! [`Resize`] says when the rest of the scenario is adapted to the new size.
 
 use super::names;
 use super::query::{read, set};
@@ -16,13 +19,14 @@ use serde_json::Value;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Resize {
     Never,
-    /// If the size alone is invalid, [`shifts_roles`] or [`misplaces_nodes`]. Otherwise the traitors
-    /// of a preset keep their numbers, on which published links and lessons rely.
+    /// Adapt only if the size alone is invalid, [`shifts_roles`] or [`misplaces_nodes`]. Otherwise
+    /// the traitors of a preset keep their numbers, on which published links and lessons rely.
     IfNeeded,
     Always,
 }
 
-/// A system's parameters, each with the index of its role, in the order in which they are applied.
+/// Returns a system's size parameters, each with the index of its role, in the order in which they
+/// are applied.
 pub(crate) fn words(spec: &'static Spec) -> Vec<(&'static str, usize)> {
     let mut words = Vec::new();
     for (index, role) in spec.roles.iter().enumerate() {
@@ -40,10 +44,12 @@ pub(crate) fn words(spec: &'static Spec) -> Vec<(&'static str, usize)> {
 
 /// Whether a parameter is `n` in a system with several server roles.
 pub(crate) fn shifts_roles(word: &str, spec: &Spec) -> bool {
-    top_level::find(word).is_some_and(|it| top_level::written_path(it.name, spec) != it.name)
+    top_level::find(word)
+        .is_some_and(|field| top_level::written_path(field.name, spec) != field.name)
 }
 
-/// Whether the size alone would give a node's faults, region, name or weight to another node.
+/// Returns whether changing only the size would give a node's faults, region, name or weight to
+/// another node.
 pub(crate) fn misplaces_nodes(before: &Scenario, role: usize, count: u16) -> bool {
     let weights =
         Vec::from_iter(registry::system(before.spec.name).names_meaning(Meaning::Weights));
@@ -69,7 +75,7 @@ pub(crate) fn apply(
     let spec = before.spec;
     let role = &before.spec.roles[index];
     let count = Field::new(&count, "").whole(role.bounds.0.into(), role.bounds.1.into());
-    let count = count.map_err(|it| it.message.clone())? as u16;
+    let count = count.map_err(|problem| problem.message.clone())? as u16;
     let path = match top_level::find(word) {
         _ if document["cast"].get(role.plural).is_some() => ["cast.", role.plural].concat(),
         Some(field) => top_level::written_path(field.name, spec),
@@ -93,6 +99,8 @@ pub(crate) fn apply(
     Ok(())
 }
 
+/// Returns the scenario with `count` nodes in a role, and with its attack, timeouts and other
+/// settings adapted.
 fn resized(before: &Scenario, role: usize, count: u16) -> Scenario {
     let system = before.spec.name;
     // A system's attacks arrive with its presets, so without them there is no attack to keep.

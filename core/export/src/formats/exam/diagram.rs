@@ -1,7 +1,9 @@
-//! The space-time diagram of an exam sheet: a line for each process, with dots and arrows.
+//! Lays out the space-time diagram of an exam sheet: a line for each process, with dots for events
+//! and arrows for messages.
 //!
-//! Events keep the order of their times but not their distances: they are moved apart until no
-//! label is covered and no arrow passes through another event.
+//! Events keep the order of their times, but not their distances. They are first packed from left
+//! to right as closely as their labels allow. They are then moved apart until no label is covered
+//! and no arrow passes through another event.
 
 mod labels;
 
@@ -16,7 +18,8 @@ use quorumscope_engine::world::World;
 
 /// The distance between process lines, which leaves room for labels on both sides.
 const GAP: f64 = 2.0 * (CLEAR + HEIGHT) + 8.0;
-/// The least horizontal distance between instants, between labels, and between an arrow's ends.
+/// The minimum horizontal distance between two instants. `APART` is the minimum between labels, and
+/// `SLANT` between the ends of an arrow.
 const STEP: f64 = 12.0;
 const APART: f64 = 12.0;
 const SLANT: f64 = 44.0;
@@ -24,7 +27,7 @@ const SLANT: f64 = 44.0;
 const NUDGES: [f64; 3] = [14.0, 36.0, 80.0];
 const PASSES: usize = 3;
 
-/// An event, or the place where a message is lost.
+/// A point that gets its own horizontal position: an event, or the place where a message is lost.
 struct ExamStop {
     y: f64,
     /// The name, Lamport timestamp and vector clock; `None` for a loss.
@@ -32,7 +35,7 @@ struct ExamStop {
     width: f64,
 }
 
-/// One end of an arrow.
+/// The position of an arrow's start or end.
 #[derive(Clone, Copy, PartialEq)]
 enum End {
     /// At an event or message loss, by index into `Diagram::stops`.
@@ -60,7 +63,7 @@ struct Placed {
 pub(super) struct ExamDiagram {
     /// The name and y coordinate of each process, by node number.
     processes: Vec<(String, f64)>,
-    /// Where the process lines begin, and where they end at the earliest.
+    /// The x coordinate at which the process lines begin. They extend at least to `right`.
     left: f64,
     right: f64,
     stops: Vec<ExamStop>,
@@ -69,7 +72,8 @@ pub(super) struct ExamDiagram {
 }
 
 impl ExamDiagram {
-    /// Lays out events and losses from a top left corner, in at least the given width.
+    /// Lays out the events and losses, starting from the top left `corner`. The diagram is at least
+    /// `width` wide.
     pub(super) fn new(
         world: &dyn World,
         timeline: &LogicalTimeline,
@@ -106,7 +110,8 @@ impl ExamDiagram {
         self.processes[node.index()].1
     }
 
-    /// The y coordinate at which an arrow from `other` ends if it does not reach `node`'s line.
+    /// Returns the y coordinate at which an arrow from `other` ends if it does not reach the line
+    /// of `node`.
     fn short_of(&self, node: NodeId, other: NodeId) -> f64 {
         self.y(node) + (self.y(other) - self.y(node)).signum() * GAP * 0.35
     }
@@ -207,7 +212,7 @@ impl ExamDiagram {
         }
     }
 
-    /// How far the process lines continue after the last event or loss.
+    /// Returns how far the process lines continue after the last event or loss.
     fn tail(&self) -> f64 {
         let halves = self.stops.iter().map(|stop| stop.width / 2.0 + APART);
         halves.fold(SLANT, f64::max)
@@ -237,6 +242,8 @@ impl ExamDiagram {
         }
     }
 
+    /// Positions the arrows and labels for the given x coordinates of the stops, and counts their
+    /// overlaps.
     fn place(&self, xs: &[f64]) -> Placed {
         let right = (xs.last()).map_or(self.right, |x| self.right.max(x + self.tail()));
         let point = |end: End, edge: f64| match end {
@@ -272,7 +279,7 @@ impl ExamDiagram {
         }
     }
 
-    /// The bottom right corner of all that it draws.
+    /// Returns the bottom right corner of everything that the diagram draws.
     pub(super) fn far_corner(&self) -> Point {
         let placed = self.place(&self.xs);
         let events = placed.events.iter().flatten().map(|(area, _)| area);
@@ -282,7 +289,7 @@ impl ExamDiagram {
         (right, bottom)
     }
 
-    /// Its shapes, with or without timestamps.
+    /// Returns the shapes of the diagram. The timestamps are included only if `solved` is set.
     pub(super) fn shapes(&self, solved: bool) -> Vec<ExamShape> {
         let placed = self.place(&self.xs);
         let mut shapes = Vec::new();
@@ -330,12 +337,12 @@ impl ExamDiagram {
     }
 }
 
-/// The label of a message; none if it would only repeat the name of its send event.
+/// Returns the label of a message, or `None` if it would only repeat the name of its send event.
 fn message_name(send: &NodeEvent) -> Option<String> {
     (send.name != Some(send.message.as_str())).then(|| send.message.clone())
 }
 
-/// Adds one line of a label, from a y coordinate within the label's area.
+/// Adds one line of a label on a white background, with its top at `top` within the label's area.
 fn line(
     shapes: &mut Vec<ExamShape>,
     words: &str,

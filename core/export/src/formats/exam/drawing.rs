@@ -41,7 +41,7 @@ pub(crate) enum Anchor {
     End,
 }
 
-/// One shape.
+/// A shape that the SVG and TikZ writers can draw.
 pub(super) enum ExamShape {
     Line(Point, Point, Stroke),
     Dot(Point),

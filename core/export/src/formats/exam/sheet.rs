@@ -11,18 +11,20 @@ use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// The most events and lost messages on a sheet.
+/// The maximum number of events and lost messages on a sheet.
 const MOST: usize = 100;
 const MARGIN: f64 = 16.0;
-/// The least width between the margins: 16 cm without a target size. For a target size, it is about
-/// what the table needs, which stands beside the diagram on a slide.
+/// The minimum width between the margins without a target size, which is 16 cm. With a target size,
+/// `NARROW_MEASURE` applies. That is about what the table needs, which stands beside the diagram on
+/// a slide.
 const MEASURE: f64 = 604.0;
 const NARROW_MEASURE: f64 = 400.0;
 /// The height of a table row, which is enough for handwriting, and the padding of a cell.
 const ROW: f64 = 26.0;
 const PADDING: f64 = 8.0;
 
-/// The sheet of a time range. Notes appear only in the solution, as they may give answers away.
+/// Lays out the sheet for a time range. Notes appear only in the solution, as they may give answers
+/// away.
 pub(super) fn draw_sheet(
     world: &dyn World,
     stretch: Stretch,
@@ -59,6 +61,7 @@ pub(super) fn draw_sheet(
     (page.right, page.y) = (page.right.max(right), bottom);
 
     let lost = |entry: &TracedItem<'_>| matches!(entry.item, Item::Loss(..));
+    // On a slide, the key and the table stand to the right of the diagram.
     if is_slide {
         (page.left, page.y, page.measure) = (page.right + MARGIN, corner.1, measure);
     } else if size.is_some() {
@@ -81,7 +84,7 @@ pub(super) fn draw_sheet(
     })
 }
 
-/// How to read the diagram and the vectors.
+/// Returns the text that explains how to read the diagram and the vector clocks.
 fn key(world: &dyn World, losses: bool) -> String {
     let order = names::order(world).into_iter();
     let nodes = Vec::from_iter(order.map(|node| names::long(world, node))).join(", ");
@@ -96,10 +99,10 @@ fn key(world: &dyn World, losses: bool) -> String {
     }
 }
 
-/// A sheet that is filled from the top.
+/// A sheet under construction, which is filled from the top down.
 struct Page {
     y: f64,
-    /// The left edge and the least width of what is added next.
+    /// The left edge of whatever is added next. `measure` is its minimum width.
     left: f64,
     measure: f64,
     /// Whether the table must save width.
@@ -126,6 +129,7 @@ impl Page {
         }
     }
 
+    /// Adds the table of events. The columns of timestamps stay empty unless `solved` is set.
     fn table(&mut self, world: &dyn World, events: &[(String, &NodeEvent)], solved: bool) {
         let head = [
             t!("Event"),

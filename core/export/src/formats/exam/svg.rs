@@ -4,7 +4,7 @@ use super::drawing::{Anchor, DOT, ExamDrawing, ExamShape, Face, SIZE, Stroke, TI
 use crate::{FONT, escape};
 use std::fmt::Write;
 
-/// The image, enlarged by `zoom`.
+/// Returns the drawing as an SVG image, scaled by `zoom`.
 pub(super) fn write(drawing: &ExamDrawing, zoom: f64) -> String {
     let (width, height) = drawing.size;
     let mut svg = format!(

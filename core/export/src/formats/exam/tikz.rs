@@ -19,7 +19,8 @@ const STYLES: &str = r"  >=latex, inner sep=0pt, font=\sffamily\fontsize{10}{12}
   italic/.style={node font=\slshape}]
 ";
 
-/// The document, in which a unit of the drawing is `unit` PostScript points long.
+/// Returns the drawing as a LaTeX document, in which one unit of the drawing is `unit` PostScript
+/// points long.
 pub(super) fn write(drawing: &ExamDrawing, unit: f64) -> Result<String, Problem> {
     if drawing.size.0.max(drawing.size.1) > LARGEST {
         let message = "makes a sheet that is too large for TeX: export a shorter time range";

@@ -1,4 +1,5 @@
-//! The characters beyond ASCII that LaTeX has without a package.
+//! Lists the non-ASCII characters that LaTeX can typeset without a package, with the commands that
+//! produce them.
 
 /// Mathematical symbols, each followed by the name of its command.
 const MATH: &str = "αalpha βbeta γgamma δdelta εvarepsilon ϵepsilon ζzeta ηeta θtheta ϑvartheta \
@@ -47,6 +48,7 @@ const OGONEK: (&str, &str) = ("ąęįųĄĘĮŲ", "aeiuAEIU");
 /// The Latin letters that pdflatex lacks altogether.
 const LACKING: &str = "ĦħĸĿŀŉŦŧſ";
 
+/// Splits a table such as `MATH` into pairs of a symbol and its command's name.
 fn entries(table: &'static str) -> impl Iterator<Item = (char, &'static str)> {
     table.split(' ').filter_map(|entry| {
         let symbol = entry.chars().next()?;
@@ -54,29 +56,34 @@ fn entries(table: &'static str) -> impl Iterator<Item = (char, &'static str)> {
     })
 }
 
+/// Finds `letter` in `forms`, and returns the character at the same position in `bases`.
 fn base(letter: char, forms: &str, bases: &str) -> Option<char> {
     bases
         .chars()
         .nth(forms.chars().position(|sign| sign == letter)?)
 }
 
-/// The name of the command for a symbol in a formula.
+/// Returns the name of the command for a symbol in a formula.
 pub(super) fn in_math(symbol: char) -> Option<&'static str> {
     entries(MATH)
         .find(|entry| entry.0 == symbol)
         .map(|entry| entry.1)
 }
 
-/// The usual name of a command that a user wrote, if it stands for a known symbol.
+/// Returns the usual name of a command that a user wrote, if it stands for a known symbol.
 pub(super) fn command(name: &str) -> Option<&'static str> {
     let alias = ALIASES
         .iter()
         .find(|alias| alias.0 == name)
         .map(|alias| alias.1);
-    alias.or_else(|| entries(MATH).map(|entry| entry.1).find(|it| *it == name))
+    alias.or_else(|| {
+        entries(MATH)
+            .map(|entry| entry.1)
+            .find(|known| *known == name)
+    })
 }
 
-/// What to write for a character in text, if pdflatex does not know it as it is.
+/// Returns the LaTeX for a character in ordinary text, if it needs a command and one is known.
 pub(super) fn in_text(letter: char) -> Option<String> {
     if letter.is_ascii() {
         return None;
@@ -99,7 +106,7 @@ pub(super) fn in_text(letter: char) -> Option<String> {
     })
 }
 
-/// Whether pdflatex typesets a character as it is.
+/// Returns whether pdflatex can typeset a character without a command.
 pub(super) fn is_known(letter: char) -> bool {
     letter <= '\u{17f}' && !LACKING.contains(letter) || "‐‑–—‘’“”†‡…‰€™".contains(letter)
 }

@@ -1,4 +1,8 @@
-//! Where events lie on the time axis: to scale with idle time shortened, or only in their order.
+//! Computes where events lie on the time axis of a space-time diagram.
+//!
+//! There are two kinds of axis. A scaled axis is proportional to time, except that it may shorten
+//! long idle periods. An ordered axis keeps only the order of events, and spaces them as far apart
+//! as their labels need.
 
 use super::labels::Label;
 use super::shapes::Point;
@@ -9,15 +13,16 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::EventId;
 use std::collections::BTreeMap;
 
-/// To scale, in median latencies: how long time must be idle to be shortened, and what is left of it.
+/// On a scaled axis, an idle period longer than this many median latencies is shortened to
+/// `IDLE_LEFT` of them.
 const IDLE: f64 = 4.0;
 const IDLE_LEFT: f64 = 1.5;
 /// Idle time is shortened if a message of median latency would otherwise be narrower than this.
 const COMFORTABLE: f64 = 70.0;
-/// The least width of such a message.
+/// The minimum width of a message of median latency on a scaled axis.
 const NARROW: f64 = 16.0;
-/// In order: the least distance between instants, between labels, between symbols on a line, and
-/// between the ends of a message.
+/// On an ordered axis, the minimum distance between instants. The next constants are the minimum
+/// distances between labels, between symbols on a line, and between the ends of a message.
 const STEP: f64 = 2.0;
 const APART: f64 = 5.0;
 const SYMBOL: f64 = 7.0;
@@ -35,23 +40,26 @@ pub(super) struct Axis {
     pub(super) width: f64,
     /// The ends of each interval of idle time that is shortened.
     pub(super) idle: Vec<Point>,
-    /// The place that is kept for a label, by its index: its left edge, and whether it is below.
+    /// The place reserved for each label, by the label's index: its left edge, and whether it is
+    /// below the line.
     pub(super) kept: BTreeMap<usize, (f64, bool)>,
 }
 
-/// What must be known to place an event.
+/// The constraints on the position of one event.
 #[derive(Default)]
 struct Stop {
     at: Time,
-    /// The event that sends the message which ends here, and `Some(None)` if that is earlier.
+    /// If a message ends here, the event that sent it. `Some(None)` means that it was sent before
+    /// the time range.
     sent: Option<Option<EventId>>,
-    /// The node on whose line it has a symbol that must not be covered.
+    /// The node on whose line the event has a symbol that must not be covered.
     symbol: Option<NodeId>,
     labels: Vec<usize>,
 }
 
 impl Axis {
-    /// The axis to scale; `None` if messages would be too steep to follow and `may_fail`.
+    /// Builds a scaled axis. `typical` is the median latency. If `may_fail` is set, returns `None`
+    /// when messages would be too steep to follow.
     pub(super) fn scaled(
         diagram: &Diagram<'_>,
         typical: f64,
@@ -96,8 +104,10 @@ impl Axis {
         (!may_fail || typical * scale >= NARROW).then_some(axis)
     }
 
-    /// The axis on which events are as far apart as their labels need, at least `width` wide.
-    /// `rows` is 2 if a line has room for labels on both sides, and else 1.
+    /// Builds an ordered axis, at least `width` wide, on which events are as far apart as their
+    /// labels need.
+    ///
+    /// `rows` is 2 if a line has room for labels on both sides, and 1 otherwise.
     pub(super) fn in_order(
         diagram: &Diagram<'_>,
         labels: &[Label],
@@ -115,7 +125,7 @@ impl Axis {
                 x += STEP;
             }
             if let Some(sent) = stop.sent.filter(|sent| *sent != Some(event)) {
-                let sent = sent.and_then(|it| axis.events.get(&it));
+                let sent = sent.and_then(|event| axis.events.get(&event));
                 x = x.max(sent.unwrap_or(&0.0) + SLANT);
             }
             if let Some(before) = stop.symbol.and_then(|node| symbols.get(&node)) {
@@ -135,7 +145,8 @@ impl Axis {
                 } else {
                     usize::from(free[1] < free[0])
                 };
-                // The first label moves its event, and a further one moves itself.
+                // An event moves right to make room for its first label. Further labels move
+                // instead of the event.
                 if order == 0 {
                     x = x.max(free[row] + half);
                 }
@@ -162,7 +173,8 @@ impl Axis {
         axis
     }
 
-    /// The position of an event, or else of an instant.
+    /// Returns the position of an event if the axis knows it, and otherwise interpolates the
+    /// position of the instant `at`.
     pub(super) fn x(&self, event: Option<EventId>, at: Time) -> f64 {
         if let Some(x) = event.and_then(|event| self.events.get(&event)) {
             return *x;
@@ -179,7 +191,8 @@ impl Axis {
         }
     }
 
-    /// The instants that may get a tick, with their positions: round ones if time is to scale.
+    /// Returns the instants that may get a tick, with their positions. On a scaled axis, these are
+    /// round times.
     pub(super) fn ticks(&self, diagram: &Diagram<'_>) -> Vec<(Time, f64)> {
         if !self.events.is_empty() {
             let mut stops = self.stops.clone();
@@ -211,7 +224,7 @@ impl Axis {
     }
 }
 
-/// The events that a diagram draws.
+/// Collects the events that a diagram draws, with the constraints on their positions.
 fn stops(diagram: &Diagram<'_>, labels: &[Label]) -> BTreeMap<EventId, Stop> {
     let mut stops: BTreeMap<EventId, Stop> = BTreeMap::new();
     for message in &diagram.messages {

@@ -1,4 +1,4 @@
-//! What surrounds the plot of a space-time diagram: its heading, its legend and its notes.
+//! Draws what surrounds the plot of a space-time diagram: the heading, the legend and the notes.
 
 use super::picture::Subject;
 use super::shapes::{
@@ -14,16 +14,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The margin around the picture.
 pub(super) const MARGIN: f64 = 10.0;
-/// The longest line of text.
+/// The maximum width of a line of text.
 const MEASURE: f64 = 620.0;
 /// The height of a row of the legend.
 const ROW: f64 = 15.0;
 
-/// The line of a cut, and the band that stands for idle time.
+/// The pen for the line of a cut. `IDLE` is the pen for the band that stands for idle time.
 pub(super) const CUT: Pen = Pen::new(VIOLET, 2.2).dashed();
 pub(super) const IDLE: Pen = Pen::new(0xe6_e6e6, 8.0);
 
-/// The band below a message that crosses a cut.
+/// Returns the pen for the band behind a message that crosses a cut.
 pub(super) const fn highlight(crossing: Crossing) -> Pen {
     match crossing {
         Crossing::Forward => Pen::new(VIOLET, 7.0).faded(0.25),
@@ -31,7 +31,8 @@ pub(super) const fn highlight(crossing: Crossing) -> Pen {
     }
 }
 
-/// A bar that overlaps another is also broader, for print without colour.
+/// Returns the pen for a bar. A bar that overlaps another is broader as well as red, so that it
+/// stands out in print without colour.
 pub(super) const fn bar(bar: &Bar) -> Pen {
     if bar.overlaps {
         Pen::new(RED, 11.0).faded(0.45)
@@ -49,15 +50,15 @@ pub(super) enum Key {
     None,
 }
 
-/// The system, its size, the seed and the time range.
+/// Returns the subtitle, which names the system, its size, the seed and the time range.
 pub(super) fn subtitle(diagram: &Diagram<'_>) -> String {
     let from = diagram.stretch.from;
     let to = diagram.stretch.to;
     format!("{}, from {from} to {to}", names::title(diagram.world))
 }
 
-/// The heading of a picture of this width, and where it ends. At a target size, the scenario's
-/// description is left to the text around the figure.
+/// Returns the heading of a picture of this width, and the y coordinate at which it ends. At a
+/// target size, the scenario's description is left to the text around the figure.
 pub(super) fn heading(subject: &Subject<'_>, width: f64) -> (Vec<Shape>, f64) {
     let world = subject.diagram.world;
     let mut shapes = Vec::new();
@@ -92,7 +93,7 @@ pub(super) fn heading(subject: &Subject<'_>, width: f64) -> (Vec<Shape>, f64) {
     (shapes, y + 6.0)
 }
 
-/// The entries of the legend for all that occurs in a diagram.
+/// Returns a legend entry for each symbol and line that occurs in the diagram.
 pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
     let diagram = subject.diagram;
     let messages = || diagram.messages.iter();
@@ -127,7 +128,7 @@ pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
     }
     for overlaps in [false, true] {
         let first = diagram.bars.iter().find(|bar| bar.overlaps == overlaps);
-        lines.extend(first.map(|it| (bar(it), it.description())));
+        lines.extend(first.map(|example| (bar(example), example.description())));
     }
     keys.extend(
         lines
@@ -144,7 +145,8 @@ pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
     keys
 }
 
-/// The legend and the list of notes from `top` on, and where they end.
+/// Lays out the legend and the list of notes, starting at `top`. Returns their shapes and the y
+/// coordinate at which they end.
 pub(super) fn foot(
     diagram: &Diagram<'_>,
     keys: &[(Key, String)],
@@ -162,7 +164,7 @@ pub(super) fn foot(
         }
         let mut font = Font::PLAIN;
         match *key {
-            Key::Symbol(it) => shapes.push(Shape::Symbol((x + 7.0, y), it, String::new())),
+            Key::Symbol(symbol) => shapes.push(Shape::Symbol((x + 7.0, y), symbol, String::new())),
             Key::Line(pen) => shapes.push(Shape::Line(vec![(x, y), (x + 14.0, y)], pen, "key")),
             Key::None => font = font.coloured(MUTED).with_face(Face::Italic),
         }
@@ -180,7 +182,7 @@ pub(super) fn foot(
     (shapes, y + MARGIN - 2.0)
 }
 
-/// The number of a note, by the middle of its baseline.
+/// Returns the shape for a note's number, with the middle of its baseline at `at`.
 pub(super) const fn note_number(at: Point, number: String) -> Shape {
     let font = Font::PLAIN.sized(NORMAL).with_face(Face::Bold);
     Shape::Text(at, number, font.coloured(VIOLET).anchored(Anchor::Middle))

@@ -1,4 +1,5 @@
-//! The labels of marks and messages, and the space that they take.
+//! Builds the labels of marks and messages in a space-time diagram, and tracks which areas of the
+//! picture are occupied.
 
 use super::shapes::{Anchor, Area, Colour, Face, Font, Point, RED, SMALL, Shape};
 use crate::diagram::{Diagram, Mark, MarkKind};
@@ -9,7 +10,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::EventId;
 use std::collections::BTreeMap;
 
-/// The height of a line of text, and the distance of a label from its node's line.
+/// The height of a line of text. `CLEAR` is the distance between a label and its node's line.
 pub(super) const LINE: f64 = 10.0;
 pub(super) const CLEAR: f64 = 6.0;
 /// The colour of the label of a message.
@@ -22,20 +23,21 @@ const STRIP: f64 = 64.0;
 pub(super) enum Detail {
     Full,
     Short,
-    /// Short, and only where there is room.
+    /// Short labels, and only where there is room for them.
     Some,
 }
 
-/// A label, before it has a place.
+/// A label that has been measured, but not yet placed.
 pub(super) struct Label {
-    /// The event that it belongs to; `None` for a message from before the time range.
+    /// The event that the label belongs to, or `None` for a message sent before the time range.
     pub(super) event: Option<EventId>,
     pub(super) node: Option<NodeId>,
     lines: Vec<(String, Font)>,
     pub(super) size: Point,
-    /// Whether the arrows of its event all go upwards.
+    /// Whether the label is better placed below the line, because all arrows of its event go
+    /// upwards.
     pub(super) prefers_below: bool,
-    /// The copies of the message that it labels; none for a mark.
+    /// The indices of the message copies that this label describes. The list is empty for a mark.
     pub(super) copies: Vec<usize>,
 }
 
@@ -56,12 +58,12 @@ impl Label {
         }
     }
 
-    /// The area that it takes from a top left corner.
+    /// Returns the area that the label occupies with this top left corner.
     pub(super) fn area(&self, left: f64, top: f64) -> Area {
         [left, top, left + self.size.0, top + self.size.1]
     }
 
-    /// Its area above or below a node's line.
+    /// Returns the label's area above or below the node's line at `y`.
     pub(super) fn beside(&self, left: f64, y: f64, is_below: bool) -> Area {
         self.area(
             left,
@@ -83,7 +85,8 @@ impl Label {
     }
 }
 
-/// The labels of all marks. Those of one node, instant and kind are joined, as on the page.
+/// Returns the labels of all marks. As on the page, labels of the same node, instant and kind are
+/// joined.
 pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Label> {
     let group = |mark: &Mark| match mark.kind {
         MarkKind::Sign(MarkerKind::Reached(_) | MarkerKind::Final(_)) => {
@@ -122,9 +125,12 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
             _ => Font::PLAIN.with_face(Face::Italic),
         };
         let mut lines = vec![(text, font)];
-        if let Some(it) = mark.timestamps.as_ref().filter(|_| with_timestamps) {
-            lines.push((it.lamport.to_string(), Font::PLAIN.with_face(Face::Bold)));
-            lines.push((it.vector.clone(), Font::PLAIN));
+        if let Some(stamps) = mark.timestamps.as_ref().filter(|_| with_timestamps) {
+            lines.push((
+                stamps.lamport.to_string(),
+                Font::PLAIN.with_face(Face::Bold),
+            ));
+            lines.push((stamps.vector.clone(), Font::PLAIN));
         }
         lines.retain(|(text, _)| !text.is_empty());
         let event =
@@ -138,7 +144,8 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
     joined.into_iter().flatten().filter_map(label).collect()
 }
 
-/// The labels of all messages that are not routine: one for all copies of a multicast.
+/// Returns the labels of all messages that are not routine. All copies of a multicast share one
+/// label.
 pub(super) fn of_messages(diagram: &Diagram<'_>, detail: Detail) -> Vec<Label> {
     let mut labels = Vec::<Label>::new();
     let mut known = BTreeMap::new();
@@ -159,7 +166,8 @@ pub(super) fn of_messages(diagram: &Diagram<'_>, detail: Detail) -> Vec<Label> {
     labels
 }
 
-/// The occupied areas of a picture.
+/// The occupied areas of a picture, indexed by vertical strips so that a lookup tests only nearby
+/// areas.
 pub(super) struct Space {
     bounds: Area,
     strips: BTreeMap<i64, Vec<Area>>,
@@ -183,18 +191,18 @@ impl Space {
         }
     }
 
-    /// Whether an area is within the bounds, and meets no other.
+    /// Returns whether an area lies within the bounds and overlaps no occupied area.
     pub(super) fn is_free(&self, area: Area) -> bool {
         let [left, top, right, bottom] = area;
         let all = self.bounds;
         let meets =
             |area: &Area| left < area[2] && area[0] < right && top < area[3] && area[1] < bottom;
-        let mut near = self.strips.range(strips(area)).flat_map(|it| it.1);
+        let mut near = self.strips.range(strips(area)).flat_map(|strip| strip.1);
         left >= all[0] && top >= all[1] && right <= all[2] && bottom <= all[3] && !near.any(meets)
     }
 }
 
-/// A square around a point.
+/// Returns the square centred on a point, with sides of twice `half`.
 pub(super) fn around((x, y): Point, half: f64) -> Area {
     [x - half, y - half, x + half, y + half]
 }

@@ -1,4 +1,8 @@
-//! Lays a diagram out in one way, and finds whether it is readable then.
+//! Draws a diagram in one given layout, and decides whether the result is readable.
+//!
+//! This module divides the picture into the heading, the plot and the legend, and spaces the nodes'
+//! lines, called lanes. `lines` then draws the lower layers of the plot, and `placement` adds the
+//! symbols and labels. If something does not fit, the caller tries the next layout.
 
 mod lines;
 mod placement;
@@ -17,15 +21,15 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::EventId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// At a target size, a diagram with more nodes has no line for those without events.
+/// At a target size, a diagram with more nodes than this omits the lines of nodes without events.
 const MAX_IDLE_LANES: usize = 8;
 /// At a target size, the least area of the plot for each message.
 const AREA_PER_MESSAGE: f64 = 1_700.0;
-/// The height of the time axis, and of each row of texts above the plot.
+/// The height of the time axis. `ROW` is the height of each row of text above the plot.
 const AXIS: f64 = 20.0;
 const ROW: f64 = 12.0;
 
-/// One way to lay a diagram out.
+/// The choices that define one attempt to lay out a diagram.
 #[derive(Clone, Copy)]
 pub(super) struct Layout {
     pub(super) detail: Detail,
@@ -34,7 +38,7 @@ pub(super) struct Layout {
     pub(super) is_to_scale: bool,
 }
 
-/// A diagram, with what all its layouts share.
+/// The diagram to draw, together with the values that all its layouts share.
 pub(super) struct Subject<'a> {
     pub(super) diagram: &'a Diagram<'a>,
     pub(super) size: Option<Size>,
@@ -57,7 +61,8 @@ impl<'a> Subject<'a> {
         }
         let due =
             arrows().filter(|arrow| arrow.ended < Time::NEVER && arrow.ended > arrow.transit.sent);
-        let mut latencies = Vec::from_iter(due.map(|it| it.ended.since(it.transit.sent).0));
+        let mut latencies =
+            Vec::from_iter(due.map(|arrow| arrow.ended.since(arrow.transit.sent).0));
         latencies.sort_unstable();
         let tenth = diagram.stretch.to.since(diagram.stretch.from).0 / 10;
         Self {
@@ -70,14 +75,15 @@ impl<'a> Subject<'a> {
         }
     }
 
-    /// The symbol of a message's kind; scripted messages have only their names.
+    /// Returns the symbol of a message's kind, or `None` for a scripted message, which has only its
+    /// name.
     pub(super) fn glyph(&self, message: &Message) -> Option<Symbol> {
         let kind = message.arrow.transit.kind;
         let letter = self.diagram.world.kinds()[usize::from(kind)].letter;
         (self.diagram.timeline.is_none()).then_some(Symbol::Message(kind, letter))
     }
 
-    /// The width and the greatest height of the target, in the units of the picture.
+    /// Returns the width and the maximum height of the target size, in the units of the picture.
     fn room(&self) -> Option<(f64, f64)> {
         let size = self.size?;
         let zoom = size.least_type() / SMALL;
@@ -85,7 +91,7 @@ impl<'a> Subject<'a> {
         Some((width / zoom, height / zoom))
     }
 
-    /// The left edge of the plot, beside the names of the nodes.
+    /// Returns the left edge of the plot, which leaves room for the names of the nodes.
     fn left(&self) -> f64 {
         let name = |node: &NodeId| text::width(&names::long(self.diagram.world, *node), NORMAL);
         MARGIN + self.lanes.keys().map(name).fold(0.0, f64::max) + 6.0
@@ -97,12 +103,12 @@ struct Plot<'a> {
     subject: &'a Subject<'a>,
     axis: Axis,
     left: f64,
-    /// The top of the row of notes and that of the row of phases.
+    /// The y coordinates of the row of notes and the row of phases.
     rows: [f64; 2],
-    /// The top and the bottom of the lines with their labels.
+    /// The top of the area that holds the nodes' lines and their labels.
     top: f64,
     bottom: f64,
-    /// The y coordinate of the first line, and the distance to the next.
+    /// The y coordinate of the first node's line. `gap` is the distance between lines.
     first: f64,
     gap: f64,
 }
@@ -116,14 +122,17 @@ impl Plot<'_> {
         self.left + self.axis.width
     }
 
-    /// The line of a node. The labels of what concerns all nodes stand on a line above the plot.
+    /// Returns the y coordinate of a node's line. For `None`, returns the row above the plot that
+    /// holds the labels concerning all nodes.
     fn y(&self, node: Option<NodeId>) -> f64 {
         let lane = node.and_then(|node| self.subject.lanes.get(&node));
-        lane.map_or(self.top + CLEAR, |it| self.first + self.gap * *it as f64)
+        lane.map_or(self.top + CLEAR, |rank| {
+            self.first + self.gap * *rank as f64
+        })
     }
 }
 
-/// The picture of a diagram in a layout; `None` if it is not readable.
+/// Draws a diagram in a layout, or returns `None` if the result would not be readable.
 pub(super) fn draw(subject: &Subject<'_>, layout: Layout) -> Option<Picture> {
     let diagram = subject.diagram;
     let mut labels = labels::of_marks(diagram, subject.has_timestamps);
@@ -131,7 +140,7 @@ pub(super) fn draw(subject: &Subject<'_>, layout: Layout) -> Option<Picture> {
     labels.extend(labels::of_messages(diagram, layout.detail));
     let left = subject.left();
     let room = subject.room();
-    let width = room.map_or(layout.width, |it| it.0 - left - MARGIN);
+    let width = room.map_or(layout.width, |target| target.0 - left - MARGIN);
     let mut keys = frame::keys(subject);
     let mut axis = Axis::default();
     if layout.is_to_scale {
@@ -146,7 +155,12 @@ pub(super) fn draw(subject: &Subject<'_>, layout: Layout) -> Option<Picture> {
     }
     let (mut shapes, heading) = frame::heading(subject, left + width + MARGIN);
     let foot = frame::foot(diagram, &keys, AXIS, left + width + MARGIN).1;
-    let (mut plot, rows) = lanes(subject, &labels, heading, room.map(|it| it.1 - foot))?;
+    let (mut plot, rows) = lanes(
+        subject,
+        &labels,
+        heading,
+        room.map(|target| target.1 - foot),
+    )?;
     if !layout.is_to_scale {
         let kept = match layout.detail {
             Detail::Some => &labels[..marks],
@@ -175,7 +189,8 @@ pub(super) fn draw(subject: &Subject<'_>, layout: Layout) -> Option<Picture> {
     })
 }
 
-/// The plot without its axis, from `top` to at most `end`, and how many rows of labels each line has.
+/// Spaces the nodes' lines between `top` and at most `end`. Returns the plot without its axis, and
+/// the number of rows of labels per line, or `None` if the lines would be too close.
 fn lanes<'a>(
     subject: &'a Subject<'a>,
     labels: &[Label],
@@ -216,7 +231,7 @@ fn lanes<'a>(
     (gap >= least).then_some((plot, if gap >= 2.0 * label { 2 } else { 1 }))
 }
 
-/// The title and the description for a screen reader.
+/// Returns the title and the description for a screen reader.
 fn summary(diagram: &Diagram<'_>) -> (String, String) {
     let (title, description) = diagram.heading();
     let lost = diagram
@@ -231,7 +246,7 @@ fn summary(diagram: &Diagram<'_>) -> (String, String) {
     let nodes = diagram.world.nodes();
     let messages = diagram.messages.len();
     let description = format!("{description} {nodes} nodes, {messages} messages{losses}.");
-    let title = Some(title).filter(|it| !it.is_empty());
+    let title = Some(title).filter(|text| !text.is_empty());
     let title = title.unwrap_or_else(|| frame::subtitle(diagram));
     (title, description.trim_start().into())
 }

@@ -3,7 +3,7 @@
 use super::symbols::Symbol;
 pub(super) use crate::formats::exam::drawing::{Anchor, Face, Point};
 
-/// The font sizes: of the title, of names, and of all else.
+/// The font size of the title. `NORMAL` is for names, and `SMALL` for everything else.
 pub(super) const LARGE: f64 = 13.0;
 pub(super) const NORMAL: f64 = 10.0;
 pub(super) const SMALL: f64 = 9.0;
@@ -16,7 +16,7 @@ pub(super) const RED: Colour = 0xc0_0000;
 pub(super) const VIOLET: Colour = 0x6b_3fa0;
 pub(super) const WHITE: Colour = 0xff_ffff;
 
-/// Left, top, right and bottom.
+/// A rectangle, given by its left, top, right and bottom edges.
 pub(super) type Area = [f64; 4];
 
 /// How a line is drawn.
@@ -85,11 +85,12 @@ impl Font {
     }
 }
 
-/// One shape. A `String` after the geometry is a tooltip, and may be empty.
+/// A shape that the SVG and TikZ writers can draw. In an arrow or a symbol, the `String` is a
+/// tooltip, which may be empty.
 pub(super) enum Shape {
     /// A line through points, and its role: a class in SVG, and a style in TikZ.
     Line(Vec<Point>, Pen, &'static str),
-    /// A message; the flag gives it a head.
+    /// A message's arrow. The flag says whether it has a head.
     Arrow([Point; 2], Pen, bool, String),
     Symbol(Point, Symbol, String),
     /// A white rectangle that dims the lines behind a label.

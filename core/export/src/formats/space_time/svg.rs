@@ -9,7 +9,7 @@ use quorumscope_engine::analysis::space_time::MarkerKind;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-/// The image, enlarged by `zoom`.
+/// Returns the picture as an SVG image, scaled by `zoom`.
 pub(super) fn write(picture: &Picture, zoom: f64) -> String {
     let (width, height) = picture.size;
     let mut symbols = BTreeSet::new();
@@ -49,7 +49,8 @@ pub(super) fn write(picture: &Picture, zoom: f64) -> String {
     svg + "</svg>\n"
 }
 
-/// The identifier of a symbol. It means the same in every image, because a page may hold several.
+/// Returns the SVG identifier of a symbol. An identifier means the same in every image, because a
+/// web page may hold several images.
 fn id(symbol: Symbol) -> String {
     let name = match symbol {
         Symbol::Message(kind, letter) => return format!("kind-{kind}-{}", u32::from(letter)),
@@ -78,7 +79,9 @@ fn points(points: &[Point]) -> String {
 }
 
 fn paint(fill: Option<Colour>, pen: Option<Pen>) -> String {
-    let mut paint = fill.map_or("fill=\"none\"".into(), |it| format!("fill=\"#{it:06x}\""));
+    let mut paint = fill.map_or("fill=\"none\"".into(), |colour| {
+        format!("fill=\"#{colour:06x}\"")
+    });
     if let Some(pen) = pen {
         let colour = pen.colour;
         let width = pen.width;
@@ -96,13 +99,14 @@ fn paint(fill: Option<Colour>, pen: Option<Pen>) -> String {
     paint
 }
 
+/// Returns the SVG elements that draw a symbol around the origin, for the image's `<defs>`.
 fn definition(symbol: Symbol) -> String {
     let (outline, fill, pen) = symbol.look();
     let paint = paint(fill, pen);
-    let line = |it: &Vec<Point>| format!("<polyline points=\"{}\" {paint}/>", points(it));
+    let line = |stroke: &Vec<Point>| format!("<polyline points=\"{}\" {paint}/>", points(stroke));
     let outline = match outline {
         Outline::Circle(radius) => format!("<circle r=\"{radius}\" {paint}/>"),
-        Outline::Polygon(it) => format!("<polygon points=\"{}\" {paint}/>", points(&it)),
+        Outline::Polygon(corners) => format!("<polygon points=\"{}\" {paint}/>", points(&corners)),
         Outline::Strokes(all) => all.iter().map(line).collect(),
     };
     match symbol {
@@ -114,7 +118,7 @@ fn definition(symbol: Symbol) -> String {
     }
 }
 
-/// An element with a tooltip, if that is not empty.
+/// Returns an SVG element, with `title` as its tooltip unless that is empty.
 fn titled(tag: &str, attributes: &str, title: &str) -> String {
     match title {
         "" => format!("<{tag} {attributes}/>"),

@@ -11,7 +11,8 @@ const COLOURS: [Colour; 8] = [
     0x2a_8fc7, 0xc9_8500, 0x00_72b2, 0x00_9e73, 0xb0_578a, 0x5d_6874, 0xd5_5e00, 0x9a_8f00,
 ];
 
-/// The outline of each kind of message: its corners, their radius, and its rotation in turns.
+/// The outline for each kind of message: the number of corners (0 for a circle), the radius, and
+/// the rotation in turns.
 const POLYGONS: [(u8, f64, f64); 6] = [
     (0, 6.0, 0.0),
     (4, 7.6, 0.125),
@@ -21,12 +22,12 @@ const POLYGONS: [(u8, f64, f64); 6] = [
     (5, 7.0, 0.5),
 ];
 
-/// The colour of a kind of message.
+/// Returns the colour of a kind of message.
 pub(super) fn colour(kind: u8) -> Colour {
     COLOURS[usize::from(kind) % COLOURS.len()]
 }
 
-/// A small picture that stands for something.
+/// A small picture that stands for a message, a mark or a loss.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Symbol {
     /// A kind of message, and its letter.
@@ -65,7 +66,8 @@ fn cross(half: f64, width: f64) -> Look {
 }
 
 impl Symbol {
-    /// The symbol of a mark. The steps of a protocol share theirs, whatever their names.
+    /// Returns the symbol of a mark. Protocol steps of the same kind share a symbol, whatever their
+    /// names.
     pub(super) const fn of(kind: MarkKind) -> Self {
         let MarkKind::Sign(sign) = kind else {
             return Self::Mark(kind);
@@ -79,6 +81,7 @@ impl Symbol {
         }))
     }
 
+    /// Returns the outline, the fill and the pen with which the symbol is drawn.
     pub(super) fn look(self) -> Look {
         let hollow = |outline, colour| (outline, Some(WHITE), Some(Pen::new(colour, 1.2)));
         let solid = |outline, colour| (outline, Some(colour), None);
@@ -122,7 +125,7 @@ impl Symbol {
     }
 }
 
-/// The name of a kind of mark in the legend.
+/// Returns the name of a kind of mark in the legend.
 pub(super) fn name(kind: MarkKind) -> String {
     match kind {
         MarkKind::Local => t!("local event").into(),

@@ -6,7 +6,8 @@ use crate::formats::latex::{self, escape};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-/// The document, in which a unit of the picture is `unit` PostScript points long.
+/// Returns the picture as a LaTeX document, in which one unit of the picture is `unit` PostScript
+/// points long.
 pub(super) fn write(picture: &Picture, unit: f64) -> String {
     let mut writer = TikzWriter {
         unit,
@@ -17,7 +18,12 @@ pub(super) fn write(picture: &Picture, unit: f64) -> String {
     for shape in &picture.shapes {
         writer.shape(shape);
     }
-    let roles = String::from_iter(writer.roles.iter().map(|it| format!(", {it}/.style={{}}")));
+    let roles = String::from_iter(
+        writer
+            .roles
+            .iter()
+            .map(|role| format!(", {role}/.style={{}}")),
+    );
     let mut tex = format!(
         "% {}\n\\documentclass[tikz]{{standalone}}\n\\begin{{document}}\n\\begin{{tikzpicture}}[\n  \
          x={unit:.4}bp, y=-{unit:.4}bp, >=latex, inner sep=0pt,\n  \
@@ -38,7 +44,8 @@ pub(super) fn write(picture: &Picture, unit: f64) -> String {
     latex::document(&(tex + &writer.body))
 }
 
-/// The commands so far, with the colours and styles that they name.
+/// Collects the drawing commands, together with the colours and styles that the document must
+/// define for them.
 struct TikzWriter {
     unit: f64,
     colours: BTreeSet<Colour>,
@@ -58,7 +65,7 @@ impl TikzWriter {
         format!("c{colour:06x}")
     }
 
-    /// The options that draw with a pen.
+    /// Returns the TikZ options that draw with a pen.
     fn pen(&mut self, pen: Pen) -> String {
         let colour = self.colour(pen.colour);
         let unit = self.unit;
@@ -99,13 +106,13 @@ impl TikzWriter {
 
     fn symbol(&mut self, (x, y): Point, symbol: Symbol) {
         let (outline, fill, pen) = symbol.look();
-        let fill = fill.map(|it| format!("fill={}", self.colour(it)));
-        let options = Vec::from_iter(fill.into_iter().chain(pen.map(|it| self.pen(it))));
+        let fill = fill.map(|colour| format!("fill={}", self.colour(colour)));
+        let options = Vec::from_iter(fill.into_iter().chain(pen.map(|pen| self.pen(pen))));
         let outline = match outline {
             Outline::Circle(radius) => format!("({x:.1},{y:.1}) circle ({radius})"),
             Outline::Polygon(corners) => path(&corners, (x, y)) + " -- cycle",
             Outline::Strokes(all) => {
-                Vec::from_iter(all.iter().map(|it| path(it, (x, y)))).join(" ")
+                Vec::from_iter(all.iter().map(|stroke| path(stroke, (x, y)))).join(" ")
             }
         };
         let _ = writeln!(self.body, "  \\path[{}] {outline};", options.join(","));

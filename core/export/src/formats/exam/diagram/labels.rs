@@ -1,4 +1,7 @@
 //! Places the labels of an exam diagram where they cover no line and no other label.
+//!
+//! The placement is greedy. Each label has a list of candidate positions in order of preference,
+//! and takes the first with the fewest overlaps.
 
 use super::super::drawing::{Anchor, DOT, Point};
 
@@ -8,7 +11,7 @@ pub(super) const LINE: f64 = 14.0;
 pub(super) const CLEAR: f64 = 6.0;
 pub(super) const HEIGHT: f64 = 3.0 * LINE;
 
-/// A rectangle.
+/// The rectangle that a label occupies.
 #[derive(Clone, Copy)]
 pub(super) struct LabelArea {
     pub(super) left: f64,
@@ -34,7 +37,8 @@ impl LabelArea {
         )
     }
 
-    /// Whether two areas overlap, or are so close side by side that they read as one.
+    /// Returns whether two areas overlap, or are so close side by side that they would read as one
+    /// label.
     fn meets(&self, other: &Self) -> bool {
         self.left < other.right + 6.0
             && other.left < self.right + 6.0
@@ -42,7 +46,7 @@ impl LabelArea {
             && other.top < self.bottom
     }
 
-    /// Whether a line segment passes through it.
+    /// Returns whether a line segment passes through this area.
     fn is_cut_by(&self, [(x1, y1), (x2, y2)]: &[Point; 2]) -> bool {
         let outside = x1.max(*x2) < self.left
             || x1.min(*x2) > self.right
@@ -60,14 +64,15 @@ impl LabelArea {
 pub(super) struct Labels {
     lines: Vec<[Point; 2]>,
     taken: Vec<LabelArea>,
-    /// No label may reach further left.
+    /// The leftmost x coordinate that a label may reach.
     left: f64,
     /// How many overlaps could not be avoided.
     pub(super) overlaps: usize,
 }
 
 impl Labels {
-    /// `lines` are those of processes and messages; `crosses` mark lost messages.
+    /// Creates an empty placement. `lines` are the process lines and the arrows, and `crosses` mark
+    /// lost messages.
     pub(super) fn new(lines: Vec<[Point; 2]>, crosses: &[Point], left: f64) -> Self {
         let cross = |at: &Point| LabelArea::around(*at, 10.0, 10.0);
         Self {

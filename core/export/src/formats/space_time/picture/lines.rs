@@ -1,4 +1,5 @@
-//! The lower layers of the plot: the axis, the nodes' lines, phases, notes, bars, cuts and arrows.
+//! Draws the lower layers of the plot: the axis, the nodes' lines, phases, notes, bars, cuts and
+//! arrows.
 
 use super::super::frame::{self, MARGIN};
 use super::super::shapes::{Anchor, Font, MUTED, NORMAL, Pen, Point, RED, SMALL, Shape, VIOLET};
@@ -11,9 +12,10 @@ use std::collections::BTreeSet;
 
 /// The least distance between the numbers of notes, and between the starts of phases.
 const APART: f64 = 24.0;
-/// The part of a lost message that is drawn.
+/// The fraction of a lost message's arrow that is drawn.
 const LOST: f64 = 0.7;
 
+/// Adds all lower layers to `shapes`, from back to front.
 pub(super) fn draw(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     let diagram = plot.subject.diagram;
     axis(plot, shapes);
@@ -59,7 +61,7 @@ pub(super) fn draw(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     }
 }
 
-/// A vertical line from `top` to the bottom of the plot.
+/// Returns a vertical line from `top` to the bottom of the plot.
 fn upright(plot: &Plot<'_>, x: f64, top: f64, pen: Pen, role: &'static str) -> Shape {
     Shape::Line(vec![(x, top), (x, plot.bottom)], pen, role)
 }
@@ -95,10 +97,10 @@ fn phases(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     let all = plot.subject.diagram.messages.iter();
     let mut all =
         Vec::from_iter(all.filter(|message| message.start.is_some() && !message.kind.is_empty()));
-    all.sort_by_key(|it| it.start);
+    all.sort_by_key(|message| message.start);
     let mut begun = BTreeSet::new();
     let mut free = 0.0;
-    for message in all.into_iter().filter(|it| !it.is_routine) {
+    for message in all.into_iter().filter(|message| !message.is_routine) {
         let transit = &message.arrow.transit;
         let x = plot.x(message.start, transit.sent);
         let end = x + 2.0 + text::width(message.kind, SMALL);
@@ -138,7 +140,8 @@ fn cuts(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     }
 }
 
-/// The visible ends of a message. One that leaves the time range is cut off between the lines.
+/// Returns the visible start and end of a message's arrow. An arrow that leaves the time range is
+/// cut off between the lines.
 pub(super) fn ends(plot: &Plot<'_>, message: &Message) -> [Point; 2] {
     let transit = &message.arrow.transit;
     let stretch = plot.subject.diagram.stretch;
@@ -157,17 +160,19 @@ pub(super) fn ends(plot: &Plot<'_>, message: &Message) -> [Point; 2] {
     let end = match (message.end, message.arrow.lost) {
         (None, _) => (plot.right(), cut_off(stretch.to)),
         (_, None) => (x, to),
-        // A message that is dropped at once has no duration, so it gets a least slope.
+        // A message that is dropped at once has no duration, so its arrow gets a minimum width.
         _ => along([start, (x.max(start.0 + 12.0), to)], LOST),
     };
     [start, end]
 }
 
-/// The point at a share of the way between two others.
+/// Returns the point at the fraction `share` of the way between two points.
 pub(super) fn along([(x1, y1), (x2, y2)]: [Point; 2], share: f64) -> Point {
     (x1 + (x2 - x1) * share, y1 + (y2 - y1) * share)
 }
 
+/// Draws a message's arrow. A lost message is dashed and ends in a cross, unless the diagram hides
+/// faults.
 fn arrow(plot: &Plot<'_>, message: &Message, shapes: &mut Vec<Shape>) {
     let mut ends = ends(plot, message);
     let pen = Pen::new(symbols::colour(message.arrow.transit.kind), 1.0);

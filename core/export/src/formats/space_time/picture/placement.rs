@@ -1,4 +1,9 @@
-//! The upper layers of the plot: symbols and labels, placed so that none covers a label.
+//! Draws the upper layers of the plot: the symbols and the labels, placed so that nothing covers a
+//! label.
+//!
+//! The symbols of marks have fixed positions, and go first. Each label then takes the first free
+//! place: on its arrow, in the place that the axis reserved for it, or beside its event. The
+//! remaining symbols of messages are drawn wherever room is left.
 
 use super::super::frame::MARGIN;
 use super::super::labels::{Detail, LINE, Label, Space, around};
@@ -8,14 +13,14 @@ use super::Plot;
 use super::lines::{along, ends};
 use quorumscope_engine::trace::EventId;
 
-/// Where on its arrow a message may have its symbol, the best place first.
+/// The fractions along its arrow at which a message may have its symbol, best first.
 const SHARES: [f64; 7] = [0.38, 0.5, 0.27, 0.62, 0.74, 0.17, 0.85];
-/// Half the side of the symbol of a message, and of a mark.
+/// Half the side of a message's symbol. `MARK` is the same for a mark.
 const GLYPH: f64 = 6.5;
 const MARK: f64 = 4.5;
 
-/// Draws all symbols and labels, and returns how many messages got no label. `None` if a label that
-/// the layout promises has no room.
+/// Draws all symbols and labels, and returns the number of messages that got no label. Returns
+/// `None` if a label that the layout requires has no room.
 pub(super) fn draw(
     plot: &Plot<'_>,
     labels: &[Label],
@@ -46,7 +51,7 @@ pub(super) fn draw(
     };
     (0..labels.len())
         .filter_map(kept)
-        .for_each(|it| space.take(it));
+        .for_each(|area| space.take(area));
     let mut glyphs = vec![None; diagram.messages.len()];
     let mut unlabelled = 0;
     let mut texts = Vec::new();
@@ -60,7 +65,8 @@ pub(super) fn draw(
                 label.draw(&mut texts, area);
             }
             None if label.copies.is_empty() => return None,
-            // Of a message from before the time range, there may be only the head.
+            // A message sent before the time range may go unlabelled, since only its head may be
+            // visible.
             None if detail != Detail::Some && label.event.is_some() => return None,
             None => unlabelled += 1,
         }
@@ -69,7 +75,9 @@ pub(super) fn draw(
         let Some(glyph) = plot.subject.glyph(message) else {
             continue;
         };
-        let mut places = SHARES.map(|it| along(ends(plot, message), it)).into_iter();
+        let mut places = SHARES
+            .map(|share| along(ends(plot, message), share))
+            .into_iter();
         if let Some(at) =
             place.or_else(|| places.find(|place| space.is_free(around(*place, GLYPH))))
         {
@@ -81,7 +89,8 @@ pub(super) fn draw(
     Some(unlabelled)
 }
 
-/// A free place for the label of a message beside its symbol, which it places too.
+/// Finds a free place for a message's label on one of its arrows, and reserves the place of its
+/// symbol beside it.
 fn on_arrow(
     plot: &Plot<'_>,
     label: &Label,
@@ -107,7 +116,7 @@ fn on_arrow(
                 .map(|left| label.area(left, y - height / 2.0))
                 .into_iter();
             if let Some(area) = areas.find(|area| space.is_free(*area)) {
-                glyph.into_iter().for_each(|it| space.take(it));
+                glyph.into_iter().for_each(|square| space.take(square));
                 glyphs[copy] = Some((x, y));
                 return Some(area);
             }
@@ -116,7 +125,7 @@ fn on_arrow(
     None
 }
 
-/// A free place for a label above or below its event.
+/// Finds a free place for a label above or below its event.
 fn at_event(plot: &Plot<'_>, label: &Label, space: &Space) -> Option<Area> {
     let event: EventId = label.event?;
     let at = plot.subject.diagram.world.event_log().event(event)?.at;
@@ -132,5 +141,5 @@ fn at_event(plot: &Plot<'_>, label: &Label, space: &Space) -> Option<Area> {
     let lefts = [x - width / 2.0, x - 2.0, x + 2.0 - width].into_iter();
     let beside =
         |left| (sides.into_iter().filter(has_room)).map(move |side| label.beside(left, y, side));
-    lefts.flat_map(beside).find(|it| space.is_free(*it))
+    lefts.flat_map(beside).find(|area| space.is_free(*area))
 }
