@@ -1,4 +1,4 @@
-//! The target sizes of figures.
+//! The target sizes of exported figures, each with its dimensions and its smallest readable font.
 
 use quorumscope_engine::t;
 
@@ -16,7 +16,7 @@ impl Size {
     /// All sizes.
     pub const ALL: &[Self] = &[Self::Slide, Self::Column];
 
-    /// Its name on the command line.
+    /// Returns the name of this size on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -25,13 +25,13 @@ impl Size {
         }
     }
 
-    /// The size of this name.
+    /// Returns the size with this name.
     #[must_use]
     pub fn find(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|size| size.name() == name)
     }
 
-    /// The width and the greatest height, in CSS pixels, of which 96 make an inch.
+    /// Returns the width and the maximum height in CSS pixels, of which 96 make an inch.
     #[must_use]
     pub const fn pixels(self) -> (f64, f64) {
         match self {
@@ -40,7 +40,7 @@ impl Size {
         }
     }
 
-    /// The least font size, in CSS pixels.
+    /// Returns the minimum font size, in CSS pixels.
     #[must_use]
     pub const fn least_type(self) -> f64 {
         match self {
@@ -49,8 +49,8 @@ impl Size {
         }
     }
 
-    /// The length of one of those pixels in LaTeX, in PostScript points. A slide fills the width of
-    /// the text in a Beamer frame of 16 by 9, which is 140 mm.
+    /// Returns the length of one pixel in LaTeX, in PostScript points. A slide fills the text width
+    /// of a 16:9 Beamer frame, which is 140 mm.
     pub(crate) const fn points_per_pixel(self) -> f64 {
         match self {
             Self::Slide => 0.3095,
@@ -58,7 +58,7 @@ impl Size {
         }
     }
 
-    /// Says that a figure is not readable at this size.
+    /// Returns the message that a figure is not readable at this size.
     pub(crate) fn too_small(self) -> &'static str {
         match self {
             Self::Slide => t!("The figure is not readable on a slide."),

@@ -1,8 +1,12 @@
-//! Scenario files as people write them: YAML or relaxed JSON, with errors at their line.
+//! Reads scenario files as people write them, in YAML or relaxed JSON, and reports errors with
+//! their line.
 //!
-//! A text is parsed into a tree with positions. Its names and values are then rewritten to their
-//! standard spelling, and [`Scenario::from_value`] validates the result. The path of a validation
-//! error leads back to a position in the tree. Links share its values and parameters.
+//! The engine accepts only a strict JSON document, so a file passes through three stages. First,
+//! the text is parsed into a tree that remembers positions. Then its names and values are rewritten
+//! to their standard spelling, and shorthands are expanded. Finally, [`Scenario::from_value`]
+//! validates the result, and the path of any error leads back to a position in the tree.
+//!
+//! Files and links share the syntax of their values and parameters.
 
 use crate::link;
 use crate::values::{numbers, protocols, spelling};
@@ -52,7 +56,7 @@ pub struct Position {
 }
 
 impl Position {
-    /// The position at this line and column.
+    /// Creates the position at this line and column.
     pub const fn new(line: usize, column: usize) -> Self {
         Self { line, column }
     }
@@ -60,7 +64,7 @@ impl Position {
     /// The beginning of a text.
     pub const START: Self = Self { line: 1, column: 1 };
 
-    /// The line of `text` at this position, without its line end.
+    /// Returns the line of `text` at this position, without its line end.
     #[must_use]
     pub fn line_in(self, text: &str) -> Option<String> {
         let text = with_line_feeds(text);
@@ -68,7 +72,7 @@ impl Position {
         line.map(String::from)
     }
 
-    /// The position just after `text`, given that `text` starts at `self`.
+    /// Returns the position just after `text`, given that `text` starts at `self`.
     pub fn after(self, text: &str) -> Self {
         match text.rsplit_once('\n') {
             Some((before, last)) => Self {
@@ -82,12 +86,12 @@ impl Position {
         }
     }
 
-    /// An error at this position.
+    /// Creates an error with this message at this position.
     pub fn refuse(self, message: impl Into<String>) -> SourceError {
         self.with(Problem::new("", message))
     }
 
-    /// A problem at this position.
+    /// Attaches this position to a problem.
     pub fn with(self, problem: Problem) -> SourceError {
         SourceError {
             problem,
@@ -102,7 +106,7 @@ impl Position {
 pub struct SourceError {
     /// What is wrong, and in which field.
     pub problem: Problem,
-    /// Where it is; `None` if it concerns the whole file.
+    /// The position of the error, or `None` if it concerns the whole file.
     pub position: Option<Position>,
 }
 
@@ -115,7 +119,7 @@ impl From<Problem> for SourceError {
     }
 }
 
-/// The problem, with the position at the end of its message.
+/// Converts the error to a problem whose message ends with the position.
 impl From<SourceError> for Problem {
     fn from(error: SourceError) -> Self {
         let mut problem = error.problem;
@@ -153,7 +157,7 @@ pub fn scenario(text: &str) -> Result<Scenario, SourceError> {
     document(text).map(|(scenario, _)| scenario)
 }
 
-/// The errors in a text that [`scenario`] rejects, in the order of their lines; at most 20.
+/// Returns up to 20 errors of a text that [`scenario`] rejects, in the order of their lines.
 ///
 /// An error in the syntax or in the name of the system hides the others.
 #[must_use]
@@ -168,7 +172,7 @@ pub fn errors(text: &str) -> Vec<SourceError> {
     }
 }
 
-/// The link in a text that is no scenario file, such as a mail; see [`link::repair`].
+/// Returns the link in a text that is not a scenario file, such as an email. See [`link::repair`].
 ///
 /// # Errors
 /// Fails if the text holds several links, or one whose end is uncertain.
@@ -176,7 +180,7 @@ pub fn link_in(text: &str) -> Result<Option<String>, Problem> {
     let text = with_line_feeds(text);
     let is_image = ["<svg", "<?xml"]
         .iter()
-        .any(|it| text.trim_start().starts_with(it));
+        .any(|start| text.trim_start().starts_with(start));
     let is_prose = || {
         // The lines of a log often begin with a bracket.
         !text.starts_with('[')
@@ -199,7 +203,7 @@ fn is_markdown_link(text: &str) -> bool {
     label.is_some_and(|(_, rest)| rest.starts_with('('))
 }
 
-/// The text without a byte order mark, and with LF for every line end.
+/// Returns the text without a byte order mark, and with LF for every line end.
 pub fn with_line_feeds(text: &str) -> Cow<'_, str> {
     let text = text.trim_start_matches('\u{feff}');
     if text.contains('\r') {
@@ -209,7 +213,7 @@ pub fn with_line_feeds(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// The text up to the end of its first line, if that line is a recording's header.
+/// Returns the text up to the end of its first line, if that line is a recording's header.
 fn trace_header(text: &str) -> Option<&str> {
     let rest = text.trim_start();
     let first = rest.lines().next()?;
@@ -239,7 +243,8 @@ pub(super) fn document(text: &str) -> Result<(Scenario, Option<Value>), SourceEr
     Ok((as_recorded(scenario, &recording), Some(recording)))
 }
 
-/// The scenario of a report or a trace's header, with the defaults of the version that recorded it.
+/// Gives the scenario of a report or of a trace's header the defaults of the version that recorded
+/// it.
 ///
 /// A report names no version, but it lists every parameter that its version had.
 pub(super) fn as_recorded(scenario: Scenario, recording: &Value) -> Scenario {
@@ -248,6 +253,8 @@ pub(super) fn as_recorded(scenario: Scenario, recording: &Value) -> Scenario {
     scenario.with_defaults_of(version.unwrap_or(link::ENGINE), &recording["scenario"])
 }
 
+/// Normalises and validates a parsed file. If a file with a preset fails, it is tried again with
+/// the preset adapted to the file's sizes.
 fn validated(root: &mut Node) -> Result<Scenario, SourceError> {
     overlay::drop_description(root);
     let has_preset = root
@@ -261,7 +268,8 @@ fn validated(root: &mut Node) -> Result<Scenario, SourceError> {
     })
 }
 
-/// A retry adapts the preset to the file's sizes.
+/// Makes one attempt to normalise and validate a file, and gives any error its position and a hint.
+/// `is_retry` adapts the preset to the file's sizes.
 fn validated_once(root: &mut Node, is_retry: bool) -> Result<Scenario, SourceError> {
     let (spec, faults) = normalize::scenario(root, is_retry)?;
     let origins = spec.map_or(Ok(Vec::new()), |spec| node_lists::expand(root, spec))?;

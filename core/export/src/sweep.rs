@@ -1,4 +1,8 @@
-//! A sweep as a link, a CSV table and an SVG chart.
+//! Exports a sweep as a link, a CSV table or an SVG chart.
+//!
+//! A sweep runs a scenario for many values of some fields. Each combination of values is a cell,
+//! and is run with several seeds. The table has a row for each run, and the chart has a point for
+//! each cell.
 
 mod heat_map;
 mod lines;
@@ -17,7 +21,7 @@ use quorumscope_engine::registry;
 use quorumscope_exploration::sweep::{Row, Sweep, VIOLATIONS, written};
 use serde_json::json;
 
-/// The metric that a chart shows unless one is chosen.
+/// Returns the metric that a chart shows by default, which depends on the first varied field.
 #[must_use]
 pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
     let path = sweep.varied()[0].field.standard_path();
@@ -41,10 +45,10 @@ pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
         .find_map(named);
     found
         .or(sweep.metrics().first())
-        .map_or(&VIOLATIONS, |it| it)
+        .map_or(&VIOLATIONS, |metric| metric)
 }
 
-/// The URL fragment that opens a sweep in the page, with a chart of `metric`.
+/// Returns the URL fragment that opens a sweep in the page, with a chart of `metric`.
 ///
 /// # Errors
 /// Fails if the link would be too long.
@@ -65,17 +69,21 @@ pub fn link(sweep: &Sweep, metric: &Metric, heat_map: bool) -> Result<String, Pr
     fragment(sweep.scenario(), &extras)
 }
 
-/// The first line of the CSV table.
+/// Returns the first line of the CSV table.
 #[must_use]
 pub fn csv_header(sweep: &Sweep) -> String {
-    let mut names: Vec<&str> = sweep.varied().iter().map(|it| &*it.field.path).collect();
+    let mut names: Vec<&str> = sweep
+        .varied()
+        .iter()
+        .map(|varied| &*varied.field.path)
+        .collect();
     names.push("seed");
     names.extend(sweep.metrics().iter().map(|metric| metric.name));
     names.extend(["violated", "status"]);
     names.join(",") + "\n"
 }
 
-/// The line of one run.
+/// Returns the CSV line of one run.
 #[must_use]
 pub fn csv_line(sweep: &Sweep, row: &Row) -> String {
     let values = sweep.values(row.run / sweep.seeds());

@@ -17,7 +17,8 @@ fn document(text: &str) -> Box<dyn World> {
     recorded(&Scenario::parse(text).unwrap())
 }
 
-/// One request with 10 ms latency, as in the pBFT paper's figure of the normal case.
+/// Returns a run of one request with 10 ms latency, as in the pBFT paper's figure of the normal
+/// case.
 fn normal_case() -> Box<dyn World> {
     document(r#"{ "latency": { "model": "constant", "ms": 10 }, "workload": { "requests": 1 } }"#)
 }
@@ -338,7 +339,7 @@ fn mermaid_names_rival_blocks_and_merged_values() {
 fn an_exercise_of_any_system_tells_neither_its_fault_nor_its_commentary() {
     for spec in quorumscope_systems::known()
         .into_iter()
-        .filter(|it| !it.is_programmable())
+        .filter(|spec| !spec.is_programmable())
     {
         let world = document(&format!(
             r#"{{ "protocol": "{}", "until_ms": 20, "title": "Secret", "description": "Secret",
@@ -349,7 +350,7 @@ fn an_exercise_of_any_system_tells_neither_its_fault_nor_its_commentary() {
             let text = written(format, world.as_ref());
             ["Secret", "crash", "lost", "dropped", ",order", "\"script\""]
                 .into_iter()
-                .find(|it| text.contains(it))
+                .find(|word| text.contains(word))
         };
         for (format, variant) in exercise::NAMES {
             assert!(tells(format).is_some(), "{}: {format}", spec.name);

@@ -1,11 +1,14 @@
-//! JSON serialization of trace events, one object per event.
+//! Serialises trace events as JSON, one object per event.
+//!
+//! The field `what` names the kind of event, and the other fields depend on it. The JSON Lines
+//! export, the events CSV and recorded traces all use these objects.
 
 use quorumscope_engine::model::protocol::{Claim, Label, value_name};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::trace::{Event, EventKind, NO_CAUSE, Recipients, Transit};
 use serde_json::{Value, json};
 
-/// One event as a JSON object.
+/// Returns an event as a JSON object.
 #[must_use]
 pub fn event(event: &Event, spec: &Spec) -> Value {
     let cause = (event.cause != NO_CAUSE).then_some(event.cause);
@@ -17,6 +20,7 @@ pub fn event(event: &Event, spec: &Spec) -> Value {
     line
 }
 
+/// Returns the fields that depend on the kind of event, including `what` itself.
 fn what(what: &EventKind, spec: &Spec) -> Value {
     match what {
         EventKind::Sent {
@@ -127,6 +131,7 @@ fn claim(claim: &Claim, spec: &Spec) -> Value {
     }
 }
 
+/// Adds the event's name and the fields of its label to the object `more`.
 fn about(name: &str, label: Label, mut more: Value) -> Value {
     more["what"] = name.into();
     more["view"] = label.view.into();

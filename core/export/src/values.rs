@@ -1,6 +1,7 @@
-//! The readers that scenario files and readable links share, one for each type of value.
+//! The value parsers that scenario files and readable links share, one for each type of value.
 //!
-//! Each turns a value as people write it into strict JSON, which the scenario parser then validates.
+//! Each parser turns a value as people write it, such as `2 s` or `20..60`, into strict JSON. The
+//! scenario parser then validates the result.
 
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::json::{clipped, quoted};
@@ -130,9 +131,10 @@ pub(crate) fn latency(text: &str) -> Result<Value, String> {
     Ok(object!({ "model": "uniform", "min_ms": min, "max_ms": max }))
 }
 
-/// The number of nodes that a list among the settings implies; `length` gives a setting's length.
+/// Returns the number of nodes that a list among the settings implies. `length` returns the length
+/// of a setting's list.
 pub(crate) fn node_count(spec: &Spec, length: &dyn Fn(&str) -> Option<usize>) -> Option<usize> {
     registry::system(spec.name)
         .per_node_settings()
-        .find_map(|(name, least)| length(name).filter(|it| *it >= least))
+        .find_map(|(name, least)| length(name).filter(|count| *count >= least))
 }

@@ -1,4 +1,8 @@
-//! Incremental export: writes a file while the run is simulated, with progress and cancellation.
+//! Exports a run incrementally, writing the file while the run is simulated.
+//!
+//! The caller advances a [`Writing`] a few steps at a time, so it can show progress or cancel.
+//! Line-based formats return their text piece by piece, and other formats return it all at the end.
+//! The submodules hold helpers that the formats share.
 
 pub(super) mod arrows;
 pub(super) mod lines;
@@ -15,7 +19,8 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 
-/// The steps per call are limited so that their events fit into the event log.
+/// The maximum number of steps per call, so that their events fit into the event log of `MAX_HELD`
+/// events.
 const MAX_STEPS: u64 = 1 << 12;
 const MAX_HELD: usize = 1 << 20;
 
@@ -71,7 +76,7 @@ impl Writing {
         Self { size, ..self }
     }
 
-    /// The warnings about the file, once it is complete.
+    /// Returns the warnings about the file, once it is complete.
     #[must_use]
     pub fn warnings(&self) -> &[String] {
         &self.warnings
@@ -98,20 +103,21 @@ impl Writing {
         })
     }
 
-    /// Runs on to the end without recording: the export of a range carries the whole run's hash.
+    /// Continues the run without recording, and returns whether it has ended. The export of a range
+    /// needs the whole run's hash.
     fn ends(&mut self, steps: u64) -> bool {
         self.world.record(false);
         self.world.run_until(Time::NEVER, steps)
     }
 
-    /// The progress through the time range, from 0 to 1.
+    /// Returns the progress through the time range, from 0 to 1.
     #[must_use]
     pub fn part(&self) -> f64 {
         let end = self.stretch.to.min(self.world.scenario().until);
         (self.world.now().ms() / end.ms().max(f64::MIN_POSITIVE)).min(1.0)
     }
 
-    /// How many events the run had so far.
+    /// Returns the number of events that the run has had so far.
     #[must_use]
     pub fn events(&self) -> u64 {
         self.world.events()

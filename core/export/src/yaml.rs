@@ -1,4 +1,8 @@
-//! Writes a scenario as YAML for people to edit: fields in reading order, one line for each action.
+//! Writes a scenario as YAML for people to edit, with the fields in reading order and one line for
+//! each action.
+//!
+//! [`write()`] produces a new text. [`update`] changes an existing text as little as possible, so
+//! that the author's layout and comments survive.
 
 use crate::source;
 use quorumscope_engine::scenario::Scenario;
@@ -17,7 +21,7 @@ const RESERVED: [&str; 12] = [
 /// An example for a scenario without a script.
 const EXAMPLE: &str = "script:\n  - { at_ms: 500, do: crash, node: 0 }\n";
 
-/// The scenario as YAML, which [`source::scenario`] reads back as the same scenario.
+/// Returns the scenario as YAML, which [`source::scenario`] reads back as the same scenario.
 #[must_use]
 pub fn write(scenario: &Scenario) -> String {
     let mut document = scenario.canonical();
@@ -96,13 +100,13 @@ fn replace(text: &str, name: &str, value: Option<&Value>) -> String {
     text
 }
 
-/// The key of a line that begins a top-level field.
+/// Returns the key of a line that begins a top-level field.
 fn key_of(line: &str) -> Option<&str> {
     let (key, _) = line.split_once(':')?;
     key.starts_with(char::is_alphabetic).then(|| key.trim_end())
 }
 
-/// The first line of a top-level field, and the line after its last.
+/// Returns the index of a top-level field's first line, and of the line after its last.
 fn lines_of(lines: &[&str], name: &str) -> Option<(usize, usize)> {
     let begins = |line: &&str| key_of(line).is_some_and(|key| key.eq_ignore_ascii_case(name));
     let start = lines.iter().position(begins)?;
@@ -119,7 +123,8 @@ fn lines_of(lines: &[&str], name: &str) -> Option<(usize, usize)> {
     Some((start, end))
 }
 
-/// The comment that ends a line: from a `#` that follows a space and is not in double quotes.
+/// Returns the comment that ends a line. A comment starts at a `#` that follows a space and is not
+/// in double quotes.
 fn comment(line: &str) -> Option<&str> {
     let mut quoted = false;
     let mut before = ' ';
@@ -134,7 +139,7 @@ fn comment(line: &str) -> Option<&str> {
     None
 }
 
-/// The fields of an object: those in `first` in that order, then the others.
+/// Returns the fields of an object: those named in `first`, in that order, and then the others.
 fn ordered<'a>(fields: &'a Map<String, Value>, first: &[&str]) -> Vec<(&'a str, &'a Value)> {
     let all = || fields.iter().map(|(name, value)| (name.as_str(), value));
     let known = first
@@ -145,7 +150,7 @@ fn ordered<'a>(fields: &'a Map<String, Value>, first: &[&str]) -> Vec<(&'a str, 
         .collect()
 }
 
-/// A top-level field, with one line for each of its parts.
+/// Writes a top-level field, with one line for each of its parts.
 fn field(name: &str, value: &Value) -> String {
     if name == "code" {
         return code(name, value, "");
@@ -179,7 +184,7 @@ fn field(name: &str, value: &Value) -> String {
     }
 }
 
-/// A program, with each file as a literal block if that keeps its text exactly.
+/// Writes a program, with each file as a literal block if that keeps its text exactly.
 fn code(name: &str, value: &Value, indent: &str) -> String {
     let key = scalar(name);
     let inner = format!("{indent}  ");
@@ -209,7 +214,7 @@ fn pair(name: &str, value: &Value) -> String {
     format!("{}: {}", scalar(name), inline(value))
 }
 
-/// A value on one line, in flow style.
+/// Writes a value on one line, in flow style.
 fn inline(value: &Value) -> String {
     match value {
         Value::Object(fields) if !fields.is_empty() => {
@@ -228,7 +233,8 @@ fn inline(value: &Value) -> String {
     }
 }
 
-/// A text, in double quotes unless it is one safe word, so that adding a comma to a sentence is safe.
+/// Writes a text, in double quotes unless it is a single safe word. An author can then add a comma
+/// to a sentence without breaking the YAML.
 fn scalar(text: &str) -> String {
     if is_plain(text, "") {
         return text.into();

@@ -1,4 +1,8 @@
-//! Finds the scenario in a text, and tells JSON, YAML and Markdown from other files.
+//! Finds the scenario in a text, and distinguishes JSON, YAML and Markdown from other files.
+//!
+//! Users may supply any file, and almost any text is valid YAML. A text is therefore treated as a
+//! scenario only if its top-level keys resemble a scenario's. Other files get one plain error
+//! instead of a confusing syntax error.
 
 use super::tree::Node;
 use super::{Position, SourceError, fields, jsonc, spelling, yaml};
@@ -45,7 +49,7 @@ pub(super) fn parse(text: &str) -> Result<Node, SourceError> {
     whole(text)?.ok_or_else(|| refusal(text).into())
 }
 
-/// The error for a file that holds no scenario.
+/// Returns the error for a file that holds no scenario.
 pub(super) fn refusal(text: &str) -> Problem {
     let message = match text.trim() {
         "" => t!("it is empty"),
@@ -77,9 +81,9 @@ fn whole(text: &str) -> Result<Option<Node>, SourceError> {
     Ok((root.is_object() && resembles(fields)).then_some(root))
 }
 
-/// The syntax in which a text may be a scenario.
+/// Returns the syntax in which a text may be a scenario, if any.
 ///
-/// Nearly any text is valid YAML, so YAML is only assumed if lines start with scenario fields.
+/// Nearly any text is valid YAML, so YAML is assumed only if lines start with scenario fields.
 pub(super) fn syntax(text: &str) -> Option<Syntax> {
     if may_be_document(jsonc::after_comments(text)) {
         return Some(Syntax::Json);
@@ -105,9 +109,11 @@ pub(super) fn syntax(text: &str) -> Option<Syntax> {
     (resembles(fields) && !text.contains('\0')).then_some(Syntax::Yaml)
 }
 
-/// Whether these top-level keys, each with its value's text, are those of a scenario or a report.
+/// Returns whether these top-level keys, each with its value's text, are those of a scenario or a
+/// report.
 ///
-/// A scenario field scores 2, a common, misspelt or misplaced one 1; the mean must reach 1.
+/// A scenario field scores 2, and a common, misspelt or misplaced field scores 1. The mean must
+/// reach 1.
 fn resembles<'a>(fields: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
     let mut score = 0;
     let mut count = 0;
@@ -137,11 +143,12 @@ fn resembles<'a>(fields: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
 
 /// Whether many other documents have this scenario field too.
 fn is_common(name: &str) -> bool {
-    top_level::find(name)
-        .is_some_and(|it| it.value_type == FieldType::Text || it.purpose == Purpose::Annotation)
+    top_level::find(name).is_some_and(|field| {
+        field.value_type == FieldType::Text || field.purpose == Purpose::Annotation
+    })
 }
 
-/// The run of backticks or tildes with which a line begins, if it has at least three.
+/// Returns the run of backticks or tildes with which a line begins, if it has at least three.
 fn fence(line: &str) -> Option<&str> {
     let mark = line
         .chars()
@@ -151,7 +158,7 @@ fn fence(line: &str) -> Option<&str> {
     (length >= 3).then(|| &line[..length])
 }
 
-/// The contents of Markdown's fenced code blocks, each with the line of its opening fence.
+/// Returns the contents of Markdown's fenced code blocks, each with the line of its opening fence.
 fn code_blocks(text: &str) -> Vec<(usize, &str)> {
     let mut blocks = Vec::new();
     let mut offset = 0;

@@ -1,4 +1,8 @@
-//! Turns a file's bytes into text. No encoding is guessed: most bytes are valid in many.
+//! Decodes a file's bytes into text.
+//!
+//! UTF-8 is assumed unless a byte order mark says otherwise. Other encodings are never guessed,
+//! because most bytes are valid in many of them. Instead, the user can name one, and the front end
+//! supplies its decoder through [`NamedEncoding`].
 
 use super::{Position, with_line_feeds};
 use quorumscope_engine::base::problem::Problem;
@@ -6,12 +10,13 @@ use quorumscope_engine::t;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// How a front end reads the files that are not Unicode. It has a decoder for them, whose tables
-/// the core would add to every download.
+/// A front end's way to read files that are not Unicode. The decoders live in the front end,
+/// because in the core their tables would be added to every download.
 pub trait NamedEncoding {
-    /// The text, if the user has named an encoding in which the bytes are valid.
+    /// Decodes the bytes, if the user has named an encoding in which they are valid.
     fn decode(&self, bytes: &[u8]) -> Option<String>;
-    /// Adds to a message how to name the encoding. `line` is the first that is not UTF-8.
+    /// Extends an error message with advice on how to name the encoding. `line` is the first line
+    /// that is not UTF-8.
     fn ask(&self, message: String, line: &[u8]) -> String;
 }
 
@@ -53,10 +58,10 @@ pub fn decode(bytes: &[u8]) -> Result<String, Problem> {
     })
 }
 
-/// Whether a file is no text in any encoding.
+/// Returns whether a file is binary, meaning that it is not text in any encoding.
 #[must_use]
 pub fn is_binary(bytes: &[u8]) -> bool {
-    // UTF-16 has single zeros.
+    // Single zero bytes are allowed, because UTF-16 has them.
     let start = String::from_utf8_lossy(&bytes[..bytes.len().min(4_000)]);
     start.contains("\0\0") || has_control_characters(&start.replace('\0', ""))
 }
@@ -70,7 +75,8 @@ fn end_of(text: &str) -> Position {
     Position::START.after(&with_line_feeds(text))
 }
 
-/// The error holds the text before the first invalid byte. No text has a zero byte.
+/// Decodes UTF-8. The error holds the text before the first invalid byte. A zero byte counts as
+/// invalid, since no text has one.
 fn utf8(bytes: &[u8]) -> Result<String, &str> {
     let valid = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
     match valid.split('\0').next().unwrap_or_default() {
@@ -89,6 +95,8 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, (&'static str
     }
 }
 
+/// Decodes bytes that are not UTF-8 with the user's encoding, or explains how to name one. `intact`
+/// is their valid beginning.
 fn in_named_encoding(bytes: &[u8], intact: &str) -> Result<String, Problem> {
     let named = NAMED.with_borrow(Clone::clone);
     let text = named.as_ref().and_then(|named| named.decode(bytes));

@@ -1,4 +1,7 @@
-//! The fields of each part of a scenario with their types, derived from the registries.
+//! Lists the fields of each part of a scenario with their types, as derived from the registries.
+//!
+//! A file's scalars are parsed as plain text. The field's [`Type`] then decides whether a scalar
+//! becomes a number, a flag or a name.
 
 use super::spelling::same;
 use crate::values::{is_list, is_weights};
@@ -15,7 +18,7 @@ use quorumscope_engine::scenario::top_level::{self, FieldType, TOP_LEVEL_FIELDS}
 pub(super) enum Type {
     /// The user's own text, which stays as typed.
     Text,
-    /// One of these identifiers.
+    /// An identifier from the given list.
     Name(Vec<&'static str>),
     Number,
     /// A list of numbers or nodes, and whether its numbers are weights. It may be one line of text.
@@ -30,6 +33,7 @@ pub(super) enum Type {
 
 pub(super) type Fields = Vec<(&'static str, Type)>;
 
+/// Returns the top-level fields of a scenario.
 pub(super) fn top() -> Fields {
     let typed = |value_type| match value_type {
         FieldType::System => Type::Name(registry::names()),
@@ -45,12 +49,13 @@ pub(super) fn top() -> Fields {
         .collect()
 }
 
+/// Returns the fields of `cast`, one for each role.
 pub(super) fn membership(spec: &Spec) -> Fields {
     let roles = spec.roles.iter();
     roles.map(|role| (role.plural, Type::Number)).collect()
 }
 
-/// The role that a key names, by its identifier or display name, in the singular or plural.
+/// Returns the role that a key names, by its identifier or display name, in the singular or plural.
 pub(super) fn role(key: &str, spec: &Spec) -> Option<&'static Role> {
     let by_plural = spec.roles.iter().find(|role| same(role.plural, key));
     by_plural.or_else(|| {
@@ -87,7 +92,7 @@ pub(super) fn parameters(parameters: &[Parameter], spec: &Spec) -> Fields {
         .collect()
 }
 
-/// The fields that all script actions have.
+/// Returns the fields that all script actions have.
 pub(super) fn action() -> Fields {
     let names = actions::names().collect();
     vec![
@@ -106,7 +111,7 @@ pub(super) fn note() -> Fields {
     ]
 }
 
-/// The fields of all latency models.
+/// Returns the fields of all latency models.
 pub(super) fn latency() -> Fields {
     let numbers = [
         "ms",
@@ -127,7 +132,8 @@ pub(super) fn latency() -> Fields {
     fields
 }
 
-/// The paths at which a system accepts a field of this name, other than in actions and notes.
+/// Returns the paths at which a system accepts a field of this name, other than in actions and
+/// notes.
 pub(super) fn paths_of(key: &str, spec: &Spec) -> Vec<String> {
     let is_key = |name: &&str| same(name, key) || is_without_unit(key, name);
     let mut paths: Vec<String> = TOP_LEVEL_FIELDS

@@ -1,4 +1,5 @@
-//! YAML or JSON inside another file, such as a lesson, with its positions in that file.
+//! Parses YAML or JSON that is embedded in another file, such as a lesson. Positions and errors
+//! refer to the lines of that file.
 
 use super::tree::{Content, Entry, Node};
 use super::{Position, SourceError, jsonc, overlay, spelling, validated, yaml};
@@ -39,12 +40,12 @@ impl Fragment {
         }
     }
 
-    /// Where it begins.
+    /// Returns the position at which the value begins.
     pub const fn at(&self) -> Position {
         self.0.at
     }
 
-    /// An error at this value's position.
+    /// Creates an error at this value's position.
     pub fn refuse(&self, message: impl Into<String>) -> SourceError {
         self.at().refuse(message)
     }
@@ -64,19 +65,19 @@ impl Fragment {
         }
     }
 
-    /// The fields that `take` has not removed, in order.
+    /// Returns the fields that `take` has not removed, in order.
     pub fn into_fields(mut self) -> Vec<(String, Self)> {
         let entries = self.0.entries_mut().map(std::mem::take).unwrap_or_default();
         let field = |entry: Entry| (entry.key, Self(entry.value));
         entries.into_iter().map(field).collect()
     }
 
-    /// Whether it is written as a list.
+    /// Returns whether the value is written as a list.
     pub const fn is_list(&self) -> bool {
         matches!(self.0.content, Content::List(_))
     }
 
-    /// The items of a list; any other value is a list of one.
+    /// Returns the items of a list. Any other value counts as a list of one item.
     pub fn into_items(self) -> Vec<Self> {
         match self.0.content {
             Content::List(items) => items.into_iter().map(Self).collect(),
@@ -84,7 +85,7 @@ impl Fragment {
         }
     }
 
-    /// The text of a scalar, without the white space around it.
+    /// Returns the text of a scalar, without surrounding white space.
     pub fn text(&self) -> Result<&str, SourceError> {
         let refusal =
             || t!("expected a text: put it in quotes if it contains a colon or a bracket");
@@ -92,22 +93,22 @@ impl Fragment {
         text.ok_or_else(|| self.refuse(refusal()))
     }
 
-    /// The entry of `names` that this scalar matches, ignoring case and separators.
+    /// Returns the entry of `names` that this scalar matches, ignoring case and separators.
     pub fn name(&self, names: &[&'static str]) -> Result<&'static str, SourceError> {
         let text = self.text()?;
         spelling::find(text, names).ok_or_else(|| self.refuse(unknown(text!("value"), text, names)))
     }
 
-    /// A whole number from 0 to `most`.
+    /// Parses the value as a whole number from 0 to `most`.
     pub fn whole(&self, most: u32) -> Result<u32, SourceError> {
         let number = self.0.text().and_then(|text| text.trim().parse().ok());
         let refusal = || self.refuse(t!("must be a whole number from 0 to {most}", most));
         number.filter(|number| *number <= most).ok_or_else(refusal)
     }
 
-    /// The scenario that results from laying `overlays` over a document, one after the other.
+    /// Lays `overlays` over a document, one after the other, and returns the resulting scenario.
     ///
-    /// An error within the document is reported at `at`.
+    /// An error within the document itself is reported at `at`.
     pub fn scenario(
         document: &Value,
         at: Position,

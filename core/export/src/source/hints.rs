@@ -1,4 +1,8 @@
-//! Better messages for validation errors: where a misplaced field belongs, and its right form.
+//! Improves the messages of validation errors in scenario files.
+//!
+//! The engine's parser knows only that a field is unknown or invalid. With the file's tree at hand,
+//! these hints can say where a misplaced field belongs, which field a synonym stands for, or what
+//! form a value should have.
 
 use super::fields::{is_without_unit, paths_of, role};
 use super::spelling::same;
@@ -11,7 +15,8 @@ use quorumscope_engine::registry;
 use quorumscope_engine::scenario::TOP_LEVEL_FIELDS;
 use quorumscope_engine::{t, text};
 
-/// Common synonyms of field names, which differ too much for typo detection to find them.
+/// Common synonyms of field names, as pairs of a field and its synonyms. They differ too much for
+/// typo detection to find them.
 const SYNONYMS: [(&str, &[&str]); 17] = [
     ("from", &["node"]),
     ("to", &["node"]),
@@ -41,7 +46,7 @@ const SYNONYMS: [(&str, &[&str]); 17] = [
     ),
 ];
 
-/// A replacement for the message of the error in the field at `path`, if there is a better one.
+/// Returns a better message for the error in the field at `path`, if there is one.
 pub(super) fn message(
     root: &Node,
     spec: &'static Spec,
@@ -74,7 +79,8 @@ pub(super) fn message(
     }
 }
 
-/// The error for an action that lacks a field: the system's behaviours, or the key to replace.
+/// Returns a better message for an action that lacks a field. The message lists the system's
+/// behaviours, or names the stray key that was probably meant.
 pub(super) fn missing(
     root: &Node,
     spec: &Spec,
@@ -93,7 +99,7 @@ pub(super) fn missing(
     let fields = root.locate("script").1?.value.item(action)?.0.entries();
     let mut stray = Vec::from_iter(fields.iter().filter(|field| field.expected.is_some()));
     if stray.len() > 1 && name.ends_with("_ms") {
-        stray.retain(|it| it.key.ends_with("_ms"));
+        stray.retain(|field| field.key.ends_with("_ms"));
     }
     match stray[..] {
         [only] if name != "do" && only.expected.as_ref()?.contains(&name) => Some(t!(
@@ -105,7 +111,8 @@ pub(super) fn missing(
     }
 }
 
-/// The fields that an unknown key may stand for.
+/// Returns the fields that an unknown key may stand for. `expected` holds the keys that its object
+/// accepts.
 fn meant(spec: &Spec, path: &str, key: &str, expected: &[&'static str]) -> Vec<String> {
     if let Some(name) = expected.iter().find(|name| is_without_unit(key, name)) {
         return vec![(*name).into()];
@@ -128,20 +135,22 @@ fn meant(spec: &Spec, path: &str, key: &str, expected: &[&'static str]) -> Vec<S
     paths
 }
 
-/// The error message for an unknown top-level key, which may be a misspelt setting or link parameter.
+/// Returns the message for an unknown top-level key, which may be a misspelt setting or link
+/// parameter.
 fn misspelt_word(spec: &Spec, key: &str) -> Option<String> {
     let own = spec
         .parameters
         .iter()
         .chain(spec.workload)
         .map(|parameter| parameter.name)
-        .filter(|it| !TOP_LEVEL_FIELDS.contains(it));
+        .filter(|name| !TOP_LEVEL_FIELDS.contains(name));
     let mut words = Vec::from_iter(TOP_LEVEL_FIELDS.iter().copied().chain(own));
     words.extend(["attack", "behaviour", "loss", "preset", "traitors"]);
     (!key.contains('.')).then(|| unknown(text!("field"), key, &words))
 }
 
-/// The error message for a field that belongs to another system, if the scenario omits `protocol`.
+/// Returns the message for a field that belongs to another system, if the scenario omits
+/// `protocol`.
 fn of_another_system(root: &Node, spec: &Spec, key: &str) -> Option<String> {
     let name = quoted(&clipped(key));
     if root.entries().iter().any(|entry| entry.key == "protocol") {
@@ -159,7 +168,7 @@ fn of_another_system(root: &Node, spec: &Spec, key: &str) -> Option<String> {
     ))
 }
 
-/// An error message that shows the expected form, for a known field with a value of the wrong
+/// Returns a message that shows the expected form, for a known field whose value has the wrong
 /// shape.
 fn misused(spec: &'static Spec, path: &str, entry: &Entry) -> Option<String> {
     match path {
@@ -177,15 +186,17 @@ fn misused(spec: &'static Spec, path: &str, entry: &Entry) -> Option<String> {
     }
 }
 
-/// The error for an action that resembles none, with only the actions of this system.
+/// Returns the message for an action whose name resembles no known action. The message lists only
+/// this system's actions.
 fn unknown_action(spec: &'static Spec, name: &str) -> Option<String> {
-    let own = Vec::from_iter(actions::accepted_by(spec).map(|it| it.name));
+    let own = Vec::from_iter(actions::accepted_by(spec).map(|action| action.name));
     let is_foreign =
         !own.contains(&name) && closest(name, &Vec::from_iter(actions::names())).is_none();
     is_foreign.then(|| unknown(text!("action"), name, &own))
 }
 
-/// The error for a number in a choice that has the name of a role.
+/// Returns the message for a number given to a choice setting that has the name of a role, where
+/// the role's size was probably meant.
 fn size_of_role(spec: &Spec, entry: &Entry) -> Option<String> {
     let setting = spec
         .parameters

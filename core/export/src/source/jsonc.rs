@@ -1,4 +1,7 @@
 //! Parses JSON with comments, trailing commas, single quotes and unquoted keys.
+//!
+//! The parser's terse syntax errors are replaced by their likely cause, such as a missing comma or
+//! curly quotes from a word processor.
 
 use super::spelling::{CURLY_DOUBLE, curly_quotes, is_curly};
 use super::tree::{Content, Entry, Node, Quoting, check_depth, check_unique, too_deep};
@@ -11,13 +14,15 @@ use jsonc_parser::{CollectOptions, ParseOptions, Scanner, ScannerOptions, parse_
 use quorumscope_engine::t;
 use std::borrow::Cow;
 
-/// The text after its leading comments.
+/// Returns the text after its leading comments.
 pub(super) fn after_comments(text: &str) -> &str {
     let mut scanner = Scanner::new(text, &ScannerOptions::default());
     while let Ok(Some(Token::CommentLine(_) | Token::CommentBlock(_))) = scanner.scan() {}
     &text[scanner.token_start()..]
 }
 
+/// Parses a text into a tree. A text that is not JSON, but may be YAML in flow style, is tried as
+/// YAML.
 pub(super) fn parse(text: &str) -> Result<Node, SourceError> {
     let text: &str = &straightened(text);
     let options = ParseOptions {
@@ -78,7 +83,7 @@ fn straightened(text: &str) -> Cow<'_, str> {
     text.char_indices().map(restore).collect::<String>().into()
 }
 
-/// The byte offset and the description of a syntax error's likely cause.
+/// Returns the byte offset and a description of a syntax error's likely cause.
 fn explained(text: &str, error: &ParseError) -> (usize, String) {
     let offset = error.range().start;
     let (before, rest) = text.split_at(offset);
@@ -157,6 +162,7 @@ impl Cursor<'_> {
         self.position
     }
 
+    /// Converts a parsed JSON value to a tree node with positions.
     fn node(&mut self, value: Value<'_>, depth: usize) -> Result<Node, SourceError> {
         let at = self.advance(value.start());
         check_depth(depth, at)?;

@@ -1,7 +1,8 @@
 //! Reads the parameters of a link, such as `n`, `f` and `loss`, at the top level of a file.
 //!
-//! Most stand for one field, and move there. The others stand for actions, which the link's own
-//! code adds, so that a file and a link with the same words give the same trace.
+//! Most parameters stand for a single field, and are moved to that field. The others stand for
+//! script actions. Those actions are added by the same code that reads links, so a file and a link
+//! with the same parameters give the same trace.
 
 use super::spelling::{self, same};
 use super::tree::{Content, Entry, Node, check_unique};
@@ -16,7 +17,8 @@ use serde_json::{Value, json};
 /// The objects whose fields a dotted name can set.
 const SECTIONS: [&str; 4] = ["settings", "workload", "cast", "latency"];
 
-/// Rewrites the keys that mean the same in every system.
+/// Rewrites the top-level synonyms that mean the same in every system, and lifts the fields of
+/// `network` to the top level.
 pub(super) fn flatten(root: &mut Node) {
     let mut fields = Vec::new();
     for entry in root.entries_mut().map(std::mem::take).unwrap_or_default() {
@@ -49,7 +51,8 @@ pub(super) struct Faults {
     preset_actions: usize,
 }
 
-/// Moves each parameter to its field, and takes out those that stand for actions.
+/// Moves each link parameter to its field, and removes and returns the parameters that stand for
+/// actions.
 pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, SourceError> {
     let is_other = |entry: &mut Entry| spelling::find(&entry.key, TOP_LEVEL_FIELDS).is_none();
     let others = root
@@ -99,15 +102,17 @@ fn drop_replaced_sizes(root: &mut Node, spec: &Spec) {
         .entries()
         .iter()
         .filter(|entry| entry.value.is_written());
-    let roles = written
-        .filter_map(|it| top_level::find(spelling::find(&it.key, TOP_LEVEL_FIELDS)?)?.role(spec));
+    let roles = written.filter_map(|entry| {
+        top_level::find(spelling::find(&entry.key, TOP_LEVEL_FIELDS)?)?.role(spec)
+    });
     let replaced = Vec::from_iter(roles.map(|role| spec.roles[role].plural));
     if let Some(membership) = root.get_mut("cast").and_then(Node::entries_mut) {
-        membership.retain(|it| it.value.is_written() || !replaced.contains(&&*it.key));
+        membership.retain(|size| size.value.is_written() || !replaced.contains(&&*size.key));
     }
 }
 
-/// Adds an entry to a section, where it replaces the value of a preset.
+/// Adds an entry to a section, where it replaces a preset's value. Returns `None` if the section is
+/// not an object.
 fn move_to(root: &mut Node, section: &str, key: &str, entry: &Entry, spec: &Spec) -> Option<()> {
     if section == "cast"
         && spec
@@ -116,7 +121,7 @@ fn move_to(root: &mut Node, section: &str, key: &str, entry: &Entry, spec: &Spec
             .any(|role| role.serves && role.plural == key)
     {
         root.entries_mut()?
-            .retain(|it| it.key != "nodes" || it.value.is_written());
+            .retain(|field| field.key != "nodes" || field.value.is_written());
     }
     let fields = match section {
         "" => root.entries_mut()?,
@@ -128,7 +133,8 @@ fn move_to(root: &mut Node, section: &str, key: &str, entry: &Entry, spec: &Spec
 }
 
 impl Faults {
-    /// Adds their actions to a scenario, which was read from `document`.
+    /// Adds the actions that these parameters stand for to a scenario, which was read from
+    /// `document`.
     pub(super) fn add_to(
         &self,
         mut scenario: Scenario,
@@ -167,7 +173,8 @@ impl Faults {
             scenario = Scenario::from_value(&whole).map_err(refuse)?;
         }
         let changed = if is_recount {
-            // The traitors that the author adds stay.
+            // The author's own actions are set aside and restored, so that the traitors they add
+            // are kept.
             let added = scenario.script.split_off(of_preset.script.len());
             query::recounted(&scenario, &given).map(|mut changed| {
                 changed.script.extend(added);

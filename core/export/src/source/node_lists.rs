@@ -1,4 +1,8 @@
-//! Repeats an action for each node of a list or a group that stands where one node is expected.
+//! Expands script actions that name a list or a group of nodes where a single node is expected.
+//!
+//! Such an action is repeated for each node, or for each combination if several fields have lists.
+//! The copies can multiply quickly, so their total size is limited. Each copy remembers which
+//! action of the file it came from, so that errors point to the right place.
 
 use super::SourceError;
 use super::tree::{Content, Node};
@@ -12,13 +16,14 @@ use quorumscope_engine::t;
 /// The name of a field that expects one node, and the nodes that are listed in it.
 type NodeList = (&'static str, Vec<Node>);
 
-/// Expands the script of a normalized scenario; returns each action's index in the text.
+/// Expands the script of a normalised scenario. Returns, for each resulting action, the index of
+/// its original in the file.
 pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>, SourceError> {
     let Some(groups) = Groups::of(&root.to_value(), spec) else {
         // The parser reports the invalid size or name before it reads the script.
         return Ok(Vec::new());
     };
-    let Some(Content::List(script)) = root.get_mut("script").map(|it| &mut it.content) else {
+    let Some(Content::List(script)) = root.get_mut("script").map(|node| &mut node.content) else {
         return Ok(Vec::new());
     };
     // The whole script is measured before any copy is made. The search for further errors expands a
@@ -39,7 +44,7 @@ pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>,
     Ok(origins)
 }
 
-/// The message for a script whose copies exceed the limit.
+/// Returns the message for a script whose copies exceed the limit.
 pub(super) fn too_large() -> String {
     t!(
         "the lists of nodes expand to more than {most} bytes",
@@ -56,8 +61,8 @@ pub(super) fn path_in_text(path: &str, origins: &[usize]) -> Option<String> {
     ))
 }
 
-/// What is left of a `budget` in bytes after making the [`copies`] of an action, including those that
-/// are copied again for a further list. Returns `None` if the copies exceed the budget.
+/// Returns what is left of a `budget`, in bytes, after making the [`copies`] of an action.
+/// Intermediate copies for a further list count too. Returns `None` if the budget is exceeded.
 fn remaining(mut budget: usize, action: &Node, lists: &[NodeList]) -> Option<usize> {
     if lists.is_empty() {
         return Some(budget);
@@ -90,6 +95,7 @@ fn copies(action: Node, lists: &[NodeList], groups: &Groups) -> Vec<Node> {
             }
         }
     }
+    // Drop the combinations that would connect a node to itself, unless no others remain.
     let is_link = |copy: &Node| {
         let fields = copy.to_value();
         let ends = [("from", "to"), ("node", "peer")];
@@ -106,7 +112,7 @@ fn copies(action: Node, lists: &[NodeList], groups: &Groups) -> Vec<Node> {
 /// Removes and returns the node lists given in action fields that expect a single node.
 fn take_lists(action: &mut Node, spec: &'static Spec, groups: &Groups) -> Vec<NodeList> {
     let name = action.get_mut("do").and_then(|action| action.text());
-    let fault = actions::accepted_by(spec).find(|it| Some(it.name) == name);
+    let fault = actions::accepted_by(spec).find(|fault| Some(fault.name) == name);
     let has_recipients = action.get_mut("recipients").is_some();
     let (Some(fault), Content::Object(entries)) = (fault, &mut action.content) else {
         return Vec::new();
@@ -127,7 +133,8 @@ fn take_lists(action: &mut Node, spec: &'static Spec, groups: &Groups) -> Vec<No
             && !nodes.is_empty()
         {
             match (fault.name, parameter.name) {
-                // One multicast has one timestamp, unlike several sends.
+                // An event's list becomes a single multicast, which has one timestamp, unlike
+                // several sends.
                 (names::EVENT, "to") if !has_recipients => entry.key = "recipients".into(),
                 _ => lists.push((parameter.name, std::mem::take(nodes))),
             }

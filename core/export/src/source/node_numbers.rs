@@ -1,4 +1,7 @@
-//! Finds a document's node numbers that look like another node's name, to warn of or to avoid them.
+//! Finds the node numbers in a scenario that could be mistaken for another node's name.
+//!
+//! Nodes are numbered from 0, but their display names may contain other numbers. When a file is
+//! read, such a number causes a warning. When a file is written, it is replaced by the node's name.
 
 use super::SourceError;
 use super::tree::Node;
@@ -7,10 +10,11 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::Value;
 
-/// Gets the path of a confusable number, and the number itself.
+/// A callback that receives the path of a confusable number, the number itself, and what it may be
+/// confused with.
 type Visitor<'a> = dyn FnMut(&str, &mut Value, Confusable) + 'a;
 
-/// The warnings about a scenario file's confusable node numbers.
+/// Returns the warnings about a scenario file's confusable node numbers.
 pub(super) fn warnings(root: &Node, scenario: &Scenario) -> Vec<SourceError> {
     let mut warnings = Vec::new();
     visit(&mut root.to_value(), scenario, &mut |path, _, found| {
@@ -29,6 +33,7 @@ pub(crate) fn name_confusable_nodes(document: &mut Value, scenario: &Scenario) {
     });
 }
 
+/// Calls `visitor` for each confusable node number in the settings and the script.
 fn visit(document: &mut Value, scenario: &Scenario, visitor: &mut Visitor<'_>) {
     let mut fields = |object: Option<&mut Value>, path: &str, parameters: &[Parameter]| {
         let fields = object.and_then(Value::as_object_mut).into_iter().flatten();
@@ -61,6 +66,7 @@ fn visit(document: &mut Value, scenario: &Scenario, visitor: &mut Visitor<'_>) {
     }
 }
 
+/// Visits the confusable numbers in one field, which holds a node or nested lists of nodes.
 fn nodes(value: &mut Value, path: &str, scenario: &Scenario, visitor: &mut Visitor<'_>) {
     if let Value::Array(items) = value {
         for (index, item) in items.iter_mut().enumerate() {

@@ -1,6 +1,8 @@
 //! Rewrites a tree's names to their standard spelling, and gives each scalar its field's type.
 //!
-//! What cannot be rewritten stays as it is, for the scenario parser to reject.
+//! This step turns what an author wrote into the strict document that the engine expects. It
+//! resolves the preset and the system first, because the system decides which other fields exist.
+//! Anything that cannot be rewritten stays as it is, for the scenario parser to reject.
 
 use super::fields::{self, Fields, Type};
 use super::link_words::{self, Faults};
@@ -18,7 +20,8 @@ use quorumscope_engine::t;
 use serde_json::Value;
 use std::rc::Rc;
 
-/// Normalizes a scenario, and returns its system if that is known, and the faults among its fields.
+/// Normalises a scenario in place. Returns its system, if that is known, and the top-level
+/// parameters that stand for actions. `is_retry` adapts a preset to the file's sizes.
 pub(super) fn scenario(
     root: &mut Node,
     is_retry: bool,
@@ -61,6 +64,7 @@ pub(super) fn scenario(
     Ok((Some(spec), faults))
 }
 
+/// Normalises the contents of the top-level field `name`.
 fn section(name: &str, node: &mut Node, spec: &'static Spec) -> Result<(), SourceError> {
     match (name, &mut node.content) {
         ("settings", _) => object(node, &fields::parameters(spec.parameters, spec), name),
@@ -98,7 +102,7 @@ fn section(name: &str, node: &mut Node, spec: &'static Spec) -> Result<(), Sourc
     }
 }
 
-/// The fields of a script action: they depend on `do`, and on `behaviour`.
+/// Returns the fields of a script action, which depend on its `do` and its `behaviour`.
 fn action_fields(action: &Node, spec: &Spec) -> Fields {
     let given = |key: &str| {
         let mut entries = action.entries().iter();
@@ -119,6 +123,7 @@ fn action_fields(action: &Node, spec: &Spec) -> Fields {
     fields
 }
 
+/// Normalises `latency`, which may be a single delay, a range or a model with its fields.
 fn latency(node: &mut Node) -> Result<(), SourceError> {
     if let Content::Scalar(text, style) = &node.content {
         let at = node.at;
@@ -147,6 +152,8 @@ fn latency(node: &mut Node) -> Result<(), SourceError> {
     Ok(())
 }
 
+/// Normalises an object's keys and values. An unknown key is kept, and remembers the accepted keys
+/// for the error message.
 fn object(node: &mut Node, fields: &Fields, path: &str) -> Result<(), SourceError> {
     let Content::Object(entries) = &mut node.content else {
         return Ok(());
@@ -165,7 +172,7 @@ fn object(node: &mut Node, fields: &Fields, path: &str) -> Result<(), SourceErro
     check_unique(entries)
 }
 
-/// Gives a scalar, or each scalar in a list, its type.
+/// Gives a scalar, or each scalar in a list, the type `of`.
 fn value(node: &mut Node, of: &Type, path: &str) -> Result<(), SourceError> {
     if node.is_null() {
         return Ok(());
@@ -192,7 +199,7 @@ fn value(node: &mut Node, of: &Type, path: &str) -> Result<(), SourceError> {
     Ok(())
 }
 
-/// Reads a list of numbers, whose items decide together whether they are shares.
+/// Reads a list of numbers. Whether the items are shares is decided for the whole list together.
 fn amounts(
     items: &mut [Node],
     is_weights: bool,
@@ -232,7 +239,7 @@ fn may_be_one_number(text: &str) -> bool {
     is_digits && (parts.len() == 2 || parts.len() > 2 && numbers::are_thousands(&parts))
 }
 
-/// The value of a scalar in a field of this type; `None` leaves it as it is.
+/// Converts a scalar to the type of its field. Returns `None` to leave it unchanged.
 fn scalar(text: &str, style: Quoting, of: &Type, path: &str) -> Result<Option<Value>, String> {
     if style == Quoting::Plain && *of != Type::Text {
         check_nothing_follows(text)?;
@@ -259,7 +266,9 @@ fn scalar(text: &str, style: Quoting, of: &Type, path: &str) -> Result<Option<Va
             }
         }
         Type::List(takes, is_weights) => Some(values::list(*takes, field, *is_weights, text)?),
-        Type::Number => numbers::read(text, style, field)?.map(|it| shares::one(text, it, field)),
+        Type::Number => {
+            numbers::read(text, style, field)?.map(|number| shares::one(text, number, field))
+        }
         Type::Flag => values::flag(text).map(Value::Bool),
         Type::Seed if is_numeral(bare(text)) => numbers::read(text, style, field)?,
         Type::Seed if style == Quoting::Plain => Some(bare(text).into()),

@@ -1,4 +1,7 @@
-//! Turns a crash with `until_ms` into a crash and a restart.
+//! Expands a crash with `until_ms` into a crash and a restart.
+//!
+//! If the crash names its node by a word such as `leader`, the restart refers to the node that
+//! crashed last. That is rejected as ambiguous if another node crashes in between.
 
 use super::SourceError;
 use super::tree::Node;
@@ -8,7 +11,8 @@ use quorumscope_engine::scenario::groups::Groups;
 use quorumscope_engine::t;
 use serde_json::{Value, json};
 
-/// Adds the restarts to a script whose actions have these indexes in the text.
+/// Adds the restarts to a script. `origins` holds each action's index in the file, and is extended
+/// to match.
 pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result<(), SourceError> {
     let start =
         |action: &Value| (action["do"] == "crash").then(|| action["at_ms"].as_f64().unwrap_or(0.0));
@@ -17,7 +21,9 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
     let crashes = actions
         .iter()
         .zip(origins.iter())
-        .filter_map(|(it, origin)| Some((start(it)?, is_member(it).then_some(*origin))));
+        .filter_map(|(action, origin)| {
+            Some((start(action)?, is_member(action).then_some(*origin)))
+        });
     let mut starts = Vec::from_iter(crashes);
     starts.dedup_by(|one, other| one.1.is_some() && one.1 == other.1);
     for (index, action) in actions.iter().enumerate().rev() {
@@ -38,7 +44,7 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
         if action[MUST_ACT] == true {
             restart[MUST_ACT] = true.into();
         }
-        // By then, a word such as `leader` means another node.
+        // By the time of the restart, a word such as `leader` would mean another node.
         if is_member(action) || action["node"].as_str().is_some_and(is_reference) {
             if starts
                 .iter()
@@ -63,5 +69,5 @@ fn is_member(action: &Value) -> bool {
 fn is_reference(node: &str) -> bool {
     NodeReference::ALL
         .iter()
-        .any(|it| super::spelling::find(node, it.words()).is_some())
+        .any(|reference| super::spelling::find(node, reference.words()).is_some())
 }

@@ -1,4 +1,9 @@
-//! Lays fields over a scenario: those of a file over its preset, or of a step over its lesson's run.
+//! Lays fields over a base scenario: a file's fields over its preset, or a step's fields over its
+//! lesson's run.
+//!
+//! The sections in `MERGED` are changed key by key, `faults` is appended to the script, and any
+//! other field is replaced. A new cluster size may also require the base to be adapted first, as it
+//! is for a link.
 
 use super::tree::{Content, Entry, Node};
 use super::{SourceError, protocols, spelling};
@@ -15,8 +20,8 @@ const MERGED: [&str; 3] = ["settings", "workload", "cast"];
 /// The field of an overlay whose actions are appended to the script.
 const APPENDED: &str = "faults";
 
-/// Removes a `preset` that describes the file's own scenario for the gallery. One without a title
-/// may be meant to name a preset, so [`resolve`] rejects it.
+/// Removes a `preset` object that describes the file's own scenario for the gallery. An object
+/// without a title may be meant to name a preset, so it is left for [`resolve`] to reject.
 pub(super) fn drop_description(root: &mut Node) {
     let is_description = |entry: &Entry| {
         let mut fields = entry.value.entries().iter();
@@ -27,8 +32,8 @@ pub(super) fn drop_description(root: &mut Node) {
     }
 }
 
-/// Puts the preset that a file names beneath its fields, and appends its `faults` to the script.
-/// See [`resize`] for `is_retry`.
+/// Replaces the tree by the preset that it names, with the file's fields laid over it, and appends
+/// `faults` to the script. See [`resize`] for `is_retry`.
 pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError> {
     let Some(preset) = root.take("preset") else {
         return append_faults(root);
@@ -39,7 +44,7 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
     }
     let mut document = Value::Null;
     let name = preset.value.text().unwrap_or_default();
-    query::apply(&mut document, "preset", name).map_err(|it| preset.at.with(it))?;
+    query::apply(&mut document, "preset", name).map_err(|problem| preset.at.with(problem))?;
     let system = document["protocol"]
         .as_str()
         .unwrap_or(registry::first().name);
@@ -48,8 +53,8 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
         .iter()
         .find(|entry| spelling::same(&entry.key, "protocol"));
     if named
-        .and_then(|it| it.value.text())
-        .is_some_and(|it| !spelling::same(protocols::read(it).0, system))
+        .and_then(|entry| entry.value.text())
+        .is_some_and(|text| !spelling::same(protocols::read(text).0, system))
     {
         let message = t!(
             "is a scenario of {system}: remove the preset or the protocol",
@@ -63,8 +68,8 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
     lay(root, own.entries())
 }
 
-/// Lets an `f` with a `behaviour`, or with a list of nodes, replace a preset's traitors. The author's
-/// own stay.
+/// Removes a preset's traitors if the file replaces them, by giving `f` with a `behaviour` or as a
+/// list of nodes. Traitors in the author's own script are kept.
 fn yield_traitors(preset: &mut Value, fields: &[Entry]) -> Option<()> {
     let field = |name| {
         fields.iter().find(|field| {
@@ -85,10 +90,11 @@ fn yield_traitors(preset: &mut Value, fields: &[Entry]) -> Option<()> {
     query::make_room(preset, count.unwrap_or(0)).ok()
 }
 
-/// Gives a preset the sizes among these fields, as a link does.
+/// Adapts a preset to the sizes among these fields, as a link does.
 ///
-/// The other fields may make a size valid as it is. So this waits for the retry after an error,
-/// unless a size renumbers other nodes. It stops at an invalid size, which validation then reports.
+/// The file's other fields may make a size valid without adaptation. The preset is therefore
+/// adapted only on the retry after an error (`is_retry`), or if a size renumbers other nodes. An
+/// invalid size stops the adaptation, and validation then reports it.
 pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Option<()> {
     preset.as_object().filter(|object| !object.is_empty())?;
     let spec = preset["protocol"]
@@ -104,7 +110,14 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
             .chain(in_cast.iter().copied())
             .map(|field| (names::parameter(spelling::bare(&field.key), spec), field)),
     );
-    let text = |word| named.iter().rfind(|it| it.0 == Some(word))?.1.value.text();
+    let text = |word| {
+        named
+            .iter()
+            .rfind(|pair| pair.0 == Some(word))?
+            .1
+            .value
+            .text()
+    };
     let mut words = sizes::words(spec);
     words.retain(|word| text(word.0).is_some());
     let renumbers = |&(word, role): &(&'static str, usize)| {
@@ -132,11 +145,11 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
     Some(())
 }
 
-/// Changes a scenario by these fields.
+/// Lays these fields over a scenario's tree.
 pub(super) fn lay(root: &mut Node, fields: &[Entry]) -> Result<(), SourceError> {
     let is_size = |entry: &Entry| spelling::find(&entry.key, &["n", "nodes"]).is_some();
     if let Some(earlier) = root.entries_mut().filter(|_| fields.iter().any(is_size)) {
-        earlier.retain(|it| !is_size(it));
+        earlier.retain(|entry| !is_size(entry));
     }
     for entry in fields {
         set(root, entry, spelling::find(&entry.key, &MERGED).is_some());
@@ -163,6 +176,7 @@ fn set(object: &mut Node, entry: &Entry, merged: bool) {
     }
 }
 
+/// Moves the actions under `faults` to the end of the script.
 fn append_faults(root: &mut Node) -> Result<(), SourceError> {
     let Some(faults) = root.take(APPENDED) else {
         return Ok(());

@@ -1,7 +1,8 @@
-//! Finds all mistakes of a scenario: it takes each one out of the tree, and validates again.
+//! Finds all the mistakes in a scenario file, rather than only the first.
 //!
-//! Validation stops at its first error, and an author should not have to mend them one by one.
-//! Errors that only follow from what was taken out are not reported.
+//! Validation stops at its first error, and an author should not have to fix errors one by one.
+//! This module therefore removes each faulty part from the tree, and validates again. Errors that
+//! merely follow from an earlier removal are not reported.
 
 use super::node_lists::too_large;
 use super::spelling::same;
@@ -13,14 +14,14 @@ use quorumscope_engine::fault::actions;
 use quorumscope_engine::scenario::TOP_LEVEL_FIELDS;
 use serde_json::json;
 
-/// The most errors that are reported.
+/// The maximum number of errors that are reported.
 const MAX_ERRORS: usize = 20;
 /// The fields without which the others have no meaning.
 const DECISIVE: [&str; 3] = ["protocol", "preset", "version"];
 /// The fields that decide which nodes exist.
 const MEMBERSHIP: [&str; 4] = ["nodes", "clients", "cast", "names"];
 
-/// The errors of a scenario, in the order of its text.
+/// Returns the errors of a scenario, in the order in which they appear in its text.
 pub(super) fn errors(mut root: Node) -> Vec<SourceError> {
     let mut found = Vec::new();
     let mut damaged = Vec::new();
@@ -67,10 +68,10 @@ fn is_overflow(error: &SourceError) -> bool {
     error.problem.message == too_large()
 }
 
-/// The overflow at the action after the `removed` one, if there is one.
+/// Returns the overflow error at the action after the `removed` one, if there is one.
 ///
-/// Once a long script has overflowed, each further action usually does so too. The actions behind
-/// that one cannot affect its error, so they are not read again in every round.
+/// Once a long script has overflowed, each further action usually does so too. Later actions cannot
+/// affect that error, so they are cut off instead of being read again in every round.
 fn next_overflow(mut root: Node, removed: Position) -> Option<SourceError> {
     let Content::List(script) = &mut root.get_mut("script")?.content else {
         return None;
@@ -80,7 +81,7 @@ fn next_overflow(mut root: Node, removed: Position) -> Option<SourceError> {
     validated(&mut root).err().filter(is_overflow)
 }
 
-/// The name at the end of a path: `nodes` in `script[0].nodes[1]`.
+/// Returns the name at the end of a path, such as `nodes` in `script[0].nodes[1]`.
 fn last_field(path: &str) -> &str {
     let last = path.rsplit_once('.').map_or(path, |(_, last)| last);
     last.split_once('[').map_or(last, |(field, _)| field)
@@ -99,7 +100,7 @@ struct Mistake<'a> {
 enum Cause {
     /// The author's mistake.
     Own,
-    /// Something was taken out of it.
+    /// An earlier round removed something from that part.
     Removal,
 }
 
@@ -123,8 +124,11 @@ fn correct_key(root: &mut Node, key: &str) -> Option<Cause> {
     Some(Cause::Own)
 }
 
-/// Removes the field at a position, or the action that lacks it. `damaged` collects the positions of
-/// the objects around it, since a later error there may only be about what is now missing.
+/// Removes the field at the mistake's position, or the action that lacks the field. Returns the
+/// cause of the mistake, or `None` if nothing could be removed.
+///
+/// `damaged` collects the positions of the enclosing objects, since a later error there may only be
+/// about what is now missing.
 fn remove(object: &mut Node, mistake: Mistake<'_>, damaged: &mut Vec<Position>) -> Option<Cause> {
     let Mistake { at, field } = mistake;
     let cause = if damaged.contains(&at) {
@@ -133,7 +137,8 @@ fn remove(object: &mut Node, mistake: Mistake<'_>, damaged: &mut Vec<Position>) 
         Cause::Own
     };
     let entries = object.entries_mut()?;
-    // The tree knows only where its parts begin: the last to begin by the mistake contains it.
+    // The tree knows only where its parts begin, so the mistake is in the last part that begins at
+    // or before it.
     let begins_by = |start: Position| (start.line, start.column) <= (at.line, at.column);
     let index = entries.iter().rposition(|entry| begins_by(entry.at))?;
     let entry = &mut entries[index];
@@ -152,7 +157,7 @@ fn remove(object: &mut Node, mistake: Mistake<'_>, damaged: &mut Vec<Position>) 
             damaged.push(item.at);
             return Some(Cause::Own);
         }
-        // A valid item takes its place, so that the later ones keep their numbers.
+        // Replace the item by a valid one, so that later items keep their indices.
         let valid = if same(&entry.key, "notes") {
             json!({ "text": "-" })
         } else {
@@ -161,7 +166,8 @@ fn remove(object: &mut Node, mistake: Mistake<'_>, damaged: &mut Vec<Position>) 
         *item = Node::of(&valid, item.at);
         return Some(cause);
     }
-    // Without its node, the other fields of an action would not be read.
+    // An invalid node is replaced rather than removed, because the action's other fields would not
+    // be read without it.
     if field == "node" && entry.value.is_written() {
         entry.value = Node::of(&0.into(), entry.at);
     } else {

@@ -1,4 +1,5 @@
-//! Reads regions and their round-trip times as cloud providers publish them.
+//! Accepts regions and their round-trip times in the forms that cloud providers publish: by region
+//! code, and as a triangular table.
 
 use super::spelling::same;
 use super::tree::{Content, Node};
@@ -19,7 +20,7 @@ const CODES: [&str; KNOWN_REGIONS.len()] = [
 /// A larger table is left for the scenario parser to reject.
 const MAX_ROWS: usize = 64;
 
-/// The built-in region that a text names.
+/// Returns the built-in region that a text names, by its name or its Amazon code.
 pub(super) fn known(text: &str) -> Option<&'static str> {
     let text = text.replace(['ã', 'Ã'], "a").replace('\u{303}', "");
     let mut names = KNOWN_REGIONS.into_iter().zip(CODES);
@@ -32,8 +33,9 @@ pub(super) fn known(text: &str) -> Option<&'static str> {
 /// diagonal with 0. A table that lacks both directions of a pair stays as it is.
 pub(super) fn complete(table: &mut Node) -> Option<()> {
     let rows: Vec<&[Node]> = items(table)?.iter().map(items).collect::<Option<_>>()?;
-    let size = Some(rows.len()).filter(|it| *it <= MAX_ROWS)?;
-    // A row's columns in a square, and in each triangle with and without its diagonal.
+    let size = Some(rows.len()).filter(|count| *count <= MAX_ROWS)?;
+    // The columns that a row has in each accepted shape: a square, or either triangle with or
+    // without its diagonal.
     let shapes = |row: usize| [0..size, 0..row + 1, 0..row, row..size, row + 1..size];
     let fits = |shape: &usize| (0..size).all(|row| shapes(row)[*shape].len() == rows[row].len());
     let shape = (0..shapes(0).len()).find(fits)?;
@@ -46,7 +48,8 @@ pub(super) fn complete(table: &mut Node) -> Option<()> {
     let mut square = Vec::new();
     for row in 0..size {
         let zero = |column| (row == column).then(|| Node::of(&0.into(), at));
-        let cells = (0..size).map(|it| cell(row, it).or(cell(it, row)).or(zero(it)));
+        let cells =
+            (0..size).map(|column| cell(row, column).or(cell(column, row)).or(zero(column)));
         let content = Content::List(cells.collect::<Option<_>>()?);
         square.push(Node { at, content });
     }

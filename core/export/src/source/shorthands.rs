@@ -1,4 +1,5 @@
-//! Expands what a file may abbreviate or call otherwise, where that has only one meaning.
+//! Expands the abbreviations and synonyms that a scenario file may use, wherever they have only one
+//! possible meaning.
 
 use super::fields::{self, is_without_unit};
 use super::spelling::same;
@@ -34,7 +35,7 @@ const FIELDS: [(&str, &str); 8] = [
     ("delay_ms", "extra_ms"),
 ];
 
-/// The fields of a section, which is added if it is missing.
+/// Returns the fields of a section, which is added if it is missing.
 pub(super) fn section<'a>(root: &'a mut Node, name: &str) -> Option<&'a mut Vec<Entry>> {
     let at = root.at;
     let fields = root.entries_mut()?;
@@ -57,8 +58,8 @@ pub(super) fn algorithm(root: &mut Node) -> Option<()> {
     field.content = Content::Typed(name.into());
     let (key, value) = setting?;
     let settings = section(root, "settings")?;
-    settings.retain(|it| it.key != key || it.value.is_written());
-    if !settings.iter().any(|it| same(&it.key, key)) {
+    settings.retain(|setting| setting.key != key || setting.value.is_written());
+    if !settings.iter().any(|setting| same(&setting.key, key)) {
         let content = Content::Typed(value);
         settings.push(Entry::new(key.into(), at, Node { at, content }));
     }
@@ -68,9 +69,11 @@ pub(super) fn algorithm(root: &mut Node) -> Option<()> {
 /// Takes the number of nodes from a list such as `ids`, unless the file gives it.
 pub(super) fn node_count(root: &mut Node, spec: &Spec) -> Option<()> {
     let field = |name: &str| root.entries().iter().find(|entry| entry.key == name);
-    let mut membership = field("cast").into_iter().flat_map(|it| it.value.entries());
+    let mut membership = field("cast")
+        .into_iter()
+        .flat_map(|cast| cast.value.entries());
     if field("nodes").is_some()
-        || membership.any(|it| fields::role(&it.key, spec).is_some_and(|role| role.serves))
+        || membership.any(|size| fields::role(&size.key, spec).is_some_and(|role| role.serves))
     {
         return None;
     }
@@ -85,7 +88,8 @@ pub(super) fn node_count(root: &mut Node, spec: &Spec) -> Option<()> {
     Some(())
 }
 
-/// The field that a key without `_ms` stands for, if its value has the unit: `at: 2 s`.
+/// Returns the field that a key without `_ms` stands for, if its value includes a unit, as in
+/// `at: 2 s`.
 pub(super) fn time(entry: &Entry, names: &[&'static str]) -> Option<&'static str> {
     let text = entry.value.text()?.trim();
     let has_unit = text.starts_with(char::is_numeric) && text.ends_with(char::is_alphabetic);
@@ -101,7 +105,7 @@ pub(super) fn latency(latency: &mut Node) -> Option<()> {
     for entry in entries.iter_mut() {
         if let Some((name, _)) = fields::latency()
             .iter()
-            .find(|it| is_without_unit(&entry.key, it.0))
+            .find(|field| is_without_unit(&entry.key, field.0))
         {
             entry.key = (*name).into();
         }
@@ -119,19 +123,20 @@ pub(super) fn latency(latency: &mut Node) -> Option<()> {
     Some(())
 }
 
-/// Replaces other words for an action and its fields by their names, and one name by a list of one.
+/// Replaces synonyms of an action and its fields by their standard names, and wraps a single
+/// message kind in a list.
 pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
     let Content::Object(entries) = &mut action.content else {
         return None;
     };
     rename(entries, "action", "do");
-    let find = |name: &str| actions::accepted_by(spec).find(|it| same(it.name, name));
+    let find = |name: &str| actions::accepted_by(spec).find(|fault| same(fault.name, name));
     let what = &mut entries
         .iter_mut()
         .find(|entry| same(&entry.key, "do"))?
         .value;
     let word = what.text()?;
-    let meant = || find(ACTIONS.iter().find(|it| same(it.0, word))?.1);
+    let meant = || find(ACTIONS.iter().find(|synonym| same(synonym.0, word))?.1);
     let fault = find(word).or_else(meant)?;
     what.content = Content::Typed(fault.name.into());
     let has = |name: &str| {
@@ -154,7 +159,7 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
     for Entry { key, value, .. } in entries.iter_mut() {
         let meant = FIELDS
             .iter()
-            .find(|it| same(it.0, key) && parameter(it.1).is_some());
+            .find(|synonym| same(synonym.0, key) && parameter(synonym.1).is_some());
         if let Some((_, name)) = meant.filter(|_| parameter(key).is_none()) {
             *key = (*name).into();
         }
@@ -174,7 +179,7 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
     Some(())
 }
 
-/// Gives a field another key, unless that is taken.
+/// Renames the field `word` to `name`, unless that key is already taken.
 fn rename(entries: &mut [Entry], word: &str, name: &str) {
     let is_free = !entries.iter().any(|entry| same(&entry.key, name));
     if let Some(entry) = entries

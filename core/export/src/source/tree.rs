@@ -1,4 +1,8 @@
-//! The syntax tree that YAML and JSON share: values with their positions.
+//! The syntax tree that the YAML and JSON parsers share.
+//!
+//! Unlike a plain JSON value, every node has its position in the file, and a scalar keeps its
+//! original text until its field's type is known. An error's path can therefore be traced back to a
+//! line and column.
 
 use super::{Position, SourceError, numbers, spelling};
 pub(super) use crate::values::numbers::Quoting;
@@ -12,6 +16,7 @@ use std::rc::Rc;
 /// The maximum nesting of lists and objects.
 const MAX_DEPTH: usize = 64;
 
+/// A value in the tree, with the position at which it begins.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Node {
     pub(super) at: Position,
@@ -24,7 +29,8 @@ pub(super) enum Content {
     Scalar(String, Quoting),
     List(Vec<Node>),
     Object(Vec<Entry>),
-    /// A scalar whose type is decided, which only validation makes. Serde needs it to be last.
+    /// A scalar whose type has been decided. The parsers never produce this variant, and Serde
+    /// needs it to be last.
     #[serde(skip)]
     Typed(Value),
 }
@@ -36,7 +42,7 @@ pub(super) struct Entry {
     /// The position of the key.
     pub(super) at: Position,
     pub(super) value: Node,
-    /// If the key is unknown: the keys that its object accepts.
+    /// If the key is unknown, the keys that its object accepts.
     #[serde(skip)]
     pub(super) expected: Option<Rc<[&'static str]>>,
 }
@@ -53,7 +59,7 @@ impl Entry {
 }
 
 impl Node {
-    /// A JSON value as a tree in which every node has the position `at`.
+    /// Converts a JSON value to a tree in which every node has the position `at`.
     pub(super) fn of(value: &Value, at: Position) -> Self {
         let entry = |(key, value): (&String, _)| Entry::new(key.clone(), at, Self::of(value, at));
         let content = match value {
@@ -66,7 +72,8 @@ impl Node {
         Self { at, content }
     }
 
-    /// Whether the author wrote some of it. Before validation, the rest comes from a preset.
+    /// Returns whether the author wrote any part of this value. Before validation, everything else
+    /// comes from a preset.
     pub(super) fn is_written(&self) -> bool {
         match &self.content {
             Content::Scalar(..) => true,
@@ -92,7 +99,7 @@ impl Node {
         Some(entries.remove(index))
     }
 
-    /// The fields of an object; none for any other value.
+    /// Returns the fields of an object, or an empty slice for any other value.
     pub(super) fn entries(&self) -> &[Entry] {
         match &self.content {
             Content::Object(entries) => entries,
@@ -112,7 +119,7 @@ impl Node {
         entry.map(|entry| &mut entry.value)
     }
 
-    /// The text of a scalar.
+    /// Returns the text of a scalar.
     pub(super) fn text(&self) -> Option<&str> {
         match &self.content {
             Content::Scalar(text, _) | Content::Typed(Value::String(text)) => Some(text),
@@ -129,7 +136,8 @@ impl Node {
         }
     }
 
-    /// The JSON value; a scalar of undecided type has the type that its spelling suggests.
+    /// Converts the tree to JSON. A scalar of undecided type gets the type that its spelling
+    /// suggests.
     pub(super) fn to_value(&self) -> Value {
         match &self.content {
             _ if self.is_null() => Value::Null,
@@ -178,7 +186,7 @@ impl Node {
         }
     }
 
-    /// The list item that a path begins with, and the rest of the path.
+    /// Returns the list item that a path begins with, and the rest of the path.
     pub(super) fn item<'a>(&self, path: &'a str) -> Option<(&Self, &'a str)> {
         let Content::List(items) = &self.content else {
             return None;
@@ -187,7 +195,7 @@ impl Node {
         Some((items.get(index.parse::<usize>().ok()?)?, rest))
     }
 
-    /// The field that a path begins with, and the rest of the path. A key may contain dots.
+    /// Returns the field that a path begins with, and the rest of the path. A key may contain dots.
     fn field<'a>(&self, path: &'a str) -> Option<(&Entry, &'a str)> {
         let found = self.entries().iter().filter_map(|entry| {
             let rest = path.strip_prefix(&clipped(&entry.key))?;

@@ -1,4 +1,4 @@
-//! Valid YAML that probably does not mean what its author intended.
+//! Warns about scenario files that are valid, but probably do not mean what their author intended.
 
 use super::detect::{self, Syntax};
 use super::tree::Quoting;
@@ -12,11 +12,13 @@ use quorumscope_engine::t;
 /// The fields of scenarios and lessons that hold an author's text.
 pub(super) const TEXTS: [&str; 5] = ["title", "description", "text", "label", "hint"];
 
-/// The most warnings about one text.
+/// The maximum number of warnings about one text.
 const MOST: usize = 10;
 
-/// The first warnings about a scenario file: a text that `#` cuts short, a seed that is no number,
-/// a value without effect, half a table, or a node number that looks like another node's name.
+/// Returns the first few warnings about a scenario file.
+///
+/// They concern a text that `#` cuts short, a seed that is not read as a number, a value without
+/// effect, a half-empty latency table, or a node number that looks like another node's name.
 #[must_use]
 pub fn warnings(text: &str) -> Vec<SourceError> {
     let mut all = yaml_warnings(text);
@@ -25,10 +27,12 @@ pub fn warnings(text: &str) -> Vec<SourceError> {
     all
 }
 
-/// The warnings that need the file's scenario.
+/// Returns the warnings that need the file's scenario, or `None` if the file is not a valid
+/// scenario.
 fn scenario_warnings(text: &str) -> Option<Vec<SourceError>> {
-    let mut root = detect::parse(Some(text).filter(|it| it.len() <= MAX_TEXT)?).ok()?;
-    // JSON that Quorumscope wrote has a version, and only numbers.
+    let mut root = detect::parse(Some(text).filter(|text| text.len() <= MAX_TEXT)?).ok()?;
+    // JSON that Quorumscope wrote has a version, and always gives nodes by number, so it gets no
+    // warnings about them.
     let is_generated =
         detect::syntax(text) == Some(Syntax::Json) && root.get_mut("version").is_some();
     let scalars = root.entries().iter().filter_map(|entry| {
@@ -56,8 +60,8 @@ fn scenario_warnings(text: &str) -> Option<Vec<SourceError>> {
     Some(all)
 }
 
-/// The first warnings that apply to any YAML text. It does not try to read a scenario, which is
-/// slow for a text that is none.
+/// Returns the first few warnings that apply to any YAML text. This function does not try to read a
+/// scenario, which is slow for a text that is not one.
 #[must_use]
 pub fn yaml_warnings(text: &str) -> Vec<SourceError> {
     let text = with_line_feeds(text);

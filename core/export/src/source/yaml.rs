@@ -1,4 +1,7 @@
-//! Parses one YAML document, with a limit on what its aliases may expand to.
+//! Parses one YAML document into a tree with positions.
+//!
+//! The tree is built from the parser's events, which allows a limit on what aliases may expand to.
+//! Without that limit, a small file could expand exponentially. `mistakes` explains common errors.
 
 use super::tree::{Content, Entry, Node, Quoting, check_depth, check_unique};
 use super::{Position, SourceError};
@@ -9,10 +12,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 mod mistakes;
 
-/// The most that anchors and aliases may copy, in bytes of text; each value counts as 10 more.
+/// The maximum number of bytes that anchors and aliases may copy. Each value counts as its text
+/// plus `VALUE_SIZE`.
 const MAX_COPIED: usize = 1_000_000;
 const VALUE_SIZE: usize = 10;
 
+/// Parses a text that must hold exactly one non-empty YAML document.
 pub(super) fn parse(text: &str) -> Result<Node, SourceError> {
     let text = &mistakes::with_plain_spaces(text);
     let mut reader = Reader {
@@ -54,6 +59,7 @@ fn position(marker: &Marker) -> Position {
     }
 }
 
+/// Builds a tree from the YAML parser's events.
 struct Reader<'a> {
     text: &'a str,
     parser: Parser<'a, StrInput<'a>>,

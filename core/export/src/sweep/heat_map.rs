@@ -1,4 +1,7 @@
 //! Draws a sweep of two fields as a heat map.
+//!
+//! The first field runs along the horizontal axis, and the second along the vertical. The opacity
+//! of a cell shows the metric's value, which is also written in the cell if all numbers fit.
 
 use super::scale::labels;
 use super::svg::{ACCENT, Canvas, Figure, INK, MUTED, ProblemMark, shown, width_of};
@@ -51,7 +54,7 @@ pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) ->
     let has_room = height >= 14.0
         && numbers
             .map(|number| width_of(&number))
-            .all(|it| it + 4.0 <= width);
+            .all(|needed| needed + 4.0 <= width);
     for (point, at) in figure.points.iter().zip(&places) {
         if let Some(value) = point.value {
             let part = if most > least {

@@ -7,7 +7,7 @@ use quorumscope_engine::t;
 use quorumscope_exploration::sweep::{Point, VIOLATIONS};
 use std::collections::BTreeSet;
 
-/// The most lines of a chart; a second field with more values gives a heat map.
+/// The maximum number of lines in a chart. A second field with more values is drawn as a heat map.
 pub const MAX_LINES: usize = 6;
 
 /// The colour of each line, and its marker as a relative path.
@@ -27,7 +27,7 @@ const SERIES: [(Ink, &str); MAX_LINES] = [
 const DASHED: &str = r#"stroke-width="7" stroke-dasharray="4 3""#;
 /// The style of a second theoretical curve.
 const DOTTED: &str = r#"stroke-width="2" stroke-dasharray="2 3""#;
-/// A point's predicted value and its formula.
+/// A function that returns a point's predicted value and its formula, if it has one.
 type Prediction = fn(&Point) -> Option<(f64, &'static str)>;
 /// The theoretical curves, each with its colour and style.
 const CURVES: [(Prediction, Ink, &str); 2] = [
@@ -36,7 +36,7 @@ const CURVES: [(Prediction, Ink, &str); 2] = [
 ];
 const BAND_OPACITY: f64 = 0.18;
 
-/// The place of the plot, and its vertical scale.
+/// The position of the plot, and the scales of its axes.
 struct Frame {
     top: f64,
     bottom: f64,
@@ -53,12 +53,12 @@ impl Frame {
         self.bottom - (value - least) / (most - least) * (self.bottom - self.top)
     }
 
-    /// The height of a point; one without a value lies on the axis.
+    /// Returns the y coordinate of a point. A point without a value lies on the axis.
     fn height(&self, point: &Point) -> f64 {
         point.value.map_or(self.bottom, |value| self.y(value))
     }
 
-    /// A line through the values, with a gap where one is missing.
+    /// Returns an SVG path through the values, with a gap wherever one is missing.
     fn path(&self, values: impl Iterator<Item = Option<f64>>) -> String {
         let mut path = String::new();
         let mut is_joined = false;
@@ -81,7 +81,7 @@ pub(super) fn draw(figure: &Figure<'_>, canvas: &mut Canvas) -> Vec<(f64, f64)> 
     figure.heading(canvas);
     legend(figure, canvas);
     let frame = axes(figure, canvas);
-    let count = figure.second().map_or(1, |it| it.values.len());
+    let count = figure.second().map_or(1, |second| second.values.len());
     let series = |index| figure.points.iter().skip(index).step_by(count).collect();
     let series: Vec<Vec<&Point>> = (0..count).map(series).collect();
     for (points, (ink, _)) in series.iter().zip(SERIES) {
@@ -145,13 +145,14 @@ fn legend(figure: &Figure<'_>, canvas: &mut Canvas) {
     figure.mark_keys(canvas);
 }
 
+/// Chooses the vertical scale, draws both axes and the grid, and returns the resulting frame.
 fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
     let values = figure.points.iter().flat_map(|point| {
         let band = point.band.into_iter().flatten();
         let second = point.second_theory.map(|(value, _)| value);
         band.chain(point.value).chain(point.theory).chain(second)
     });
-    let (least, most) = values.fold((0.0, 0.0), |(a, b), it| (it.min(a), it.max(b)));
+    let (least, most) = values.fold((0.0, 0.0), |(a, b), value| (value.min(a), value.max(b)));
     let most = if most > 0.0 || least < 0.0 { most } else { 1.0 };
     let factor = figure.factor();
     let top = canvas.top();
@@ -217,6 +218,7 @@ fn band(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink) {
     canvas.fill(&path, ink, BAND_OPACITY);
 }
 
+/// Draws one series: the line through its medians, its markers, and the marks of any problems.
 fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink, marker: &str) {
     if frame.is_numeric {
         let medians = frame.path(points.iter().map(|point| point.value));
@@ -240,7 +242,7 @@ fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink, marker:
     }
 }
 
-/// The predictions as a line, or as a dash where a point has no neighbour.
+/// Returns the SVG path of a series' predictions. A point without a neighbour gets a short dash.
 fn curve(frame: &Frame, points: &[&Point], predict: Prediction) -> String {
     let predicted = |point: &&Point| predict(point).map(|(value, _)| value);
     let mut theory = frame.path(points.iter().map(predicted));

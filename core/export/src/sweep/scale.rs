@@ -1,4 +1,5 @@
-//! The scales of a sweep's chart: where values lie on an axis, and which of them are labelled.
+//! Computes the scales of a sweep's chart: where values lie on an axis, and which of them are
+//! labelled.
 
 use quorumscope_engine::text::language::numeral;
 use quorumscope_exploration::sweep::{Varied, written};
@@ -8,7 +9,7 @@ use quorumscope_systems::find;
 /// Positive values that span this factor, and are not evenly spaced, get a logarithmic axis.
 const WIDE: f64 = 50.0;
 
-/// Where a field's values lie on an axis, from 0 to 1.
+/// The positions of a field's values on an axis, from 0 to 1.
 pub(super) struct Positions {
     pub(super) of_values: Vec<f64>,
     /// The position of the field's value in the base scenario, if it is within the swept range.
@@ -17,6 +18,8 @@ pub(super) struct Positions {
     pub(super) is_numeric: bool,
 }
 
+/// Places a field's values on an axis. Ascending numbers get a linear or logarithmic scale, and any
+/// other values are spaced evenly.
 pub(super) fn positions(varied: &Varied) -> Positions {
     let count = varied.values.len();
     let numbers: Vec<f64> = varied
@@ -27,7 +30,7 @@ pub(super) fn positions(varied: &Varied) -> Positions {
     if numbers.len() < count.max(2) || !numbers.is_sorted() {
         return Positions {
             of_values: (0..count)
-                .map(|it| (it as f64 + 0.5) / count as f64)
+                .map(|index| (index as f64 + 0.5) / count as f64)
                 .collect(),
             own: None,
             is_numeric: false,
@@ -57,7 +60,7 @@ pub(super) fn positions(varied: &Varied) -> Positions {
     }
 }
 
-/// The label of each value of a field.
+/// Returns the label of each value of a field.
 pub(super) fn labels(varied: &Varied) -> Vec<String> {
     let label = |name: String| match find(&name).filter(|_| varied.field.is_protocol()) {
         Some(spec) => short_title(spec).into(),
@@ -66,7 +69,7 @@ pub(super) fn labels(varied: &Varied) -> Vec<String> {
     varied.values.iter().map(written).map(label).collect()
 }
 
-/// At most about `most` round values that span zero and the given range, each with its label.
+/// Returns up to about `most` round values that span zero and the given range, each with its label.
 pub(super) fn ticks(least: f64, greatest: f64, most: f64) -> Vec<(f64, String)> {
     let least = least.min(0.0);
     let greatest = greatest.max(0.0);
@@ -80,6 +83,6 @@ pub(super) fn ticks(least: f64, greatest: f64, most: f64) -> Vec<(f64, String)> 
     let last = (libm::ceil(greatest / step - 1e-9) as i64).max(first + 1);
     let values = (first..=last).map(|index| index as f64 * step);
     values
-        .map(|it| (it, numeral(&format!("{it:.digits$}"))))
+        .map(|tick| (tick, numeral(&format!("{tick:.digits$}"))))
         .collect()
 }

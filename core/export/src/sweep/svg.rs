@@ -1,4 +1,8 @@
-//! Draws a sweep as SVG: the parts that line charts and heat maps share.
+//! Draws a sweep as SVG, with the parts that line charts and heat maps share.
+//!
+//! A [`Figure`] says what to draw, and a `Canvas` collects the SVG elements and lays out the
+//! legend. The same code draws the chart on the page, with the theme's CSS variables, and as a
+//! standalone file with fixed colours.
 
 use super::{MAX_LINES, heat_map, lines};
 use crate::{FONT, Size, escape};
@@ -23,11 +27,12 @@ pub(super) const ROW: f64 = 18.0;
 
 /// The margin around a chart exported as a file, in pixels.
 const MARGIN: f64 = 12.0;
-/// For a target size, a chart is drawn at one of these, margins included, and then scaled.
+/// The dimensions, including margins, at which a chart for a slide or a column is drawn before it
+/// is scaled.
 const SLIDE: (f64, f64) = (640.0, 360.0);
 const COLUMN: (f64, f64) = (500.0, 400.0);
 
-/// What to draw, and how.
+/// The data and the options of a sweep's chart.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Figure<'a> {
@@ -35,7 +40,8 @@ pub struct Figure<'a> {
     pub sweep: &'a Sweep,
     /// The metric that is shown.
     pub metric: &'a Metric,
-    /// One point per combination of swept values, with `metric` aggregated over the seeds.
+    /// The data: a point for each combination of swept values, with `metric` aggregated over the
+    /// seeds.
     pub points: &'a [Point],
     /// Whether a second field gives a heat map even if it has few values.
     pub heat_map: bool,
@@ -56,7 +62,7 @@ pub struct Drawing {
     pub places: Vec<(f64, f64)>,
 }
 
-/// A value of a metric with its unit, in the active language.
+/// Formats a value of a metric with its unit, in the active language.
 #[must_use]
 pub fn shown(unit: Unit, value: f64) -> String {
     format!("{} {}", numeral(&unit.shown(value)), unit.sign())
@@ -65,7 +71,7 @@ pub fn shown(unit: Unit, value: f64) -> String {
 }
 
 impl<'a> Figure<'a> {
-    /// A chart with the default size and fixed colours, for export as a standalone file.
+    /// Creates a chart with the default size and fixed colours, for export as a standalone file.
     #[must_use]
     pub const fn new(sweep: &'a Sweep, metric: &'a Metric, points: &'a [Point]) -> Self {
         Self {
@@ -94,14 +100,14 @@ impl<'a> Figure<'a> {
         }
     }
 
-    /// Whether it is drawn as a heat map.
+    /// Returns whether the chart is drawn as a heat map.
     #[must_use]
     pub fn is_heat_map(&self) -> bool {
         self.second()
-            .is_some_and(|it| self.heat_map || it.values.len() > MAX_LINES)
+            .is_some_and(|second| self.heat_map || second.values.len() > MAX_LINES)
     }
 
-    /// The sweep's title, or else what the chart shows, in a few words.
+    /// Returns the sweep's title, or else a few words about what the chart shows.
     #[must_use]
     pub fn title(&self) -> String {
         if let Some(title) = self.sweep.title() {
@@ -124,7 +130,7 @@ impl<'a> Figure<'a> {
     fn systems(&self) -> String {
         match self.sweep.systems() {
             [only] => t(only.title).into(),
-            several => Vec::from_iter(several.iter().map(|it| short_title(it))).join(", "),
+            several => Vec::from_iter(several.iter().map(|spec| short_title(spec))).join(", "),
         }
     }
 
@@ -178,7 +184,8 @@ impl<'a> Figure<'a> {
         self.sweep.varied().get(1)
     }
 
-    /// The factor from a metric's values to the numbers on its axis.
+    /// Returns the factor that converts a metric's values to the numbers on its axis. Shares are
+    /// shown as percentages.
     pub(super) fn factor(&self) -> f64 {
         if self.metric.unit == Unit::Share {
             100.0
@@ -220,8 +227,8 @@ impl<'a> Figure<'a> {
         }
         let valid = self.points.iter().filter(|point| point.rejected.is_none());
         let all = valid.clone().count() as u64 * self.sweep.seeds();
-        let done: u64 = valid.map(|it| it.runs as u64).sum();
-        // The page has a progress bar for this.
+        let done: u64 = valid.map(|point| point.runs as u64).sum();
+        // On the page, a progress bar shows that runs are missing.
         if done < all && !self.themed {
             canvas.caption(&t!("incomplete: {done} of {all} runs", done, all));
         }
@@ -238,6 +245,7 @@ pub(super) enum ProblemMark {
 }
 
 impl ProblemMark {
+    /// Returns whether this mark applies to a point.
     pub(super) const fn fits(self, point: &Point) -> bool {
         match self {
             Self::Violation => point.violating > 0,
@@ -262,12 +270,12 @@ impl ProblemMark {
     }
 }
 
-/// The approximate width of a text.
+/// Returns the approximate width of a text, in pixels.
 pub(super) fn width_of(text: &str) -> f64 {
     text.chars().count() as f64 * 6.8
 }
 
-/// The elements of a chart so far.
+/// Collects the SVG elements of a chart, and lays out its heading and legend.
 pub(super) struct Canvas {
     svg: String,
     themed: bool,
@@ -346,7 +354,7 @@ impl Canvas {
         (x + 9.0, y)
     }
 
-    /// Where the plot can begin, below the legend.
+    /// Returns the y coordinate at which the plot can begin, below the legend.
     pub(super) fn top(&self) -> f64 {
         self.cursor.1 + ROW + 8.0
     }

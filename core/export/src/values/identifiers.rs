@@ -1,4 +1,5 @@
-//! Finds node numbers that look like another node's name: 4 selects N5 if the identifiers start at 1.
+//! Detects node numbers that look like another node's name. For example, the number 4 selects N5 if
+//! the names count from 1.
 
 use quorumscope_engine::base::json::quoted;
 use quorumscope_engine::model::parameter::ParameterType;
@@ -20,15 +21,18 @@ pub(crate) struct Confusable {
     number: u16,
     /// The name of the node that the number selects.
     pub(crate) selected: String,
-    /// The name that has the number.
+    /// The name that contains the number, which the author may have meant.
     meant: &'static str,
 }
 
 impl Confusable {
-    /// Examines a node as it was written.
+    /// Returns the possible confusion for a node as it was written, or `None` if there is none.
     pub(crate) fn of(text: &str, membership: &Membership) -> Option<Self> {
         let digits = text.trim();
-        let number = digits.parse().ok().filter(|it| *it < membership.total())?;
+        let number = digits
+            .parse()
+            .ok()
+            .filter(|number| *number < membership.total())?;
         let meant = membership.name_with_number(digits)?;
         let selected = membership.short(NodeId(number));
         (meant != selected).then_some(Self {
@@ -38,7 +42,7 @@ impl Confusable {
         })
     }
 
-    /// The warning, without a full stop.
+    /// Returns the warning, without a full stop.
     pub(crate) fn warning(&self) -> String {
         t!(
             "{number} is a node number, which selects {selected}: write {meant} if you mean that node, or else {selected}",

@@ -1,4 +1,8 @@
 //! Reads numbers as people write them: in quotes, with grouped digits or with a unit.
+//!
+//! The name of a field decides which units it accepts. For example, a field that ends in `_ms`
+//! accepts `2 s`. Commas and dots mean different things in different countries, so an ambiguous
+//! number such as `1,000` is rejected with a suggestion rather than guessed.
 
 use super::spelling::{bare, narrow};
 use quorumscope_engine::base::json::{self, clipped, is_numeral, quoted};
@@ -20,9 +24,10 @@ pub(crate) enum Quoting {
 /// The field name under which a weight is read: its percentages are fractions of 1.
 pub(super) const WEIGHT: &str = "weight";
 
-/// The value of a finite number in decimal or exponent notation.
+/// Parses a finite number in decimal or exponent notation.
 ///
-/// It is parsed as JSON, because the standard parsers would add their tables to the page.
+/// The number is rewritten and parsed as JSON, because the standard parsers would add their tables
+/// to the page's download.
 pub(crate) fn numeral(text: &str) -> Option<Value> {
     let is_negative = text.starts_with('-');
     let text = text.strip_prefix(['-', '+']).unwrap_or(text);
@@ -48,12 +53,14 @@ pub(crate) fn numeral(text: &str) -> Option<Value> {
     json::parse(&[sign, whole, point, decimals, exponent].concat()).ok()
 }
 
-/// A product without the error of its multiplication: 1.1 s is 1100 ms.
+/// Multiplies a number by a factor and rounds away the floating-point error, so that 1.1 s is
+/// exactly 1100 ms.
 pub(super) fn scaled(number: f64, factor: f64) -> f64 {
     libm::round(number * factor * 1e6) / 1e6
 }
 
-/// The factor of a unit, if a field accepts it; the field's name gives its own unit.
+/// Returns the factor that converts `unit` to the field's own unit, if the field accepts it. The
+/// end of the field's name gives its own unit.
 fn factor(unit: &str, field: &str) -> Option<f64> {
     let singular = unit.strip_suffix('s').filter(|rest| rest.len() > 1);
     Some(
@@ -112,7 +119,7 @@ pub(super) fn with_unit(text: &str, field: &str) -> Option<Value> {
     }
 }
 
-/// The text in lower case, with ASCII digits and minus signs.
+/// Returns the text in lower case, with ASCII digits and minus signs.
 fn plain(text: &str) -> String {
     let ascii = |sign| match narrow(sign) {
         '−' | '–' => '-',
@@ -121,7 +128,8 @@ fn plain(text: &str) -> String {
     bare(text).chars().map(ascii).collect()
 }
 
-/// The digits, the unit and its factor.
+/// Splits a text into its digits and its unit, and adds the unit's factor. Returns `None` if the
+/// field does not accept the unit.
 fn parts<'a>(text: &'a str, field: &str) -> Option<(&'a str, &'a str, f64)> {
     let mut bytes = text.bytes();
     let end = bytes.rposition(|byte| byte.is_ascii_digit() || byte == b'.');
@@ -129,11 +137,12 @@ fn parts<'a>(text: &'a str, field: &str) -> Option<(&'a str, &'a str, f64)> {
     Some((digits, unit, factor(unit.trim(), field)?))
 }
 
+/// Returns whether a unit's factor differs from 1.
 fn scales(factor: f64) -> bool {
     !(0.5..1.5).contains(&factor)
 }
 
-/// The digits of a number that is written in groups of three, such as `20 000`.
+/// Removes the separators from a number that is written in groups of three, such as `20 000`.
 fn ungrouped(text: &str) -> Option<String> {
     let mark = text.chars().find(|sign| !sign.is_ascii_digit())?;
     let groups: Vec<&str> = text.split(mark).collect();
@@ -201,7 +210,7 @@ fn check_separator(
     }
 }
 
-/// The message for a number that a comma splits into two values.
+/// Returns the message for a number that a comma splits into two values.
 pub(crate) fn split_by_comma() -> &'static str {
     t!("a number cannot contain a comma: write 1.5 for a fraction, and 1000 for a thousand")
 }

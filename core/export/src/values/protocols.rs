@@ -8,7 +8,8 @@ use quorumscope_engine::text;
 use quorumscope_systems::FrontEndFields;
 use serde_json::Value;
 
-/// The system that a name stands for, and the setting that it implies. An unknown name is kept.
+/// Returns the system that a name stands for, and the setting that the name implies. An unknown
+/// name is returned unchanged.
 pub(crate) fn read(name: &str) -> (&str, Option<(&'static str, Value)>) {
     for system in registry::listed_names() {
         if same(name, system) {
@@ -29,7 +30,7 @@ fn typed(text: &str) -> Value {
     typed.unwrap_or_else(|| text.into())
 }
 
-/// The error for an unknown name that resembles an algorithm's name, but no system's.
+/// Returns the error for an unknown name that resembles an algorithm's name, but no system's.
 pub(crate) fn misspelt(name: &str) -> Option<String> {
     let mut near = Vec::new();
     let start = name.to_ascii_lowercase() + "-";

@@ -5,12 +5,12 @@ use quorumscope_engine::t;
 use serde_json::Value;
 
 const PER_MILLE: f64 = 1000.0;
-/// How far rounded shares, such as three times 33%, may be from the whole.
+/// How far the sum of rounded shares, such as three times 33%, may be from 1.
 const ROUNDING: f64 = 0.021;
 /// A weight has at most this many decimals.
 const MAX_DECIMALS: usize = 6;
 
-/// The field name under which the items of a list are read.
+/// Returns the field name that decides which units the items of a list accept.
 pub(crate) const fn unit_field(field: &str, is_weights: bool) -> &str {
     if is_weights { WEIGHT } else { field }
 }
@@ -31,7 +31,8 @@ fn scale(number: &mut Value, factor: f64) {
     }
 }
 
-/// The value of a number that was read from `text`: a per-mille value below 1 is a share.
+/// Converts a single number that was read from `text`. In a per-mille field, a number below 1
+/// without a unit is a share, so 0.3 becomes 300.
 pub(crate) fn one(text: &str, mut number: Value, field: &str) -> Value {
     let is_share = number
         .as_f64()
@@ -44,7 +45,8 @@ pub(crate) fn one(text: &str, mut number: Value, field: &str) -> Value {
 
 /// Converts the numbers of a list, which were read from `texts`.
 ///
-/// One fraction decides for all: the per-mille values `1, 0.5` are 1000 and 500.
+/// A single fraction makes all numbers shares. For example, the per-mille values `1, 0.5` become
+/// 1000 and 500.
 pub(crate) fn all(
     texts: &[&str],
     numbers: &mut [Value],
@@ -55,7 +57,9 @@ pub(crate) fn all(
         return weights(numbers, texts.iter().any(|text| has_unit(text)));
     }
     let mut items = texts.iter().zip(&*numbers);
-    if field.ends_with("per_mille") && items.any(|(text, it)| !has_unit(text) && is_fraction(it)) {
+    if field.ends_with("per_mille")
+        && items.any(|(text, number)| !has_unit(text) && is_fraction(number))
+    {
         for (text, number) in texts.iter().zip(numbers) {
             if !has_unit(text) {
                 scale(number, PER_MILLE);
@@ -65,11 +69,12 @@ pub(crate) fn all(
     Ok(())
 }
 
-/// Multiplies weights by ten until all are whole. Shares must add up, or they would not hold.
+/// Multiplies weights by ten until all are whole numbers. Weights given as shares must add up to
+/// 100%, or the stated shares would not hold.
 fn weights(numbers: &mut [Value], has_percent: bool) -> Result<(), String> {
     let plain = || numbers.iter().filter_map(Value::as_f64);
     let sum: f64 = plain().sum();
-    let are_shares = has_percent || sum > 0.0 && plain().all(|it| it < 1.0);
+    let are_shares = has_percent || sum > 0.0 && plain().all(|weight| weight < 1.0);
     if are_shares && (sum - 1.0).abs() > ROUNDING {
         return Err(t!(
             "has shares that add up to {sum}%: give one for each node, with a sum of 100%",

@@ -10,7 +10,8 @@ pub(crate) fn is_curly(sign: char) -> bool {
     CURLY_DOUBLE.contains(&sign) || matches!(sign, '‘' | '’' | '‚')
 }
 
-/// Whether a character looks like a space, but is none in YAML: above all the no-break space.
+/// Returns whether a character looks like a space but is not one in YAML, such as the no-break
+/// space.
 pub(crate) fn is_odd_space(sign: char) -> bool {
     sign.is_whitespace() && !sign.is_ascii()
 }
@@ -19,13 +20,13 @@ pub(crate) fn curly_quotes() -> &'static str {
     t!("curly quotes, as word processors type them, are not quotes here: use straight ones (\")")
 }
 
-/// The text without white space, zero-width characters and curly quotes around it.
+/// Returns the text without the white space, zero-width characters and curly quotes around it.
 pub(crate) fn bare(text: &str) -> &str {
     let invisible = |sign| matches!(sign, '\u{200b}' | '\u{2060}' | '\u{feff}');
     text.trim_matches(|sign: char| sign.is_whitespace() || invisible(sign) || is_curly(sign))
 }
 
-/// The ASCII form of a full-width character, as East Asian keyboards type it.
+/// Returns the ASCII form of a full-width character, as East Asian keyboards type it.
 pub(crate) fn narrow(sign: char) -> char {
     match sign {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(sign) - 0xfee0).unwrap_or(sign),
@@ -33,7 +34,8 @@ pub(crate) fn narrow(sign: char) -> char {
     }
 }
 
-/// The characters that distinguish a name: in lower case, without separators or a full stop.
+/// Returns the characters that distinguish a name: in lower case, without separators or a final
+/// full stop.
 pub(crate) fn folded(text: &str) -> impl Iterator<Item = char> {
     let separates =
         |sign: &char| sign.is_whitespace() || matches!(sign, '-' | '_' | '\u{2010}'..='\u{2014}');
@@ -67,7 +69,8 @@ fn begin_differently(one: &str, other: &str) -> bool {
     false
 }
 
-/// The entry of `names` that matches `text`, ignoring case and separators; an exact match wins.
+/// Returns the entry of `names` that matches `text`, ignoring case and separators. An exact match
+/// wins.
 pub(crate) fn find<'a>(text: &str, names: &[&'a str]) -> Option<&'a str> {
     let exact = names.iter().find(|name| **name == text);
     exact

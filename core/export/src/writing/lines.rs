@@ -1,4 +1,4 @@
-//! Streaming writer for the formats with one line per event.
+//! Streams the formats that have one line per event.
 
 use crate::exercise::reveals_fault;
 use crate::formats::events_csv;
@@ -11,9 +11,9 @@ use quorumscope_engine::world::World;
 /// The state of a streaming export.
 pub(crate) struct Lines {
     way: Way,
-    /// The first event that is not read yet.
+    /// The first event that has not been read yet.
     next: EventId,
-    /// Present if the lines carry logical time and no event was missed.
+    /// The logical timeline, if the lines carry logical time and no event has been missed.
     timeline: Option<LogicalTimeline>,
     /// Whether the lines end with the name of the node.
     named: bool,
@@ -34,7 +34,7 @@ impl Lines {
         }
     }
 
-    /// The lines of the events that are new since the last call and lie in the time range.
+    /// Returns the lines of the events that are new since the last call and lie in the time range.
     pub(crate) fn more(&mut self, world: &dyn World, stretch: Stretch) -> String {
         let mut text = String::new();
         let Way::Lines(_, line) = self.way else {

@@ -1,4 +1,5 @@
-//! Metrics of a time range: messages, timeouts, executions and response latencies.
+//! Computes the metrics of a time range: messages, timeouts, executions and response latencies. The
+//! CSV and JSON exports both write these rows.
 
 use super::{arrows, names};
 use crate::Stretch;
@@ -13,10 +14,10 @@ use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// A metric, its subject and its value; `null` if there is none.
+/// A metric's name, its subject and its value, which is `null` if there is none.
 pub(crate) type Row = (&'static str, String, Value);
 
-/// The metrics of a time range, in output order.
+/// Returns the metrics of a time range, in output order.
 pub(crate) fn rows(world: &dyn World, stretch: Stretch) -> Vec<Row> {
     let mut rows = vec![
         ("span_ms", "from".into(), json!(stretch.from.ms())),
@@ -32,7 +33,7 @@ pub(crate) fn rows(world: &dyn World, stretch: Stretch) -> Vec<Row> {
     rows
 }
 
-/// The title, description and node names, if the scenario has them.
+/// Adds the title, the description and the node names, if the scenario has them.
 fn annotations(world: &dyn World, rows: &mut Vec<Row>) {
     let scenario = world.scenario();
     for (name, text) in [
@@ -57,6 +58,7 @@ struct Counts {
     views: u64,
 }
 
+/// Adds the counts of messages, losses, timeouts, view changes and executions.
 fn counted(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
     let kinds = world.kinds();
     let mut counts = Counts {
@@ -92,7 +94,8 @@ fn counted(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
     }));
 }
 
-/// Latencies of the requests that were outstanding at some instant of the time range.
+/// Adds the latency of each request that was outstanding at some instant of the time range, and a
+/// summary of them.
 fn answered(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
     let asked = world.event_log().requests.iter().flatten();
     let known = |asked: &&RequestRecord| asked.at <= stretch.to;

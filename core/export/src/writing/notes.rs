@@ -5,7 +5,8 @@ use crate::Stretch;
 use quorumscope_engine::scenario::Note;
 use quorumscope_engine::world::World;
 
-/// The notes in a time range. A range that reaches the end of the run also has those after it.
+/// Returns the notes in a time range. A range that reaches the end of the run also includes the
+/// notes after it.
 pub(crate) fn notes_in(world: &dyn World, stretch: Stretch) -> Vec<Note> {
     let to_the_end = world.ended() && stretch.to >= world.now();
     let mut notes = world.scenario().notes();
@@ -13,7 +14,8 @@ pub(crate) fn notes_in(world: &dyn World, stretch: Stretch) -> Vec<Note> {
     notes
 }
 
-/// The labels of notes at these ascending positions: `1`, or `2–4` for those closer than `apart`.
+/// Returns the markers for notes at these ascending positions. A marker is a number such as `1`, or
+/// a range such as `2–4` for notes closer together than `apart`.
 pub(crate) fn markers(places: &[f64], apart: f64) -> Vec<(f64, String)> {
     let mut markers = Vec::new();
     let mut first = 0;
@@ -29,7 +31,8 @@ pub(crate) fn markers(places: &[f64], apart: f64) -> Vec<(f64, String)> {
     markers
 }
 
-/// The lines of the list of notes; the first line of each note has its number.
+/// Wraps the notes into the lines of a list. The first line of each note comes with the note's
+/// number.
 pub(crate) fn list(notes: &[Note], size: f64, width: f64) -> Vec<(Option<usize>, String)> {
     let mut list = Vec::new();
     for (number, note) in (1..).zip(notes) {

@@ -11,7 +11,7 @@ use quorumscope_engine::world::World;
 #[derive(Clone, Debug)]
 pub(crate) struct Sign {
     pub(crate) at: Time,
-    /// Its node; `None` if it concerns all nodes.
+    /// The node at which the marker stands, or `None` if it concerns all nodes.
     pub(crate) node: Option<NodeId>,
     pub(crate) kind: MarkerKind,
     /// A label of one word or number.
@@ -20,7 +20,7 @@ pub(crate) struct Sign {
     pub(crate) description: String,
 }
 
-/// The marker for an event, if it has one.
+/// Returns the marker for an event, if it has one.
 pub(crate) fn sign(world: &dyn World, event: &Event) -> Option<Sign> {
     let scenario = world.scenario();
     let sign = space_time::Marker::of(event, scenario)?;

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::text::lines;
 
-/// An upper estimate of the width of a text in a sans-serif font of this size.
+/// Returns an upper estimate of a text's width in a sans-serif font of this size.
 pub(crate) fn width(text: &str, size: f64) -> f64 {
     let em = |letter: char| match letter {
         ' ' | ',' | '.' | ':' | ';' | '!' | '\'' | '[' | ']' | '/' | '\\' | '|' => 0.33,
@@ -26,7 +26,7 @@ pub(crate) fn wrap(text: &str, size: f64, most: f64) -> Vec<String> {
         .collect()
 }
 
-/// A text on one line, for formats in which a line break ends a statement.
+/// Joins a text into one line, for formats in which a line break ends a statement.
 pub(crate) fn one_line(text: &str) -> String {
     Vec::from_iter(text.split_whitespace()).join(" ")
 }

@@ -1,4 +1,8 @@
-//! Common mistakes in hand-written YAML: repairs no-break spaces, and names the others.
+//! Handles common mistakes in hand-written YAML.
+//!
+//! No-break spaces in the layout are repaired silently. Some other mistakes are valid YAML by
+//! accident, such as `{do:crash}`, and are rejected here. For real syntax errors, the parser's
+//! message is replaced by the likely cause, in words that a newcomer can act on.
 
 use crate::source::spelling;
 use crate::source::spelling::{CURLY_DOUBLE, curly_quotes, is_odd_space};
@@ -36,7 +40,7 @@ pub(super) fn with_plain_spaces(text: &str) -> String {
     plain
 }
 
-/// What follows the colon, if the text begins with a one-word key.
+/// Returns the text after the colon, if `text` begins with a one-word key.
 fn after_key(text: &str) -> Option<&str> {
     let (key, rest) = text.split_once(':')?;
     let key = key.trim_end();
@@ -48,7 +52,7 @@ fn after_key(text: &str) -> Option<&str> {
     (!key.is_empty() && key.chars().all(in_key)).then_some(rest)
 }
 
-/// The mistake in a text that should be `key: value`, if it is a well-known one.
+/// Describes the mistake in a text that should be `key: value`, if it is a well-known one.
 fn in_field(text: &str) -> Option<&'static str> {
     match after_key(text) {
         _ if text.starts_with("//") || text.starts_with("/*") => {
@@ -108,9 +112,9 @@ fn continues_text(entry: &Entry, previous: &Entry) -> bool {
         && spelling::find(&entry.key, TOP_LEVEL_FIELDS).is_none()
 }
 
-/// The error for the parser's complaint `info`, with its likely cause.
+/// Turns the parser's message `info` into an error that names the likely cause.
 ///
-/// The parser often notices a mistake only on the next line, so the line before is examined too.
+/// The parser often notices a mistake only on the next line, so the previous line is examined too.
 pub(super) fn explained(text: &str, at: Position, info: &str) -> SourceError {
     if info.contains("tab")
         && let Some(tab) = indenting_tab(text, at.line)
@@ -175,7 +179,7 @@ pub(super) fn explained(text: &str, at: Position, info: &str) -> SourceError {
     invalid(at, cause)
 }
 
-/// The first tab in the indentation of a line, from line `first` on.
+/// Finds the first tab in the indentation of any line from line `first` on.
 fn indenting_tab(text: &str, first: usize) -> Option<Position> {
     let mut lines = (1..).zip(text.lines()).skip(first.saturating_sub(1));
     lines.find_map(|(line, text)| {
