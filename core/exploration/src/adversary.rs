@@ -1,8 +1,9 @@
-//! Exhaustive adversary search: whether a user-controlled Byzantine node can still violate a
+//! Searches exhaustively for a way in which a user-controlled Byzantine node can still violate a
 //! property.
 //!
-//! A depth-first search that backtracks by restoring snapshots. All it knows of a system is the
-//! names of the choices that are worth trying.
+//! Each message of such a node is intercepted, and offers several choices. The search tries them
+//! depth first, and backtracks by restoring snapshots of the run. All that it knows of a system is
+//! the names of the choices that are worth trying.
 
 use quorumscope_engine::world::{Snapshot, World};
 
@@ -32,11 +33,12 @@ pub struct AdversarySearch {
 pub struct SearchOutcome {
     /// How many executions were run to the end.
     pub tried: u64,
-    /// How many of them violate a further property.
+    /// How many of those executions violate a further property.
     pub violating: u64,
     /// The explored fraction of the search tree, from 0 to 1.
     pub explored_fraction: f64,
-    /// Whether the search has stopped; if `part` is below 1, it reached the execution limit.
+    /// Whether the search has stopped. If `explored_fraction` is below 1, it reached the execution
+    /// limit.
     pub finished: bool,
 }
 
@@ -62,7 +64,7 @@ impl AdversarySearch {
         })
     }
 
-    /// The result so far.
+    /// Returns the result so far.
     #[must_use]
     pub const fn outcome(&self) -> SearchOutcome {
         self.outcome
@@ -101,7 +103,7 @@ impl AdversarySearch {
         self.outcome.violating += u64::from(violation_count(&*self.world) > self.violation_count);
     }
 
-    /// The choices worth trying for the first intercepted message.
+    /// Returns the choices worth trying for the first intercepted message.
     fn choices(&self) -> Vec<&'static str> {
         let mut choices = self.world.awaited().swap_remove(0).choices;
         choices.retain(|choice| self.candidates.contains(choice));
@@ -131,7 +133,7 @@ impl AdversarySearch {
         fork.next += 1;
     }
 
-    /// The fraction of the search tree that precedes the current path.
+    /// Returns the fraction of the search tree that precedes the current path.
     fn explored_fraction(&self) -> f64 {
         if self.forks.is_empty() {
             return 1.0;
@@ -148,7 +150,7 @@ impl AdversarySearch {
     }
 }
 
-/// How many properties are violated.
+/// Counts the violated properties.
 fn violation_count(world: &dyn World) -> usize {
     let statuses = world.properties().iter();
     statuses.filter(|status| !status.holds()).count()

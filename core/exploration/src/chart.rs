@@ -1,4 +1,8 @@
-//! Makes the runs of a chart that a system declares as a sweep.
+//! Executes the runs of a chart that a system declares as a sweep.
+//!
+//! A sweep derives several runs from one scenario, and takes one measurement from each. The runs
+//! are executed in slices, so the caller can interrupt the work and plot the measurements so far.
+//! Measurements are kept when the scenario changes but the runs do not.
 
 use crate::sweep::Execution;
 use quorumscope_engine::base::time::Time;
@@ -8,7 +12,8 @@ use quorumscope_engine::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 
-/// A run is not repeated once it has this many events, or this many times its first limit.
+/// A run with more events than this is not repeated with a later limit. Nor is a run whose limit
+/// has reached `MAX_EXTENSION` times the original.
 const MAX_EXTENDED_EVENTS: u64 = 100_000;
 const MAX_EXTENSION: u64 = 2048;
 
@@ -43,7 +48,8 @@ impl Sweeping {
         }
     }
 
-    /// Repeats a run with twice the time while its limit leaves it without a measurement.
+    /// Makes the sweep repeat a run with twice the time, for as long as its time limit leaves it
+    /// without a measurement.
     #[must_use]
     pub const fn extending_limits(mut self) -> Self {
         self.extends_limits = true;
@@ -58,7 +64,7 @@ impl Sweeping {
         self.measurements = earlier.measurements.iter().take(shared).copied().collect();
     }
 
-    /// Whether the sweep belongs to this scenario.
+    /// Returns whether the sweep belongs to this scenario.
     #[must_use]
     pub fn is_of(&self, scenario: &Scenario) -> bool {
         self.scenario == *scenario
@@ -75,13 +81,13 @@ impl Sweeping {
         same
     }
 
-    /// Whether all runs have finished.
+    /// Returns whether all runs have finished.
     #[must_use]
     pub fn is_over(&self) -> bool {
         self.measurements.len() == self.runs.len()
     }
 
-    /// Whether the last plot included all runs.
+    /// Returns whether the last plot included all runs.
     #[must_use]
     pub fn is_shown(&self) -> bool {
         self.shown == Some(self.runs.len())
@@ -97,6 +103,7 @@ impl Sweeping {
         }
     }
 
+    /// Advances the current run by one slice, and measures the run once it is over.
     fn slice(&mut self) {
         let next = &self.runs[self.measurements.len()];
         let mut run = self.current.take().unwrap_or_else(|| Execution::new(next));
@@ -113,14 +120,15 @@ impl Sweeping {
         }
     }
 
-    /// The plot of the measurements so far.
+    /// Plots the measurements so far.
     pub fn plot(&mut self) -> Plot {
         self.shown = Some(self.measurements.len());
         (self.sweep.plot)(&self.scenario, &self.runs, &self.measurements)
     }
 }
 
-/// The scenario of a run with twice the time, if its limit has ended it and the budget allows.
+/// Returns the run's scenario with twice the time, if the time limit has ended the run and the
+/// budget allows another.
 fn extended(world: &dyn World, first_limit: Time) -> Option<Scenario> {
     let scenario = world.scenario();
     let is_affordable = world.events() <= MAX_EXTENDED_EVENTS

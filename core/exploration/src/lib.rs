@@ -1,7 +1,7 @@
-//! Code that makes many runs: the counterexample search with its shrinker, parameter sweeps, the
+//! Explores many runs: the counterexample search with its shrinker, parameter sweeps, the
 //! exhaustive adversary, and the tasks that divide such work into jobs.
 //!
-//! It names no system, and no system depends on it.
+//! This crate names no system, and no system depends on it.
 //!
 //! This crate is internal: programs use `quorumscope_core`.
 

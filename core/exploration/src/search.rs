@@ -69,16 +69,16 @@ pub struct Search {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Finding {
-    /// Its number in the search, from 0.
+    /// The number of the run in the search, counted from 0.
     pub run: u64,
-    /// Its scenario.
+    /// The scenario of the run.
     pub scenario: Scenario,
-    /// The property.
+    /// The violated property.
     pub property: &'static Property,
 }
 
 impl Search {
-    /// A search for any violation, within the faults that the system claims to tolerate.
+    /// Creates a search for any violation, within the faults that the system claims to tolerate.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
         Self {
@@ -127,14 +127,14 @@ impl Search {
         Ok(shrinking.counterexample())
     }
 
-    /// [`Self::run`] without the shrinking.
+    /// Like [`Self::run`], but without the shrinking. Adds what the runs covered to `coverage`.
     pub fn first_finding(&self, runs: u64, coverage: &mut Coverage) -> Option<Finding> {
         let trial =
             |number| Trial::new(self, number).finish(runs - number * RUNS_PER_TRIAL, coverage);
         (0..runs.div_ceil(RUNS_PER_TRIAL)).find_map(trial)
     }
 
-    /// A translated sentence on the settings that [`Self::against`] has applied, if any.
+    /// Returns a translated sentence about the settings that [`Self::against`] has applied, if any.
     #[must_use]
     pub fn describe_setup(&self) -> Option<String> {
         (!self.setup.is_empty()).then(|| {
@@ -145,13 +145,15 @@ impl Search {
         })
     }
 
-    /// Whether the scenario's own script is within the fault model; if not, it is left out.
+    /// Returns whether the scenario's own script is within the fault model. If it is not, the
+    /// search leaves it out.
     #[must_use]
     pub fn keeps_script(&self) -> bool {
         self.faults.admits(&self.scenario)
     }
 
-    /// The search as a JSON document: `scenario`, `faults`, `property` and `guaranteed_only`.
+    /// Returns the search as a JSON document with the fields `scenario`, `faults`, `property` and
+    /// `guaranteed_only`.
     #[must_use]
     pub fn to_value(&self) -> Value {
         json!({ "scenario": self.scenario.canonical(), "faults": self.faults.to_value(),
@@ -166,23 +168,23 @@ impl Search {
     pub fn from_value(document: &Value) -> Result<Self, Problem> {
         let from = Field::new(document, "").object()?;
         from.only(&["scenario", "faults", "property", "guaranteed_only"])?;
-        let scenario = from.or("scenario", Scenario::default(), |it| {
-            Scenario::from_value(it.value)
+        let scenario = from.or("scenario", Scenario::default(), |field| {
+            Scenario::from_value(field.value)
         })?;
         let mut search = Self::new(&scenario);
         if let Some(faults) = from.get("faults") {
             search.faults.read(faults, &scenario)?;
         }
-        if let Some(name) = from.get("property").filter(|it| !it.is_null()) {
+        if let Some(name) = from.get("property").filter(|field| !field.is_null()) {
             search.property = Some(property(&name, &scenario)?);
         }
-        search.guaranteed_only = from.or("guaranteed_only", false, |it| it.flag())?;
+        search.guaranteed_only = from.or("guaranteed_only", false, |field| field.flag())?;
         Ok(search)
     }
 }
 
 impl Finding {
-    /// The finding as a JSON document, to pass it between threads or workers.
+    /// Returns the finding as a JSON document, which can be passed between threads or workers.
     #[must_use]
     pub fn to_value(&self) -> Value {
         json!({ "run": self.run, "scenario": self.scenario.canonical(),
@@ -206,8 +208,8 @@ impl Finding {
 
 fn property(name: &Field<'_>, scenario: &Scenario) -> Result<&'static Property, Problem> {
     let all = || scenario.properties();
-    let known = name.name(text!("property"), all().map(|it| it.name))?;
-    let found = all().find(|it| it.name == known);
+    let known = name.name(text!("property"), all().map(|property| property.name))?;
+    let found = all().find(|property| property.name == known);
     found.ok_or_else(|| name.must_be("a text"))
 }
 

@@ -34,24 +34,25 @@ use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
-/// The most fields that one sweep varies.
+/// The maximum number of fields that one sweep varies.
 pub(crate) const MAX_FIELDS: usize = 4;
 
-/// The most combinations of values.
+/// The maximum number of combinations of values.
 pub(crate) const MAX_CELLS: u64 = 100_000;
 
-/// The most seeds for each combination.
+/// The maximum number of seeds for each combination.
 pub const MAX_SEEDS: u64 = 1_000_000;
 
-/// The most runs of one sweep.
+/// The maximum number of runs in one sweep.
 pub const MAX_RUNS: u64 = 100_000_000;
 
-/// The most characters of a title.
+/// The maximum length of a title, in characters.
 const MAX_TITLE: usize = 120;
 /// The number of seeds if none is given.
 pub const DEFAULT_SEEDS: u64 = 20;
 
-/// Whether a run violates a property. A cell has the mean of its runs, not their median.
+/// The metric that says whether a run violates a property. A cell shows the mean of its runs, not
+/// their median.
 pub const VIOLATIONS: Metric = Metric {
     name: "violations",
     title: "Runs with a violation",
@@ -76,7 +77,7 @@ pub struct Varied {
     pub field: SweepField,
     /// The values as they were written, such as `60..400:20`.
     pub text: String,
-    /// The values, in that order.
+    /// The parsed values, in the order in which they were written.
     pub values: Vec<Value>,
 }
 
@@ -121,8 +122,8 @@ impl Sweep {
             varied,
             systems,
             seeds: from.or("seeds", DEFAULT_SEEDS, seeds)?,
-            metrics: from.or("metrics", known.clone(), |it| metrics(it, &known))?,
-            title: from.or("title", String::new(), |it| title(&it))?,
+            metrics: from.or("metrics", known.clone(), |field| metrics(field, &known))?,
+            title: from.or("title", String::new(), |field| title(&field))?,
             scenario,
             base,
         };
@@ -138,6 +139,8 @@ impl Sweep {
         Self::new(&Scenario::from_value(&document["scenario"])?, document)
     }
 
+    /// Checks that the sweep is within its size limits, and that at least one cell is a valid
+    /// scenario.
     fn check(&self) -> Result<(), Problem> {
         let cells = self.cells();
         if cells > MAX_CELLS {
@@ -172,7 +175,8 @@ impl Sweep {
         Err(Problem::new("seeds", message))
     }
 
-    /// The sweep as a JSON document: `scenario`, `vary`, `seeds` and `metrics`.
+    /// Returns the sweep as a JSON document with the fields `scenario`, `vary`, `seeds` and
+    /// `metrics`.
     #[must_use]
     pub fn to_value(&self) -> Value {
         let one = |varied: &Varied| json!({ "field": varied.field.path, "values": varied.text });
@@ -182,67 +186,68 @@ impl Sweep {
             "metrics": metrics })
     }
 
-    /// The title that was given for its chart.
+    /// Returns the title that was given for the sweep's chart, if any.
     #[must_use]
     pub fn title(&self) -> Option<&str> {
-        Some(self.title.as_str()).filter(|it| !it.is_empty())
+        Some(self.title.as_str()).filter(|title| !title.is_empty())
     }
 
-    /// What must be said beside a metric's values, if processing is free in all runs.
+    /// Returns the caveat to show beside a metric's values. Only throughput has one, if processing
+    /// is free in all runs.
     #[must_use]
     pub fn caveat(&self, metric: &Metric) -> Option<&'static str> {
         let is_varied = self
             .varied
             .iter()
-            .any(|it| it.field.standard_path() == PROCESSING);
+            .any(|varied| varied.field.standard_path() == PROCESSING);
         let applies = metric.name == THROUGHPUT.name && !is_varied;
         applies.then(|| throughput_caveat(self.cell(0).as_ref().unwrap_or(&self.scenario)))?
     }
 
-    /// The scenario that is varied.
+    /// Returns the scenario that is varied.
     #[must_use]
     pub const fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// The varied fields; there is at least one.
+    /// Returns the varied fields, of which there is at least one.
     #[must_use]
     pub fn varied(&self) -> &[Varied] {
         &self.varied
     }
 
-    /// The systems that run: those of a varied `protocol`, or else the scenario's.
+    /// Returns the systems that run: those of a varied `protocol`, or else the scenario's own.
     #[must_use]
     pub fn systems(&self) -> &[&'static Spec] {
         &self.systems
     }
 
-    /// The number of seeds for each cell.
+    /// Returns the number of seeds for each cell.
     #[must_use]
     pub const fn seeds(&self) -> u64 {
         self.seeds
     }
 
-    /// What is measured in each run.
+    /// Returns the metrics that are measured in each run.
     #[must_use]
     pub fn metrics(&self) -> &[&'static Metric] {
         &self.metrics
     }
 
-    /// The number of combinations of values.
+    /// Returns the number of combinations of values.
     #[must_use]
     pub fn cells(&self) -> u64 {
-        let counts = self.varied.iter().map(|it| it.values.len() as u64);
+        let counts = self.varied.iter().map(|varied| varied.values.len() as u64);
         counts.product()
     }
 
-    /// The number of runs.
+    /// Returns the total number of runs.
     #[must_use]
     pub fn runs(&self) -> u64 {
         self.cells() * self.seeds
     }
 
-    /// The value of each varied field in a cell.
+    /// Returns the value of each varied field in a cell.
     #[must_use]
     pub fn values(&self, cell: u64) -> Vec<&Value> {
         let mut stride = self.cells();
@@ -255,13 +260,13 @@ impl Sweep {
         values
     }
 
-    /// The seed of a run: the scenario's own, plus the number of the repetition.
+    /// Returns the seed of a run: the scenario's own seed, plus the number of the repetition.
     #[must_use]
     pub const fn seed(&self, run: u64) -> u64 {
         (self.scenario.seed + run % self.seeds) & MAX_WHOLE.unsigned_abs()
     }
 
-    /// The scenario of a cell, with the first seed.
+    /// Builds the scenario of a cell, with the first seed.
     ///
     /// # Errors
     /// Gives the reason why this combination is not a valid scenario.
@@ -269,9 +274,11 @@ impl Sweep {
         let mut document = self.base.clone();
         let mut changes: Vec<_> = self.varied.iter().zip(self.values(cell)).collect();
         changes.sort_by_key(|(varied, _)| varied.field.parameter);
-        let named = changes.extract_if(.., |it| it.0.field.is_protocol()).next();
-        let index =
-            named.and_then(|(varied, value)| varied.values.iter().position(|it| it == value));
+        let named = changes
+            .extract_if(.., |change| change.0.field.is_protocol())
+            .next();
+        let index = named
+            .and_then(|(varied, value)| varied.values.iter().position(|listed| listed == value));
         let system = self.systems[index.unwrap_or(0)];
         let mut other = None;
         if system != self.scenario.spec {
@@ -283,7 +290,7 @@ impl Sweep {
             // A name such as `timeout` stands for another field in another system.
             let theirs = other
                 .as_ref()
-                .map(|it| SweepField::find(it, &field.path))
+                .map(|theirs| SweepField::find(theirs, &field.path))
                 .transpose();
             let theirs = theirs.map_err(|why| Problem::new("", why))?;
             fields.push((theirs.unwrap_or_else(|| field.clone()), value));
@@ -305,7 +312,7 @@ impl Sweep {
         Ok(scenario)
     }
 
-    /// The scenario of a run.
+    /// Builds the scenario of a run.
     ///
     /// # Errors
     /// Fails as [`Self::cell`] does.
@@ -327,20 +334,21 @@ impl Sweep {
     }
 }
 
-/// Whether `f` is varied, so that a setting which tells the algorithm of it must follow.
+/// Returns whether the number of traitors `f` is varied. A setting that tells the algorithm about
+/// `f` must then follow it.
 fn varies_traitors(varied: &[Varied]) -> bool {
     varied
         .iter()
-        .any(|it| it.field.parameter == Some(LinkParameter::Byzantine))
+        .any(|entry| entry.field.parameter == Some(LinkParameter::Byzantine))
 }
 
-/// A system's own way to measure a metric.
+/// Returns a system's own version of a metric, which has the same name and unit.
 fn metric_in(spec: &Spec, metric: &Metric) -> Option<&'static Metric> {
     registry::system(spec.name)
         .metrics()
         .iter()
         .copied()
-        .find(|it| it.name == metric.name && it.unit == metric.unit)
+        .find(|own| own.name == metric.name && own.unit == metric.unit)
 }
 
 fn title(field: &Field<'_>) -> Result<String, Problem> {
@@ -356,6 +364,7 @@ fn title(field: &Field<'_>) -> Result<String, Problem> {
     }
 }
 
+/// Reads the list `vary` of a sweep's document.
 fn varied(list: Field<'_>, scenario: &Scenario) -> Result<Vec<Varied>, Problem> {
     let refuse = |message: String| Problem::new("vary", message);
     let mut all: Vec<Varied> = Vec::new();
@@ -367,7 +376,7 @@ fn varied(list: Field<'_>, scenario: &Scenario) -> Result<Vec<Varied>, Problem> 
         if all.iter().any(|other| other.field.is_same(&field)) {
             return Err(refuse(t!("{name} is varied twice", name = quoted(path))));
         }
-        let text = entry.or("values", field.suggested.as_str(), |it| it.text())?;
+        let text = entry.or("values", field.suggested.as_str(), |values| values.text())?;
         let values = values::parse(text).map_err(|message| refuse(format!("{path}: {message}")))?;
         let text = text.trim().to_owned();
         all.push(Varied {
@@ -376,7 +385,7 @@ fn varied(list: Field<'_>, scenario: &Scenario) -> Result<Vec<Varied>, Problem> 
             values,
         });
     }
-    // The second field has the lines of a chart.
+    // The second field gives the lines of a chart, so the protocol goes there.
     if all.len() == 2 && all[0].field.is_protocol() {
         all.reverse();
     }
@@ -393,9 +402,9 @@ fn metrics(list: Field<'_>, known: &[&'static Metric]) -> Result<Vec<&'static Me
     let mut chosen: Vec<&'static Metric> = Vec::new();
     for entry in list.list(MAX_METRICS)? {
         let entry = Field::new(entry.value, "metrics");
-        let name = entry.name(text!("metric"), known().map(|it| it.name))?;
-        if chosen.iter().all(|it| it.name != name) {
-            chosen.extend(known().find(|it| it.name == name));
+        let name = entry.name(text!("metric"), known().map(|metric| metric.name))?;
+        if chosen.iter().all(|metric| metric.name != name) {
+            chosen.extend(known().find(|metric| metric.name == name));
         }
     }
     Ok(chosen)

@@ -1,5 +1,7 @@
-//! Tasks that consist of numbered, independent jobs. A task and its results are JSON, so that the
-//! page and its Web Workers can share the jobs in any way.
+//! Divides searches and sweeps into tasks that consist of numbered, independent jobs.
+//!
+//! A task and its results are JSON, and a job's result depends only on the task and the job's
+//! number. The page and its Web Workers can therefore share the jobs in any way.
 
 use crate::search::{Coverage, RUNS_PER_TRIAL, Search, Trial};
 use crate::sweep::{Execution, Row, Sweep};
@@ -28,10 +30,11 @@ pub fn read(kind: &str, document: &Value) -> Result<Task, Problem> {
     }
 }
 
-/// A task for work that cannot be divided. `start` makes a [`Job`] that goes on after each result,
-/// and job `n` of the task gives the `n`-th of those, from 0.
+/// Makes a task from work that cannot be divided. `start` creates a [`Job`] that continues after
+/// each result, and job `n` of the task returns its `n`-th result, counted from 0.
 ///
-/// Asked for in order, each job continues the one before. Any other repeats the earlier ones first.
+/// If jobs are requested in order, each continues the one before. Otherwise the earlier jobs are
+/// repeated first.
 pub fn sequence(start: impl Fn() -> Job + 'static) -> Task {
     let shared = Rc::new((start, RefCell::new(None::<(u64, Job)>)));
     Box::new(move |number| {
@@ -48,7 +51,8 @@ pub fn sequence(start: impl Fn() -> Job + 'static) -> Task {
     })
 }
 
-/// Each job is a [`Trial`]. Its result has a `coverage`, and a `finding` or `null`.
+/// Makes a task in which each job is a [`Trial`]. A job's result has a `coverage`, and a `finding`
+/// or `null`.
 fn trials(search: Search) -> Task {
     Box::new(move |number| {
         let mut trial = Trial::new(&search, number);
@@ -57,15 +61,15 @@ fn trials(search: Search) -> Task {
             let Poll::Ready(finding) = trial.advance(&mut coverage) else {
                 return None;
             };
-            let finding = finding.map(|it| it.to_value());
+            let finding = finding.map(|found| found.to_value());
             let is_done = finding.is_some() || coverage.runs >= RUNS_PER_TRIAL;
             is_done.then(|| json!({ "coverage": coverage, "finding": finding }))
         })
     })
 }
 
-/// Each job is a run, and its result a [`Row`]. All cells get one seed before any gets the next, so
-/// that a whole chart is there early.
+/// Makes a task in which each job is a run, and its result a [`Row`]. All cells get one seed before
+/// any gets the next, so that a whole chart appears early.
 fn runs(sweep: Sweep) -> Task {
     let sweep = Rc::new(sweep);
     Box::new(move |number| {

@@ -1,8 +1,12 @@
-//! A trial that aims its faults at what a program's runs show, such as its busiest sender.
+//! Makes the runs of an *aimed* trial, which targets its faults at what earlier runs of a user's
+//! program have shown, such as the busiest sender.
 //!
 //! The bugs of consensus protocols need several faults at the right nodes and moments, which random
-//! moves rarely hit. A run is deterministic, so a script that extends an earlier one meets the same
-//! leader at the same time.
+//! changes rarely hit. But a run is deterministic, so a script that extends an earlier one meets
+//! the same leader at the same time.
+//!
+//! An aimed trial first tries a few classic attacks by traitors, then the scripts in `tactics`, and
+//! finally further seeds for a traitor's program.
 
 mod tactics;
 mod traffic;
@@ -36,13 +40,13 @@ pub(super) struct Aimed {
     attacks: &'static [&'static Behaviour],
     /// The run of each tactic so far; `None` if it did not apply.
     seen: Vec<Option<Seen>>,
-    /// How many of the [`DRAWS`] it has made, after the tactics.
+    /// How many of the [`DRAWS`] have been made, after the tactics.
     drawn: u16,
 }
 
 impl Aimed {
-    /// The aimed runs of the trial with this number, if it has any: the first, the third, and then
-    /// every fourth.
+    /// Prepares the aimed runs of the trial with this number, if it has any. The first trial has
+    /// them, then the third, and from there every fourth.
     pub(super) fn of(mut base: Scenario, faults: FaultModel, trial: u64) -> Option<Self> {
         let is_due = trial == 0 || trial % 4 == 2;
         if !(is_due && base.spec.is_programmable() && base.script.is_empty()) {
@@ -77,7 +81,8 @@ impl Aimed {
         })
     }
 
-    /// The scenario of the next attack, or tactic that applies, whose run [`Self::observe`] must then see.
+    /// Returns the scenario of the next attack, or of the next tactic that applies. The caller must
+    /// then pass its run to [`Self::observe`].
     pub(super) fn next(&mut self) -> Option<Scenario> {
         if let Some(behaviour) = self.attacks.split_off_first() {
             return Some(self.attack(self.scale.choice, behaviour));
@@ -102,7 +107,8 @@ impl Aimed {
         Some(scenario)
     }
 
-    /// The scenario whose only faults are traitors, from the server `first` on.
+    /// Returns a scenario whose only faults are traitors with this behaviour, from the server
+    /// `first` on.
     fn attack(&self, first: u16, behaviour: &Behaviour) -> Scenario {
         let mut scenario = self.base.clone();
         programs::observe_all(&mut scenario);
@@ -112,14 +118,14 @@ impl Aimed {
         scenario
     }
 
-    /// Notes the recorded run of the last scenario.
+    /// Takes note of the traffic in the recorded run of the last scenario.
     pub(super) fn observe(&mut self, world: &dyn World) {
         if let Some(Some(seen)) = self.seen.last_mut() {
             seen.traffic = Traffic::of(world);
         }
     }
 
-    /// The scenario of a plan, unless the system or the fault model rejects it.
+    /// Builds the scenario of a plan. Returns `None` if the system or the fault model rejects it.
     fn scenario(&self, plan: &PlannedFaults) -> Option<Scenario> {
         let mut scenario = self.base.clone();
         programs::keep_updating(&mut scenario, !plan.updates_stop);

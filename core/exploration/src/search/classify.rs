@@ -1,4 +1,8 @@
-//! Decides which violations are counterexamples.
+//! Decides which violations count as counterexamples.
+//!
+//! Not every violation is news, because a protocol promises its properties only under assumptions.
+//! A violation counts if the correct protocol guarantees the property under the run's faults, or if
+//! the user has asked for it. The `Basis` records which reason applies.
 
 use super::{FaultModel, Search, execute};
 use quorumscope_engine::base::quorum::Quorums;
@@ -52,6 +56,7 @@ impl Claims {
         self.defaults.quorums()
     }
 
+    /// Returns whether the system claims any property, and guarantees all of them under `faults`.
     pub(super) fn all_hold(&self, faults: &FaultAssumptions) -> bool {
         let mut all = self.properties.iter();
         !self.properties.is_empty() && all.all(|property| self.basis(property, faults).is_some())
@@ -62,7 +67,8 @@ impl Claims {
         all.any(|property| self.basis(property, faults).is_some())
     }
 
-    /// Whether the correct protocol guarantees a property: `given` does not see removed rules.
+    /// Returns the basis on which the correct protocol guarantees a property under `faults`, if it
+    /// does. A property's `guarantee` does not see removed rules.
     fn basis(&self, property: &Property, faults: &FaultAssumptions) -> Option<Basis> {
         if (property.guarantee)(faults).is_guaranteed() {
             return Some(Basis::Guaranteed);
@@ -75,8 +81,8 @@ impl Claims {
     }
 }
 
-/// The violated property of a finished run that has the strongest `Basis`. Ties go to the earliest
-/// violation, then to the most severe.
+/// Returns the violated property of a finished run that has the strongest `Basis`. Ties go to the
+/// earliest violation, then to the most severe.
 pub(super) fn violation(search: &Search, world: &dyn World) -> Option<(&'static Property, Basis)> {
     let violated = world.properties().iter().filter(|status| !status.holds());
     let wanted = |name| search.property.is_none_or(|property| property.name == name);
@@ -90,7 +96,8 @@ pub(super) fn violation(search: &Search, world: &dyn World) -> Option<(&'static 
     judged.min_by_key(|(_, basis)| *basis)
 }
 
-/// Why the violation of this property in a finished run is a counterexample, if there is one.
+/// Returns why the violation of `property` in a finished run is a counterexample. Returns `None` if
+/// the property holds, or if its violation does not count.
 pub(super) fn basis(search: &Search, world: &dyn World, property: &Property) -> Option<Basis> {
     if !violates(world, property) {
         return None;
@@ -104,7 +111,10 @@ pub(super) fn basis(search: &Search, world: &dyn World, property: &Property) -> 
             .any(FaultInjection::corrupts_all_messages);
     let given = claims.basis(property, &FaultAssumptions::of(world));
     let basis = given.filter(|_| !voids_guarantees).or_else(|| {
-        let is_claimed = claims.properties.iter().any(|it| it.name == property.name);
+        let is_claimed = claims
+            .properties
+            .iter()
+            .any(|claimed| claimed.name == property.name);
         let is_beyond = || !FaultModel::tolerated(scenario).admits(scenario);
         let claims_nothing = || {
             Claims::of(&Scenario::of(scenario.spec))
@@ -125,8 +135,8 @@ fn violates(world: &dyn World, property: &Property) -> bool {
     all.any(|status| status.promise.name == property.name && !status.holds())
 }
 
-/// Whether the scenario removes a protocol rule, but violates the property even with the rule
-/// restored, possibly in a slightly longer run.
+/// Returns whether the scenario removes a protocol rule, but violates the property even with the
+/// rule restored, possibly in a slightly longer run.
 fn fails_with_rule(search: &Search, scenario: &Scenario, property: &Property) -> bool {
     removable::removed(&scenario.settings).is_some_and(|_| {
         let mut correct = scenario.clone();

@@ -1,4 +1,7 @@
-//! What the runs of a search have covered: the meaning of "no counterexample found".
+//! Counts what the runs of a search have covered.
+//!
+//! "No counterexample found" means little if no run had a crash or changed its leader. The coverage
+//! therefore says which faults occurred, which rules applied and which properties were checked.
 
 use super::triggers::Triggers;
 use super::{FaultClass, Search};
@@ -7,7 +10,8 @@ use quorumscope_engine::text::template::list;
 use quorumscope_engine::world::World;
 use serde::{Deserialize, Serialize};
 
-/// Numbers of runs. The coverage of several trials is the sum of theirs, in any order.
+/// Counts of the runs in which something occurred. The coverage of several trials is the sum of
+/// their coverages, in any order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Coverage {
@@ -37,6 +41,7 @@ fn add(sums: &mut Vec<u64>, counts: impl Iterator<Item = u64>) {
 }
 
 impl Coverage {
+    /// Adds one finished run to the counts.
     pub(super) fn record(&mut self, world: &dyn World, reached: &Triggers) {
         let scenario = world.scenario();
         self.runs += 1;
@@ -76,7 +81,7 @@ impl Coverage {
         add(&mut self.violated, other.violated.iter().copied());
     }
 
-    /// What the runs covered and what they did not, in translated sentences.
+    /// Describes what the runs covered and what they did not, in translated sentences.
     #[must_use]
     pub fn describe(&self, search: &Search) -> Vec<String> {
         let spec = search.scenario.spec;
@@ -88,11 +93,13 @@ impl Coverage {
         let changes = changes.map(|runs| counted(t!("leader changes"), runs));
         let properties = |counts: &[u64], wanted: fn(u64) -> bool| {
             let all = search.scenario.properties().zip(counts);
-            let all = all.filter(|(it, _)| search.property.is_none_or(|one| one.name == it.name));
+            let all = all.filter(|(property, _)| {
+                search.property.is_none_or(|one| one.name == property.name)
+            });
             let all = all.filter(|(_, runs)| wanted(**runs));
-            all.map(|(it, runs)| match runs {
-                0 => spec.property_title(it.name),
-                _ => counted(&spec.property_title(it.name), *runs),
+            all.map(|(property, runs)| match runs {
+                0 => spec.property_title(property.name),
+                _ => counted(&spec.property_title(property.name), *runs),
             })
             .collect::<Vec<_>>()
         };
@@ -108,9 +115,10 @@ impl Coverage {
         let allowed = FaultClass::ALL.iter().zip(&self.faults);
         let absent =
             allowed.filter(|(class, runs)| **runs == 0 && search.faults.limit(**class) > 0);
-        add_line(absent.map(|(it, _)| it.noun().into()).collect(), |some| {
-            t!("The fault model allows {some}, but no run had any.", some)
-        });
+        add_line(
+            absent.map(|(class, _)| class.noun().into()).collect(),
+            |some| t!("The fault model allows {some}, but no run had any.", some),
+        );
         add_line(properties(&self.checked, |runs| runs > 0), |some| {
             t!("Runs that checked {some}.", some)
         });
@@ -125,7 +133,7 @@ impl Coverage {
         });
         add_line(
             unused
-                .map(|(it, _)| spec.rule_term(it.name).into())
+                .map(|(rule, _)| spec.rule_term(rule.name).into())
                 .collect(),
             |some| t!("Rules that never applied: {some}.", some),
         );

@@ -1,5 +1,8 @@
-//! Finds the step at which skipping a removed protocol rule (an `Omission`) causes a violation, by
-//! replaying the run with the rule restored at different points.
+//! Finds the step at which a removed protocol rule makes the difference to a counterexample.
+//!
+//! A run with a removed rule may skip that rule many times, and most of these *omissions* do no
+//! harm. To find the decisive one, the run is replayed with the rule restored after a given number
+//! of omissions. A binary search gives the least number with which the violation still occurs.
 
 use super::MAX_STEPS;
 use quorumscope_engine::analysis::causality::cone;
@@ -24,8 +27,11 @@ pub(super) struct Omission {
     pub(super) text: String,
 }
 
-/// The `Omission` of a finished, recorded run after which restoring the rule no longer prevents the
-/// violation. `violation` is the event of the violation; `None` for liveness.
+/// Returns the omission in a finished, recorded run after which restoring the rule no longer
+/// prevents the violation.
+///
+/// `template` describes an omission. `violation` is the event of the violation, or `None` for a
+/// liveness property.
 pub(super) fn omission(
     run: &Rc<dyn World>,
     template: &'static str,
@@ -47,19 +53,21 @@ pub(super) fn omission(
     Some(first.unwrap_or(decisive).clone())
 }
 
-/// For a rule that cannot be restored during a run: the last omission that happened before the
-/// violation.
+/// Returns the last omission in the causal past of the violation. This is the fallback for a rule
+/// that cannot be restored during a run.
 fn latest_cause<'a>(
     run: &dyn World,
     all: &'a [Omission],
     violation: Option<&Event>,
 ) -> Option<&'a Omission> {
     let past = cone(&run.event_log().events, violation?.cause, run.nodes())?.past;
-    all.iter()
-        .rfind(|it| past[it.node.index()].is_some_and(|(last, _)| it.event.id <= last))
+    all.iter().rfind(|omission| {
+        past[omission.node.index()].is_some_and(|(last, _)| omission.event.id <= last)
+    })
 }
 
-/// The steps at which correct nodes skip the removed rule, up to time `until` and event `last`.
+/// Returns the steps at which correct nodes skip the removed rule, up to the time `until` and the
+/// event `last`.
 fn omissions(
     run: &Rc<dyn World>,
     template: &'static str,
@@ -76,21 +84,24 @@ fn omissions(
         }
         let step = &events[event_index(events, first)..event_index(events, replay.events())];
         for (node, text) in probe.sentences.take() {
-            let event = step.iter().find(|it| it.node == node).or(step.first());
+            let event = step
+                .iter()
+                .find(|event| event.node == node)
+                .or(step.first());
             all.extend(event.cloned().map(|event| Omission { event, node, text }));
         }
     }
     all
 }
 
-/// Whether the violation remains if the rule is restored after this many omissions.
+/// Returns whether the violation remains if the rule is restored after `count` omissions.
 fn violates(run: &Rc<dyn World>, count: usize, property: &Property, witness: &Witness) -> bool {
     let (_, mut replay) = Replay::open(run, count, None);
     replay.run_until(Time::NEVER, MAX_STEPS);
     let statuses = replay.properties().iter();
     let own = statuses.filter(|status| status.promise.name == property.name);
     own.flat_map(|status| status.witnesses.iter())
-        .any(|it| it.sequence == witness.sequence)
+        .any(|found| found.sequence == witness.sequence)
 }
 
 /// Observes a replay, and restores the removed rule after it has been skipped a given number of

@@ -10,16 +10,17 @@ use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::{Value, json};
 
-/// Whether elections can be forced: the system accepts leader commands, the fault model allows
-/// delays and partitions, and latency does not depend on regions.
+/// Returns whether elections can be forced: the system accepts leader commands, the fault model
+/// allows delays and partitions, and latency does not depend on regions.
 pub(super) fn is_applicable(scenario: &Scenario, faults: &FaultModel) -> bool {
     let needed = [FaultClass::Delays, FaultClass::Partitions];
     scenario.spec.uses.commands
-        && needed.iter().all(|it| faults.limit(*it) > 0)
+        && needed.iter().all(|class| faults.limit(*class) > 0)
         && !matches!(scenario.latency, Latency::Regions(_))
 }
 
-/// A short scenario with the settings of `given`, mostly on three servers if those allow it.
+/// Draws a short scenario of forced elections with the settings of `given`. Most draws use three
+/// servers, if the settings allow that.
 pub(super) fn draw(given: &Scenario, faults: &FaultModel, rng: &mut TrialRng) -> Option<Scenario> {
     let reconfigures = faults.limit(FaultClass::Membership) > 0;
     let hop = given.latency.p999().0.div_ceil(3000).max(2);
@@ -54,10 +55,10 @@ pub(super) fn draw(given: &Scenario, faults: &FaultModel, rng: &mut TrialRng) ->
     })
 }
 
-/// Two clients can have requests pending at different leaders.
+/// The number of clients. Two clients can have requests pending at different leaders.
 const CLIENTS: u16 = 2;
 
-/// A script in the making. Times are milliseconds.
+/// A script of elections that is being built. Times are in milliseconds.
 struct ElectionSchedule<'a> {
     rng: &'a mut TrialRng,
     servers: u16,
@@ -112,7 +113,8 @@ impl ElectionSchedule<'_> {
     fn give_work(&mut self, leader: u16) {
         if let Some(count) = self.members.filter(|_| !self.rng.one_in(4)) {
             let changed = self.any_server();
-            let members = (0..self.servers).filter(|it| (*it < count) != (*it == changed));
+            let members =
+                (0..self.servers).filter(|server| (*server < count) != (*server == changed));
             let action = json!({ "at_ms": self.now + self.hop, "do": "members", "node": leader,
                 "members": members.collect::<Vec<_>>() });
             return self.script.push(action);
@@ -129,12 +131,14 @@ impl ElectionSchedule<'_> {
     /// Partitions the leader off, alone or with at most half of the servers. Clients reach both
     /// sides.
     fn partition(&mut self, leader: u16, end: u64) {
-        let others = (0..self.servers).filter(|it| *it != leader).collect();
+        let others = (0..self.servers)
+            .filter(|server| *server != leader)
+            .collect();
         let some = 1 + self.rng.index((self.servers / 2).into());
         let count = self.rng.choose([0, some]);
         let companions = self.rng.sample(others, count);
         let (near, far): (Vec<u16>, Vec<u16>) =
-            (0..self.servers).partition(|it| *it == leader || companions.contains(it));
+            (0..self.servers).partition(|server| *server == leader || companions.contains(server));
         if !far.is_empty() {
             self.script.push(
                 json!({ "at_ms": self.now, "until_ms": end, "do": "partition", "groups": [near, far] }),

@@ -1,4 +1,9 @@
-//! Explains a counterexample: the few steps that lead to its violation, in order.
+//! Explains a counterexample as the few steps that lead to its violation.
+//!
+//! The steps are picked from the recorded run: the script's actions, the last changes of leader,
+//! the requests involved, the last rules applied, and the step at which a removed rule would have
+//! acted. They are also added to the scenario as notes, so that the scenario carries its own
+//! explanation.
 
 use super::{decisive, execute};
 use quorumscope_engine::analysis::operations::Operations;
@@ -18,7 +23,8 @@ use quorumscope_engine::trace::{Event, EventId, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 use std::rc::Rc;
 
-/// How many leader changes, and how many rules before the violation, are listed at most.
+/// The maximum number of leader changes that are listed. `MAX_RULES` limits the rules before the
+/// violation.
 const MAX_LEADERS: usize = 4;
 const MAX_RULES: usize = 2;
 
@@ -43,11 +49,11 @@ pub struct Counterexample {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Step {
-    /// When it happens.
+    /// When the step happens.
     pub at: Time,
     /// What happens, in one sentence.
     pub text: String,
-    /// Its event in the run; a violation that is decided at the end has none.
+    /// The step's event in the run. A violation that is found only at the end has no event.
     pub event: Option<EventId>,
     /// The node that skips the removed rule, if this is the step at which it would have acted.
     pub skipped_by: Option<NodeId>,
@@ -86,7 +92,7 @@ impl Counterexample {
         }
     }
 
-    /// The step at which the removed rule would have acted.
+    /// Returns the step at which the removed rule would have acted.
     #[must_use]
     pub fn omission(&self) -> Option<&Step> {
         self.steps.iter().find(|step| step.skipped_by.is_some())
@@ -113,10 +119,12 @@ pub(super) fn explain_run(
     rule: Option<&RemovableRule>,
 ) -> Counterexample {
     let mut statuses = world.properties().iter().enumerate();
-    let status = statuses.find(|(_, it)| it.promise.name == property.name);
+    let status = statuses.find(|(_, status)| status.promise.name == property.name);
     let title = scenario.spec.property_title(property.name);
-    let violation = status.and_then(|(index, it)| Some((index, it.witnesses.first()?)));
-    let steps = violation.map_or(Vec::new(), |(index, it)| steps(world, index, it, rule));
+    let violation = status.and_then(|(index, status)| Some((index, status.witnesses.first()?)));
+    let steps = violation.map_or(Vec::new(), |(index, witness)| {
+        steps(world, index, witness, rule)
+    });
     let given = FaultAssumptions::of(&**world).guarantee(property);
     let title = match removable::removed(&scenario.settings) {
         Some(_) => t!(
@@ -128,12 +136,14 @@ pub(super) fn explain_run(
     Counterexample {
         scenario: annotated(scenario, &title, &steps),
         property,
-        at: violation.map_or(Time::ZERO, |(_, it)| it.at),
+        at: violation.map_or(Time::ZERO, |(_, witness)| witness.at),
         steps,
         reason: given.why_not().map(String::from),
     }
 }
 
+/// Returns the scenario with a title, and with the steps as its notes. If there are too many notes,
+/// the earliest are dropped.
 fn annotated(scenario: &Scenario, title: &str, steps: &[Step]) -> Scenario {
     let clipped = |text: &str, most| text.chars().take(most).collect::<String>();
     let mut notes: Vec<(Time, String, bool)> = Vec::new();
@@ -163,7 +173,7 @@ fn annotated(scenario: &Scenario, title: &str, steps: &[Step]) -> Scenario {
     annotated
 }
 
-/// The steps that lead to a violation of the property with this index.
+/// Returns the steps that lead to a violation of the property at `index`.
 fn steps(
     world: &Rc<dyn World>,
     index: usize,
@@ -175,20 +185,25 @@ fn steps(
     let violation = world.event_log().events.iter().find(is_violation);
     let mut steps = background(&**world, witness, violation);
     steps.extend(state_changes(&**world, witness));
-    let template = rule.map(|rule| rule.omission).filter(|it| !it.is_empty());
-    let omission =
-        template.and_then(|it| decisive::omission(world, it, property, witness, violation));
-    if let Some(it) = omission {
+    let template = rule
+        .map(|rule| rule.omission)
+        .filter(|template| !template.is_empty());
+    let omission = template
+        .and_then(|template| decisive::omission(world, template, property, witness, violation));
+    if let Some(decisive_step) = omission {
         // The rules that nodes cite at this instant describe the correct protocol.
         let misleads = |event: &Event| {
-            matches!(event.kind, EventKind::RuleApplied(..)) && event.at == it.event.at
+            matches!(event.kind, EventKind::RuleApplied(..)) && event.at == decisive_step.event.at
         };
         let event = |step: &Step| world.event_log().event(step.event?);
         steps.retain(|step| !event(step).is_some_and(misleads));
-        let text = t!("The removed rule would act here. {some}", some = it.text);
+        let text = t!(
+            "The removed rule would act here. {some}",
+            some = decisive_step.text
+        );
         steps.push(Step {
-            skipped_by: Some(it.node),
-            ..Step::of(&it.event, text)
+            skipped_by: Some(decisive_step.node),
+            ..Step::of(&decisive_step.event, text)
         });
     }
     steps.sort_by_key(|step| step.event);
@@ -203,7 +218,7 @@ fn steps(
     steps
 }
 
-/// What the servers of a user's program showed before a violation.
+/// Returns steps for what the servers of a user's program showed before a violation.
 fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
     let system = world.scenario().spec.programmable;
     let changes = system.map_or(Vec::new(), |system| (system.story)(world, witness.at));
@@ -211,12 +226,15 @@ fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
     let step = |(at, node, text)| {
         let later = &events[events.partition_point(|event| event.at < at)..];
         let now = later.iter().take_while(|event| event.at == at);
-        Some(Step::of(now.filter(|it| it.node == node).last()?, text))
+        Some(Step::of(
+            now.filter(|event| event.node == node).last()?,
+            text,
+        ))
     };
     changes.into_iter().filter_map(step).collect()
 }
 
-/// The context of a violation: the script's actions, the last leader changes, the requests
+/// Returns the context of a violation: the script's actions, the last leader changes, the requests
 /// involved, the contradicted decision, and the last protocol rules applied.
 fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -> Vec<Step> {
     let log = world.event_log();
@@ -272,8 +290,9 @@ fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -
         .collect()
 }
 
-/// The earlier decision that a violation contradicts: the first execution of the same log slot, or
-/// else a final state, such as committed, that another involved node has reached.
+/// Finds and describes the earlier decision that a violation contradicts: the first execution of
+/// the same log slot, or else a final state, such as committed, that another involved node has
+/// reached.
 fn contradicted<'a>(
     world: &'a dyn World,
     witness: &Witness,
@@ -331,6 +350,7 @@ fn contradicted<'a>(
     })
 }
 
+/// Returns whether a witness mentions the operation `op`.
 fn names(witness: &Witness, op: Op) -> bool {
     let op = op.to_string();
     witness.values.contains(&op) || witness.says.split([' ', ',']).any(|word| word == op)

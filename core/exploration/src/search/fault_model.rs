@@ -1,4 +1,8 @@
-//! The fault model of a search: which faults it may inject, and into how many nodes.
+//! Defines the fault model of a search: which faults it may inject, and into how many nodes.
+//!
+//! A model has one limit for each `FaultClass`. By default, the limits are what the system claims
+//! to tolerate, so that any violation within them is worth reporting. The search and the shrinker
+//! check their scripts against the model with `FaultModel::admits`.
 
 use super::classify::Claims;
 use quorumscope_engine::base::json::Field;
@@ -64,26 +68,26 @@ impl FaultClass {
             Self::Delays => ("delays", text!("Delays and reordering")),
             Self::Duplication => ("duplication", text!("Message duplication")),
             Self::Partitions => ("partitions", text!("Network partitions")),
-            // Not a system: a class of faults.
+            // Not a system: "clocks" here is a class of faults.
             Self::Clocks => ("clocks", text!("Clock faults")),
             Self::Membership => ("membership", text!("Membership changes")),
             Self::Pauses => ("pauses", text!("Process pauses")),
         }
     }
 
-    /// Its name in documents and on the command line.
+    /// Returns the class's name in documents and on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         self.names().0
     }
 
-    /// Its translated label.
+    /// Returns the class's translated label.
     #[must_use]
     pub fn title(self) -> &'static str {
         t(self.names().1)
     }
 
-    /// Its translated name within a sentence.
+    /// Returns the class's translated name for use within a sentence.
     pub(super) fn noun(self) -> &'static str {
         match self {
             Self::Crashes => t!("crashes"),
@@ -99,18 +103,21 @@ impl FaultClass {
         }
     }
 
-    /// Whether its limit is a number of nodes; otherwise 1 allows it and 0 does not.
+    /// Returns whether the class's limit is a number of nodes. For other classes, 1 allows the
+    /// faults and 0 forbids them.
     #[must_use]
     pub const fn is_counted(self) -> bool {
         matches!(self, Self::Crashes | Self::Byzantine | Self::StateLoss)
     }
 
-    /// Whether it makes a counterexample hard to follow, so that a search tries it last.
+    /// Returns whether the class makes a counterexample hard to follow, so that a search tries it
+    /// last.
     pub(super) const fn is_complex(self) -> bool {
         matches!(self, Self::Clocks | Self::Membership)
     }
 
-    /// Its highest limit in a scenario; 0 if the system has no such fault.
+    /// Returns the highest limit that the class can have in a scenario, which is 0 if the system
+    /// has no such fault.
     #[must_use]
     pub fn max_limit(self, scenario: &Scenario) -> u16 {
         match self {
@@ -122,7 +129,7 @@ impl FaultClass {
         }
     }
 
-    /// The class of a script action; `None` if it is no fault.
+    /// Returns the class of a script action, or `None` if the action is not a fault.
     pub(super) fn of(action: &FaultInjection) -> Option<Self> {
         let args = &action.args;
         Some(match (action.fault.name, action.fault.family) {
@@ -149,9 +156,9 @@ impl FaultClass {
     /// as part of the crash.
     pub(super) fn within(action: &FaultInjection, scenario: &Scenario) -> Option<Self> {
         let end = action.at + Span::from_ms(1);
-        let crashes_sender = |it: &FaultInjection| {
-            (it.at, it.fault.name) == (end, names::CRASH)
-                && it.args.node("node") == action.args.node("from")
+        let crashes_sender = |other: &FaultInjection| {
+            (other.at, other.fault.name) == (end, names::CRASH)
+                && other.args.node("node") == action.args.node("from")
         };
         let is_brief_cut = action.fault.name == names::CUT
             && action.until == Some(end)
@@ -167,12 +174,13 @@ pub struct FaultModel {
 }
 
 impl FaultModel {
-    /// What a system claims to tolerate, derived from the guarantees of its properties.
+    /// Returns the model of what a system claims to tolerate, derived from the guarantees of its
+    /// properties.
     ///
     /// The model allows as many Byzantine nodes as all guarantees tolerate, crashes of a minority,
     /// and each other fault class under which some guarantee remains. No node loses persistent
-    /// state. Only a user's program is paused: the built-in systems meet the same as delays and early
-    /// timeouts.
+    /// state. Only a user's program is paused, because for the built-in systems a pause amounts to
+    /// delays and early timeouts.
     #[must_use]
     pub fn tolerated(scenario: &Scenario) -> Self {
         if scenario.spec.is_programmable() {
@@ -225,7 +233,7 @@ impl FaultModel {
         model
     }
 
-    /// The least model that admits a scenario's script.
+    /// Returns the smallest model that admits a scenario's script.
     #[must_use]
     pub fn needed(scenario: &Scenario) -> Self {
         let mut model = Self::default();
@@ -253,7 +261,7 @@ impl FaultModel {
         model
     }
 
-    /// The limit of a class: a number of nodes, or 1 if it is allowed.
+    /// Returns the limit of a class: a number of nodes, or 1 if the class is allowed.
     #[must_use]
     pub const fn limit(&self, class: FaultClass) -> u16 {
         self.limits[class as usize]
@@ -264,15 +272,15 @@ impl FaultModel {
         self.limits[class as usize] = limit;
     }
 
-    /// This model without clock faults and membership changes.
+    /// Returns this model without clock faults and membership changes.
     pub(super) fn simple(mut self) -> Self {
-        for &class in FaultClass::ALL.iter().filter(|it| it.is_complex()) {
+        for &class in FaultClass::ALL.iter().filter(|class| class.is_complex()) {
             self.set(class, 0);
         }
         self
     }
 
-    /// Whether a scenario's script stays within this model.
+    /// Returns whether a scenario's script stays within this model.
     #[must_use]
     pub fn admits(&self, scenario: &Scenario) -> bool {
         let mut needed = Self::needed(scenario).limits;
@@ -283,10 +291,12 @@ impl FaultModel {
         needed.iter().zip(self.limits).all(|(is, most)| *is <= most)
     }
 
-    /// The allowed faults, as a translated list.
+    /// Describes the allowed faults as a translated list.
     #[must_use]
     pub fn describe(&self) -> String {
-        let allowed = FaultClass::ALL.iter().filter(|it| self.limit(**it) > 0);
+        let allowed = FaultClass::ALL
+            .iter()
+            .filter(|class| self.limit(**class) > 0);
         let allowed: Vec<String> = allowed.map(|class| self.phrase(*class)).collect();
         if allowed.is_empty() {
             t!("no faults").into()
@@ -295,7 +305,7 @@ impl FaultModel {
         }
     }
 
-    /// A sentence for each allowed class that a search cannot inject into a scenario.
+    /// Returns a sentence for each allowed class that a search cannot inject into a scenario.
     #[must_use]
     pub fn warnings(&self, scenario: &Scenario) -> Vec<String> {
         let is_idle = self.limit(FaultClass::Byzantine) > 0 && scenario.spec.behaviours.is_empty();
@@ -320,7 +330,7 @@ impl FaultModel {
         }
     }
 
-    /// The model as a JSON object, with a number or a boolean for each class.
+    /// Returns the model as a JSON object, with a number or a boolean for each class.
     #[must_use]
     pub fn to_value(&self) -> Value {
         let entry = |class: &FaultClass| {

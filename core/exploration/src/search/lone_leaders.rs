@@ -11,7 +11,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 
-/// The views of one schedule that have faults. The next one decides.
+/// The number of views in one schedule that have faults. The view after them decides.
 const FAULTY_VIEWS: usize = 3;
 
 /// The schedules of one trial.
@@ -25,18 +25,20 @@ pub(super) struct LoneLeaders {
     schedule: Option<LoneLeaderSchedule>,
 }
 
+// A schedule that grows by one view with each run.
 #[derive(Debug)]
 struct LoneLeaderSchedule {
     /// The kind of message that only the leader and the traitor receive.
     lost: &'static str,
     /// The traitor and its behaviour.
     traitor: (u16, &'static str),
-    /// The views that its runs have reached.
+    /// The views that the schedule's runs have reached.
     views: Vec<View>,
 }
 
 impl LoneLeaders {
-    /// The schedules for a scenario with leaders and clients, if links may fail and a server lie.
+    /// Prepares the schedules for a scenario with leaders and clients. Returns `None` unless links
+    /// may fail and a server may lie.
     pub(super) fn of(given: &Scenario, faults: FaultModel) -> Option<Self> {
         let is_applicable = given.spec.decision.is_some()
             && given.clients() > 0
@@ -49,12 +51,14 @@ impl LoneLeaders {
         })
     }
 
-    /// The scenario of the next run, which [`Self::observe`] must then see.
+    /// Returns the scenario of the next run. The caller must then pass that run to
+    /// [`Self::observe`].
     pub(super) fn draw(&mut self, given: &Scenario, rng: &mut TrialRng) -> Option<Scenario> {
         if self.schedule.is_none()
             && let Some(lost) = rng.pick(&self.kinds)
         {
-            // It is the last to lead, so the views with faults have correct leaders.
+            // The traitor is the last server to lead, so the views with faults have correct
+            // leaders.
             let traitor = (given.servers() - 1, views::any_behaviour(given, rng)?);
             let views = vec![View::default()];
             self.schedule = Some(LoneLeaderSchedule {
@@ -71,7 +75,7 @@ impl LoneLeaders {
         scenario.filter(|scenario| self.faults.admits(scenario))
     }
 
-    /// Extends the schedule by the view that followed its faults, or ends it.
+    /// Extends the schedule by the view that followed its faults in this run, or ends the schedule.
     pub(super) fn observe(&mut self, world: &dyn World) {
         if self.kinds.is_empty() {
             self.kinds = NormalCase::of(world).map_or(Vec::new(), |normal| normal.kinds);
@@ -92,7 +96,7 @@ impl LoneLeaderSchedule {
             let successor = (view.leader + 1) % servers;
             let mut cuts = vec![json!({ "from": view.leader, "to": successor })];
             if index == 0 {
-                // Without the first client's request, it proposes that of the second.
+                // Without the first client's request, the successor proposes the second client's.
                 cuts.push(json!({ "from": servers, "to": successor }));
             }
             let others = (0..servers).filter(|node| ![view.leader, traitor].contains(node));

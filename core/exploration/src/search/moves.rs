@@ -1,4 +1,9 @@
-//! The moves of a search: each places one fault or request at a [`Trigger`].
+//! Defines the moves of a search. Each move places one fault or request at a [`Trigger`], which is
+//! an event of an earlier run.
+//!
+//! A move draws its details, such as its victim and its duration, and returns script actions as
+//! JSON. The draws favour the trigger's own node, its peer and the leader, so that the fault is
+//! likely to affect what the protocol is doing at that moment.
 
 use super::FaultClass;
 use super::rng::TrialRng;
@@ -13,7 +18,7 @@ use serde_json::{Value, json};
 /// A move: its fault class, if any, and the function that generates its script actions.
 pub(super) type Move = (Option<FaultClass>, fn(&mut Placement<'_>) -> Vec<Value>);
 
-/// All moves. One that is listed twice is drawn twice as often.
+/// All ordinary moves. A move that is listed twice is drawn twice as often.
 pub(super) const ALL: &[Move] = &[
     (Some(FaultClass::Crashes), crash),
     (Some(FaultClass::Crashes), crash),
@@ -62,13 +67,13 @@ pub(super) struct Placement<'a> {
 }
 
 impl Placement<'_> {
-    /// A random start in milliseconds: just before the trigger event, so that the fault affects its
-    /// messages, or just after it.
+    /// Draws a start time in milliseconds: just before the trigger event, so that the fault affects
+    /// its messages, or just after it.
     fn start(&mut self) -> u64 {
         self.trigger.at.0 / 1000 + self.rng.between(0, 1)
     }
 
-    /// An action that lasts for [`Self::span`].
+    /// Gives an action a start, and an end after [`Self::span`].
     fn lasting(&mut self, mut action: Value) -> Vec<Value> {
         let start = self.start();
         action["at_ms"] = start.into();
@@ -76,7 +81,8 @@ impl Placement<'_> {
         vec![action]
     }
 
-    /// An action on messages: those of the trigger's instant, or all for a while.
+    /// Completes an action on messages, usually limited to the trigger's kind. The action covers
+    /// either the trigger's instant or a longer period.
     fn on_messages(&mut self, mut action: Value) -> Vec<Value> {
         if let Some(kind) = self.trigger.kind.filter(|_| !self.rng.one_in(4)) {
             action["kinds"] = json!([kind]);
@@ -96,7 +102,7 @@ impl Placement<'_> {
         self.rng.index(self.scenario.servers().into()) as u16
     }
 
-    /// The server to harm: mostly the trigger's own, its peer or the leader.
+    /// Draws the server to harm, which is usually the trigger's node, its peer or the leader.
     fn victim(&mut self) -> u16 {
         let Trigger { node, peer, .. } = self.trigger;
         let choices = [Some(node), Some(node), peer, self.trigger.leader, None];
@@ -106,35 +112,37 @@ impl Placement<'_> {
         }
     }
 
-    /// The recipient of the trigger's message, any server, or `null` for all.
+    /// Draws a recipient: that of the trigger's message, any server, or `null` for all.
     fn recipient(&mut self) -> Value {
         let any = self.any_server();
         let peer = self.trigger.peer.map_or(any, |peer| peer.0);
         let chosen = self.rng.choose([Some(peer), Some(peer), Some(any), None]);
-        chosen.filter(|it| *it != self.trigger.node.0).into()
+        chosen
+            .filter(|recipient| *recipient != self.trigger.node.0)
+            .into()
     }
 
     fn other_servers(&self, node: u16) -> Vec<u16> {
         let all = 0..self.scenario.servers();
-        all.filter(|it| *it != node).collect()
+        all.filter(|server| *server != node).collect()
     }
 
-    /// A random partition. The victim is alone, or its side has about a quorum of servers, or the
-    /// complement of a quorum.
+    /// Draws the two groups of a partition. The victim is alone, or its side has about a quorum of
+    /// servers, or the complement of a quorum.
     fn sides(&mut self) -> Value {
         let victim = self.victim();
         let servers = usize::from(self.scenario.servers());
         let quorums = self.scenario.quorums();
-        let quorum = quorums.map_or(servers / 2 + 1, |it| it.quorum as usize);
+        let quorum = quorums.map_or(servers / 2 + 1, |sizes| sizes.quorum as usize);
         let rest = servers.saturating_sub(quorum);
         let size = self.rng.choose([1, rest, quorum.saturating_sub(1), quorum]);
         let others = self.other_servers(victim);
         let mut near = self
             .rng
             .sample(others, size.clamp(1, servers.max(2) - 1) - 1);
-        near.insert(near.partition_point(|it| *it < victim), victim);
+        near.insert(near.partition_point(|server| *server < victim), victim);
         let mut far = self.other_servers(victim);
-        far.retain(|it| !near.contains(it));
+        far.retain(|server| !near.contains(server));
         let clients = self.scenario.servers()..self.scenario.total_nodes();
         for client in clients.filter(|_| !self.scenario.spec.is_programmable()) {
             // A client in no group reaches both.
@@ -148,6 +156,7 @@ impl Placement<'_> {
     }
 }
 
+/// Crashes a server, and usually restarts it later.
 fn crash(placement: &mut Placement<'_>) -> Vec<Value> {
     let node = placement.victim();
     let start = placement.start();
@@ -196,6 +205,7 @@ fn lose_state(placement: &mut Placement<'_>) -> Vec<Value> {
     ]
 }
 
+/// Makes a server Byzantine, with a random behaviour and random parameters for it.
 fn corrupt(placement: &mut Placement<'_>) -> Vec<Value> {
     let all = placement.scenario.spec.behaviours.iter().copied();
     // The `puppet` behaviour needs interactive input.
@@ -227,7 +237,7 @@ fn corrupt(placement: &mut Placement<'_>) -> Vec<Value> {
             ParameterType::Kinds => json!([placement
                 .rng
                 .pick(placement.scenario.spec.kinds)
-                .map(|it| it.name)]),
+                .map(|kind| kind.name)]),
             ParameterType::Choice(names) => placement.rng.pick(names).into(),
             ParameterType::Span | ParameterType::Period => placement.length().into(),
             _ => continue,
@@ -294,7 +304,8 @@ fn time_out(placement: &mut Placement<'_>) -> Vec<Value> {
     ]
 }
 
-/// A user's program resumes as it would under Node.js, and a built-in system either way.
+/// Pauses a server. On resuming, a user's program handles its timers first, as it would under
+/// Node.js. A built-in system may resume either way.
 fn pause(placement: &mut Placement<'_>) -> Vec<Value> {
     let timers_first = placement.scenario.spec.is_programmable() || placement.rng.one_in(2);
     let mut action = json!({ "do": "pause", "node": placement.victim() });
@@ -310,6 +321,7 @@ fn duplicate(placement: &mut Placement<'_>) -> Vec<Value> {
     placement.on_messages(json!({ "do": "duplicate", "from": from, "within_ms": within }))
 }
 
+/// Sets a server's clock to a wrong time, or makes the clock drift.
 fn change_clock(placement: &mut Placement<'_>) -> Vec<Value> {
     let node = placement.victim();
     if placement.scenario.spec.uses.clock && placement.rng.one_in(2) {
@@ -324,7 +336,7 @@ fn change_clock(placement: &mut Placement<'_>) -> Vec<Value> {
     placement.lasting(json!({ "do": "drift", "node": node, "ppm": ppm }))
 }
 
-/// Asks the leader for a cluster without one or two servers, or with all.
+/// Asks the leader to hand over, or to change the members to all servers or all but one or two.
 fn change_members(placement: &mut Placement<'_>) -> Vec<Value> {
     let start = placement.start();
     let servers = placement.scenario.servers();
@@ -349,6 +361,7 @@ fn request(placement: &mut Placement<'_>) -> Vec<Value> {
     ]
 }
 
+/// Performs one of the system's own actions, with random arguments.
 fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
     let spec = placement.scenario.spec;
     let membership = &placement.scenario.membership;
@@ -363,8 +376,8 @@ fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
         action[parameter.name] = match parameter.value_type {
             ParameterType::Node(among) => {
                 let eligible = membership.matching(among);
-                let eligible = eligible.filter(|it| {
-                    parameter.name != "node" || placement.scenario.lets_perform(own, *it)
+                let eligible = eligible.filter(|node| {
+                    parameter.name != "node" || placement.scenario.lets_perform(own, *node)
                 });
                 json!(placement.rng.pick(&eligible.collect::<Vec<_>>()))
             }

@@ -1,4 +1,7 @@
-//! How a search treats the user's program: its declared fault model, and the length of its runs.
+//! Adapts a search to a user's program.
+//!
+//! A program's guarantees are not known, so its fault model comes from what its settings claim to
+//! tolerate. Its runs must also last long enough after the final fault for liveness to be checked.
 
 use super::{FaultClass, FaultModel};
 use quorumscope_engine::base::time::{Span, Time};
@@ -16,7 +19,7 @@ pub(super) const EVENT_COST: u64 = 500;
 /// The time between a client's probes.
 pub(super) const PROBE_INTERVAL: Span = Span::from_ms(1000);
 
-/// The faults that the program claims to tolerate.
+/// Returns the faults that the program claims to tolerate.
 pub(super) fn tolerated(scenario: &Scenario) -> FaultModel {
     use FaultClass::{Byzantine, Crashes, Delays, Duplication, Loss, Partitions, Pauses};
     let mut model = FaultModel::default();
@@ -37,19 +40,21 @@ pub(super) fn tolerated(scenario: &Scenario) -> FaultModel {
     model
 }
 
-/// If the program may assume that no message is lost, the most that a search may delay one. Such a
-/// program never resends, so a longer delay would outlast its fault and the settling time.
+/// Returns the most that a search may delay a message, if the program may assume that no message is
+/// lost.
+///
+/// Such a program never resends, so a longer delay would outlast its fault and the settling time.
 pub(super) fn reliable_links(scenario: &Scenario) -> Option<Span> {
     (scenario.spec.programmable?.reliable_links)(scenario)
 }
 
-/// Whether the scenario has a program that claims to tolerate Byzantine servers.
+/// Returns whether the scenario has a program that claims to tolerate Byzantine servers.
 pub(super) fn tolerates_traitors(scenario: &Scenario) -> bool {
     let system = scenario.spec.programmable;
     system.is_some_and(|system| (system.tolerates_traitors)(&scenario.settings))
 }
 
-/// The behaviour that runs the traitor's file, if the code has one.
+/// Returns the behaviour that runs the traitor's file, if the user's code has such a file.
 pub(super) fn written_traitor(scenario: &Scenario) -> Option<&'static Behaviour> {
     let code = scenario.code()?;
     code.files()
@@ -87,7 +92,8 @@ pub(super) fn add_traitors(
     }
 }
 
-/// About how long the workload lasts, with two round trips for each request; at most the whole run.
+/// Estimates how long the workload lasts, with two round trips for each request. The estimate is
+/// capped at the length of the run.
 pub(super) fn busy_period(scenario: &Scenario) -> Span {
     let each =
         scenario.workload.span(GAP.name).unwrap_or_default() + scenario.latency.p999().times(4);
@@ -101,7 +107,8 @@ pub(super) fn busy_period(scenario: &Scenario) -> Span {
         .max(PROBE_INTERVAL)
 }
 
-/// The time after the last fault within which a settled probe ends, so that liveness is checked.
+/// Returns the time that a run needs after its last fault, so that a probe of the settled system
+/// ends and liveness is checked.
 pub(super) fn settling_time(scenario: &Scenario) -> Span {
     let system = scenario.spec.programmable;
     system.map_or(Span::ZERO, |system| {
@@ -116,14 +123,16 @@ pub(super) fn set_workload(scenario: &mut Scenario, name: &'static str, value: V
     let ignored = ignored::inputs(&changed);
     if ignored
         .iter()
-        .all(|it| it.path.strip_prefix("workload.") != Some(name))
+        .all(|input| input.path.strip_prefix("workload.") != Some(name))
     {
         *scenario = changed;
     }
 }
 
-/// Decides whether updates go on to the end. If they do, a later one can repair the loss of an
-/// earlier one; if not, nothing shows that the program still accepts them. So a search tries both.
+/// Sets whether updates go on to the end of the run.
+///
+/// If they do, a later update can repair the loss of an earlier one. If they do not, nothing shows
+/// that the program still accepts updates. A search therefore tries both.
 pub(super) fn keep_updating(scenario: &mut Scenario, keeps_updating: bool) {
     let probes = if keeps_updating { "all" } else { "reads" };
     set_workload(scenario, "probes", Value::Name(probes));

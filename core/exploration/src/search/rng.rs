@@ -1,4 +1,4 @@
-//! The random choices of one trial: counter-based, like those of a run.
+//! Makes the random choices of one trial. The generator is counter-based, like that of a run.
 
 use quorumscope_engine::base::rng::{below, mix};
 
@@ -17,34 +17,34 @@ impl TrialRng {
         }
     }
 
-    /// A number from `min` to `max`, inclusive.
+    /// Draws a number from `min` to `max`, inclusive.
     pub(super) fn between(&mut self, min: u64, max: u64) -> u64 {
         self.count += 1;
         let bits = mix(self.key ^ mix(self.count));
         min + below(bits, max.saturating_sub(min) + 1)
     }
 
-    /// An index into a list of this length; 0 if it is empty.
+    /// Draws an index into a list of this length. Returns 0 if the list is empty.
     pub(super) fn index(&mut self, length: usize) -> usize {
         self.between(0, length.saturating_sub(1) as u64) as usize
     }
 
-    /// True with a probability of one in `times`.
+    /// Returns `true` with a probability of one in `times`.
     pub(super) fn one_in(&mut self, times: u64) -> bool {
         self.between(1, times) == 1
     }
 
-    /// One of a fixed number of choices.
+    /// Draws one of a fixed number of choices.
     pub(super) fn choose<T: Copy, const COUNT: usize>(&mut self, choices: [T; COUNT]) -> T {
         choices[self.index(COUNT)]
     }
 
-    /// One item of a list, unless it is empty.
+    /// Draws an item from a list. Returns `None` if the list is empty.
     pub(super) fn pick<T: Copy>(&mut self, items: &[T]) -> Option<T> {
         items.get(self.index(items.len())).copied()
     }
 
-    /// `count` of these items, in ascending order.
+    /// Draws `count` of the items, and keeps their order.
     pub(super) fn sample(&mut self, mut items: Vec<u16>, count: usize) -> Vec<u16> {
         while items.len() > count {
             items.remove(self.index(items.len()));

@@ -1,10 +1,14 @@
-//! A short second search, for a better counterexample than one that has been shrunk.
+//! Runs a short second search for a better counterexample, after the first has been shrunk.
+//!
+//! The shrinker narrows the original search, for example to simple faults or to guaranteed
+//! properties, and this module runs it for a bounded number of runs.
 
 use super::{Coverage, Finding, RUNS_PER_TRIAL, Search, Trial};
 use std::ops::Range;
 use std::task::Poll;
 
-/// The most runs; fewer if runs like the first finding would take more than [`MAX_EVENTS`].
+/// The maximum number of runs. There are fewer if runs like the first finding would take more than
+/// [`MAX_EVENTS`] in total.
 const MAX_RUNS: u64 = 1024;
 const MAX_EVENTS: u64 = 4_000_000;
 
@@ -29,12 +33,12 @@ impl SecondSearch {
         }
     }
 
-    /// Whether it has made all its runs.
+    /// Returns whether the search has made all its runs.
     pub(super) fn is_over(&self) -> bool {
         self.runs.is_empty()
     }
 
-    /// Does a slice of its next run, and returns the outcome once that is over.
+    /// Executes a slice of the current run. Once that run is over, returns its finding, if any.
     pub(super) fn advance(&mut self) -> Poll<Option<Finding>> {
         let outcome = self.trial.advance(&mut Coverage::default());
         if outcome.is_ready() {

@@ -1,11 +1,14 @@
 //! Gives a scenario the settings under which its removed rule matters.
+//!
+//! Some rules make no difference with the default settings, so a removable rule can declare a
+//! *setup*: a partial scenario in JSON. Fields that the user has set are never overwritten.
 
 use quorumscope_engine::model::removable::RemovableRule;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::Value;
 
-/// Applies each field of the rule's setup that the scenario leaves at its default and can take.
-/// Returns those fields, as `settings.no_op = false`.
+/// Applies each field of the rule's setup that the scenario leaves at its default and can accept.
+/// Returns those fields in the form `settings.no_op = false`.
 pub(super) fn apply(scenario: &mut Scenario, rule: &RemovableRule) -> Vec<String> {
     let setup: Value = rule.setup.parse().unwrap_or_default();
     // A setup with a script is meant for interactive use, and its settings suit only that script.
@@ -19,12 +22,16 @@ pub(super) fn apply(scenario: &mut Scenario, rule: &RemovableRule) -> Vec<String
     // Two passes, because a field may become valid only after another is set.
     for (path, value) in fields.iter().chain(&fields) {
         let mut document = scenario.canonical();
-        let field = path.split('.').fold(&mut document, |it, key| &mut it[key]);
+        let field = path
+            .split('.')
+            .fold(&mut document, |object, key| &mut object[key]);
         if !field.is_null() {
             continue;
         }
         field.clone_from(value);
-        if let Some(changed) = (Scenario::from_value(&document).ok()).filter(|it| it != scenario) {
+        if let Some(changed) =
+            (Scenario::from_value(&document).ok()).filter(|parsed| parsed != scenario)
+        {
             *scenario = changed;
             applied.push(format!("{path} = {value}"));
         }
@@ -32,7 +39,7 @@ pub(super) fn apply(scenario: &mut Scenario, rule: &RemovableRule) -> Vec<String
     applied
 }
 
-/// The values in nested objects, by their dotted paths.
+/// Flattens nested objects into their values, each with its dotted path.
 fn leaves(object: &Value) -> Vec<(String, &Value)> {
     let mut all = Vec::new();
     for (key, value) in object.as_object().into_iter().flatten() {

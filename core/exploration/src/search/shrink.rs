@@ -1,8 +1,11 @@
 //! Shrinks a failing run until no further fault, request or node can be removed.
 //!
+//! The shrinker lists simplifications of the best scenario so far, and runs them one by one. A
+//! candidate that still violates the property becomes the new best, and the list is made anew.
+//!
 //! The result is a local minimum: no single simplification keeps the violation, but a shorter
-//! counterexample of another shape may exist. If a [`SecondSearch`] then finds a better
-//! violation, that is shrunk in its place.
+//! counterexample of another shape may exist. If a [`SecondSearch`] then finds a better violation,
+//! that violation is shrunk instead.
 
 use super::classify::{self, Basis};
 use super::second_search::SecondSearch;
@@ -48,7 +51,8 @@ pub struct Shrinking {
     /// Whether the second search is still to come.
     may_search: bool,
     scope: Scope,
-    /// The run in progress, and the candidate that it tries; none for the finding itself.
+    /// The run in progress, and the candidate that it tries. The replay of the finding itself has
+    /// no candidate.
     running: Option<(SlicedRun, Option<Scenario>)>,
     /// The events of the finding's run and of all candidates so far.
     events: u64,
@@ -114,13 +118,13 @@ impl Shrinking {
         self.only_this_finding()
     }
 
-    /// The events of the runs that it has finished, without those of the second search.
+    /// Returns the number of events in the finished runs, not counting the second search.
     #[must_use]
     pub const fn events(&self) -> u64 {
         self.events
     }
 
-    /// The smallest failing run so far, as a finding.
+    /// Returns the smallest failing run so far, as a finding.
     pub(super) fn finding(&self) -> Finding {
         Finding {
             run: self.run(),
@@ -136,31 +140,33 @@ impl Shrinking {
         self
     }
 
-    /// The smallest failing scenario so far.
+    /// Returns the smallest failing scenario so far.
     #[must_use]
     pub const fn best(&self) -> &Scenario {
         &self.best
     }
 
-    /// The property that it violates.
+    /// Returns the property that the scenario violates.
     #[must_use]
     pub const fn property(&self) -> &'static Property {
         self.property
     }
 
-    /// The number of the run that is shrunk, from 0: the finding's, unless a better one followed.
+    /// Returns the number, counted from 0, of the run that is being shrunk. This is the finding's
+    /// run, unless the second search has found a better one.
     #[must_use]
     pub const fn run(&self) -> u64 {
         self.origin.0
     }
 
-    /// A translated label, if theory allows this violation even in the correct protocol.
+    /// Returns a translated label if theory allows this violation even in the correct protocol.
     #[must_use]
     pub fn allowance(&self) -> Option<String> {
         (self.basis != Basis::Guaranteed).then(|| allowance_in(&self.best).into())
     }
 
-    /// Tries one simplification, or one run of the second search; false when none is left.
+    /// Tries one simplification, or one run of the second search. Returns `false` when nothing is
+    /// left to try.
     pub fn step(&mut self) -> bool {
         loop {
             if let Poll::Ready(has_more) = self.advance(&mut |_| ()) {
@@ -199,17 +205,20 @@ impl Shrinking {
         Poll::Ready(true)
     }
 
-    /// Starts the run of the next candidate, unless that is invalid; after the last, searches again.
+    /// Starts the run of the next candidate, unless that candidate is invalid. After the last
+    /// candidate, continues with the second search.
     fn start_next(&mut self) -> Poll<bool> {
         let Some((index, seed)) = self.left.pop() else {
             return self.search_again();
         };
-        let candidate = changed(&self.candidates[index], |it| {
-            it.seed = seed.unwrap_or(it.seed);
+        let candidate = changed(&self.candidates[index], |reseeded| {
+            reseeded.seed = seed.unwrap_or(reseeded.seed);
         });
         // Round-trip through the parser, so that the result is a valid scenario.
         let candidate = Scenario::from_value(&candidate.canonical()).ok();
-        let Some(candidate) = candidate.filter(|it| *it != self.best && self.allows(it)) else {
+        let Some(candidate) =
+            candidate.filter(|parsed| *parsed != self.best && self.allows(parsed))
+        else {
             return Poll::Ready(true);
         };
         self.running = Some((SlicedRun::new(&candidate, false), Some(candidate)));
@@ -224,18 +233,22 @@ impl Shrinking {
         }
     }
 
-    /// The smallest failing scenario so far, with its explanation.
+    /// Returns the smallest failing scenario so far, with its explanation.
     #[must_use]
     pub fn counterexample(&self) -> Counterexample {
         explanation::explain(&self.best, self.property)
     }
 
+    /// Advances the second search. If that finds a better counterexample, shrinking starts again
+    /// from there.
     fn search_again(&mut self) -> Poll<bool> {
         if std::mem::take(&mut self.may_search) {
             let (run, events) = self.origin;
-            self.second = self.narrowed().map(|it| SecondSearch::new(it, run, events));
+            self.second = self
+                .narrowed()
+                .map(|search| SecondSearch::new(search, run, events));
         }
-        let Some(second) = self.second.as_mut().filter(|it| !it.is_over()) else {
+        let Some(second) = self.second.as_mut().filter(|search| !search.is_over()) else {
             return Poll::Ready(false);
         };
         let Some(finding) = ready!(second.advance()) else {
@@ -245,8 +258,9 @@ impl Shrinking {
         Poll::Pending
     }
 
-    /// A narrower search, if a better counterexample may exist: one that violates a guaranteed
-    /// property, uses only simple faults, and concerns the property that the removed rule protects.
+    /// Returns a narrower search, if a better counterexample may exist: one that violates a
+    /// guaranteed property, uses only simple faults, and concerns the property that the removed
+    /// rule protects.
     fn narrowed(&self) -> Option<Search> {
         let mut search = self.search.clone();
         search.guaranteed_only = true;
@@ -261,9 +275,14 @@ impl Shrinking {
         (is_other || !search.faults.admits(&self.best)).then_some(search)
     }
 
-    /// Whether a cluster has become too small to tolerate a fault, and so to show what a rule is for.
+    /// Returns whether a candidate's cluster is too small to tolerate a fault, and so to show what
+    /// the removed rule is for.
     fn is_degenerate(&self, candidate: &Scenario) -> bool {
-        let tolerates = |it: &Scenario| it.quorums().map_or(it.servers() > 1, |it| it.f > 0);
+        let tolerates = |scenario: &Scenario| {
+            scenario
+                .quorums()
+                .map_or(scenario.servers() > 1, |quorums| quorums.f > 0)
+        };
         removable::removed(&candidate.settings).is_some()
             && tolerates(&self.best)
             && !tolerates(candidate)
@@ -282,7 +301,7 @@ impl Shrinking {
         let status = statuses.find(|status| status.promise.name == self.property.name);
         let violated = status
             .and_then(|status| status.witnesses.first())
-            .map(|it| it.at);
+            .map(|witness| witness.at);
         let end = violated.map_or(best.until, |at| Time((at.0 / 100_000 + 3) * 100_000));
         let cost = if best.spec.is_programmable() {
             super::programs::EVENT_COST
@@ -291,19 +310,21 @@ impl Shrinking {
         };
         let events = world.events().max(1) * cost * removals.max(1) as u64;
         let seeds = 1..=(EVENTS_FOR_SEEDS / events).min(MAX_SEEDS);
-        let reseeded = seeds.flat_map(|seed| (0..removals).map(move |it| (it, Some(seed))));
-        let plain = (0..all.len()).map(|it| (it, None));
+        let reseeded = seeds.flat_map(|seed| (0..removals).map(move |index| (index, Some(seed))));
+        let plain = (0..all.len()).map(|index| (index, None));
         self.left = std::iter::once((all.len(), None))
             .chain(plain)
             .chain(reseeded)
             .collect();
         self.left.reverse();
-        all.push(changed(best, |it| it.until = end.min(it.until)));
+        all.push(changed(best, |shorter| {
+            shorter.until = end.min(shorter.until)
+        }));
         self.candidates = all;
     }
 }
 
-/// The label of a violation that theory allows in this scenario.
+/// Returns the label for a violation that theory allows in this scenario.
 pub(super) fn allowance_in(scenario: &Scenario) -> &'static str {
     match removable::removed(&scenario.settings) {
         Some(_) => t!(
@@ -313,7 +334,8 @@ pub(super) fn allowance_in(scenario: &Scenario) -> &'static str {
     }
 }
 
-/// All candidates but an earlier end, and how many of them, from the first, remove something.
+/// Returns all candidates apart from an earlier end, and how many of them remove something. The
+/// removals come first.
 fn simplifications(best: &Scenario, given: &Scenario) -> (Vec<Scenario>, usize) {
     let mut all = without_complex_faults(best);
     all.extend(without_actions(best));
@@ -322,10 +344,10 @@ fn simplifications(best: &Scenario, given: &Scenario) -> (Vec<Scenario>, usize) 
     all.extend(as_given(best, given));
     let removals = all.len();
     all.extend(with_plainer_actions(best));
-    all.push(changed(best, |it| {
-        it.script.sort_by_key(|action| action.at);
+    all.push(changed(best, |candidate| {
+        candidate.script.sort_by_key(|action| action.at);
     }));
-    all.push(changed(best, |it| it.seed = given.seed));
+    all.push(changed(best, |candidate| candidate.seed = given.seed));
     (all, removals)
 }
 
@@ -335,30 +357,34 @@ fn changed(scenario: &Scenario, change: impl FnOnce(&mut Scenario)) -> Scenario 
     changed
 }
 
-/// Candidates without any clock or membership faults, or with one replaced by a forced timeout,
-/// which may have been its only effect.
+/// Returns candidates without any clock or membership faults, or with one such fault replaced by a
+/// forced timeout, which may have been its only effect.
 fn without_complex_faults(scenario: &Scenario) -> Vec<Scenario> {
     let is_complex =
         |action: &FaultInjection| FaultClass::of(action).is_some_and(FaultClass::is_complex);
     let actions = scenario.script.iter().enumerate();
-    let replaced = actions
-        .filter(|(_, it)| is_complex(it))
-        .filter_map(|(index, action)| {
-            let node = action.args.node("to").or(action.args.node("node"))?;
-            let timeout = json!({ "at_ms": action.at.0 / 1000, "do": "time-out", "node": node.0 });
-            let timeout = action_from_value(&timeout, scenario, "").ok()?;
-            Some(changed(scenario, |it| it.script[index] = timeout))
-        });
-    let without = changed(scenario, |it| {
-        it.script.retain(|action| !is_complex(action));
+    let replaced =
+        actions
+            .filter(|(_, action)| is_complex(action))
+            .filter_map(|(index, action)| {
+                let node = action.args.node("to").or(action.args.node("node"))?;
+                let timeout =
+                    json!({ "at_ms": action.at.0 / 1000, "do": "time-out", "node": node.0 });
+                let timeout = action_from_value(&timeout, scenario, "").ok()?;
+                Some(changed(scenario, |candidate| {
+                    candidate.script[index] = timeout
+                }))
+            });
+    let without = changed(scenario, |candidate| {
+        candidate.script.retain(|action| !is_complex(action));
     });
     let all = std::iter::once(without).chain(replaced);
-    all.filter(|it| it != scenario).collect()
+    all.filter(|candidate| candidate != scenario).collect()
 }
 
-/// Candidates that remove a part of the script.
+/// Returns candidates that remove a part of the script.
 fn without_actions(scenario: &Scenario) -> Vec<Scenario> {
-    let without = |range| changed(scenario, |it| drop(it.script.drain(range)));
+    let without = |range| changed(scenario, |candidate| drop(candidate.script.drain(range)));
     removals(scenario.script.len()).map(without).collect()
 }
 
@@ -368,20 +394,25 @@ fn with_fewer_requests(scenario: &Scenario) -> Vec<Scenario> {
     fewer.retain(|count| (0..requests).contains(count));
     fewer.dedup();
     let with = |count| {
-        changed(scenario, |it| {
-            it.workload.0.insert("requests", Value::Number(count));
+        changed(scenario, |candidate| {
+            candidate
+                .workload
+                .0
+                .insert("requests", Value::Number(count));
         })
     };
     fewer.into_iter().map(with).collect()
 }
 
-/// Candidates that remove the second half of a large role, or one of a role's last nodes.
+/// Returns candidates that remove the second half of a large role, or one of a role's last nodes.
 fn without_nodes(scenario: &Scenario) -> Vec<Scenario> {
     let mut all = Vec::new();
     for (role, nodes) in scenario.membership.role_ranges() {
         if nodes.len() > MAX_NODES {
             let half = nodes.clone().rev().take(nodes.len() / 2);
-            all.push(half.fold(scenario.clone(), |it, node| without_node(&it, node)));
+            all.push(half.fold(scenario.clone(), |smaller, node| {
+                without_node(&smaller, node)
+            }));
         }
         if nodes.len() > role.bounds.0.into() {
             let last = nodes.rev().take(MAX_NODES);
@@ -396,7 +427,7 @@ fn without_node(scenario: &Scenario, gone: u16) -> Scenario {
     let gone = NodeId(gone);
     let renumber = |node: &mut NodeId| {
         let stays = *node != gone;
-        if matches!(NodeArgument::decode(*node), NodeArgument::Fixed(it) if it > gone) {
+        if matches!(NodeArgument::decode(*node), NodeArgument::Fixed(fixed) if fixed > gone) {
             node.0 -= 1;
         }
         stays
@@ -418,11 +449,13 @@ fn without_node(scenario: &Scenario, gone: u16) -> Scenario {
             _ => true,
         })
     };
-    changed(scenario, |it| {
-        let role = it.membership.role_index(gone);
-        it.membership = it.membership.with(role, it.membership.count(role) - 1);
-        it.script.retain_mut(keeps);
-        if let Latency::Regions(regions) = &mut it.latency
+    changed(scenario, |candidate| {
+        let role = candidate.membership.role_index(gone);
+        candidate.membership = candidate
+            .membership
+            .with(role, candidate.membership.count(role) - 1);
+        candidate.script.retain_mut(keeps);
+        if let Latency::Regions(regions) = &mut candidate.latency
             && gone.index() < regions.of.len()
         {
             Rc::make_mut(regions).of.remove(gone.index());
@@ -430,7 +463,8 @@ fn without_node(scenario: &Scenario, gone: u16) -> Scenario {
     })
 }
 
-/// Candidates that restore the latency model, or one workload setting, of the user's scenario.
+/// Returns candidates that restore the latency model, or one workload setting, of the user's
+/// scenario.
 fn as_given(scenario: &Scenario, given: &Scenario) -> Vec<Scenario> {
     let parameters = scenario.spec.workload;
     let settings = parameters
@@ -438,11 +472,14 @@ fn as_given(scenario: &Scenario, given: &Scenario) -> Vec<Scenario> {
         .filter(|parameter| parameter.name != "requests");
     let reset = settings.map(|parameter| {
         let value = given.workload.0.get(parameter.name).cloned();
-        changed(scenario, |it| {
-            it.workload = parameter::with(parameters, &it.workload, parameter.name, value);
+        changed(scenario, |candidate| {
+            candidate.workload =
+                parameter::with(parameters, &candidate.workload, parameter.name, value);
         })
     });
-    let latency = changed(scenario, |it| it.latency = given.latency.clone());
+    let latency = changed(scenario, |candidate| {
+        candidate.latency = given.latency.clone()
+    });
     let latency = latency.with_timeouts_following(scenario);
     // Keep regional latencies, which the search never varies, and constant ones, which are
     // simplest.
@@ -452,23 +489,28 @@ fn as_given(scenario: &Scenario, given: &Scenario) -> Vec<Scenario> {
     all.filter(|latency| latency != scenario).collect()
 }
 
-/// Candidates that simplify one action: drop an option, drop its end, or round its times.
+/// Returns candidates that simplify one action: they drop an option, drop its end, or round its
+/// times.
 fn with_plainer_actions(scenario: &Scenario) -> Vec<Scenario> {
     let mut all = Vec::new();
     for (index, action) in scenario.script.iter().enumerate() {
         let mut add = |change: &dyn Fn(&mut FaultInjection)| {
-            all.push(changed(scenario, |it| change(&mut it.script[index])));
+            all.push(changed(scenario, |candidate| {
+                change(&mut candidate.script[index])
+            }));
         };
         for option in ["hold", "one_way", "both"] {
             if action.args.0.contains_key(option) {
-                add(&|it| drop(it.args.0.remove(option)));
+                add(&|edited| drop(edited.args.0.remove(option)));
             }
         }
-        add(&|it| it.until = None);
-        add(&|it| it.at = Time::ZERO);
+        add(&|edited| edited.until = None);
+        add(&|edited| edited.at = Time::ZERO);
         for step in [100_000, 10_000] {
-            add(&|it| it.at = Time(it.at.0 / step * step));
-            add(&|it| it.until = it.until.map(|end| Time(end.0.next_multiple_of(step))));
+            add(&|edited| edited.at = Time(edited.at.0 / step * step));
+            add(&|edited| {
+                edited.until = edited.until.map(|end| Time(end.0.next_multiple_of(step)))
+            });
         }
     }
     all

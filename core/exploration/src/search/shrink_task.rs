@@ -1,4 +1,8 @@
-//! Shrinking as a [task](crate::task), and the explanation of its result in slices.
+//! Runs the shrinking of a counterexample as a [task](crate::task), and explains the result in
+//! slices.
+//!
+//! Each job of the task tries a number of simplifications, and reports the smallest failing run so
+//! far. The caller can therefore show progress, or stop early and still have a result.
 
 use super::sliced_run::SlicedRun;
 use super::{Counterexample, Finding, Search, Shrinking, explanation, shrink};
@@ -21,14 +25,14 @@ pub struct Shrunk {
     pub best: Finding,
     /// How many simplifications were tried.
     pub tries: u64,
-    /// Whether none is left.
+    /// Whether no simplification is left to try.
     pub is_final: bool,
     /// A translated label, if theory allows the violation even in the correct protocol.
     pub allowance: Option<String>,
 }
 
 impl Shrunk {
-    /// The state before the first job.
+    /// Returns the state before the first job.
     #[must_use]
     pub const fn new(best: Finding) -> Self {
         Self {
@@ -55,11 +59,11 @@ impl Shrunk {
     }
 }
 
-/// The document of the task that shrinks a finding of a search.
+/// Returns the document of the task that shrinks a finding of a search.
 #[must_use]
 pub fn shrink_document(search: &Search, finding: &Finding) -> Value {
     json!({ "scenario": search.scenario.canonical(), "search": search.to_value(),
-        "protected": search.protected.map(|it| it.name), "finding": finding.to_value() })
+        "protected": search.protected.map(|property| property.name), "finding": finding.to_value() })
 }
 
 /// Reads a [`shrink_document`]. Each job continues the one before, and gives a [`Shrunk`].
@@ -103,7 +107,7 @@ impl Explaining {
         Self { finding, run }
     }
 
-    /// Executes a short slice; true once the replay is over.
+    /// Executes a short slice. Returns `true` once the replay is over.
     pub fn advance(&mut self) -> bool {
         self.run.advance()
     }

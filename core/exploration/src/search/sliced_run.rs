@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// The number of simulation steps in one slice.
 const SLICE: u64 = 10_000;
-/// The same for the user's program, whose steps can take long.
+/// The number of steps in one slice of a user's program, whose steps can take long.
 const PROGRAM_SLICE: u64 = 4;
 
 /// A run in progress. It ends with its scenario, or after [`MAX_STEPS`].
@@ -28,7 +28,7 @@ impl SlicedRun {
         }
     }
 
-    /// Executes one slice; true once the run is over.
+    /// Executes one slice. Returns `true` once the run is over.
     pub(super) fn advance(&mut self) -> bool {
         let steps = if self.world.scenario().spec.is_programmable() {
             PROGRAM_SLICE.min(self.steps_left)
@@ -39,7 +39,7 @@ impl SlicedRun {
         self.world.run_until(Time::NEVER, steps) || self.steps_left == 0
     }
 
-    /// The run so far.
+    /// Returns the run so far.
     pub(super) fn world(&self) -> &dyn World {
         &*self.world
     }

@@ -1,5 +1,12 @@
-//! A trial of a search: draws a seed, a workload and latencies, then adds faults ("moves") run by
-//! run, each placed at an event of the previous run.
+//! Runs one trial of a search: a short series of related runs.
+//!
+//! A trial draws a seed, a workload and latencies. It then adds faults, called *moves*, run by run,
+//! and places each move at an event of the previous run. A run that shows new kinds or counts of
+//! events is kept as the basis for the next move, and any other run is kept half of the time.
+//!
+//! Some trials use another strategy, for bugs that random moves rarely reach. They draw whole
+//! schedules of elections or views, race a system's own actions against each other, or aim faults
+//! at a user's program.
 
 use super::aimed::Aimed;
 use super::lone_leaders::LoneLeaders;
@@ -28,7 +35,7 @@ use std::task::Poll;
 pub const RUNS_PER_TRIAL: u64 = 16;
 /// The number of initial trials with only simple faults; after them, every second trial is simple.
 const SIMPLE_TRIALS: u64 = 64;
-/// One in this many trials draws pauses, if the fault model allows them.
+/// If the fault model allows pauses, one in this many trials draws them.
 const PAUSING_TRIALS: u64 = 4;
 /// With more moves than this, one is dropped before the next is added.
 const MAX_MOVES: usize = 8;
@@ -37,11 +44,11 @@ const ATTEMPTS: usize = 12;
 /// How long a request is waited for in a system that states no bound.
 const LONGEST_WAIT: Span = Span::from_ms(1_000_000);
 
-/// One trial of a search, which proceeds a run at a time.
+/// A trial of a search, which proceeds one run at a time.
 #[derive(Debug)]
 pub struct Trial {
     search: Search,
-    /// The number of its next run in the search.
+    /// The number, within the search, of the trial's next run.
     run: u64,
     rng: TrialRng,
     /// The scenario without the moves.
@@ -87,20 +94,23 @@ struct AppliedMove {
     actions: Vec<FaultInjection>,
 }
 
-/// These schedules reach few bugs, so they get every eighth trial after the simple ones.
+/// Returns the schedules of lone leaders, if this trial uses them. They reach few bugs, so only
+/// every eighth trial after the simple ones does.
 fn lone_leaders(search: &Search, number: u64, faults: FaultModel) -> Option<LoneLeaders> {
     let is_due = number > SIMPLE_TRIALS && number % 8 == 1 && search.scenario.script.is_empty();
     is_due.then(|| LoneLeaders::of(&search.scenario, faults))?
 }
 
 impl Trial {
-    /// The trial with this number. The first run of all is the scenario itself.
+    /// Prepares the trial with this number, and draws its base scenario and its strategy. The first
+    /// run of trial 0 is the scenario itself.
     #[must_use]
     pub fn new(search: &Search, number: u64) -> Self {
         let mut rng = TrialRng::new(search.scenario.seed, number);
         let mut base = search.scenario.clone();
         if !search.keeps_script() || number > 0 && rng.one_in(2) {
-            base.script.retain(|it| FaultClass::of(it).is_none());
+            base.script
+                .retain(|action| FaultClass::of(action).is_none());
         }
         if number > 0 {
             base.seed = base.seed.wrapping_add(number) & MAX_WHOLE as u64;
@@ -113,7 +123,7 @@ impl Trial {
             ..search.scenario.clone()
         };
         let aimed = Aimed::of(given, faults, number);
-        let allowed = |(class, _): &Move| class.is_none_or(|it| faults.limit(it) > 0);
+        let allowed = |(class, _): &Move| class.is_none_or(|class| faults.limit(class) > 0);
         let mut repertoire: Vec<Move> = moves::ALL.iter().copied().filter(allowed).collect();
         if faults.limit(FaultClass::Partitions) == 0 {
             repertoire.extend(Some(moves::PARTIAL_SEND).filter(allowed));
@@ -169,12 +179,13 @@ impl Trial {
         }
     }
 
-    /// Makes up to `runs` of its [`RUNS_PER_TRIAL`] runs, and stops at the first finding.
+    /// Makes up to `runs` of the trial's [`RUNS_PER_TRIAL`] runs, and stops at the first finding.
     pub fn finish(mut self, runs: u64, coverage: &mut Coverage) -> Option<Finding> {
         (0..runs.min(RUNS_PER_TRIAL)).find_map(|_| self.step(coverage))
     }
 
-    /// Makes its next run, and adds that to the coverage.
+    /// Makes the next run, and adds it to the coverage. Returns a finding if the run is a
+    /// counterexample.
     pub fn step(&mut self, coverage: &mut Coverage) -> Option<Finding> {
         loop {
             if let Poll::Ready(finding) = self.advance(coverage) {
@@ -300,7 +311,8 @@ impl Trial {
         finding(world).or_else(|| finding(&*self.prolonged(world)?))
     }
 
-    /// Records a run's event counts; true if one falls into a logarithmic bucket new to this trial.
+    /// Records a run's event counts. Returns `true` if any count falls into a logarithmic bucket
+    /// that is new to this trial.
     fn is_new(&mut self, reached: &Triggers) -> bool {
         self.seen.resize(reached.counts().count(), 0);
         let mut is_new = false;
@@ -312,7 +324,8 @@ impl Trial {
         is_new
     }
 
-    /// Draws a kind of move, an event and a duration. The event mostly follows the last move's.
+    /// Draws a kind of move, an event and a duration. The event usually comes after that of the
+    /// `last` move.
     fn draw(&mut self, last: Option<&AppliedMove>) -> Option<(Move, Trigger, Span)> {
         let rng = &mut self.rng;
         // Deep bugs need the same fault injected into successive leaders.
@@ -336,8 +349,8 @@ impl Trial {
         Some((rng.pick(&self.repertoire)?, trigger, span))
     }
 
-    /// Whether this trial races many actions, with restarts in between. Early trials race only a
-    /// few.
+    /// Returns whether this trial races many actions, with restarts in between. Early trials race
+    /// only a few.
     const fn is_long_race(&self) -> bool {
         let number = (self.run - 1) / RUNS_PER_TRIAL;
         number >= SIMPLE_TRIALS && !number.is_multiple_of(8)
@@ -368,7 +381,7 @@ impl Trial {
         Some((kind, Trigger { at, ..trigger }, Span::ZERO))
     }
 
-    /// Draws a move; `None` if the system or the fault model rejects it.
+    /// Draws a move to follow `moves`. Returns `None` if the system or the fault model rejects it.
     fn next_move(&mut self, moves: &[AppliedMove]) -> Option<AppliedMove> {
         let (kind, trigger, span) = if self.races {
             self.draw_race(moves.last())?
@@ -398,12 +411,13 @@ impl Trial {
         })
     }
 
-    /// The scenario with these moves, and time for their consequences.
+    /// Returns the base scenario with these moves, extended so that their consequences have time to
+    /// show.
     fn scenario(&self, moves: &[AppliedMove]) -> Scenario {
         let mut scenario = self.base.clone();
         scenario
             .script
-            .extend(moves.iter().flat_map(|it| it.actions.clone()));
+            .extend(moves.iter().flat_map(|applied| applied.actions.clone()));
         if scenario.spec.is_programmable() {
             let quiet = script_end(&scenario).max(Time::ZERO + programs::busy_period(&scenario));
             let end = ceil_to_ms(quiet + programs::settling_time(&scenario));
@@ -458,7 +472,8 @@ fn thin_out(repertoire: &mut Vec<Move>, rng: &mut TrialRng) {
     }
 }
 
-/// The faults that a trial may add. Complex ones that were asked for are tried from the start.
+/// Returns the faults that the trial with this number may add. Complex faults that the user has
+/// asked for are tried from the start.
 fn faults_of(search: &Search, number: u64) -> FaultModel {
     let is_asked_for = |class: &FaultClass| {
         class.is_complex()
@@ -495,7 +510,7 @@ fn shorten(scenario: &mut Scenario, faults: &FaultModel, rng: &mut TrialRng) {
     }
 }
 
-/// When the script's last action begins or ends.
+/// Returns when the script's last action begins or ends.
 fn script_end(scenario: &Scenario) -> Time {
     let ends = scenario
         .script
@@ -504,13 +519,14 @@ fn script_end(scenario: &Scenario) -> Time {
     ends.max().unwrap_or(Time::ZERO)
 }
 
-/// The next whole millisecond that a scenario can have.
+/// Rounds a time up to a whole millisecond, but not beyond the latest time that a scenario can
+/// have.
 fn ceil_to_ms(time: Time) -> Time {
     Time::ZERO + Span::from_ms(time.0.div_ceil(1000).min(MAX_MS as u64))
 }
 
-/// Whether a request has waited for a quarter of the run. That is no verdict: it only chooses the
-/// trials that are worth a longer run.
+/// Returns whether a request has waited for a quarter of the run. This is not a verdict, and only
+/// selects the runs that are worth prolonging.
 fn has_stalled_request(world: &dyn World) -> bool {
     let is_open = |request: &&RequestRecord| request.response.is_none() && request.failed.is_none();
     let long_ago = Time(world.now().0 / 4 * 3);

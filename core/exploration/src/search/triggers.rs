@@ -1,7 +1,8 @@
-//! The moments of a run at which a fault may be decisive, by kind of event.
+//! Collects the *triggers* of a run: the moments at which a fault may be decisive, grouped by kind
+//! of event.
 //!
-//! A trial draws the kind first, so a rare event, such as a vote or a change of leader, is as likely
-//! a target as a heartbeat.
+//! A trial draws the kind first, so a rare event, such as a vote or a change of leader, is as
+//! likely a target as a heartbeat.
 
 use super::rng::TrialRng;
 use quorumscope_engine::base::time::{Span, Time};
@@ -10,21 +11,22 @@ use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::trace::{EventKind, Recipients};
 use quorumscope_engine::world::World;
 
-/// The most events of one kind that are kept.
+/// The maximum number of events that are kept for each kind.
 const MAX_OF_A_KIND: usize = 128;
-/// The most lengths of timers that are kept.
+/// The maximum number of timer lengths that are kept.
 const MAX_TIMERS: usize = 8;
 
 /// An event that a fault can be placed at.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Trigger {
-    /// The index of its kind of event.
+    /// The index of the event's kind in `Triggers::by_kind`.
     pub(super) kind_index: usize,
     pub(super) at: Time,
     pub(super) node: NodeId,
-    /// The other end of its message, or of the message that its node received last.
+    /// The recipient of the event's message, or else the sender of the last message that the node
+    /// received.
     pub(super) peer: Option<NodeId>,
-    /// The kind of its message, if it is the sending of one.
+    /// The kind of message, if the event sends one.
     pub(super) kind: Option<&'static str>,
     /// The latest leader.
     pub(super) leader: Option<NodeId>,
@@ -42,6 +44,7 @@ pub(super) struct Triggers {
 }
 
 impl Triggers {
+    /// Collects the triggers of a recorded run. The clients of a user's program are never targets.
     pub(super) fn of(world: &dyn World) -> Self {
         let spec = world.scenario().spec;
         let messages = spec.rules.len();
@@ -58,16 +61,20 @@ impl Triggers {
             .event_log()
             .events
             .iter()
-            .filter(|it| !is_spared(it.node))
+            .filter(|event| !is_spared(event.node))
         {
             let mut peer = last_sender[event.node.index()];
             let mut kind = None;
             let kind_index = match &event.kind {
-                EventKind::RuleApplied(rule, _) => {
-                    spec.rules.iter().position(|it| it.name == rule.name)
-                }
+                EventKind::RuleApplied(rule, _) => spec
+                    .rules
+                    .iter()
+                    .position(|declared| declared.name == rule.name),
                 EventKind::Sent { kind: sent, to, .. } => {
-                    kind = spec.kinds.get(usize::from(*sent)).map(|it| it.name);
+                    kind = spec
+                        .kinds
+                        .get(usize::from(*sent))
+                        .map(|declared| declared.name);
                     peer = match to {
                         Recipients::One(node) => Some(*node),
                         _ => None,
@@ -99,7 +106,8 @@ impl Triggers {
             if peer.is_some_and(is_spared) {
                 (peer, kind) = (None, None);
             }
-            if let Some(kind_index) = kind_index.filter(|it| all.by_kind[*it].len() < MAX_OF_A_KIND)
+            if let Some(kind_index) =
+                kind_index.filter(|index| all.by_kind[*index].len() < MAX_OF_A_KIND)
             {
                 all.by_kind[kind_index].push(Trigger {
                     kind_index,
@@ -115,32 +123,33 @@ impl Triggers {
     }
 
     fn note_timer(&mut self, name: &'static str, length: Span) {
-        if self.timers.len() < MAX_TIMERS && self.timers.iter().all(|(it, _)| *it != name) {
+        if self.timers.len() < MAX_TIMERS && self.timers.iter().all(|(known, _)| *known != name) {
             self.timers.push((name, length));
         }
     }
 
-    /// How often each kind of event occurred, up to a limit; the system's rules come first.
+    /// Returns how often each kind of event occurred, up to a limit. The system's rules come first.
     pub(super) fn counts(&self) -> impl Iterator<Item = usize> {
         self.by_kind.iter().map(Vec::len)
     }
 
-    /// The length of one of the run's timers.
+    /// Draws the length of one of the run's timers.
     pub(super) fn timer(&self, rng: &mut TrialRng) -> Option<Span> {
         rng.pick(&self.timers).map(|(_, length)| length)
     }
 
-    /// The first event of the same kind as an earlier one, at another node.
+    /// Returns the next event of the same kind as `earlier`, at another node.
     pub(super) fn next_like(&self, earlier: &Trigger) -> Option<Trigger> {
         let mut all = self.by_kind.get(earlier.kind_index)?.iter().copied();
-        all.find(|it| it.at > earlier.at && it.node != earlier.node)
+        all.find(|trigger| trigger.at > earlier.at && trigger.node != earlier.node)
     }
 
-    /// An event from `start` to `end`: of any kind, and mostly one of the first of its kind.
+    /// Draws an event between `start` and `end`. Each kind is equally likely, and the first events
+    /// of a kind are preferred.
     pub(super) fn draw(&self, rng: &mut TrialRng, start: Time, end: Time) -> Option<Trigger> {
         let within = self.by_kind.iter().map(|list| {
-            let list = &list[list.partition_point(|it| it.at < start)..];
-            &list[..list.partition_point(|it| it.at <= end)]
+            let list = &list[list.partition_point(|trigger| trigger.at < start)..];
+            &list[..list.partition_point(|trigger| trigger.at <= end)]
         });
         let within: Vec<&[Trigger]> = within.filter(|list| !list.is_empty()).collect();
         let list = rng.pick(&within)?;

@@ -16,9 +16,9 @@ use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 
-/// The most views of one schedule.
+/// The maximum number of views in one schedule.
 const MAX_VIEWS: usize = 3;
-/// Two clients give two leaders different requests to propose.
+/// The number of clients. Two clients give two leaders different requests to propose.
 const CLIENTS: u16 = 2;
 
 /// The start of a view.
@@ -27,12 +27,12 @@ pub(super) struct View {
     number: u32,
     pub(super) at_ms: u64,
     pub(super) leader: u16,
-    /// The faults of the views before it.
+    /// The faults of the earlier views.
     script: Vec<Value>,
 }
 
 impl View {
-    /// The first later view of a run, without its script.
+    /// Returns the first view of a run that is later than this one, with an empty script.
     pub(super) fn next_in(&self, world: &dyn World) -> Option<Self> {
         let mut events = world.event_log().events.iter();
         events.find_map(|event| match event.kind {
@@ -49,7 +49,8 @@ impl View {
     }
 }
 
-/// The scenario with two competing requests at a constant latency, if its links may fail.
+/// Returns the document of a scenario with two competing requests and a constant latency. Returns
+/// `None` unless its links may fail.
 pub(super) fn contest(given: &Scenario, faults: &FaultModel) -> Option<Value> {
     let is_applicable = given.servers() > 1
         && faults.limit(FaultClass::Partitions) > 0
@@ -65,7 +66,7 @@ pub(super) fn contest(given: &Scenario, faults: &FaultModel) -> Option<Value> {
     })
 }
 
-/// A Byzantine behaviour of servers that needs no argument.
+/// Draws a Byzantine behaviour of servers that needs no argument.
 pub(super) fn any_behaviour(given: &Scenario, rng: &mut TrialRng) -> Option<&'static str> {
     let all = given.spec.behaviours.iter().filter(|behaviour| {
         behaviour.by != NodeFilter::Requesting
@@ -80,7 +81,7 @@ pub(super) fn any_behaviour(given: &Scenario, rng: &mut TrialRng) -> Option<&'st
 pub(super) struct NormalCase {
     /// The kinds of message between servers.
     pub(super) kinds: Vec<&'static str>,
-    /// How long it takes, in milliseconds.
+    /// The time until the request is answered, in milliseconds.
     span: u64,
 }
 
@@ -91,9 +92,11 @@ impl NormalCase {
         let is_server = |node| !scenario.membership.is_client(node);
         for event in &world.event_log().events {
             match event.kind {
-                EventKind::Delivered(it) if is_server(it.from) && is_server(event.node) => {
-                    let name = scenario.spec.kinds.get(usize::from(it.kind))?.name;
-                    kinds.extend(Some(name).filter(|it| !kinds.contains(it)));
+                EventKind::Delivered(transit)
+                    if is_server(transit.from) && is_server(event.node) =>
+                {
+                    let name = scenario.spec.kinds.get(usize::from(transit.kind))?.name;
+                    kinds.extend(Some(name).filter(|name| !kinds.contains(name)));
                 }
                 EventKind::Claimed(Claim::Answered { .. }) => {
                     let span = event.at.0.div_ceil(1000);
@@ -114,14 +117,14 @@ pub(super) struct Views {
     faults: FaultModel,
     /// What the first run, which has no faults, has shown.
     normal: Option<NormalCase>,
-    /// The views that the runs so far have reached, each after faults in the one before.
+    /// The views that the runs so far have reached. Each follows faults in the view before it.
     reached: Vec<View>,
     /// The script of the last run, unless it has ended with a crash.
     last: Option<Vec<Value>>,
 }
 
 impl Views {
-    /// The schedules for a scenario, if its system takes them and links may fail.
+    /// Prepares the schedules for a scenario, if its system supports them and links may fail.
     pub(super) fn of(given: &Scenario, faults: FaultModel) -> Option<Self> {
         if !given.spec.view_schedules {
             return None;
@@ -135,8 +138,8 @@ impl Views {
         })
     }
 
-    /// The scenario of the next run, which [`Self::observe`] must then see. It mostly adds faults to
-    /// the latest view that was reached.
+    /// Returns the scenario of the next run, which usually adds faults to the latest view that was
+    /// reached. The caller must then pass that run to [`Self::observe`].
     pub(super) fn draw(&mut self, given: &Scenario, rng: &mut TrialRng) -> Option<Scenario> {
         let Some(normal) = &self.normal else {
             return Scenario::from_value(&self.document).ok();
@@ -183,7 +186,7 @@ impl Views {
     }
 }
 
-/// The faults of one view in the making. Times are milliseconds.
+/// The faults of one view, while they are being drawn. Times are in milliseconds.
 struct Draft<'a> {
     rng: &'a mut TrialRng,
     given: &'a Scenario,
@@ -207,7 +210,7 @@ impl Draft<'_> {
         } else {
             0
         };
-        let successors = Vec::from_iter((1..servers).map(|it| (leader + it) % servers));
+        let successors = Vec::from_iter((1..servers).map(|offset| (leader + offset) % servers));
         let absent = if self.rng.one_in(3) {
             self.rng.sample(successors, count)
         } else {
@@ -216,12 +219,12 @@ impl Draft<'_> {
         for node in &absent {
             self.cut(json!({ "from": leader, "to": node }));
             if self.view.script.is_empty() {
-                // As the next leader, it then proposes the other client's request.
+                // If this server is the next leader, it then proposes the other client's request.
                 self.script
                     .push(json!({ "do": "cut", "from": servers, "to": node, "until_ms": 1 }));
             }
         }
-        let present = Vec::from_iter((0..servers).filter(|it| !absent.contains(it)));
+        let present = Vec::from_iter((0..servers).filter(|server| !absent.contains(server)));
         let any = self.rng.pick(&present).unwrap_or(leader);
         let witness = self.rng.choose([leader, any]);
         if let Some(kind) = self.rng.pick(kinds) {
@@ -237,7 +240,8 @@ impl Draft<'_> {
         self.script.push(action);
     }
 
-    /// Adds what follows the view, if anything. Returns false if a server is down for good.
+    /// Adds a fault that follows the view, or none. `witness` is the server that has seen the
+    /// quorum. Returns `false` if a server is down for good.
     fn add_sequel(&mut self, witness: u16) -> bool {
         let servers = self.given.servers();
         let at = self.end;

@@ -6,7 +6,7 @@ use quorumscope_engine::world::{World, open};
 
 /// The number of simulation steps in one slice.
 const SLICE: u64 = 2_000;
-/// The same for the user's program, whose steps can take long.
+/// The number of steps in one slice of a user's program, whose steps can take long.
 const PROGRAM_SLICE: u64 = 4;
 /// A run that exceeds this many events is stopped, and measured up to that point.
 pub const MAX_EVENTS: u64 = 3_000_000;
@@ -29,7 +29,7 @@ impl Execution {
         }
     }
 
-    /// Executes one slice; true once the run has ended or is cut short.
+    /// Executes one slice. Returns `true` once the run has ended or is cut short.
     pub fn advance(&mut self) -> bool {
         let steps = if self.world.scenario().spec.is_programmable() {
             PROGRAM_SLICE
@@ -40,13 +40,13 @@ impl Execution {
         self.ended || self.is_cut_short()
     }
 
-    /// Whether the run exceeded [`MAX_EVENTS`] before its end.
+    /// Returns whether the run exceeded [`MAX_EVENTS`] before its end.
     #[must_use]
     pub fn is_cut_short(&self) -> bool {
         !self.ended && self.world.events() > MAX_EVENTS
     }
 
-    /// The run so far.
+    /// Returns the run so far.
     #[must_use]
     pub fn world(&self) -> &dyn World {
         &*self.world

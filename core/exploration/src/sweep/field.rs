@@ -1,4 +1,7 @@
-//! The fields of a scenario that a sweep can vary, each with a title and a suggested range.
+//! Lists the fields of a scenario that a sweep can vary, each with a title and a suggested range.
+//!
+//! A field is addressed by its path in the scenario's JSON document, and varying it writes a value
+//! at that path. The names that links use, such as `loss`, are accepted too.
 
 use super::parameter::{self, LinkParameter};
 use super::protocol;
@@ -11,25 +14,26 @@ use quorumscope_engine::scenario::{Scenario, top_level, write_value};
 use quorumscope_engine::t;
 use serde_json::Value;
 
-/// A suggested range has about this many steps at most.
+/// The approximate maximum number of steps in a suggested range.
 const STEPS: u64 = 20;
 
 /// A field that can be varied.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct SweepField {
-    /// Its path in the scenario document, such as `settings.heartbeat_ms`, or its name in links.
+    /// The field's path in the scenario document, such as `settings.heartbeat_ms`, or its name in
+    /// links.
     pub path: String,
-    /// Its display name, in the active language.
+    /// The display name, in the active language.
     pub title: String,
-    /// Its value in the scenario, if that is a number.
+    /// The field's value in the scenario, if that is a number.
     pub value: Option<f64>,
     /// Values that suit a first sweep.
     pub suggested: String,
-    /// Its canonical path in the document; differs from `path` if the user gave an alias.
+    /// The canonical path in the document, which differs from `path` if the user gave an alias.
     pub(super) document_path: String,
     pub(super) parameter: Option<LinkParameter>,
-    /// The index of the role whose size it is.
+    /// The index of the role whose size this field sets.
     pub(super) role: Option<usize>,
 }
 
@@ -46,7 +50,7 @@ impl SweepField {
         }
     }
 
-    /// The field with a path, or with the name of a link parameter.
+    /// Finds a field by its path, or by the name of a link parameter.
     ///
     /// # Errors
     /// Says that the scenario has no such field, and which one may be meant.
@@ -55,7 +59,11 @@ impl SweepField {
         let parameters = parameter::fields(scenario);
         let mut roles = scenario.spec.roles.iter();
         let role = roles.position(|role| path.strip_prefix("cast.") == Some(role.plural));
-        let at = |path: &str| all.iter().chain(&parameters).find(|it| it.path == path);
+        let at = |path: &str| {
+            all.iter()
+                .chain(&parameters)
+                .find(|field| field.path == path)
+        };
         let name = path.to_ascii_lowercase();
         let found = role
             .map(|role| &all[role])
@@ -68,13 +76,13 @@ impl SweepField {
         })
     }
 
-    /// Its path, whichever of its names was used.
+    /// Returns the field's canonical path, whichever of its names was used.
     #[must_use]
     pub fn standard_path(&self) -> &str {
         &self.document_path
     }
 
-    /// The symbol of its unit; may be empty.
+    /// Returns the symbol of the field's unit, which may be empty.
     #[must_use]
     pub fn unit(&self) -> &'static str {
         if self.parameter == Some(LinkParameter::Loss) {
@@ -95,7 +103,7 @@ impl SweepField {
             .map_or("", |unit| unit.1)
     }
 
-    /// Its title with its unit, for an axis or a column.
+    /// Returns the title with the unit, for an axis or a column.
     #[must_use]
     pub fn label(&self) -> String {
         match self.unit() {
@@ -104,7 +112,7 @@ impl SweepField {
         }
     }
 
-    /// Whether its values are systems.
+    /// Returns whether the field's values are systems.
     #[must_use]
     pub fn is_protocol(&self) -> bool {
         self.document_path == protocol::PATH
@@ -131,7 +139,7 @@ impl SweepField {
     }
 }
 
-/// Every field of a scenario that a sweep can vary.
+/// Returns every field of a scenario that a sweep can vary.
 #[must_use]
 pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
     let document = scenario.to_value();
@@ -198,12 +206,12 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
     all
 }
 
-/// The error message for an unknown field path, with a suggestion if one is close.
+/// Returns the error message for an unknown field path, with a suggestion if a known path is close.
 fn unknown(all: &[SweepField], path: &str) -> String {
     if path == "seed" {
         return t!("the seed is not a varied field: give a number of seeds").into();
     }
-    let paths: Vec<&str> = all.iter().map(|it| it.path.as_str()).collect();
+    let paths: Vec<&str> = all.iter().map(|field| field.path.as_str()).collect();
     if path.eq_ignore_ascii_case("attack") && paths.contains(&"behaviour") {
         return t!(
             "an attack is not a varied field, because each chooses its own traitors, clients and \
@@ -232,7 +240,7 @@ fn last(path: &str) -> &str {
     path.rsplit('.').next().unwrap_or(path)
 }
 
-/// The number of nodes in each role, in the order of the roles.
+/// Returns the fields for the number of nodes in each role, in the order of the roles.
 fn counts(scenario: &Scenario, document: &Value) -> Vec<SweepField> {
     let roles = scenario.spec.roles.iter().enumerate();
     let fields = roles.map(|(index, role)| {
@@ -255,6 +263,8 @@ fn counts(scenario: &Scenario, document: &Value) -> Vec<SweepField> {
     fields.collect()
 }
 
+/// Returns the field for a parameter in `group` (`settings` or `workload`), or `None` if its type
+/// cannot be varied.
 fn setting(scenario: &Scenario, group: &str, parameter: &Parameter) -> Option<SweepField> {
     let name = parameter.name;
     let value = match group {
@@ -312,7 +322,7 @@ fn latency_title(name: &str) -> String {
     .into()
 }
 
-/// A range of whole numbers in round steps.
+/// Formats a range of whole numbers in round steps.
 fn integer_range(min: i64, max: i64) -> String {
     let max = max.max(min);
     match step((max - min).unsigned_abs(), STEPS) as i64 {
@@ -321,7 +331,7 @@ fn integer_range(min: i64, max: i64) -> String {
     }
 }
 
-/// A range for a field whose bounds are not declared, by its name and its value.
+/// Suggests a range for a field without declared bounds, from its name and its value.
 fn range_around(name: &str, value: &Value) -> String {
     let given = value.as_f64().filter(|number| *number > 0.0);
     match value {

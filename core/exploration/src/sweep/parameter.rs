@@ -1,4 +1,7 @@
-//! URL parameters, such as `loss`, as the fields of a sweep.
+//! Lets a sweep vary the parameters of a link, such as `loss`.
+//!
+//! Some of these names only abbreviate a path in the scenario's document. The others are a
+//! `LinkParameter`, which replaces the latency model or edits the script.
 
 use super::SweepField;
 use quorumscope_engine::base::json::Field;
@@ -8,7 +11,7 @@ use quorumscope_engine::scenario::{Scenario, top_level};
 use quorumscope_engine::t;
 use serde_json::{Value, json};
 
-/// The document path that a URL parameter abbreviates, if any.
+/// Returns the document path that a URL parameter abbreviates, if any.
 pub(super) fn path_of(scenario: &Scenario, name: &str) -> Option<String> {
     let spec = scenario.spec;
     if let Some(field) = top_level::find(name) {
@@ -21,7 +24,7 @@ pub(super) fn path_of(scenario: &Scenario, name: &str) -> Option<String> {
             .parameters
             .iter()
             .map(|parameter| parameter.name)
-            .find(|it| it.ends_with("timeout_ms"))?,
+            .find(|setting| setting.ends_with("timeout_ms"))?,
         other => other,
     };
     let mut groups = [("settings", spec.parameters), ("workload", spec.workload)].into_iter();
@@ -41,7 +44,7 @@ pub(super) enum LinkParameter {
     Byzantine,
 }
 
-/// The fields of the parameters that apply to a scenario.
+/// Returns the fields for the link parameters that apply to a scenario.
 pub(super) fn fields(scenario: &Scenario) -> Vec<SweepField> {
     let field = |parameter, name: &str, title: &str, range: &str| SweepField {
         parameter: Some(parameter),
@@ -125,7 +128,7 @@ fn is_byzantine(action: &Value) -> bool {
     action["do"] == "corrupt"
 }
 
-/// Whether an action loses messages on every link, throughout the run.
+/// Returns whether an action loses messages on every link, throughout the run.
 fn is_uniform_loss(action: &Value) -> bool {
     let is_plain = |(name, value): (&String, &Value)| match name.as_str() {
         "do" => value == "omit",
@@ -151,8 +154,8 @@ fn per_mille(value: &Value) -> Result<u16, Problem> {
     Ok(libm::round(percent * 10.0) as u16)
 }
 
-/// The document's script, changed so that the first `count` servers are Byzantine. Each copies the
-/// script's first `corrupt` action, or gets a default behaviour if there is none.
+/// Returns the document's script, changed so that the first `count` servers are Byzantine. Each
+/// copies the script's first `corrupt` action, or gets a default behaviour if there is none.
 fn with_byzantine(document: &Value, count: &Value) -> Result<Vec<Value>, Problem> {
     let scenario = Scenario::from_value(document)?;
     let mut script = script_of(document);
@@ -160,7 +163,7 @@ fn with_byzantine(document: &Value, count: &Value) -> Result<Vec<Value>, Problem
     let default = spec
         .behaviour("silent")
         .or(spec.behaviours.first().copied());
-    let default = json!({ "do": "corrupt", "behaviour": default.map(|it| it.name) });
+    let default = json!({ "do": "corrupt", "behaviour": default.map(|behaviour| behaviour.name) });
     let mut action = script
         .iter()
         .find(|action| is_byzantine(action))

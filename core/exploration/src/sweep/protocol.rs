@@ -1,4 +1,5 @@
-//! The system as a varied field: the same scenario runs in each, and the shared metrics are measured.
+//! Lets a sweep vary the system itself. The same scenario runs in each system, and the metrics that
+//! they share are measured.
 
 use super::{SweepField, Varied, written};
 use quorumscope_engine::base::json::{quoted, unknown};
@@ -11,7 +12,8 @@ use serde_json::Value;
 /// The path of the field.
 pub(super) const PATH: &str = "protocol";
 
-/// The values that are the same in each system that has them, whatever its defaults are.
+/// The JSON pointers of the values that stay the same in each system that has them, whatever its
+/// defaults are.
 const PINNED: [&str; 5] = [
     "/nodes",
     "/clients",
@@ -29,12 +31,12 @@ pub(super) fn field(scenario: &Scenario) -> SweepField {
     )
 }
 
-/// The systems that a sweep of this scenario runs.
+/// Returns the systems that a sweep of this scenario runs.
 pub(super) fn systems(
     scenario: &Scenario,
     varied: &[Varied],
 ) -> Result<Vec<&'static Spec>, Problem> {
-    let Some(varied) = varied.iter().find(|it| it.field.is_protocol()) else {
+    let Some(varied) = varied.iter().find(|entry| entry.field.is_protocol()) else {
         return Ok(vec![scenario.spec]);
     };
     let refuse =
@@ -63,7 +65,8 @@ pub(super) fn systems(
     varied.values.iter().map(system).collect()
 }
 
-/// Changes the system in a scenario's document. What the other system lacks stays, to be rejected.
+/// Changes the system in a scenario's document. Fields that the other system lacks are kept, so
+/// that the parser rejects them.
 pub(super) fn set(document: &mut Value, scenario: &Scenario, other: &'static Spec) {
     let ours = scenario.to_value();
     let theirs = Scenario::of(other).to_value();

@@ -5,10 +5,10 @@ use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::metric::{Metric, rank_index};
 use quorumscope_engine::t;
 
-/// The most runs of a sweep that is plotted: a median needs all values at once.
+/// The maximum number of runs in a plotted sweep. A median needs all values in memory at once.
 pub(crate) const MAX_PLOTTED_RUNS: u64 = 50_000;
 
-/// The most cells of a sweep that is plotted.
+/// The maximum number of cells in a plotted sweep.
 const MAX_POINTS: u64 = 2_500;
 /// The percentiles at which the band begins and ends.
 const BAND: [usize; 2] = [10, 90];
@@ -17,7 +17,7 @@ const BAND: [usize; 2] = [10, 90];
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Point {
-    /// How many of its runs have been executed.
+    /// How many of the cell's runs have been executed.
     pub runs: usize,
     /// How many of the executed runs have a value for the metric.
     pub measured: usize,
@@ -56,7 +56,8 @@ pub struct Results {
 }
 
 impl Results {
-    /// No rows yet; `forms` are the closed forms of the sweep's system, unless it is varied.
+    /// Creates results without any rows. `forms` are the closed forms of the sweep's system, which
+    /// are ignored if the system is varied.
     ///
     /// # Errors
     /// Rejects a sweep that is too large for a chart.
@@ -94,7 +95,7 @@ impl Results {
         })
     }
 
-    /// The sweep.
+    /// Returns the sweep.
     #[must_use]
     pub const fn sweep(&self) -> &Sweep {
         &self.sweep
@@ -107,18 +108,18 @@ impl Results {
         }
     }
 
-    /// How many runs have a row.
+    /// Returns how many runs have a row.
     #[must_use]
     pub const fn done(&self) -> u64 {
         self.done
     }
 
-    /// The rows so far, in the order of their runs.
+    /// Returns the rows so far, in the order of their runs.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
         self.rows.iter().flatten()
     }
 
-    /// Every cell, aggregated for one of the sweep's metrics or for [`VIOLATIONS`].
+    /// Aggregates every cell for one of the sweep's metrics, or for [`VIOLATIONS`].
     #[must_use]
     pub fn points(&self, metric: &Metric) -> Vec<Point> {
         let cells = self.rows.chunks(self.sweep.seeds as usize).zip(&self.cells);
@@ -165,7 +166,7 @@ impl Results {
             .sweep
             .metrics
             .iter()
-            .position(|it| it.name == metric.name);
+            .position(|measured| measured.name == metric.name);
         let value = |row: &&Row| Some(((*row.values.get(column?)?)?, row.run));
         let mut values: Vec<(f64, u64)> = rows.iter().filter_map(value).collect();
         values.sort_by(|a, b| a.0.total_cmp(&b.0));

@@ -1,4 +1,4 @@
-//! The measurements of one run of a sweep.
+//! Holds the measurements of one run of a sweep, and converts them to and from JSON.
 
 use super::{Execution, Sweep, metric_in};
 use serde_json::{Value, json};
@@ -7,16 +7,16 @@ use serde_json::{Value, json};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Status {
-    /// It ran to its end.
+    /// The run reached its end.
     Complete,
-    /// It exceeded [`MAX_EVENTS`](super::MAX_EVENTS), and was measured there.
+    /// The run exceeded [`MAX_EVENTS`](super::MAX_EVENTS), and was measured at that point.
     CutShort,
-    /// Its combination of values is not a valid scenario.
+    /// The run's combination of values is not a valid scenario.
     Rejected,
 }
 
 impl Status {
-    /// Its identifier in tables.
+    /// Returns the status's identifier in tables.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -42,7 +42,7 @@ pub struct Row {
 }
 
 impl Row {
-    /// The row of a run whose scenario is not valid.
+    /// Returns the row of a run whose scenario is not valid.
     #[must_use]
     pub fn rejected(sweep: &Sweep, run: u64) -> Self {
         Self {
@@ -81,7 +81,8 @@ impl Row {
         }
     }
 
-    /// The row as JSON, to pass it between workers. Numbers are texts, which keep every digit.
+    /// Returns the row as JSON, which can be passed between workers. Numbers are written as
+    /// strings, to keep every digit.
     #[must_use]
     pub fn to_value(&self) -> Value {
         let text = |value: &Option<f64>| value.map(|value| value.to_string());
@@ -89,7 +90,7 @@ impl Row {
         json!([self.run, values, self.violated, self.status.name()])
     }
 
-    /// Reads what [`Self::to_value`] writes; `None` if it is not a row of this sweep.
+    /// Reads what [`Self::to_value`] writes. Returns `None` if `row` is not a row of this sweep.
     #[must_use]
     pub fn from_value(sweep: &Sweep, row: &Value) -> Option<Self> {
         let number = |index: usize| row[1][index].as_str()?.parse().ok();

@@ -1,4 +1,8 @@
-//! The size of a role as a varied field: the nodes of later roles get other numbers.
+//! Lets a sweep vary the size of a role.
+//!
+//! Nodes are numbered across all roles, so changing one size renumbers the nodes of the later
+//! roles. The script, the names and the regions must then be rewritten, so that they still refer to
+//! the same nodes.
 
 use super::SweepField;
 use quorumscope_engine::base::json::Field;
@@ -26,7 +30,7 @@ pub(super) fn set_all(
     if membership != scenario.membership {
         // Until the values are written, each action keeps its index, by which fields name it.
         let mut scenario = scenario.clone();
-        for index in shared.iter().flat_map(|it| it.1.clone()) {
+        for index in shared.iter().flat_map(|wear| wear.1.clone()) {
             scenario.script[index].args.0.remove("node");
         }
         renumber(document, &scenario, membership)?;
@@ -48,7 +52,7 @@ pub(super) fn set_all(
     Ok(())
 }
 
-/// The scenario's nodes, with the sizes among `changes`.
+/// Returns the scenario's membership, with the sizes among `changes` applied.
 fn membership(
     scenario: &Scenario,
     changes: &[(SweepField, &Value)],
@@ -70,8 +74,9 @@ fn membership(
     Ok(membership)
 }
 
-/// The ranges of the script that give each node of a role the same random crashes, with that role.
-/// They describe a kind of machine and not an incident, so they hold at every size.
+/// Returns the ranges of the script that give each node of a role the same random crashes, each
+/// with that role. Such actions describe a kind of machine rather than an incident, so they apply
+/// at every size.
 fn shared_wear(scenario: &Scenario) -> Vec<(usize, Range<usize>)> {
     let script = &scenario.script;
     let mut found = Vec::new();

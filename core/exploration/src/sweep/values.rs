@@ -4,7 +4,7 @@ use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::t;
 use serde_json::Value;
 
-/// The most values of one field.
+/// The maximum number of values for one field.
 pub(crate) const MAX_VALUES: usize = 1000;
 
 /// The maximum length of a value that is a name.
@@ -12,13 +12,13 @@ const MAX_LETTERS: usize = 60;
 /// The largest magnitude of a number.
 const LARGEST: f64 = 1e12;
 
-/// A value as tables show it.
+/// Formats a value as tables show it.
 #[must_use]
 pub fn written(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), Into::into)
 }
 
-/// The values of a comma-separated list of numbers, ranges and names.
+/// Parses a comma-separated list of numbers, ranges and names.
 pub(super) fn parse(text: &str) -> Result<Vec<Value>, String> {
     let mut values = Vec::new();
     for item in text.split(',').map(str::trim) {
@@ -76,11 +76,15 @@ fn single(item: &str) -> Result<Value, String> {
     }
 }
 
-/// Ranges are computed in whole thousandths, so that 0.1..0.3:0.1 ends at exactly 0.3.
+/// Parses a number into whole thousandths. Ranges are computed in that unit, so that `0.1..0.3:0.1`
+/// ends at exactly 0.3.
 fn thousandths(text: &str) -> Result<i64, String> {
     let parsed = text.trim().parse::<f64>().ok();
     let is_exact = |number: &f64| libm::round(number * 1000.0) / 1000.0 == *number;
-    match parsed.filter(|it| it.abs() <= LARGEST).filter(is_exact) {
+    match parsed
+        .filter(|number| number.abs() <= LARGEST)
+        .filter(is_exact)
+    {
         Some(value) => Ok(libm::round(value * 1000.0) as i64),
         None => Err(t!(
             "{value} is not a number of at most 12 digits and three decimals",

@@ -1,4 +1,11 @@
-//! The scripts of an aimed trial. Each is built from an earlier run, whose beginning it repeats.
+//! Builds the fault scripts of an aimed trial.
+//!
+//! Each *tactic* provokes a situation in which replicated programs tend to go wrong, such as a
+//! leader that is cut off. Most tactics read an earlier run of the trial, to learn which server
+//! leads and when an update is acknowledged. The new script repeats the beginning of that run, so
+//! these facts still hold.
+//!
+//! A tactic returns `None` if the earlier run does not offer the situation that it needs.
 
 use super::traffic::Traffic;
 use serde_json::{Value, json};
@@ -10,7 +17,7 @@ const LATE_MS: u64 = 800;
 /// How long after a fault an acknowledgement may still belong to a request from before it.
 const IN_FLIGHT_MS: u64 = 500;
 
-/// What all scripts of a trial are measured by.
+/// The sizes and times from which all scripts of a trial are built.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Scale {
     pub(super) servers: u16,
@@ -22,7 +29,7 @@ pub(super) struct Scale {
     pub(super) busy_ms: u64,
     pub(super) may_restart: bool,
     pub(super) has_several_keys: bool,
-    /// Decides between servers that are equally good targets.
+    /// A number that decides between servers that are equally good targets.
     pub(super) choice: u16,
 }
 
@@ -44,7 +51,8 @@ pub(super) struct Seen {
     pub(super) traffic: Traffic,
 }
 
-/// The index of the tactic whose run it builds on, if any, and the function that builds its plan.
+/// A tactic: the index of the earlier tactic whose run it builds on, if any, and the function that
+/// builds its plan.
 pub(super) type Tactic = (Option<usize>, fn(&Seen, Scale) -> Option<PlannedFaults>);
 
 /// The tactics, in the order of their runs.
@@ -74,7 +82,7 @@ impl PlannedFaults {
         }
     }
 
-    /// All its actions.
+    /// Returns all actions of the plan, including the final isolation.
     pub(super) fn script(&self, scale: Scale) -> Vec<Value> {
         let isolation = self.isolated;
         let isolation = isolation.map(|(node, at)| isolate(node, at, at + scale.fault_ms));
@@ -105,7 +113,8 @@ impl Seen {
         Some((plan, end, node, self.traffic.busiest(end, &[node])?))
     }
 
-    /// The time just after the first update of a run without faults, and the busiest sender.
+    /// Returns the time just after the first update of a run without faults, and the busiest sender
+    /// from then on.
     fn steady(&self) -> Option<(u64, u16)> {
         let at = self.traffic.after_update(0, &[])?;
         Some((at, self.traffic.busiest(at, &[])?))
@@ -113,10 +122,10 @@ impl Seen {
 }
 
 impl Scale {
-    /// A server that is not in `except`.
+    /// Picks a server that is not in `except`.
     fn other(self, except: &[u16]) -> Option<u16> {
-        let all = (0..self.servers).map(|it| (it + self.choice) % self.servers);
-        all.into_iter().find(|it| !except.contains(it))
+        let all = (0..self.servers).map(|offset| (offset + self.choice) % self.servers);
+        all.into_iter().find(|server| !except.contains(server))
     }
 }
 
@@ -141,7 +150,8 @@ fn duplicate(start: u64, end: u64) -> Value {
     json!({ "at_ms": start, "do": "duplicate", "within_ms": LATE_MS, "until_ms": end })
 }
 
-/// A leader that is cut off must neither acknowledge an update nor serve a read.
+/// Cuts off the busiest server, and has its client send a burst of updates. A leader that is cut
+/// off must neither acknowledge an update nor serve a read.
 fn cut_off_busiest(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, node) = seen.steady()?;
     let client = seen.traffic.client_of(node);
@@ -159,14 +169,15 @@ fn cut_off_busiest(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     })
 }
 
-/// The server that has missed an update returns at the moment when the one that led it leaves.
+/// Reconnects the server that has missed an update, and at the same moment cuts off the server that
+/// led that update.
 fn cut_off_successor(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (mut plan, at, _, successor) = seen.reconnected(scale)?;
     plan.isolated = Some((successor, at));
     Some(plan)
 }
 
-/// As [`cut_off_successor`], and the only other server that has the update restarts.
+/// Like [`cut_off_successor`], but also restarts the only other server that has the update.
 fn restart_last_sender(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (mut plan, at, absent, successor) = seen.reconnected(scale)?;
     let sender = seen.traffic.last_sender(at, &[absent, successor])?;
@@ -175,20 +186,22 @@ fn restart_last_sender(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     Some(plan)
 }
 
-/// An old and a new leader both reach the other servers, but not each other.
+/// Lets an old and a new leader both reach the other servers, but not each other.
 fn heal_all_but_one_link(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (mut plan, at, old, new) = seen.reconnected(scale)?;
     plan.actions.push(cut(old, new, at, at + scale.fault_ms));
     Some(plan)
 }
 
+/// Cuts the link between the busiest server and one other.
 fn cut_one_link(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, node) = seen.steady()?;
     let link = cut(node, scale.other(&[node])?, at, at + scale.fault_ms);
     Some(PlannedFaults::of(vec![link]))
 }
 
-/// Every update depends on a bare majority, in which old messages arrive again.
+/// Cuts off a server other than the busiest, and duplicates messages. Every update then depends on
+/// a bare majority, in which old messages arrive again.
 fn cut_off_another_and_duplicate(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, busiest) = seen.steady()?;
     Some(PlannedFaults {
@@ -197,20 +210,23 @@ fn cut_off_another_and_duplicate(seen: &Seen, scale: Scale) -> Option<PlannedFau
     })
 }
 
+/// Restarts all servers just after the first update.
 fn restart_all(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, _) = seen.steady()?;
     let all = (0..scale.servers).map(|node| restart(node, at));
     Some(PlannedFaults::of(all.collect()))
 }
 
-/// Shows which servers act first on their own, as candidates do.
+/// Cuts all links, to show which servers act first on their own, as candidates do.
 fn cut_all_links(_: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let action = json!({ "do": "cut", "until_ms": scale.fault_ms });
     (scale.servers > 1).then(|| PlannedFaults::of(vec![action]))
 }
 
-/// The first two servers to act never hear each other, and ask a third one after the other. That
-/// one restarts between its replies, and its first reply arrives no sooner than its second.
+/// Makes the first two servers to act race for the vote of a third.
+///
+/// The two never hear each other, and ask the third server one after the other. The third restarts
+/// between its replies, and its first reply arrives no sooner than its second.
 fn race_for_a_third(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let [(first, first_at), (second, second_at)] = seen.traffic.first_senders()?;
     let third = scale.other(&[first, second])?;
@@ -225,8 +241,8 @@ fn race_for_a_third(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     Some(PlannedFaults::of(actions))
 }
 
-/// The first server to act asks only the second, which has just acted itself and asks a third. The
-/// two lose their link before either has a reply.
+/// Makes the first server to act ask only the second, which has just acted itself and asks a third.
+/// The two lose their link before either has a reply.
 fn race_for_each_other(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let [(first, _), (second, acted)] = seen.traffic.first_senders()?;
     let third = scale.other(&[first, second])?;
@@ -242,7 +258,8 @@ fn race_for_each_other(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     ]))
 }
 
-/// No later update makes up for those that are lost.
+/// Cuts off a server until after the last update, so that no later update makes up for the lost
+/// ones.
 fn lose_last_updates(_: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let node = scale.other(&[]).filter(|_| scale.servers > 1)?;
     Some(PlannedFaults {
@@ -251,7 +268,7 @@ fn lose_last_updates(_: &Seen, scale: Scale) -> Option<PlannedFaults> {
     })
 }
 
-/// The last message to arrive is an old one.
+/// Duplicates messages until the last update, so that the last message to arrive is an old one.
 fn duplicate_last_updates(_: &Seen, scale: Scale) -> Option<PlannedFaults> {
     Some(PlannedFaults {
         updates_stop: true,

@@ -1,4 +1,7 @@
-//! What a run shows of a program whose protocol is unknown: who sent to whom, and when.
+//! Records who sent messages to whom, and when, in a run of a user's program.
+//!
+//! The program's protocol is unknown, so its traffic is all that an aimed trial can use to guess
+//! which server leads and when an update is complete.
 
 use quorumscope_engine::trace::{EventKind, Recipients};
 use quorumscope_engine::world::World;
@@ -6,7 +9,7 @@ use quorumscope_engine::world::World;
 /// The time over which the busiest sender is determined, in milliseconds.
 const WINDOW_MS: u64 = 1500;
 
-/// One message of a server.
+/// A message that a server has sent.
 #[derive(Clone, Copy, Debug)]
 struct Message {
     at_ms: u64,
@@ -64,10 +67,12 @@ impl Traffic {
 
     pub(super) fn client_of(&self, server: u16) -> Option<u16> {
         let mut all = self.clients.iter();
-        all.find(|(it, _)| *it == server).map(|(_, client)| *client)
+        all.find(|(known, _)| *known == server)
+            .map(|(_, client)| *client)
     }
 
-    /// The millisecond after the first acknowledgement from `start_ms` on, by a server not in `except`.
+    /// Returns the millisecond after the first acknowledgement at or after `start_ms`, by a server
+    /// that is not in `except`.
     pub(super) fn after_update(&self, start_ms: u64, except: &[u16]) -> Option<u64> {
         let mut all = self.acknowledgements.iter();
         let first = all.find(|acknowledgement| {
@@ -76,29 +81,32 @@ impl Traffic {
         Some(first.at_ms + 1)
     }
 
-    /// The server that sends the most from `start_ms` on, which is the leader if there is one.
+    /// Returns the server outside `except` that sends the most in the window from `start_ms`. If
+    /// there is a leader, it is that server.
     pub(super) fn busiest(&self, start_ms: u64, except: &[u16]) -> Option<u16> {
         let mut counts = vec![0_u32; self.servers.into()];
         for message in &self.between_servers {
             let is_within = (start_ms..start_ms + WINDOW_MS).contains(&message.at_ms);
             counts[usize::from(message.from)] += u32::from(is_within);
         }
-        let candidates = (0..self.servers).rev().filter(|it| !except.contains(it));
+        let candidates = (0..self.servers)
+            .rev()
+            .filter(|server| !except.contains(server));
         candidates.max_by_key(|candidate| counts[usize::from(*candidate)])
     }
 
-    /// The server that was the last to send before `end_ms`.
+    /// Returns the last server outside `except` to send before `end_ms`.
     pub(super) fn last_sender(&self, end_ms: u64, except: &[u16]) -> Option<u16> {
         let mut all = self.between_servers.iter().rev();
-        let last = all.find(|it| it.at_ms < end_ms && !except.contains(&it.from))?;
+        let last = all.find(|message| message.at_ms < end_ms && !except.contains(&message.from))?;
         Some(last.from)
     }
 
-    /// The first two servers that send, each with the millisecond after its first message.
+    /// Returns the first two servers that send, each with the millisecond after its first message.
     pub(super) fn first_senders(&self) -> Option<[(u16, u64); 2]> {
         let first = self.between_servers.first()?;
         let mut all = self.between_servers.iter();
-        let second = all.find(|it| it.from != first.from)?;
-        Some([first, second].map(|it| (it.from, it.at_ms + 1)))
+        let second = all.find(|message| message.from != first.from)?;
+        Some([first, second].map(|message| (message.from, message.at_ms + 1)))
     }
 }
