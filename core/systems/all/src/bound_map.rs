@@ -99,7 +99,7 @@ impl Cost {
     }
 }
 
-/// One run of a map.
+/// A single run of a map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Attempt {
     /// The cell to which the run belongs.
@@ -156,7 +156,8 @@ pub fn worst(measurements: &[Measurement]) -> Option<usize> {
 /// The runs that measure the bound of a scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BoundMap {
-    /// The scenario without all that the map varies, so that every cell has the same map.
+    /// The scenario without anything that the map varies, so that opening the map from any cell
+    /// gives the same map.
     base: Scenario,
     /// The largest n and the largest f.
     corner: Cell,
@@ -319,7 +320,7 @@ impl BoundMap {
     pub fn measurement(&self, result: &Value) -> Measurement {
         let mut properties = self.base.spec.properties.iter();
         let violated = properties.find(|property| result["violated"] == property.name);
-        let kind = (OutcomeKind::ALL.iter()).find(|it| result["kind"] == it.name());
+        let kind = (OutcomeKind::ALL.iter()).find(|kind| result["kind"] == kind.name());
         match (violated, kind) {
             (Some(property), _) => Measurement::Violated(property),
             (None, Some(kind)) => Measurement::Ended(*kind),
@@ -356,11 +357,13 @@ fn outcome_of(execution: &Execution) -> Value {
     };
     match kind {
         OutcomeKind::Violated => {
-            json!({ "violated": FirstViolation::leading(world).map(|it| it.property.name) })
+            json!({ "violated": FirstViolation::leading(world).map(|violation| violation.property.name) })
         }
         _ if execution.is_cut_short() => json!({}),
         // The outcome knows only the bound of a system with an explainer of its own.
-        OutcomeKind::Tolerated if traitor_bound(world.scenario()).is_some_and(|it| !it.holds) => {
+        OutcomeKind::Tolerated
+            if traitor_bound(world.scenario()).is_some_and(|bound| !bound.holds) =>
+        {
             json!({ "kind": OutcomeKind::Unguaranteed.name() })
         }
         kind => json!({ "kind": kind.name() }),

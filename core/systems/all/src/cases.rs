@@ -54,10 +54,12 @@ pub fn level(system: &str, number: u32) -> usize {
 #[must_use]
 pub fn next(system: &str, number: u32) -> u32 {
     let round = HAND * registry::system(system).cases().levels.len().max(1) as u32;
-    let rank = |it: u32| (it.saturating_sub(1) / round, level(system, it), it);
+    let rank = |case: u32| (case.saturating_sub(1) / round, level(system, case), case);
     let own = rank(number);
-    let near = (1..=2 * round).map(|it| rank((own.0 * round).saturating_add(it)));
-    near.filter(|it| *it > own).min().map_or(1, |it| it.2)
+    let near = (1..=2 * round).map(|offset| rank((own.0 * round).saturating_add(offset)));
+    near.filter(|ranked| *ranked > own)
+        .min()
+        .map_or(1, |ranked| ranked.2)
 }
 
 /// Returns the draft of a case and its level. Cases count from 1.

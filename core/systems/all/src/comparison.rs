@@ -42,7 +42,8 @@ pub fn title_alone(preset: &Preset) -> Option<&'static str> {
 
 fn counterpart(first: &Spec, other: &Spec) -> Option<&'static Counterpart> {
     let all = registry::system(first.name).counterparts();
-    all.iter().find(|it| it.system == other.name)
+    all.iter()
+        .find(|counterpart| counterpart.system == other.name)
 }
 
 /// Returns the scenario of the system `other` that is equivalent to `first`, if the system of
@@ -128,7 +129,7 @@ impl ScriptMapper<'_> {
         let spec = self.other.spec;
         let mut order = order.unbound();
         let system = short_title(spec);
-        let replaced = counterpart(self.first.spec, spec).map_or(&[][..], |it| it.actions);
+        let replaced = counterpart(self.first.spec, spec).map_or(&[][..], |found| found.actions);
         if let Some((_, theirs)) = replaced.iter().find(|(ours, _)| *ours == order.fault.name) {
             let mut action = serde_json::json!({ "at_ms": order.at.ms(), "do": theirs });
             if let Some(client) = order
@@ -155,7 +156,7 @@ impl ScriptMapper<'_> {
         {
             order.args.0.remove(parameter.name);
         }
-        // One system stores the written value while the other passes it to a call, so the value
+        // If one system stores the written value while the other passes it to a call, the value
         // would mean something else.
         if fault.name == names::WRITE && spec.takes_values() != self.first.spec.takes_values() {
             order.args.0.remove("value");
@@ -192,7 +193,10 @@ impl ScriptMapper<'_> {
                 continue;
             };
             for group in groups.iter_mut() {
-                let clients: Vec<_> = group.iter().filter_map(|it| self.client_at(*it)).collect();
+                let clients: Vec<_> = group
+                    .iter()
+                    .filter_map(|node| self.client_at(*node))
+                    .collect();
                 group.extend(clients);
             }
         }

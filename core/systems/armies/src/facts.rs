@@ -1,4 +1,5 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Describes a violation of agreement for the stage: one general attacks, but the other stays in
+//! camp.
 
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;

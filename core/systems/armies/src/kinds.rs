@@ -5,8 +5,8 @@ use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::{declare, text};
 
 declare!(
-    /// All kinds. The last acknowledgement has its own, so that a script can lose it however many
-    /// there are.
+    /// All kinds of message. The last acknowledgement has a kind of its own, so that a script can
+    /// drop it however long the exchange is.
     pub(crate) const KINDS: &[Kind];
     type Index = usize;
 

@@ -4,7 +4,8 @@ use crate::kinds::index;
 use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::{Value, json};
 
-/// The order has the number 1, and each later message acknowledges the one before it.
+/// A message of the exchange. The order has the number 1, and each later message acknowledges the
+/// previous one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Msg {
     pub(crate) number: u16,
@@ -29,7 +30,7 @@ impl Message for Msg {
     }
 }
 
-/// Ties a step to the message with this number.
+/// Returns the trace label that links an event to the message with this number.
 pub(crate) fn label(number: u16) -> Label {
     Label {
         sequence: number.into(),

@@ -1,4 +1,11 @@
 //! The state machine of a general.
+//!
+//! The first general sends the order to attack. The two generals then take turns to acknowledge the
+//! previous message, until the configured number of messages has been sent. Nothing is
+//! retransmitted, so one lost message ends the exchange.
+//!
+//! At dawn, each general attacks only if he has received every message that was meant for him. The
+//! sender of the last message cannot know whether it arrived, so he attacks alone if it was lost.
 
 use crate::message::{Msg, label};
 use crate::spec::SPEC;
@@ -19,20 +26,22 @@ use quorumscope_engine::{skips, text};
 /// The general who sends the order.
 pub(crate) const FIRST: NodeId = NodeId(0);
 
-/// A drifting clock may read this much past dawn when its timer fires on time.
+/// The tolerance for lateness. A drifting clock may read this much past dawn even when its timer
+/// fires on time.
 const GRACE: Span = Span::from_ms(1);
 
-/// The general who is not this one.
+/// Returns the ID of the other general.
 pub(crate) const fn other(general: NodeId) -> NodeId {
     NodeId(1 - general.0)
 }
 
+// The state of a general.
 #[derive(Clone, Debug)]
 pub(crate) struct General {
     pub(crate) context: NodeContext<Settings>,
-    /// The number of the next message that is meant for him. 0 until he has begun.
+    /// The number of the next message that this general expects, or 0 before he has started.
     awaited: u16,
-    /// Whether he attacks, from dawn on.
+    /// Whether this general attacks. `None` until he decides at dawn.
     pub(crate) attacks: Option<bool>,
 }
 
@@ -60,7 +69,7 @@ impl Protocol for General {
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         let is_late = passed(moment).0 > self.context.settings.dawn.0 + GRACE.0;
         match input {
-            // His decision is final [4].
+            // A general's decision is final, so he ignores all later input [4].
             _ if self.attacks.is_some() => {}
             Input::Start => self.begin(moment, out),
             Input::Message { msg, .. } if msg.number == self.awaited && !is_late => {
@@ -101,12 +110,13 @@ impl Protocol for General {
 }
 
 impl General {
-    /// The numbers of the messages that are meant for him.
+    /// Returns the numbers of all messages that are meant for this general.
     pub(crate) fn expected(&self) -> impl Iterator<Item = u16> + use<> {
         (self.first_number()..=self.context.settings.messages).step_by(2)
     }
 
-    /// The number of the first message that can be meant for him, even if the exchange is shorter.
+    /// Returns the number of the first message that can be meant for this general, even if the
+    /// exchange ends before it.
     fn first_number(&self) -> u16 {
         if self.context.id() == FIRST { 2 } else { 1 }
     }
@@ -119,7 +129,8 @@ impl General {
         self.has_received(self.expected().last().unwrap_or_default())
     }
 
-    /// Waits for dawn, also after a restart [5]. The first general sends the order [1].
+    /// Sets the timer for dawn, which is also needed after a restart [5]. On his first start, the
+    /// first general sends the order [1].
     fn begin(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let dawn = self.context.settings.dawn;
         out.set_timer((), Span(dawn.0.saturating_sub(passed(moment).0)));
@@ -131,7 +142,7 @@ impl General {
         }
     }
 
-    /// Acknowledges every message but the last [2].
+    /// Accepts the awaited message, and acknowledges it unless it is the last [2].
     fn receive(&mut self, msg: Msg, out: &mut Out<Self>) {
         self.awaited += 2;
         if !msg.is_last {
@@ -145,7 +156,8 @@ impl General {
         out.send(other(self.context.id()), Msg { number, is_last });
     }
 
-    /// Attacks only with every message that was meant for him, and only at dawn [3].
+    /// Makes the final decision. The general attacks only if he has every message that was meant
+    /// for him, and has not missed dawn [3].
     fn decide(&mut self, is_late: bool, out: &mut Out<Self>) {
         let is_last_sender = self.context.id() == self.context.settings.last_sender();
         let attacks = !is_late
@@ -160,7 +172,7 @@ impl General {
     }
 }
 
-/// The time by a general's own clock.
+/// Returns the time since the start of the run, by the general's own clock.
 fn passed(moment: &Moment) -> Span {
     Span(moment.local().max(0).unsigned_abs())
 }

@@ -48,11 +48,13 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("messages > before.messages"),
 ];
 
-/// After any other fault, the exchange may never come that far.
+/// Returns a script action that drops all messages of this kind. Returns `None` if the script
+/// already has a fault, since the exchange might then never reach such a message.
 fn losing(scenario: &Scenario, kind: &Kind) -> Option<Value> {
     (scenario.script.is_empty()).then(|| json!({ "do": "cut", "kinds": [kind.name] }))
 }
 
+/// Returns how many messages of the planned exchange have not been sent yet.
 fn unsent(world: &dyn World) -> u64 {
     let planned = Settings::of(&world.scenario().settings).messages;
     u64::from(planned).saturating_sub(world.stats().total_sent())

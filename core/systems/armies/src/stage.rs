@@ -32,7 +32,7 @@ pub(crate) const STAGING: Staging<General> = Staging {
     ..Staging::DEFAULT
 };
 
-/// The acknowledgements count from 1.
+/// Returns the display name of a message: "order", then "ack 1", "ack 2" and so on.
 fn name(number: u16) -> Text {
     match number - 1 {
         0 => Text::from(t!("order")).or("O"),
@@ -59,6 +59,7 @@ fn received(general: &General) -> usize {
     all.filter(|number| general.has_received(*number)).count()
 }
 
+/// Builds a general's card, with his phase and one cell for each message that is meant for him.
 fn card(run: &Run<'_>, node: NodeId) -> Card {
     let general = run.node(node);
     let cell = |number: u16| {
@@ -82,7 +83,7 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
     }
 }
 
-/// His plan, which fills as his messages arrive.
+/// Returns the general's phase, with a level that rises as his messages arrive.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> Option<MainValue> {
     let general = run.node(node);
     let level = match general.expected().count() {
@@ -101,7 +102,7 @@ fn attackers(run: &Run<'_>) -> Vec<NodeId> {
     all.map(|general| general.context.id()).collect()
 }
 
-/// Who attacks.
+/// Returns the closing sentence, which says who attacks.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let who = attackers(run);
     let dawn = Time::ZERO + run.node(FIRST).context.settings.dawn;

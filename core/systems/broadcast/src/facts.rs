@@ -1,4 +1,5 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violation of a broadcast property into short facts, which the stage shows beside the
+//! nodes involved.
 
 use crate::message::Id;
 use crate::spec::properties;
@@ -6,7 +7,7 @@ use crate::spec::stages::index::{BROADCAST, DELIVERED};
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the conflicting facts of a violation, such as two nodes' opposite orders of delivery.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let other = violation.last_node()?;
@@ -29,8 +30,10 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
         (_, Some(last)) => order(other, &last, &some).but(order(node, &some, &last)),
         (properties::name::INTEGRITY, _) => {
             let id = Id::in_label(violation.cause_label()?.1);
-            let mut earlier = violation.reached(DELIVERED).filter(|it| it.0.node == node);
-            if earlier.any(|it| Id::in_label(it.1) == id) {
+            let mut earlier = violation
+                .reached(DELIVERED)
+                .filter(|delivery| delivery.0.node == node);
+            if earlier.any(|delivery| Id::in_label(delivery.1) == id) {
                 delivered(node).and(fact(node, t!("delivered it again")).or(t!("again")))
             } else {
                 delivered(node).but(fact(id.origin(), t!("never broadcast it")).or(t!("not sent")))
@@ -43,10 +46,12 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     })
 }
 
-/// The display name of the message that the value with this index identifies.
+/// Returns the display name of the broadcast that the violation's value at `index` identifies.
 fn name(violation: &Violation<'_>, index: usize) -> Option<String> {
     let plain = violation.value(index)?;
-    let mut sent = violation.reached(BROADCAST).map(|it| Id::in_label(it.1));
+    let mut sent = violation
+        .reached(BROADCAST)
+        .map(|broadcast| Id::in_label(broadcast.1));
     let found = sent.find(|id| id.plain() == plain);
     Some(found.map_or_else(|| plain.into(), Id::name))
 }

@@ -1,4 +1,8 @@
 //! The hold-back queue: messages that a node has received but not yet delivered [3].
+//!
+//! The queue keeps each origin's messages sorted by their number, so a node only has to inspect one
+//! message per origin to find the next delivery. The queue also remembers the order of receipt,
+//! which decides between several deliverable messages.
 
 use super::Broadcast;
 use super::message::Id;
@@ -31,7 +35,7 @@ impl HoldBack {
 
     pub(super) fn insert(&mut self, message: Rc<Broadcast>) {
         let queue = &mut self.by_origin[message.id.origin().index()];
-        let place = queue.partition_point(|(_, it)| it.id.number() <= message.id.number());
+        let place = queue.partition_point(|(_, held)| held.id.number() <= message.id.number());
         debug_assert!(
             place == 0 || queue[place - 1].1.id.number() < message.id.number(),
             "a message is held back at most once"
@@ -41,7 +45,7 @@ impl HoldBack {
         self.len += 1;
     }
 
-    /// The first message of each origin, with its place in the order of receipt.
+    /// Returns the lowest-numbered message of each origin, with its place in the order of receipt.
     pub(super) fn heads(&self) -> impl Iterator<Item = (u64, &Broadcast)> {
         let heads = self.by_origin.iter().filter_map(VecDeque::front);
         heads.map(|(place, message)| (*place, &**message))
@@ -49,20 +53,20 @@ impl HoldBack {
 
     pub(super) fn remove(&mut self, id: Id) {
         let queue = &mut self.by_origin[id.origin().index()];
-        if let Ok(place) = queue.binary_search_by_key(&id.number(), |(_, it)| it.id.number()) {
+        if let Ok(place) = queue.binary_search_by_key(&id.number(), |(_, held)| held.id.number()) {
             queue.remove(place);
             self.len -= 1;
         }
     }
 
-    /// In the order of receipt: the first `most` messages of each origin.
+    /// Returns the first `most` messages of each origin, sorted by their order of receipt.
     pub(super) fn in_order(&self, most: usize) -> Vec<&Broadcast> {
         let all: Vec<_> = self
             .by_origin
             .iter()
-            .flat_map(|it| it.iter().take(most))
+            .flat_map(|queue| queue.iter().take(most))
             .collect();
-        let order = sorted::by((0..all.len()).collect(), &|it| [all[it].0, 0]);
+        let order = sorted::by((0..all.len()).collect(), &|index| [all[index].0, 0]);
         order.into_iter().map(|index| &*all[index].1).collect()
     }
 }

@@ -33,17 +33,17 @@ impl Id {
         NodeId((self.0 % LABELS / ORIGINS) as u16)
     }
 
-    /// Its number among its origin's broadcasts, from 1.
+    /// Returns the broadcast's number among those of its origin, counting from 1.
     pub(super) const fn number(self) -> u32 {
         (self.0 % ORIGINS) as u32
     }
 
-    /// Its identifier in reports: `2.3`.
+    /// Returns the identifier that reports use, such as `2.3`.
     pub(super) fn plain(self) -> String {
         format!("{}.{}", self.origin(), self.number())
     }
 
-    /// The display name: the label, such as `m1`, or else the identifier, such as `2.3`.
+    /// Returns the display name: the label, such as `m1`, or else the identifier, such as `2.3`.
     pub(super) fn name(self) -> String {
         match (self.0 / LABELS).checked_sub(1) {
             Some(label @ FIRST_WORD..) => WORDS
@@ -54,7 +54,8 @@ impl Id {
         }
     }
 
-    /// Packs it for traces and checkers, with the number that orders its message.
+    /// Packs the ID into a label for traces and checkers, together with the timestamp or sequence
+    /// number `order`.
     pub(super) const fn label(self, order: u32) -> Label {
         Label {
             view: order,
@@ -63,24 +64,25 @@ impl Id {
         }
     }
 
-    /// The inverse of [`Self::label`].
+    /// Extracts the ID from a label that [`Self::label`] built.
     pub(super) const fn in_label(label: Label) -> Self {
         Self(label.sequence)
     }
 }
 
-/// The label that stands for one of [`WORDS`].
+/// Returns the label value that encodes `word`, or `None` if the word is not in [`WORDS`].
 pub(super) fn word_label(word: &str) -> Option<u64> {
-    Some(FIRST_WORD + WORDS.iter().position(|it| *it == word)? as u64)
+    Some(FIRST_WORD + WORDS.iter().position(|known| *known == word)? as u64)
 }
 
-/// One broadcast, with what its algorithm attaches to it.
+/// A broadcast message, with the ordering metadata that its algorithm attaches.
 #[derive(Clone, Debug)]
 pub struct Broadcast {
     pub(super) id: Id,
     /// How many messages of each origin its sender had delivered [5]; empty in other algorithms.
     pub(super) vector: Box<[u32]>,
-    /// Its Lamport timestamp [7] or its number from the sequencer [6]; 0 if it has neither.
+    /// The Lamport timestamp [7] or the number from the sequencer [6], or 0 if the broadcast has
+    /// neither.
     pub(super) order: u32,
 }
 
@@ -112,9 +114,10 @@ impl Message for Msg {
 
     fn label(&self) -> Label {
         match self {
-            Self::Data(it) | Self::Relay(it) | Self::Submit(it) | Self::Ordered(it) => {
-                it.id.label(it.order)
-            }
+            Self::Data(broadcast)
+            | Self::Relay(broadcast)
+            | Self::Submit(broadcast)
+            | Self::Ordered(broadcast) => broadcast.id.label(broadcast.order),
             Self::Ack(clock) => Id(0).label(*clock),
         }
     }
@@ -122,14 +125,18 @@ impl Message for Msg {
     fn contents(&self) -> Value {
         match self {
             Self::Ack(clock) => object!({ "timestamp": clock }),
-            Self::Ordered(it) => object!({ "id": it.id.plain(), "number": it.order }),
-            Self::Data(it) if it.order > 0 => {
-                object!({ "id": it.id.plain(), "timestamp": it.order })
+            Self::Ordered(broadcast) => {
+                object!({ "id": broadcast.id.plain(), "number": broadcast.order })
             }
-            Self::Data(it) | Self::Relay(it) if !it.vector.is_empty() => {
-                object!({ "id": it.id.plain(), "vector": &it.vector[..] })
+            Self::Data(broadcast) if broadcast.order > 0 => {
+                object!({ "id": broadcast.id.plain(), "timestamp": broadcast.order })
             }
-            Self::Data(it) | Self::Relay(it) | Self::Submit(it) => object!({ "id": it.id.plain() }),
+            Self::Data(broadcast) | Self::Relay(broadcast) if !broadcast.vector.is_empty() => {
+                object!({ "id": broadcast.id.plain(), "vector": &broadcast.vector[..] })
+            }
+            Self::Data(broadcast) | Self::Relay(broadcast) | Self::Submit(broadcast) => {
+                object!({ "id": broadcast.id.plain() })
+            }
         }
     }
 }

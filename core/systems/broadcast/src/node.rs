@@ -1,4 +1,11 @@
-//! The state machine of a node: it broadcasts, receives, holds back and delivers.
+//! The state machine of a node, which broadcasts, receives, holds back and delivers messages.
+//!
+//! Receiving a message is separate from delivering it to the application. A node discards
+//! duplicates, relays the message if the settings ask for that, and keeps it in the hold-back queue
+//! until the algorithm allows its delivery. Each delivery may unblock other held messages.
+//!
+//! All algorithms share this one state machine. They differ mainly in the metadata that `broadcast`
+//! attaches, and in the condition for delivery that `awaited` checks.
 
 use super::hold_back::HoldBack;
 use super::message::{Id, word_label};
@@ -49,7 +56,7 @@ pub struct Node {
     pub(super) vector: Vec<u32>,
     /// The sequencer's number of the last message that left the hold-back queue [6].
     pub(super) last_number: u32,
-    /// Its Lamport clock, and the highest timestamp from each node [7].
+    /// The node's Lamport clock. `latest` holds the highest timestamp received from each node [7].
     pub(super) clock: u32,
     latest: Vec<u32>,
     /// For each of this node's broadcasts, how many messages the node had delivered before sending
@@ -103,8 +110,11 @@ impl Protocol for Node {
                     self.witness(from.sender(), *timestamp);
                     self.drain(out);
                 }
-                Msg::Data(it) | Msg::Relay(it) | Msg::Submit(it) | Msg::Ordered(it) => {
-                    self.receive(from.sender(), Rc::clone(it), out);
+                Msg::Data(broadcast)
+                | Msg::Relay(broadcast)
+                | Msg::Submit(broadcast)
+                | Msg::Ordered(broadcast) => {
+                    self.receive(from.sender(), Rc::clone(broadcast), out);
                 }
             },
             _ => {}
@@ -116,8 +126,8 @@ impl Protocol for Node {
         self.broadcast(args.number("label").map(i64::unsigned_abs).or(word), out);
     }
 
-    /// All state is persistent. A stale disk loses the last deliveries, but broadcast IDs are never
-    /// reused.
+    /// Returns the node after a restart. All state is persistent. A stale disk loses the last
+    /// deliveries, but broadcast IDs are never reused.
     fn rebooted(&self, kept: DiskState) -> Self {
         let kept = match kept {
             DiskState::Everything => return self.clone(),
@@ -173,6 +183,8 @@ impl Node {
         self.context.settings.algorithm == Algorithm::Sequencer && self.context.id() == SEQUENCER
     }
 
+    /// Sets the timer for the next automatic broadcast, if any remain. The delay is random, and at
+    /// most twice the configured gap.
     fn schedule(&self, moment: &Moment, out: &mut Out<Self>) {
         if self.left > 0 {
             let longest = self.context.settings.gap.times(2);
@@ -216,6 +228,7 @@ impl Node {
         self.context.flawed(flaw::OWN_AT_ONCE)
     }
 
+    /// Returns whether the deliberate bug `no-hold-back` delivers this message out of turn.
     fn skips_queue(&self, id: Id) -> bool {
         let origin = id.origin();
         let number = id.number();
@@ -237,10 +250,12 @@ impl Node {
         let Settings {
             algorithm, relays, ..
         } = self.context.settings;
+        // In uniform broadcast, a copy from a new sender counts towards the majority that a held
+        // message needs.
         if let Some(senders) = self
             .senders
             .get_mut(&id.0)
-            .filter(|it| **it >> from.0 & 1 == 0)
+            .filter(|senders| **senders >> from.0 & 1 == 0)
         {
             debug_assert!(
                 algorithm == Algorithm::Uniform,
@@ -297,7 +312,8 @@ impl Node {
         }
     }
 
-    /// Advances the Lamport clock past a timestamp [7].
+    /// Advances the Lamport clock past a received timestamp, and records the timestamp for its
+    /// sender [7].
     fn witness(&mut self, from: NodeId, timestamp: u32) {
         debug_assert!(
             self.latest[from.index()] <= self.clock,
@@ -307,8 +323,9 @@ impl Node {
         self.latest[from.index()] = self.latest[from.index()].max(timestamp);
     }
 
-    /// What a message still needs before delivery [4 to 7, 9]. For Lamport's algorithm, this does
-    /// not check that the message is first in timestamp order.
+    /// Returns what a message still needs before delivery, or `None` if it needs nothing [4 to 7,
+    /// 9]. For Lamport's algorithm, this does not check that the message is first in timestamp
+    /// order.
     pub(super) fn awaited(&self, message: &Broadcast) -> Option<Awaited> {
         let nodes = (0..self.context.membership.total()).map(NodeId);
         let lacks = |(origin, count): (NodeId, u32)| {
@@ -336,7 +353,7 @@ impl Node {
         }
     }
 
-    /// The message with the least timestamp and origin [7].
+    /// Returns the held message with the lowest timestamp, breaking ties by origin [7].
     pub(super) fn least(&self) -> Option<&Broadcast> {
         let heads = self.held.heads().map(|(_, message)| message);
         heads.min_by_key(|head| (head.order, head.id.origin()))
@@ -346,16 +363,16 @@ impl Node {
     fn drain(&mut self, out: &mut Out<Self>) {
         while self.held.len() > 0 {
             let next = match self.context.settings.algorithm {
-                Algorithm::Lamport => self.least().filter(|it| self.awaited(it).is_none()),
+                Algorithm::Lamport => self.least().filter(|head| self.awaited(head).is_none()),
                 _ => {
                     let ready = self
                         .held
                         .heads()
-                        .filter(|(_, it)| self.awaited(it).is_none());
-                    ready.min_by_key(|(place, _)| *place).map(|(_, it)| it)
+                        .filter(|(_, head)| self.awaited(head).is_none());
+                    ready.min_by_key(|(place, _)| *place).map(|(_, head)| head)
                 }
             };
-            let Some(id) = next.map(|it| it.id) else {
+            let Some(id) = next.map(|message| message.id) else {
                 return;
             };
             self.held.remove(id);
@@ -366,10 +383,9 @@ impl Node {
     /// Releases a message for delivery. The sequencer also numbers it for the other nodes [6].
     fn release(&mut self, id: Id, out: &mut Out<Self>) {
         debug_assert!(
-            self.senders
-                .get(&id.0)
-                .is_none_or(|it| 2 * it.count_ones() > self.context.membership.total().into())
-                || self.context.flawed(flaw::NO_HOLD_BACK),
+            self.senders.get(&id.0).is_none_or(
+                |senders| 2 * senders.count_ones() > self.context.membership.total().into()
+            ) || self.context.flawed(flaw::NO_HOLD_BACK),
             "uniform delivery needs copies from a majority"
         );
         self.vector[id.origin().index()] += 1;

@@ -1,4 +1,4 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! The experiments that the page offers for broadcast, and the accounts that explain its presets.
 
 mod accounts;
 

@@ -1,4 +1,4 @@
-//! The named rules of broadcast, as traces and narration cite them, and why nodes hold messages back.
+//! The named rules of broadcast, which traces and narration cite.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::Number;

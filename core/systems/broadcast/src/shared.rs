@@ -1,4 +1,4 @@
-//! What this system says of the events and inputs that all systems share.
+//! Broadcast's wording for events and inputs that all systems share.
 
 use crate::spec::action::BROADCAST;
 use quorumscope_engine::declarations::meaning::Meaning;

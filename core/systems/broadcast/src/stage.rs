@@ -1,4 +1,8 @@
-//! Visualization of broadcast: each node's delivery order, and what its hold-back queue waits for.
+//! Describes how the stage shows broadcast.
+//!
+//! Each node is a card that lists its deliveries in order. If the algorithm can hold messages back,
+//! the card also shows the hold-back queue and what each held message waits for. A message has the
+//! colour of its origin, which makes the nodes' delivery orders easy to compare.
 
 pub(crate) mod conclusion;
 
@@ -54,8 +58,9 @@ pub(crate) const OPENING: Opening = Opening {
 const MAX_CELLS: usize = 12;
 const SHORT_VECTOR: usize = 6;
 
+/// Formats a vector of message counts like a vector clock.
 fn written(vector: &[u32]) -> String {
-    logical_time::format_vector(&Vec::from_iter(vector.iter().map(|it| *it as usize)))
+    logical_time::format_vector(&Vec::from_iter(vector.iter().map(|count| *count as usize)))
 }
 
 fn state(run: &Run<'_>, node: NodeId) -> Value {
@@ -65,17 +70,18 @@ fn state(run: &Run<'_>, node: NodeId) -> Value {
         .held
         .in_order(usize::MAX)
         .iter()
-        .map(|it| it.id.plain())
+        .map(|message| message.id.plain())
         .collect();
     let sent_after: Vec<u32> = node.sent_after.iter().copied().collect();
     object!({ "delivered": delivered, "held": held, "sent_after": sent_after })
 }
 
+/// Builds the headline, with an alert if messages are held back while none is in flight.
 fn headline(run: &Run<'_>) -> Headline {
     let sum = |count: fn(&Node) -> usize| run.nodes.iter().map(count).sum::<usize>();
-    let broadcasts = sum(|it| it.sent_after.len());
-    let held = sum(|it| it.held.len());
-    let some = sum(|it| it.delivered.len());
+    let broadcasts = sum(|node| node.sent_after.len());
+    let held = sum(|node| node.held.len());
+    let some = sum(|node| node.delivered.len());
     let all = broadcasts * run.nodes.len();
     let algorithm = run
         .world
@@ -102,6 +108,8 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
+/// Builds a node's card. The tag shows the algorithm's ordering state, such as the vector or the
+/// Lamport clock.
 fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
@@ -138,7 +146,7 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
-/// A message has the colour of its origin, on cards and in flight.
+/// Returns the colour of a message, on cards and in flight, which is the colour of its origin.
 fn hue(id: Id) -> Hue {
     Hue::nth(u64::from(id.origin().0) + 1)
 }
@@ -150,22 +158,23 @@ fn cell(id: Id, fill: Fill, description: String) -> Cell {
     }
 }
 
-/// The hold-back queue, and a line that says what its first message waits for.
+/// Returns two rows of a card: the hold-back queue, and a line that says what its first message
+/// waits for.
 fn hold_back(run: &Run<'_>, node: &Node) -> [Row; 2] {
     let mut held = node.held.in_order(MAX_CELLS);
     held.truncate(MAX_CELLS);
-    let waits = |it: &Broadcast| {
+    let waits = |message: &Broadcast| {
         t!(
             "{some} waits for {last}",
-            some = it.id.name(),
-            last = awaited(run, node, it).full
+            some = message.id.name(),
+            last = awaited(run, node, message).full
         )
     };
-    let entry = |it: &&Broadcast| {
-        let some = awaited(run, node, it).short;
+    let entry = |message: &&Broadcast| {
+        let some = awaited(run, node, message).short;
         Cell {
             heading: Text::from(t!("needs {some}", some)).or(format!("← {some}")),
-            ..cell(it.id, Fill::Tentative, waits(it))
+            ..cell(message.id, Fill::Tentative, waits(message))
         }
     };
     let queue = Cells {
@@ -175,20 +184,24 @@ fn hold_back(run: &Run<'_>, node: &Node) -> [Row; 2] {
         headings: true,
         ..Cells::default()
     };
-    let first = held.first().map(|it| {
-        let short = format!("{} ← {}", it.id.name(), awaited(run, node, it).short);
-        Text::from(waits(it)).or(short).toned(Tone::Warn)
+    let first = held.first().map(|message| {
+        let short = format!(
+            "{} ← {}",
+            message.id.name(),
+            awaited(run, node, message).short
+        );
+        Text::from(waits(message)).or(short).toned(Tone::Warn)
     });
     [Row::Cells(queue), Row::line(first.unwrap_or_default())]
 }
 
-/// What a held message waits for, with a short form.
+/// Describes what a held message waits for, in a long and a short form.
 fn awaited(run: &Run<'_>, node: &Node, message: &Broadcast) -> Text {
     let least = node
         .least()
         .filter(|_| node.context.settings.algorithm == Algorithm::Lamport);
     let name = match (
-        least.filter(|it| it.id != message.id),
+        least.filter(|earliest| earliest.id != message.id),
         node.awaited(message),
     ) {
         (Some(earlier), _) => earlier.id.name(),
@@ -196,7 +209,7 @@ fn awaited(run: &Run<'_>, node: &Node, message: &Broadcast) -> Text {
             let known = run
                 .world
                 .checker::<Integrity>()
-                .and_then(|it| it.find(origin, number));
+                .and_then(|checker| checker.find(origin, number));
             known.unwrap_or(Id::new(origin, number, None)).name()
         }
         (_, Some(Awaited::Number(number))) => format!("#{number}"),
@@ -214,6 +227,7 @@ fn awaited(run: &Run<'_>, node: &Node, message: &Broadcast) -> Text {
     Text::from(name.as_str()).or(name)
 }
 
+/// Labels a message in flight with its name and, where there is room, its ordering metadata.
 fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     let (message, stamp) = match msg {
         Msg::Ack(clock) => {
@@ -221,12 +235,18 @@ fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
                 Text::from(format!("{} t={clock}", t!("ack"))).or(format!("t={clock}")),
             );
         }
-        Msg::Ordered(it) => (it, format!(" #{}", it.order)),
-        Msg::Data(it) if it.order > 0 => (it, format!(" t={}", it.order)),
-        Msg::Data(it) | Msg::Relay(it) if (1..=SHORT_VECTOR).contains(&it.vector.len()) => {
-            (it, format!(" {}", written(&it.vector)))
+        Msg::Ordered(broadcast) => (broadcast, format!(" #{}", broadcast.order)),
+        Msg::Data(broadcast) if broadcast.order > 0 => {
+            (broadcast, format!(" t={}", broadcast.order))
         }
-        Msg::Data(it) | Msg::Relay(it) | Msg::Submit(it) => (it, String::new()),
+        Msg::Data(broadcast) | Msg::Relay(broadcast)
+            if (1..=SHORT_VECTOR).contains(&broadcast.vector.len()) =>
+        {
+            (broadcast, format!(" {}", written(&broadcast.vector)))
+        }
+        Msg::Data(broadcast) | Msg::Relay(broadcast) | Msg::Submit(broadcast) => {
+            (broadcast, String::new())
+        }
     };
     let name = message.id.name();
     MessageLabel {
@@ -235,7 +255,8 @@ fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     }
 }
 
-/// A node's deliveries in the colour of the last, or the message that it holds back.
+/// Returns a node's main value: a message that it holds back, or else its deliveries in the colour
+/// of the latest.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     const LISTED: usize = 3;
     let node = run.node(node);

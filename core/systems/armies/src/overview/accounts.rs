@@ -1,4 +1,8 @@
-//! The accounts of a lost messenger, and of the two runs that the last sender cannot tell apart.
+//! The accounts of the two generals, which explain a whole run in a few captioned steps.
+//!
+//! One account follows the exchange until dawn, with or without a lost messenger. The other
+//! compares twin runs that the last sender cannot tell apart: his message arrives in one run, and
+//! is lost in the other.
 
 use crate::kinds::{self, index};
 use crate::node::{FIRST, General, other};
@@ -24,8 +28,8 @@ pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
     ),
 ];
 
-/// The page tells the steps before a violation only if they are those of the opening run, so one
-/// account serves with and without a loss.
+/// The account of the exchange, with or without a loss. One account covers both cases, because the
+/// page shows the steps before a violation only if they match those of the opening run.
 const EXCHANGE: WrittenAccount = WrittenAccount::new(
     &[
         ARMIES_ALL_ARRIVE.name,
@@ -76,12 +80,13 @@ const STEPS: &[WrittenStep] = &[
     .optional(),
 ];
 
-/// A cut that holds from the start, which is told with the order.
+/// Returns whether the action is an ambush: a cut that holds from the start. The step about the
+/// order mentions the ambush.
 fn is_ambush(action: &FaultInjection) -> bool {
     action.fault.name == names::CUT && action.at == Time::ZERO
 }
 
-/// The fault that begins with this event, if it needs a step of its own.
+/// Returns the fault that begins with this event, if the fault needs a step of its own.
 fn added_fault<'a>(event: &Event, world: &'a dyn World) -> Option<&'a FaultInjection> {
     let EventKind::ActionStarted(index) = event.kind else {
         return None;
@@ -93,7 +98,8 @@ fn added_fault<'a>(event: &Event, world: &'a dyn World) -> Option<&'a FaultInjec
     (!is_ambush(action) && !is_capture).then_some(action)
 }
 
-/// The steps have room for one fault besides an ambush, and none may go untold.
+/// Returns whether the script only loses messages, with at most one fault besides ambushes. The
+/// steps can describe only one such fault, and no fault may go unmentioned.
 fn loses_only_messages(world: &dyn World) -> bool {
     let script = &world.scenario().script;
     let mut faults = script.iter().map(|action| action.fault);
@@ -101,6 +107,8 @@ fn loses_only_messages(world: &dyn World) -> bool {
         && script.iter().filter(|action| !is_ambush(action)).count() <= 1
 }
 
+/// Returns the closing step, which explains the decisions at dawn, or `None` if no sentence fits
+/// the run.
 fn at_dawn(world: &dyn World) -> Option<AccountStep> {
     let sender = settings(world).last_sender();
     let is_only_late = world.scenario().script.is_empty();
@@ -147,6 +155,8 @@ fn at_dawn(world: &dyn World) -> Option<AccountStep> {
     ))
 }
 
+/// Compares the run without loss (`whole`) with the run that loses the last acknowledgement
+/// (`cut`). Returns `None` unless the last sender sees the same in both.
 fn last_sender_cannot_tell([whole, cut]: [&dyn World; 2]) -> Option<Twins> {
     let sender = settings(whole).last_sender();
     let last = lost(cut).filter(|arrow| usize::from(arrow.transit.kind) == index::LAST_ACK)?;
@@ -201,12 +211,13 @@ fn arrows(world: &dyn World) -> impl Iterator<Item = MessageArrow> {
     world.event_log().events.iter().filter_map(MessageArrow::of)
 }
 
-/// The messenger that was lost before dawn. None follows him.
+/// Returns the message that was lost by dawn, if any. A loss ends the exchange, so there is at most
+/// one.
 fn lost(world: &dyn World) -> Option<MessageArrow> {
     arrows(world).find(|arrow| arrow.lost.is_some() && arrow.ended <= dawn(world))
 }
 
-/// All that a general can see: when each message reaches him.
+/// Returns the times at which messages reach a general. These arrivals are all that he can observe.
 fn arrivals(world: &dyn World, general: NodeId) -> Vec<Time> {
     let own = arrows(world).filter(|arrow| arrow.lost.is_none() && arrow.transit.to == general);
     own.map(|arrow| arrow.ended).collect()

@@ -1,4 +1,5 @@
-//! The property, and its checker.
+//! The agreement property of the two generals, the conditions under which it is guaranteed, and its
+//! checker.
 
 use super::settings::Settings;
 use super::stages::index::ATTACKS;
@@ -34,14 +35,16 @@ declare!(
         .violation("Lone attack");
 );
 
-/// Whether the last message arrives by dawn, if each takes this much longer than it may.
+/// Returns whether the last message arrives by dawn when every message takes the maximum latency
+/// plus `extra`.
 fn is_in_time(faults: &FaultAssumptions, extra: Span) -> bool {
     let Settings { messages, dawn } = Settings::of(&faults.settings);
     let longest = |trip: Span| Span(trip.0 + extra.0).times(messages.into());
     faults.max_latency.is_some_and(|trip| longest(trip) <= dawn)
 }
 
-/// Links that are slower by a fixed time do no harm while the exchange still ends by dawn.
+/// Stops counting slow links as a disturbance if they add only a fixed delay and the exchange still
+/// ends by dawn.
 pub(super) fn allow_for_slow_links(world: &dyn World, faults: &mut FaultAssumptions) {
     let extras = world.scenario().script.iter().map(|action| {
         let is_fixed = action.fault.name == names::SLOW && action.args.span("spread_ms").is_none();
@@ -51,7 +54,7 @@ pub(super) fn allow_for_slow_links(world: &dyn World, faults: &mut FaultAssumpti
     faults.disturbed &= !extra.is_some_and(|extra| is_in_time(faults, Span(extra)));
 }
 
-/// No protocol can do better: see [6].
+/// Promises agreement only if no message can be lost or late. No protocol can do better [6].
 fn guarantee(faults: &FaultAssumptions) -> Guarantee {
     if !is_in_time(faults, Span::ZERO) {
         Guarantee::Never(t!("At this latency, the last message can arrive after dawn.").into())
@@ -70,7 +73,8 @@ struct Agreement {
 }
 
 impl Agreement {
-    /// The evidence, if one general attacks and the other has this decision.
+    /// Returns the evidence of a violation if one general attacks while the other's decision equals
+    /// `of_other`, where `None` means undecided.
     fn lone_attack(
         &self,
         of_other: Option<bool>,
@@ -105,7 +109,8 @@ impl Checker for Agreement {
         self.has_ended = status.is_over;
     }
 
-    /// A general who is down or paused never decides, which only the end of the run shows.
+    /// Reports a lone attack beside a general who never decided because he was down or paused. Only
+    /// the end of the run can show this case.
     fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let found = self.lone_attack(None, present.now, &present.membership);
         Some(Evaluation {

@@ -27,7 +27,7 @@ declare!(
 /// The settings of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Settings {
-    /// The order and its acknowledgements.
+    /// The length of the exchange, counting the order and all acknowledgements.
     pub(crate) messages: u16,
     pub(crate) dawn: Span,
 }
@@ -40,7 +40,8 @@ impl Settings {
         }
     }
 
-    /// The general who sends the last message. Without acknowledgements, that is the order.
+    /// Returns the general who sends the last message. Without acknowledgements, the last message
+    /// is the order.
     pub(crate) const fn last_sender(self) -> NodeId {
         match self.messages % 2 {
             1 => FIRST,

@@ -4,7 +4,8 @@ use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::{declare, text};
 
 declare!(
-    /// A general's decision at dawn. Only an attack gets the work done, so only that is final.
+    /// The two decisions that a general can reach at dawn. Only an attack completes the task, so
+    /// only that stage is marked final.
     pub(crate) const STAGES: &[Stage];
     type Index = u8;
 

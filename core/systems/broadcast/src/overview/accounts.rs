@@ -1,4 +1,7 @@
-//! The accounts of this system's runs.
+//! The accounts of broadcast, which explain a whole run in a few captioned steps.
+//!
+//! This file has the account of a burst of messages that fills a router's queue. The module
+//! `overtaking` has the account of an answer that overtakes its question.
 
 mod overtaking;
 
@@ -50,7 +53,8 @@ const BURST: &[WrittenStep] = &[
     .passage(SPEED),
 ];
 
-/// A burst through a router's queue, which is the only fault.
+/// Returns the closing step of a burst, which gives the losses and the longest delay. Returns
+/// `None` unless the router's queue is the only fault.
 fn full_queue(world: &dyn World) -> Option<AccountStep> {
     let script = &world.scenario().script;
     let mut others = script
@@ -66,7 +70,8 @@ fn full_queue(world: &dyn World) -> Option<AccountStep> {
     let delivered = arrows.filter(|arrow| arrow.lost.is_none());
     let trips = Vec::from_iter(delivered.map(|arrow| arrow.ended.since(arrow.transit.sent)));
     let sent = stats.total_sent();
-    // A message that is still on its way is slower than all of these.
+    // A message that is still in flight would be slower than every delivered one, so the longest
+    // delay is not known yet.
     if trips.len() as u64 + lost != sent {
         return None;
     }

@@ -54,6 +54,7 @@ pub(crate) const BROADCAST: Fault = ACTION
     ])
     .applies_to(|spec| spec.name == "broadcast");
 
+/// Checks that `arrives_ms`, if given, holds either one time or one time for each recipient.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total()) - 1;
     if [0, 1, count].contains(&args.numbers("arrives_ms").len()) {

@@ -1,4 +1,8 @@
 //! The properties of broadcast, and which algorithm provides each under which faults.
+//!
+//! Integrity and validity are always checked. Any other property is checked only if the chosen
+//! algorithm provides it, or if the setting `also_check` names it. The checkers are in `order` and
+//! `reliability`, and use a `Ledger` to record broadcasts and deliveries.
 
 mod order;
 mod reliability;
@@ -68,7 +72,7 @@ declare!(
             checked(
                 scenario,
                 "agreement",
-                |it| it.relays,
+                |settings| settings.relays,
                 || Completeness::new(scenario, Due::DeliveredByCorrect),
             )
         })
@@ -84,7 +88,7 @@ declare!(
             checked(
                 scenario,
                 "fifo-order",
-                |it| it.algorithm >= Algorithm::Fifo,
+                |settings| settings.algorithm >= Algorithm::Fifo,
                 || FifoOrder::new(scenario),
             )
         });
@@ -102,7 +106,7 @@ declare!(
             checked(
                 scenario,
                 "causal-order",
-                |it| it.algorithm >= Algorithm::Causal,
+                |settings| settings.algorithm >= Algorithm::Causal,
                 || CausalOrder::new(scenario),
             )
         });
@@ -117,7 +121,7 @@ declare!(
             checked(
                 scenario,
                 "total-order",
-                |it| it.algorithm >= Algorithm::Sequencer,
+                |settings| settings.algorithm >= Algorithm::Sequencer,
                 || TotalOrder::new(scenario),
             )
         });
@@ -148,13 +152,13 @@ declare!(
             checked(
                 scenario,
                 "uniform-agreement",
-                |it| it.algorithm == Algorithm::Uniform,
+                |settings| settings.algorithm == Algorithm::Uniform,
                 || Completeness::new(scenario, Due::DeliveredByAny),
             )
         });
 );
 
-/// The strongest property that the algorithm provides.
+/// Returns the strongest property that the algorithm provides, as the focus of the run.
 pub(super) fn strongest_promise(world: &dyn World) -> Focus {
     let scenario = world.scenario();
     let Settings {
@@ -172,14 +176,15 @@ pub(super) fn strongest_promise(world: &dyn World) -> Focus {
     })
 }
 
-/// A silent node is faulty. But unlike a crashed one it goes on delivering, so for the properties
-/// that bind all nodes its messages are lost.
+/// Counts a silent node as crashed. Unlike a crashed node, a silent node goes on delivering, so its
+/// messages also count as lost for the properties that bind all nodes.
 pub(super) fn excuse_silence(world: &dyn World, faults: &mut FaultAssumptions) {
     if faults.count_silence_as_crash(world) {
         faults.add_effect(FaultEffect::Loss);
     }
 }
 
+/// Promises a property unless a node has lost its state.
 fn intact(faults: &FaultAssumptions) -> Guarantee {
     if faults.lost {
         Guarantee::NotNow(t!("A node has lost its state in a restart.").into())
@@ -194,6 +199,8 @@ fn lossy() -> Guarantee {
     )
 }
 
+/// Returns whether the algorithm guarantees, under these faults, that messages reach every correct
+/// node.
 fn valid(faults: &FaultAssumptions) -> Guarantee {
     let Settings {
         algorithm, relays, ..
@@ -219,7 +226,7 @@ fn valid(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// The guarantee of an order that `weakest` and all stronger algorithms provide.
+/// Returns the guarantee of a delivery order that `weakest` and all stronger algorithms provide.
 fn ordered(faults: &FaultAssumptions, weakest: Algorithm) -> Guarantee {
     let algorithm = settings::read(&faults.settings).algorithm;
     let loses = faults.may_have(FaultEffect::Loss) || faults.may_have(FaultEffect::Restart);
@@ -235,7 +242,8 @@ fn ordered(faults: &FaultAssumptions, weakest: Algorithm) -> Guarantee {
     }
 }
 
-/// A property is checked if the algorithm provides it, or if `also_check` names it.
+/// Returns the property's checker if the algorithm provides the property, or if `also_check` names
+/// it. Otherwise returns a checker that checks nothing.
 fn checked<C: Checker + 'static>(
     scenario: &Scenario,
     name: &str,
@@ -250,6 +258,7 @@ fn checked<C: Checker + 'static>(
     }
 }
 
+/// A placeholder for the checker of a property that this run does not check.
 struct Unchecked;
 
 impl Checker for Unchecked {
@@ -266,7 +275,7 @@ impl Checker for Unchecked {
     }
 }
 
-/// What was broadcast, and what each node has delivered.
+/// A checker's record of what was broadcast, and of what each node has delivered.
 #[derive(Clone)]
 struct Ledger {
     /// The broadcasts of each origin, in order.

@@ -5,7 +5,7 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::{declare, text};
 
-/// From the weakest delivery order to the strongest.
+/// The broadcast algorithms, ordered from the weakest delivery order to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Algorithm {
     BestEffort,
@@ -115,6 +115,7 @@ declare!(
     pub(crate) const BROKEN: Parameter = flaw::SETTING;
 );
 
+/// Parses the settings of a run.
 pub(crate) fn read(args: &Args) -> Settings {
     let algorithm = match args.name(ALGORITHM.name) {
         Some("best-effort") => Algorithm::BestEffort,

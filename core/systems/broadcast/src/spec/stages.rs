@@ -4,7 +4,7 @@ use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::{declare, text};
 
 declare!(
-    /// All stages.
+    /// The stages of a broadcast at a node: sent, held back and delivered.
     pub(crate) const STAGES: &[Stage];
     type Index = u8;
 

@@ -1,4 +1,4 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a run of broadcast for the caption that is shown when playback pauses at the outcome.
 
 use super::Run;
 use crate::spec::properties::Integrity;
@@ -7,7 +7,8 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// How many deliveries took place, and who still holds back a message.
+/// Returns a sentence that says how many deliveries took place, and which nodes still hold back a
+/// message.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let counts = run.world.checker::<Integrity>()?;
     let holds = |node: &NodeId| {

@@ -1,4 +1,5 @@
-//! Broadcast: the presets, the rules, the costs and the properties of `docs/systems/broadcast.md`.
+//! Tests the presets, rules, costs and properties of broadcast that `docs/systems/broadcast.md`
+//! describes.
 
 mod random;
 mod stage;
@@ -29,7 +30,7 @@ const ALGORITHMS: [&str; 7] = [
     "uniform",
 ];
 
-/// Three nodes that broadcast only by script; messages take 10 ms.
+/// Returns a scenario of three nodes that broadcast only by script. Messages take 10 ms.
 fn scripted(algorithm: &str, script: &Value) -> Value {
     json!({ "protocol": "broadcast", "latency": { "model": "constant", "ms": 10 },
         "settings": { "algorithm": algorithm, "messages": 0 }, "script": script })
@@ -39,7 +40,7 @@ fn order(ms: u64, what: &str, node: u16) -> Value {
     json!({ "at_ms": ms, "do": what, "node": node })
 }
 
-/// Slows what is sent on a channel at time 0.
+/// Returns an action that delays the messages sent on a channel at time 0.
 fn slow(from: u16, to: u16) -> Value {
     json!({ "do": "slow", "from": from, "to": to, "extra_ms": 50, "until_ms": 1 })
 }
@@ -48,7 +49,7 @@ fn ids(list: &Value) -> Vec<String> {
     serde_json::from_value(list.clone()).expect("a list of identifiers")
 }
 
-/// The deliveries of each node as `id@ms`, with `|` between nodes.
+/// Runs a scenario, and returns each node's deliveries as `id@ms`, with `|` between nodes.
 fn timeline(scenario: &Scenario) -> String {
     let mut world = open(scenario);
     let mut all = vec![Vec::new(); world.nodes()];

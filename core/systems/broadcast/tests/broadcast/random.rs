@@ -10,7 +10,7 @@ use quorumscope_testkit::{broken, read, replicas, run};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// Any algorithm, with faults in the first 300 ms.
+/// Returns a random scenario with any algorithm, and with faults in the first 300 ms.
 fn dense(seed: u64, sorts: u64) -> Value {
     let mut dice = SimpleRng(seed);
     let nodes = 2 + dice.below(4);
@@ -47,7 +47,7 @@ fn delays_keep_no_message_from_any_node() {
     }
 }
 
-/// Whether the final states violate a property, by its definition.
+/// Returns whether the nodes' final states violate a property, judged directly by its definition.
 fn violates(world: &dyn World, property: &str) -> bool {
     let states: Vec<Value> = replicas(world)
         .map(|node| world.visuals().state(node))
@@ -56,11 +56,11 @@ fn violates(world: &dyn World, property: &str) -> bool {
         .iter()
         .map(|state| ids(&state["delivered"]))
         .collect();
-    let place = |log: &[String], id: &String| log.iter().position(|it| it == id);
+    let place = |log: &[String], id: &String| log.iter().position(|entry| entry == id);
     let correct = replicas(world).filter(|node| world.node_status(*node).crashes == 0);
     let correct: Vec<usize> = correct.map(|node| node.0.into()).collect();
     let is_missed = |id: &String| correct.iter().any(|node| !logs[*node].contains(id));
-    // Each broadcast with its origin, and with the messages that must precede it.
+    // List each broadcast with its origin, and with the messages that must precede it.
     let mut broadcasts = Vec::new();
     for (origin, state) in states.iter().enumerate() {
         for (count, seen) in (1..).zip(state["sent_after"].as_array().expect("a list")) {

@@ -1,4 +1,4 @@
-//! What the cards, the labels and the headline of broadcast show.
+//! Tests what the cards, the labels and the headline of broadcast show.
 
 use super::{order, scripted, slow};
 use quorumscope_engine::drawing::stage::Row;
@@ -8,7 +8,7 @@ use quorumscope_testkit::channels::{at, figures, labels, with};
 use quorumscope_testkit::{read, run};
 use serde_json::json;
 
-/// A card's tag, its deliveries, and the descriptions of its held messages.
+/// Returns a card's tag, its deliveries, and the descriptions of its held messages.
 fn card(world: &dyn World, node: u16) -> [String; 3] {
     let card = world.visuals().card(NodeId(node));
     let row = |index: usize| match card.rows.get(index) {
@@ -111,6 +111,6 @@ fn the_answer_waits_for_the_question_which_has_one_colour_everywhere() {
         panic!("no cells");
     };
     let mut hues = Vec::new();
-    world.in_flight(&mut |it| hues.extend(world.visuals().label(&it.transit).hue));
+    world.in_flight(&mut |flight| hues.extend(world.visuals().label(&flight.transit).hue));
     assert_eq!(hues, [delivered.cells[0].hue]);
 }

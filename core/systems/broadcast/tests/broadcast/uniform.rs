@@ -1,4 +1,4 @@
-//! Uniform agreement, and the algorithm that provides it.
+//! Tests uniform agreement, and the algorithm that provides it.
 
 use super::{order, scripted, timeline};
 use quorumscope_testkit::channels::with;
@@ -6,7 +6,7 @@ use quorumscope_testkit::short_runs::{assert_card, verdict};
 use quorumscope_testkit::{read, report_on};
 use serde_json::{Value, json};
 
-/// Only nodes 0 and 1 ever have message 0.1, and both crash.
+/// Returns a scenario in which only nodes 0 and 1 ever have message 0.1, and both crash.
 fn two_crash(algorithm: &str, nodes: u16) -> Value {
     let script = json!([
         { "do": "cut", "from": 1, "until_ms": 11 },

@@ -1,4 +1,8 @@
 //! The account of an answer that overtakes its question.
+//!
+//! One node broadcasts a question, and another node answers it. A slow link makes the answer reach
+//! a third node, the recipient, first. The captioned steps show whether the recipient holds the
+//! answer back or delivers it too early.
 
 use crate::kinds;
 use crate::message::Id;
@@ -47,7 +51,8 @@ const STEPS: &[WrittenStep] = &[
     .optional(),
 ];
 
-/// Whether the script is a slow link, a question and an answer, which go straight to each node.
+/// Returns whether the script consists of a slow link, a question and an answer, under an algorithm
+/// that sends them straight to each node.
 fn is_dialogue(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let [slow, question, answer] = &scenario.script[..] else {
@@ -62,7 +67,7 @@ fn is_dialogue(world: &dyn World) -> bool {
         && question.at < answer.at
 }
 
-/// The node at the far end of the slow link.
+/// Returns the node at the receiving end of the slow link.
 fn recipient(world: &dyn World) -> Option<NodeId> {
     world.scenario().script.first()?.args.node("to")
 }
@@ -72,6 +77,7 @@ fn about_recipient(world: &dyn World, template: &str) -> Option<Rendered> {
     Some(say(template, &fields))
 }
 
+/// Builds the step about a broadcast, which points at the recipient as well as the sender.
 fn broadcast(
     StepContext { world, event, .. }: StepContext<'_>,
     template: &str,
@@ -84,7 +90,7 @@ fn broadcast(
     Some(step)
 }
 
-/// The broadcast with which an event reaches this stage.
+/// Returns the broadcast that reaches the stage `wanted` in this event, if any.
 fn id_at(event: &Event, wanted: u8) -> Option<Id> {
     let EventKind::Claimed(claim) = &event.kind else {
         return None;
@@ -93,21 +99,22 @@ fn id_at(event: &Event, wanted: u8) -> Option<Id> {
     (stage == wanted).then(|| Id::in_label(label))
 }
 
-/// The broadcasts that reach a stage at a node, in order.
+/// Returns the broadcasts that reach a stage at a node, in order.
 fn ids(world: &dyn World, node: NodeId, stage: u8) -> Vec<Id> {
     let events = world.event_log().events.iter();
     let own = events.filter(|event| event.node == node);
     Vec::from_iter(own.filter_map(|event| id_at(event, stage)))
 }
 
-/// The question and the answer, if the run has no other broadcast.
+/// Returns the question and the answer, or `None` unless the run has exactly two broadcasts.
 fn broadcasts(world: &dyn World) -> Option<[Id; 2]> {
     let events = world.event_log().events.iter();
     let all = Vec::from_iter(events.filter_map(|event| id_at(event, BROADCAST)));
     all.try_into().ok()
 }
 
-/// Claims that the answer arrives first, and tells which is delivered first.
+/// Returns the closing step, which says which message the recipient delivered first. Returns `None`
+/// unless the run shows that the answer arrived first.
 fn order_of_delivery(world: &dyn World) -> Option<AccountStep> {
     let [question, answer] = broadcasts(world)?;
     let node = recipient(world)?;

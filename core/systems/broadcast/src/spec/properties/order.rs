@@ -1,4 +1,8 @@
 //! The checkers of the order of deliveries: FIFO, causal and total.
+//!
+//! Each checker watches the broadcasts and deliveries that nodes report, and tests every delivery
+//! as it happens. The checkers keep their own records, so they do not rely on the vectors or
+//! timestamps of the algorithm under test.
 
 use super::{Id, Ledger};
 use crate::spec::stages::index::{BROADCAST, DELIVERED};
@@ -9,6 +13,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::t;
 
+// Checks that a node delivers each message only after the previous message of the same origin.
 #[derive(Clone)]
 pub(super) struct FifoOrder(Ledger);
 
@@ -30,9 +35,10 @@ impl Checker for FifoOrder {
             _ => return,
         };
         self.0.deliver(context.node, id);
+        // Numbers count from 1, so the previous broadcast is at index `number - 2`.
         let place = (id.number() as usize).checked_sub(2);
         let earlier = place.and_then(|place| self.0.sent[id.origin().index()].get(place));
-        if let Some(earlier) = earlier.filter(|it| !self.0.has(context.node, **it)) {
+        if let Some(earlier) = earlier.filter(|earlier| !self.0.has(context.node, **earlier)) {
             let node = context.membership.name(context.node);
             let some = id.name();
             let last = earlier.name();
@@ -48,6 +54,8 @@ impl Checker for FifoOrder {
     }
 }
 
+// Checks that a node delivers a message only after everything that its origin had broadcast or
+// delivered before sending it.
 #[derive(Clone)]
 pub(super) struct CausalOrder {
     ledger: Ledger,
@@ -70,7 +78,7 @@ impl CausalOrder {
         }
     }
 
-    /// The first message that precedes `id` and that a node has not delivered.
+    /// Returns the first message that causally precedes `id` and that `node` has not delivered.
     fn missing(&mut self, node: NodeId, id: Id) -> Option<Id> {
         let origin = id.origin().index();
         let needed = *self.depends_on[origin].get(id.number() as usize - 1)?;
@@ -125,6 +133,7 @@ impl Checker for CausalOrder {
     }
 }
 
+// Checks that no two nodes deliver two messages in opposite orders.
 #[derive(Clone)]
 pub(super) struct TotalOrder {
     nodes: usize,
@@ -165,6 +174,7 @@ impl TotalOrder {
             }
             self.last_common[node * self.nodes + other] = (self.counts[node], id);
             let last = &mut self.last_common[other * self.nodes + node];
+            // The other node delivered `last` after `id`, whereas this node delivered `last` first.
             if last.0 > place {
                 conflict = conflict.or(Some((NodeId(other as u16), last.1)));
             } else {

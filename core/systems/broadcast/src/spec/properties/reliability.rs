@@ -1,4 +1,8 @@
-//! The checkers of which messages are delivered: integrity, validity and agreement.
+//! The checkers of which messages are delivered, whatever their order.
+//!
+//! `Integrity` tests each delivery as it happens. `Completeness` checks validity, agreement and
+//! uniform agreement. A missing message may still arrive, so `Completeness` gives a verdict only
+//! when the run has ended with no message in flight.
 
 use super::{Id, Ledger};
 use crate::spec::stages::index::{BROADCAST, DELIVERED};
@@ -12,7 +16,8 @@ use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::t;
 use std::any::Any;
 
-/// Checks integrity, and counts for the metrics.
+/// Checks that each delivered message was broadcast, and is delivered only once per node. Also
+/// counts broadcasts and deliveries for the metrics.
 #[derive(Clone)]
 pub(crate) struct Integrity {
     ledger: Ledger,
@@ -31,7 +36,7 @@ impl Integrity {
         }
     }
 
-    /// The broadcast of this origin and number, with its label.
+    /// Returns the full ID, including the label, of the broadcast with this origin and number.
     pub(crate) fn find(&self, origin: NodeId, number: u32) -> Option<Id> {
         self.ledger.sent[origin.index()]
             .get(number as usize - 1)
@@ -84,15 +89,15 @@ impl Checker for Integrity {
 /// Which messages every correct node must deliver.
 #[derive(Clone, Copy)]
 pub(super) enum Due {
-    /// For validity.
+    /// Every message that a correct node has broadcast, as validity requires.
     BroadcastByCorrect,
-    /// For agreement.
+    /// Every message that a correct node has delivered, as agreement requires.
     DeliveredByCorrect,
-    /// For uniform agreement.
+    /// Every message that any node has delivered, as uniform agreement requires.
     DeliveredByAny,
 }
 
-/// Checks at the end of a run that no correct node lacks a message that another has.
+/// Checks at the end of a run that every correct node has delivered every message that is due.
 #[derive(Clone)]
 pub(super) struct Completeness {
     ledger: Ledger,
@@ -112,8 +117,8 @@ impl Completeness {
         }
     }
 
-    /// The node, if any, whose broadcast or delivery of `id` obliges all correct nodes to deliver
-    /// it.
+    /// Returns the node, if any, whose broadcast or delivery of `id` obliges all correct nodes to
+    /// deliver it.
     fn vouches(&self, id: Id) -> Option<NodeId> {
         let mut correct = self.correct.iter().copied();
         let has = |node: &NodeId| self.ledger.has(*node, id);
@@ -124,6 +129,8 @@ impl Completeness {
         }
     }
 
+    /// Returns the evidence if a correct node has not delivered `id`. The node `by` is the one that
+    /// made the message due.
     fn violation(&self, id: Id, by: NodeId, present: &EvaluationContext<'_>) -> Option<Witness> {
         let lacking = *self
             .correct
