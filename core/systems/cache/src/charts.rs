@@ -11,7 +11,7 @@ use quorumscope_engine::declarations::common_charts::{HISTORY, LATENCIES, RATES}
 use quorumscope_engine::declarations::demo;
 pub(crate) use theory::CLOSED_FORMS;
 
-/// In the order of tabs.
+/// All charts of the system, in the order of their tabs.
 pub(super) const ALL: &[&Chart] = &[
     &map::MAP,
     &contents::CONTENTS,

@@ -1,4 +1,8 @@
-//! A client: sends GETs to an edge cache and PUTs to the origin server [1, 7, 8].
+//! A client, which sends GETs to an edge cache and PUTs to the origin server [1, 7, 8].
+//!
+//! A client learns of failures only through timeouts. When an edge cache does not answer in time,
+//! the client avoids that cache for a while and sends the GET to another server. The origin is the
+//! last resort, so an operation fails when the origin times out.
 
 use super::route::{by_distance, owner};
 use super::{Cache, How, Msg, NodeContext, ORIGIN, Timer, label, rules};
@@ -12,7 +16,7 @@ use quorumscope_engine::shared::table::SortedMap;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
-/// A client.
+/// The state of a client: its outstanding operations and the edge caches that it avoids.
 #[derive(Clone, Debug)]
 pub struct Client {
     pub(super) context: NodeContext,
@@ -30,13 +34,13 @@ pub struct Client {
     pub(super) reads: [Ended; 8],
 }
 
-/// An operation that has ended; for display only.
+/// A record of an operation that has ended, kept only for display.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Ended {
     pub(super) number: u32,
-    /// The version that it read.
+    /// The version that the operation read.
     pub(super) version: u32,
-    /// The server that it was sent to last.
+    /// The last server to which the operation was sent.
     pub(super) server: NodeId,
 }
 
@@ -85,12 +89,12 @@ impl Client {
         }
     }
 
-    /// The fraction that is left of its most urgent timeout.
+    /// Returns the fraction that is left of the client's most urgent timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         self.deadlines.left(now, |_| true)
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a message that the client still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines.awaited().is_some()
     }
@@ -127,7 +131,8 @@ impl Client {
         self.deadlines.arm(now, Timer::Deadline, out);
     }
 
-    /// PUTs go to the origin, and GETs to the edge cache responsible for the key [1, 8].
+    /// Chooses the server for an operation. A PUT goes to the origin, and a GET to the edge cache
+    /// responsible for the key [1, 8].
     fn choose_server(&mut self, op: Op, now: i64) -> NodeId {
         if !op.read {
             return ORIGIN;
@@ -135,6 +140,8 @@ impl Client {
         self.avoided.retain(|(_, until)| *until > now);
         let settings = &self.context.settings;
         let is_available = |edge: NodeId| !self.avoided.iter().any(|(avoided, _)| *avoided == edge);
+        // With `to_origin`, the keys of an avoided cache go to the origin instead of to another
+        // cache.
         let is_eligible = |edge| settings.to_origin || is_available(edge);
         let own = owner(
             settings.routing,
@@ -166,7 +173,8 @@ impl Client {
         out.send(server, msg);
     }
 
-    /// Fails over and avoids the edge cache for a while, or gives up if the origin timed out [7].
+    /// Handles the timeout of an operation. The client gives up if the origin timed out. Otherwise
+    /// it avoids the edge cache for a while, and retries elsewhere [7].
     fn on_timeout(&mut self, number: u32, now: i64, out: &mut Out<Cache>) {
         let Some(pending) = self.pending.remove(number) else {
             return;
@@ -187,6 +195,8 @@ impl Client {
         self.send_request(op, now, out);
     }
 
+    /// Completes an operation with its response. A response to an operation that has already ended
+    /// is ignored.
     fn complete(&mut self, op: Op, result: u64, version: u32, out: &mut Out<Cache>) {
         let Some(pending) = self.pending.remove(op.number) else {
             return;
@@ -202,6 +212,7 @@ impl Client {
         });
     }
 
+    /// Records an operation that has ended, so that the stage can show it.
     fn remember(&mut self, Pending { op, server, .. }: Pending, version: u32) {
         self.last = (op.number, version);
         if op.read {
@@ -214,12 +225,12 @@ impl Client {
         }
     }
 
-    /// How many operations are outstanding.
+    /// Returns the number of outstanding operations.
     pub(super) const fn pending(&self) -> usize {
         self.pending.len()
     }
 
-    /// The oldest outstanding operation.
+    /// Returns the oldest outstanding operation.
     pub(super) fn oldest(&self) -> Option<Op> {
         self.pending.values().next().map(|pending| pending.op)
     }

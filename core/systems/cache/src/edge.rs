@@ -1,4 +1,12 @@
-//! An edge cache: serves cache hits, and fetches from the origin server on a miss [1-6, 9].
+//! An edge cache, which serves cache hits and fetches from the origin server on a miss [1-6, 9].
+//!
+//! GETs that miss on the same key can be coalesced: they all wait for one fetch. An entry's
+//! lifetime counts from when its fetch was sent, so a slow reply cannot extend the time for which
+//! an old value is served. If an invalidation arrives during a fetch, the reply still answers the
+//! waiting GETs, but is not cached.
+//!
+//! Two settings let the cache serve an expired entry: stale-while-revalidate while it fetches in
+//! the background, and stale-if-error after a fetch has timed out.
 
 use super::lru::LruCache;
 use super::{
@@ -20,7 +28,7 @@ use quorumscope_engine::{t, text};
 /// A client and its request, which waits for a response.
 type Waiter = (NodeId, Op);
 
-/// An edge cache.
+/// The state of an edge cache: its entries and its fetches in progress.
 #[derive(Clone, Debug)]
 pub struct Edge {
     pub(super) context: NodeContext,
@@ -92,12 +100,12 @@ impl Edge {
         }
     }
 
-    /// The fraction that is left of its most urgent timeout.
+    /// Returns the fraction that is left of the edge cache's most urgent timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         self.deadlines.left(now, |_| true)
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a reply that the edge cache still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines.awaited().is_some()
     }
@@ -131,6 +139,8 @@ impl Edge {
         self.deadlines.arm(now, Timer::Deadline, out);
     }
 
+    /// Handles a GET. A valid entry is served at once, an expired but still usable entry is served
+    /// and revalidated, and anything else is a miss.
     fn on_get(&mut self, from: NodeId, op: Op, now: i64, out: &mut Out<Cache>) {
         let entry = self.entries.get_mut(op.key);
         if let Some(entry) = entry.filter(|entry| now < entry.expires_at) {
@@ -191,6 +201,8 @@ impl Edge {
         self.start_fetch(op, waiters, now, out);
     }
 
+    /// Sends a fetch to the origin and sets its timeout. A fetch without `waiters` is a background
+    /// revalidation.
     fn start_fetch(&mut self, op: Op, waiters: Vec<Waiter>, now: i64, out: &mut Out<Cache>) {
         debug_assert!(
             !self.coalescing.contains_key(&op.key),
@@ -208,7 +220,12 @@ impl Edge {
             waiters,
             invalidated: false,
         };
-        let pending = || self.fetches.values().filter(|it| it.key == key).count();
+        let pending = || {
+            self.fetches
+                .values()
+                .filter(|fetch| fetch.key == key)
+                .count()
+        };
         skipped!(
             self.context,
             flaw::HERD,
@@ -282,6 +299,7 @@ impl Edge {
             };
             claim_stage(stage, fetch.key, object, out);
         }
+        // The GET that caused the fetch counts as the miss, and the others as coalesced.
         let mut waiters = fetch.waiters.into_iter();
         if !fetch.background
             && let Some(first) = waiters.next()
@@ -303,6 +321,7 @@ impl Edge {
         }
     }
 
+    /// Sends the response to a GET, and counts its outcome.
     fn respond(&mut self, waiter: Waiter, object: Object, how: How, out: &mut Out<Cache>) {
         let (to, op) = waiter;
         let count = match how {
@@ -336,7 +355,8 @@ impl Edge {
         out.send(from, Msg::Invalidated { key, object });
     }
 
-    /// Serves the expired entry if stale-if-error allows it [6].
+    /// Abandons a fetch that timed out. The waiting GETs receive the expired entry if
+    /// stale-if-error allows it, and otherwise no response [6].
     fn on_fetch_timeout(&mut self, number: u32, now: i64, out: &mut Out<Cache>) {
         let Some(fetch) = self.finish_fetch(number) else {
             return;

@@ -1,4 +1,4 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Describes a property violation as short facts, which the stage shows beside the nodes involved.
 
 use crate::labels::{key_in, write_in};
 use crate::spec::properties;
@@ -8,7 +8,7 @@ use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::{Claim, Op};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts that explain a violation of any of this system's properties.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::BOUNDED | properties::name::CONVERGES => stale_copy(violation),
@@ -22,7 +22,8 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     }
 }
 
-/// The origin's latest write of a key, and the older value that an edge cache served.
+/// Returns the facts of a stale read: the origin's latest write of the key, and the older value
+/// that an edge cache served.
 fn stale_copy(violation: &Violation<'_>) -> Option<Facts> {
     let (edge, label) = violation.cause_label()?;
     let value = match write_of(write_in(&label)) {

@@ -9,7 +9,7 @@ use quorumscope_engine::{declare, t, text};
 pub(super) const PATH: &[&str] = &[GET.name, FETCH.name, FETCHED.name, OBJECT.name];
 
 declare!(
-    /// All kinds.
+    /// All message kinds of the system.
     pub(crate) const KINDS: &[Kind];
     type Index = u8;
 

@@ -5,7 +5,7 @@ use crate::object::Object;
 use quorumscope_engine::check::consistency::write_id;
 use quorumscope_engine::model::protocol::{Claim, Label, Op, Out};
 
-/// The trace label of an operation.
+/// Returns the trace label of an operation.
 pub(crate) const fn label(op: Op) -> Label {
     Label {
         view: 0,
@@ -14,7 +14,7 @@ pub(crate) const fn label(op: Op) -> Label {
     }
 }
 
-/// The trace label of a version of a key.
+/// Returns the trace label of a version of a key.
 pub(crate) const fn key_label(key: u32, object: Object) -> Label {
     Label {
         view: object.version,
@@ -33,12 +33,12 @@ pub(crate) fn claim_stage(stage: u8, key: u32, object: Object, out: &mut Out<Cac
     });
 }
 
-/// The key in a [`key_label`].
+/// Returns the key that a [`key_label`] encodes.
 pub(crate) const fn key_in(label: &Label) -> u32 {
     label.sequence as u32
 }
 
-/// The identifier of the PUT in a [`key_label`].
+/// Returns the identifier of the PUT that a [`key_label`] encodes.
 pub(crate) const fn write_in(label: &Label) -> u64 {
     label.digest
 }

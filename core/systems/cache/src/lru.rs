@@ -1,4 +1,7 @@
-//! The entries of an edge cache, with LRU eviction [3].
+//! The entries of an edge cache, with least-recently-used (LRU) eviction [3].
+//!
+//! Each use stamps an entry with the next value of a counter. A second map orders the keys by that
+//! stamp, so its first key is the one to evict.
 
 use super::Object;
 use litemap::LiteMap;
@@ -8,10 +11,10 @@ use quorumscope_engine::shared::table::SortedMap;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry {
     pub(super) object: Object,
-    /// When its fetch was sent, by the edge's local clock [2].
+    /// The time at which the entry's fetch was sent, by the edge cache's local clock [2].
     pub(super) fetched_at: i64,
     pub(super) expires_at: i64,
-    /// The value of `use_counter` at its last use.
+    /// The value of `use_counter` when the entry was last used.
     last_used: u64,
 }
 
@@ -47,7 +50,7 @@ impl LruCache {
         self.by_key.get_mut(&key)
     }
 
-    /// All entries in key order.
+    /// Returns all entries in key order.
     pub(super) fn iter(&self) -> impl Iterator<Item = (u32, &Entry)> {
         self.by_key.iter().map(|(key, entry)| (*key, entry))
     }

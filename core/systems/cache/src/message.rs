@@ -6,12 +6,12 @@ use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message, Op};
 use serde_json::Value;
 
-/// A message.
+/// A message between a client, an edge cache and the origin.
 #[derive(Clone, Debug)]
 pub enum Msg {
     /// A client reads a key [1].
     Get {
-        /// The operation.
+        /// The client's read.
         op: Op,
     },
     /// An edge cache without a valid entry fetches the key from the origin [1].
@@ -23,44 +23,44 @@ pub enum Msg {
     },
     /// The origin's reply to a fetch.
     Fetched {
-        /// The operation.
+        /// The GET that caused the fetch.
         op: Op,
-        /// The fetch number.
+        /// The number of the fetch that this reply answers.
         number: u32,
-        /// The version.
+        /// The origin's latest version of the key.
         object: Object,
     },
     /// The response to a GET.
     Object {
-        /// The operation.
+        /// The GET that is answered.
         op: Op,
-        /// The version.
+        /// The version of the key that was read.
         object: Object,
         /// How the GET was served.
         how: How,
     },
     /// A client writes a key at the origin [1].
     Put {
-        /// The operation.
+        /// The client's write.
         op: Op,
         /// A sequence number for deduplication: a duplicate would otherwise create another version.
         line: u32,
     },
     /// Acknowledges a PUT.
     Stored {
-        /// The operation.
+        /// The PUT that is complete.
         op: Op,
     },
     /// Invalidates the older versions of a key [5].
     Invalidate {
-        /// The key.
+        /// The key that has changed.
         key: u32,
         /// The new version.
         object: Object,
     },
     /// Acknowledges an invalidation: the edge cache no longer serves older versions [5].
     Invalidated {
-        /// The key.
+        /// The key that was invalidated.
         key: u32,
         /// The new version.
         object: Object,

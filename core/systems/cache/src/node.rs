@@ -1,4 +1,7 @@
-//! The state machine of a node.
+//! The state machine of a node, which passes each input to the node's role: origin, edge cache or
+//! client.
+//!
+//! Each role's state is behind an `Rc`, so a cloned node shares the state until its next step.
 
 use crate::client::Client;
 use crate::edge::Edge;
@@ -23,7 +26,7 @@ pub(crate) const ORIGIN: NodeId = NodeId(0);
 /// The role index of the edge caches.
 pub(crate) const EDGES: usize = 1;
 
-/// The origin, an edge or a client.
+/// A node of the caching system: the origin, an edge cache or a client.
 #[derive(Clone, Debug)]
 pub enum Cache {
     /// The origin server, which holds the latest version of each key.
@@ -34,7 +37,7 @@ pub enum Cache {
     Client(Rc<Client>),
 }
 
-/// Timers.
+/// The timers that a node can set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
     /// The node's earliest deadline; all its timeouts share this timer.
@@ -101,7 +104,8 @@ impl Protocol for Cache {
         }
     }
 
-    /// The origin waits for leases to end, not for a reply.
+    /// Returns whether the timer is a timeout for an awaited message. The origin's timer never is,
+    /// because the origin waits for leases to end, not for a reply.
     fn is_deadline(&self, _: Timer) -> bool {
         match self {
             Self::Origin(_) => false,

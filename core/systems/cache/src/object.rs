@@ -13,7 +13,7 @@ pub struct Object {
 }
 
 impl Object {
-    /// The identifier of the PUT that wrote it, used in results and traces.
+    /// Returns the identifier of the PUT that wrote this version, as used in results and traces.
     pub(crate) const fn name(self) -> u64 {
         write_id(self.write.0, self.write.1)
     }
@@ -40,7 +40,7 @@ impl How {
         object.name() | (self as u64) << 48
     }
 
-    /// Whether a result encodes this outcome.
+    /// Returns whether `result` encodes this outcome.
     pub(crate) const fn is_outcome_of(self, result: u64) -> bool {
         result >> 48 == self as u64
     }

@@ -1,4 +1,10 @@
-//! The origin server: holds each key's latest version, sends invalidations, grants leases [1, 5].
+//! The origin server, which holds each key's latest version, sends invalidations and grants leases
+//! [1, 5].
+//!
+//! What a PUT does depends on the coherence setting. With TTLs alone, the origin tells no cache,
+//! and old copies simply expire. With invalidation, it notifies the caches that fetched the key,
+//! and acknowledges the PUT at once. With leases, it also delays the acknowledgement until every
+//! lease on an older version has been released or has expired.
 
 use super::spec::Coherence;
 use super::{Cache, How, Msg, NodeContext, Object, Timer, flaw, key_label, label, rules};
@@ -14,7 +20,7 @@ use quorumscope_engine::shared::disk::Disk;
 use quorumscope_engine::skips;
 use quorumscope_engine::{t, text};
 
-/// The origin.
+/// The state of the origin server.
 #[derive(Clone, Debug)]
 pub struct Origin {
     pub(super) context: NodeContext,
@@ -42,7 +48,7 @@ struct Lease {
     until: i64,
 }
 
-/// A put that is not acknowledged yet.
+/// A PUT that has been written but not yet acknowledged.
 #[derive(Clone, Copy, Debug)]
 struct PendingPut {
     from: NodeId,
@@ -66,7 +72,7 @@ impl Origin {
         }
     }
 
-    /// Leases are persistent, so they survive a restart.
+    /// Returns the origin's state after a restart. Leases are persistent, so they survive.
     pub(super) fn rebooted(&self, kept: DiskState) -> Self {
         let (disk, rolled_back_to) = self.disk.rebooted(kept);
         Self {
@@ -125,12 +131,12 @@ impl Origin {
         self.disk.get(key).unwrap_or_default()
     }
 
-    /// The versions of a key that were written last, newest first.
+    /// Returns the most recently written versions of a key, newest first.
     pub(super) fn versions(&self, key: u32) -> impl Iterator<Item = Object> {
         self.disk.get(key).into_iter().chain(self.disk.earlier(key))
     }
 
-    /// How many PUTs wait for leases to end.
+    /// Returns the number of PUTs that wait for leases to end.
     pub(super) const fn waiting_puts(&self) -> usize {
         self.puts.len()
     }
@@ -143,6 +149,8 @@ impl Origin {
         self.newest(op.key)
     }
 
+    /// Answers an edge cache's fetch, and records the new copy unless coherence relies on TTLs
+    /// alone.
     fn on_fetch(&mut self, edge: NodeId, op: Op, number: u32, now: i64, out: &mut Out<Cache>) {
         let object = self.serve(op, out);
         if self.context.settings.coherence != Coherence::Ttl {
@@ -187,6 +195,7 @@ impl Origin {
             due: None,
         });
         self.acknowledge(op.key, now, out);
+        // If the PUT is still pending, check it again when the last lease expires.
         if let Some(last) = self.puts.last().filter(|last| last.op == op) {
             out.record_rule(rules::WAIT, label(last.op));
             let held = self.leases.get(&op.key).into_iter().flatten();
@@ -196,7 +205,8 @@ impl Origin {
         }
     }
 
-    /// After a release, each PUT of the key waits only for the leases that remain [13].
+    /// Resets the deadlines of a key's pending PUTs after a lease was released, so that each PUT
+    /// waits only for the leases that remain [13].
     fn advance_deadlines(&mut self, key: u32, now: i64) {
         let held = self.leases.get(&key).map_or(&[][..], Vec::as_slice);
         for put in self.puts.iter_mut().filter(|put| put.op.key == key) {
@@ -205,11 +215,15 @@ impl Origin {
                 self.deadlines.cancel(due, purpose);
             }
             let older = held.iter().filter(|lease| lease.version < put.version);
-            let last = older.map(|lease| lease.until).filter(|it| *it > now).max();
-            put.due = last.map(|it| self.deadlines.set(now, Span(it.abs_diff(now)), purpose));
+            let last = older
+                .map(|lease| lease.until)
+                .filter(|until| *until > now)
+                .max();
+            put.due = last.map(|until| self.deadlines.set(now, Span(until.abs_diff(now)), purpose));
         }
     }
 
+    /// Sends one invalidation to each edge cache that may still hold the key.
     fn send_invalidations(&mut self, key: u32, object: Object, now: i64, out: &mut Out<Cache>) {
         let Some(held) = self.leases.get_mut(&key) else {
             return;
@@ -249,8 +263,8 @@ impl Origin {
         debug_assert!(leases || self.puts.is_empty(), "only leases delay a PUT");
     }
 
-    /// Whether the injected bug `EARLY_ACK` acknowledges the PUTs of `key` despite the leases in
-    /// `held`.
+    /// Returns whether the injected bug `EARLY_ACK` acknowledges the PUTs of `key` despite the
+    /// leases in `held`.
     fn ignores_leases(&self, key: u32, held: &[Lease], now: i64) -> bool {
         let mut puts = self.puts.iter().filter(|put| put.op.key == key);
         self.context.flawed(flaw::EARLY_ACK)

@@ -32,13 +32,13 @@ pub(super) fn points(edges: impl Iterator<Item = NodeId>, virtual_nodes: u32) ->
     places.into_iter().map(|place| all[place]).collect()
 }
 
-/// A key's position on the consistent-hashing ring.
+/// Returns a key's position on the consistent-hashing ring.
 pub(super) fn hash(key: u32) -> u64 {
     mix(mix(u64::from(key)) ^ 0x6b65_7973)
 }
 
-/// The edge caches sorted by distance from the client with this index. Ties are broken round robin,
-/// to balance the clients [1].
+/// Returns the edge caches, sorted by distance from the client with index `client`. Ties are broken
+/// round robin, to balance the clients [1].
 pub(super) fn by_distance(
     membership: &Membership,
     client: u16,
@@ -47,6 +47,7 @@ pub(super) fn by_distance(
     let edges = membership.nodes_of(EDGES);
     let first = edges.start;
     let count = edges.len() as u64;
+    // Pack the delay, the round-robin rank and the cache's index into one sortable integer.
     let sort_key = |edge: u16| {
         let place = u64::from(edge - first);
         let turn = (place + count - u64::from(client) % count) % count;
@@ -59,7 +60,8 @@ pub(super) fn by_distance(
         .collect()
 }
 
-/// The available edge cache that is responsible for a key; the origin if none is available.
+/// Returns the available edge cache that is responsible for a key, or the origin if none is
+/// available. `near` lists all edge caches, nearest first.
 pub(super) fn owner(
     routing: Routing,
     points: &[(u64, NodeId)],

@@ -1,4 +1,4 @@
-//! What this system says of the events and inputs that all systems share.
+//! Adapts the engine's shared wording of events and inputs to the caching system.
 
 use crate::presets;
 use crate::spec::may_use_every_edge;

@@ -93,12 +93,14 @@ const SENTENCES: Sentences = Sentences {
     worked: "{Who} {who:serves|serve} {op}.",
     rolled_back: "{Who} {who:has|have} lost writes.",
     slot: "key {slot}",
-    // Writes are numbered from 1, and "empty" is a cache without a copy.
+    // The initial value is "0", because writes are numbered from 1 and "empty" would suggest a
+    // cache without a copy.
     initial_value: "0",
     ..Sentences::PLAIN
 };
 
-/// After a fault, a client can turn to a spare edge cache [7].
+/// Returns whether every edge cache may receive requests in this scenario. With routing to the
+/// nearest cache, a spare cache is idle until a fault makes a client turn to it [7].
 pub(crate) fn may_use_every_edge(scenario: &Scenario) -> bool {
     scenario.settings.name(settings::ROUTING.name) != Some("near")
         || scenario.membership.count(EDGES) <= scenario.clients()
@@ -108,7 +110,7 @@ pub(crate) fn may_use_every_edge(scenario: &Scenario) -> bool {
             .any(|action| action.fault.family != Family::Control)
 }
 
-/// The standard terms for the identifiers of timers, kinds of work and facts.
+/// Maps the identifiers of timers, kinds of work and facts to the standard terms that users see.
 const LABELS: &[(&str, &str)] = &[
     ("origin server", text!("origin")),
     ("edge cache", text!("cache")),

@@ -1,4 +1,8 @@
-//! How the caches appear on the stage: the origin above its edge caches, and clients under theirs.
+//! How the caches appear on the stage: the origin above its edge caches, and each client below its
+//! cache.
+//!
+//! This module lays out the nodes and labels the messages. Its submodules supply the nodes' cards,
+//! the headline statistics, the schematic and the state for reports.
 
 mod clients;
 mod entries;
@@ -48,7 +52,8 @@ pub(crate) const OPENING: Opening = Opening {
     ],
 };
 
-/// The initial view of a run without writes, in which no copy needs to be kept coherent.
+/// Returns the initial view of a run without writes, which omits the coherence settings because no
+/// copy can become stale.
 pub(crate) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     (!headline::has_writes(scenario)).then_some(Opening {
         settings: &["edges", TTL_MS.name],
@@ -80,7 +85,8 @@ fn is_crowded(run: &Run<'_>) -> bool {
     regions(run).is_some_and(|regions| regions.names.len() > MAX_WIDE_REGIONS)
 }
 
-/// The server that a client uses while nothing fails; none if that depends on the key.
+/// Returns the server that a client uses while nothing fails, or `None` if the server depends on
+/// the key.
 fn default_server(run: &Run<'_>, node: NodeId) -> Option<NodeId> {
     let Cache::Client(client) = run.node(node) else {
         return None;
@@ -91,7 +97,8 @@ fn default_server(run: &Run<'_>, node: NodeId) -> Option<NodeId> {
     }
 }
 
-/// A link, labelled with its round-trip time where that is fixed.
+/// Returns a link between two nodes. If `labelled` is set and the round-trip time is fixed, the
+/// link shows that time.
 fn link(run: &Run<'_>, from: NodeId, to: NodeId, labelled: bool) -> Link {
     let round_trip = match regions(run) {
         Some(regions) => {
@@ -174,17 +181,17 @@ fn versioned(run: &Run<'_>, key: u32, object: Object) -> String {
     }
 }
 
-/// The colour of a version.
+/// Returns the colour of a version.
 const fn hue(version: u32) -> Hue {
     Hue::of_request(version as u64 + 1)
 }
 
-/// The value that the script gave to a version, if it gave one.
+/// Returns the value that the script gave to a version, if it gave one.
 fn scripted(run: &Run<'_>, object: Object) -> Option<WrittenValue> {
     Operations::of(run.world).scripted(object.write.0, object.write.1)
 }
 
-/// A one-word label for how a GET was served.
+/// Returns a one-word label for how a GET was served.
 fn outcome(how: How) -> &'static str {
     match how {
         How::Hit => t!("hit"),
@@ -195,6 +202,8 @@ fn outcome(how: How) -> &'static str {
     }
 }
 
+/// Returns the label of a message in flight. A message that carries a version has that version's
+/// colour.
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     let entry = |key, object: Object| versioned(run, key, object);
     let text = match *msg {
@@ -220,6 +229,7 @@ fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     label
 }
 
+/// Returns the single value that summarises a node.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     match run.node(node) {
         Cache::Origin(origin) => entries::origin_main_value(run, origin),

@@ -29,6 +29,8 @@ const AGES: &[quorumscope_engine::declarations::chart::Key] = &[
     key(text!("stale entry"), Look::Bad),
 ];
 
+/// Builds a matrix with a row for each edge cache and a column for each cached key. An entry is
+/// stale if its version differs from the origin's and the cache may still serve it.
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let newest = world.details(ORIGIN).log;
@@ -52,6 +54,7 @@ fn plot(world: &dyn World) -> Plot {
             let place = log.binary_search_by_key(slot, |cell| cell.slot).ok()?;
             let cell = &log[place];
             entries += 1;
+            // The age is in thousandths of the entry's lifetime, so the entry expires at 1000.
             let age = cell.age.unwrap_or_default();
             let state = match (cell.digest == version(*slot), age) {
                 (false, age) if age < 1000 || serves_expired => STALE,

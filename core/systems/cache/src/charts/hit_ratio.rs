@@ -31,7 +31,8 @@ const OUTCOMES: [(How, &str, Look); 4] = [
     (How::Expired, "expired entry", Look::Good),
 ];
 
-/// The completion time of each GET, and its result unless it failed.
+/// Returns the completion time and the result of each GET that has ended. The result is `None` if
+/// the GET failed.
 fn completed_gets(world: &dyn World) -> impl Iterator<Item = (Time, Option<u64>)> {
     let now = world.now();
     let gets = issued_requests(world).filter(|asked| asked.op.read);
@@ -79,8 +80,8 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The share of each outcome and of stale reads, as a moving average over at least `MIN_SAMPLE`
-/// GETs.
+/// Returns curves for the share of each outcome and of stale reads, as moving averages over at
+/// least `MIN_SAMPLE` GETs.
 fn measured_curves(world: &dyn World, stale_reads: &[Time]) -> Vec<Curve> {
     let now = world.now();
     let length = step(now.0, MAX_POINTS);
@@ -134,7 +135,7 @@ fn is_nonzero(curve: &Curve) -> bool {
     curve.points.iter().any(|(_, share)| *share > 0.0)
 }
 
-/// The steady-state predictions, as horizontal lines.
+/// Returns the steady-state predictions as horizontal lines.
 fn predicted_curves(theory: Prediction, now: Time) -> impl Iterator<Item = Curve> {
     let lines = [
         (theory.hit, "hit, predicted", Look::Main),
@@ -149,16 +150,19 @@ fn predicted_curves(theory: Prediction, now: Time) -> impl Iterator<Item = Curve
     })
 }
 
-/// The shares of all answered GETs, as in the metrics, and the number of the others.
+/// Returns the caption, which gives the shares of hits, expired entries and stale reads, and counts
+/// the failed GETs. The shares are of answered GETs only, as in the metrics. `theory` says whether
+/// predictions are drawn.
 fn caption(world: &dyn World, stale_reads: usize, theory: bool) -> String {
     let count =
         |of: &dyn Fn(Option<u64>) -> bool| completed_gets(world).filter(|one| of(one.1)).count();
-    let all = count(&|it| it.is_some());
-    let failed = count(&|it| it.is_none());
+    let all = count(&|result| result.is_some());
+    let failed = count(&|result| result.is_none());
     if all == 0 {
         return t!("No response yet.").into();
     }
-    let [hits, expired] = [How::Hit, How::Expired].map(|how| count(&|it| has_outcome(how, it)));
+    let [hits, expired] =
+        [How::Hit, How::Expired].map(|how| count(&|result| has_outcome(how, result)));
     let share = |part| percentage(part, all);
     let sentences = [
         Some(t!(

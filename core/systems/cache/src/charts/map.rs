@@ -34,7 +34,8 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The mean response time of the clients in one region.
+/// Returns the mean response time of the clients for which `is_local` holds, or `None` before their
+/// first response.
 fn latency(world: &dyn World, is_local: &dyn Fn(NodeId) -> bool) -> Option<Span> {
     let now = world.now();
     let mut count = 0;
@@ -48,6 +49,7 @@ fn latency(world: &dyn World, is_local: &dyn Fn(NodeId) -> bool) -> Option<Span>
     (count > 0).then(|| Span(sum / count).rounded())
 }
 
+/// Draws each region, with a line to the origin's region that is labelled with the round-trip time.
 fn regional_map(world: &dyn World, regions: &Regions) -> Plot {
     let home = regions.region_of(ORIGIN);
     let others = (0..regions.names.len()).filter(|place| *place != home);
@@ -69,7 +71,7 @@ fn regional_map(world: &dyn World, regions: &Regions) -> Plot {
     }
 }
 
-/// A region's marker, with its servers and its clients' mean latency.
+/// Returns a region's marker, which names its servers and gives its clients' mean latency.
 fn spot(world: &dyn World, regions: &Regions, place: usize, at: (f64, f64)) -> Spot {
     let membership = &world.scenario().membership;
     let is_local = |node: NodeId| regions.region_of(node) == place;
@@ -97,7 +99,8 @@ fn spot(world: &dyn World, regions: &Regions, place: usize, at: (f64, f64)) -> S
     }
 }
 
-/// The map without regions: all edge caches are equally far from the origin.
+/// Draws the map of a scenario without regions, in which all edge caches are equally far from the
+/// origin.
 fn uniform_map(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let count = usize::from(membership.count(EDGES));

@@ -34,11 +34,12 @@ struct Owners<'a> {
     settings: Settings,
     edges: &'a [NodeId],
     failed: Vec<NodeId>,
-    /// How many keys there are.
+    /// The number of keys in the workload.
     keys: u32,
 }
 
 impl Owners<'_> {
+    /// Returns the owner of `key` while the edge caches in `failed` are down.
     fn of(&self, key: u32, failed: &[NodeId]) -> NodeId {
         let settings = &self.settings;
         let is_up = |edge: NodeId| !failed.contains(&edge);
@@ -49,7 +50,7 @@ impl Owners<'_> {
         self.of(key, &[]) != self.of(key, &self.failed)
     }
 
-    /// A key's position on the ring, from 0 to 1.
+    /// Returns a key's position on the ring, from 0 to 1.
     fn position(&self, key: u32) -> f64 {
         match self.settings.routing {
             Routing::Ring => hash(key) as f64 / u64::MAX as f64,
@@ -58,6 +59,8 @@ impl Owners<'_> {
     }
 }
 
+/// Draws the keys on an outer circle, each joined to its current edge cache, and highlights the
+/// keys that a failure moves.
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let workload = &world.scenario().workload;

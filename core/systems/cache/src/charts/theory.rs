@@ -33,7 +33,8 @@ pub(crate) struct Prediction {
     pub(super) stale: Option<f64>,
 }
 
-/// The Zipf probability of each key: proportional to 1/k^`power`.
+/// Returns the Zipf probability of each key, which is proportional to 1/k^`power` for the key of
+/// rank k.
 fn popularity(keys: i64, power: f64) -> Vec<f64> {
     let weights: Vec<f64> = (1..=keys.max(1))
         .map(|k| libm::pow(k as f64, -power))
@@ -42,7 +43,8 @@ fn popularity(keys: i64, power: f64) -> Vec<f64> {
     weights.iter().map(|weight| weight / all).collect()
 }
 
-/// The prediction for a scenario, if it meets the assumptions.
+/// Predicts the steady state of a scenario, or returns `None` if the scenario does not meet the
+/// assumptions of the closed forms.
 pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
     let args = &scenario.workload;
     let membership = &scenario.membership;
@@ -51,13 +53,13 @@ pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
     if args.name("arrivals") != Some("poisson") || !near || !scenario.script.is_empty() {
         return None;
     }
-    // These closed forms assume that the first GET after expiry is a miss.
+    // The closed forms assume that the first GET after expiry is a miss.
     if settings.stale_while_revalidate > Span::ZERO {
         return None;
     }
     let number = |name| args.number(name).unwrap_or(0) as f64;
     let reads = number("reads_per_mille") / 1000.0;
-    // They also assume that a write leaves the cached copies as they are.
+    // The closed forms also assume that a write leaves the cached copies as they are.
     if !is_ideal(scenario) || reads < 1.0 && settings.coherence != Coherence::Ttl {
         return None;
     }
@@ -117,7 +119,11 @@ pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
     }
 }
 
-/// The hit ratio of an LRU cache, by Che's approximation.
+/// Returns the hit ratio of an LRU cache, by Che's approximation. `keys` holds the probability of
+/// each key.
+///
+/// The function bisects for the characteristic time: the period in which `capacity` distinct keys
+/// are requested on average. A GET is a hit if its key was requested within that period.
 pub(crate) fn che(keys: &[f64], capacity: f64) -> f64 {
     if capacity >= keys.len() as f64 {
         return 1.0;
@@ -145,7 +151,7 @@ pub(crate) fn che(keys: &[f64], capacity: f64) -> f64 {
         .sum()
 }
 
-/// For each edge cache, the number of clients to which it is nearest.
+/// Counts, for each edge cache, the clients to which that cache is nearest.
 fn clients_by_edge(scenario: &Scenario) -> Vec<f64> {
     let membership = &scenario.membership;
     let first = membership.nodes_of(EDGES).start;
@@ -163,7 +169,8 @@ fn clients_by_edge(scenario: &Scenario) -> Vec<f64> {
     edges
 }
 
-/// The mean edge-to-origin delay in milliseconds, if it is the same for all edges.
+/// Returns the mean delay from an edge cache to the origin in milliseconds, if it is the same for
+/// all edge caches.
 fn one_way_delay(scenario: &Scenario) -> Option<f64> {
     match &scenario.latency {
         Latency::Uniform { min, max } => Some((min.ms() + max.ms()) / 2.0),

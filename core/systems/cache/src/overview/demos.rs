@@ -1,4 +1,4 @@
-//! The demo of caching: a copy near the reader is fast, and may be stale.
+//! The demo of caching, which shows that a copy near the reader is fast but may be stale.
 
 use crate::overview::EXPERIMENTS;
 use crate::spec::settings;
@@ -51,6 +51,7 @@ pub(crate) const ALL: &[Demo] = &[Demo {
     .concluding(),
 }];
 
+/// The captioned steps that lead up to the demo's conclusion.
 const PASSAGES: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Start, |StepContext { world, .. }| {
         let text = if has_cache(world) {
@@ -94,18 +95,20 @@ fn has_cache(world: &dyn World) -> bool {
     world.scenario().membership.count(EDGES) > 0
 }
 
-/// Whether the origin has had a fault by this time, so that a write may not reach it.
+/// Returns whether the origin has had a fault by the time `at`, so that a write may not reach it.
 fn is_origin_struck_by(scenario: &Scenario, at: Time) -> bool {
     let mut faults = scenario.script.iter().filter(|action| action.is_failure());
     faults.any(|fault| fault.at <= at && fault.subjects().contains(&ORIGIN))
 }
 
-/// Gives each client a cache in its region, unless the run has a cache.
+/// Adds three edge caches, so that each client has one in its region. Returns `None` if the
+/// scenario already has a cache.
 fn three_caches(scenario: &Scenario) -> Option<Scenario> {
     let has_none = scenario.membership.count(EDGES) == 0;
     has_none.then(|| resized(scenario, scenario.membership.with(EDGES, 3), &[]).0)
 }
 
+/// Returns the demo's closing caption, or `None` if no sentence fits the run.
 fn conclusion(world: &dyn World) -> Option<String> {
     let requests = Requests::of(world);
     let struck = FailedNodes::of(world);
@@ -135,7 +138,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
         .iter()
         .any(FaultInjection::is_failure)
     {
-        // The mean includes the time before the repair.
+        // The mean latency would include the time before the repair, so it is not reported.
         return None;
     }
     let time = duration(Span(((LATENCY_MEAN.measure)(world)? * 1000.0) as u64));
@@ -152,7 +155,8 @@ fn conclusion(world: &dyn World) -> Option<String> {
     })
 }
 
-/// What the caches do for the clients while the origin is faulty.
+/// Returns the closing caption of a run with a faulty origin, which says how far the caches could
+/// serve the clients.
 fn without_origin(world: &dyn World, requests: Requests) -> Option<String> {
     let Requests {
         asked,

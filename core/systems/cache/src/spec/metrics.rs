@@ -26,7 +26,8 @@ pub(crate) const ALL: &[&Metric] = &[
     &DROPPED,
 ];
 
-/// The share of successful GETs with one of these outcomes.
+/// Returns the share of successful GETs that had one of `outcomes`, or `None` if no GET has
+/// succeeded yet.
 fn share(world: &dyn World, outcomes: &[How]) -> Option<f64> {
     let now = world.now();
     let mut all = 0u64;
@@ -40,7 +41,8 @@ fn share(world: &dyn World, outcomes: &[How]) -> Option<f64> {
     (all > 0).then(|| matching as f64 / all as f64)
 }
 
-/// A share in whole percent, as the stage and the charts write it.
+/// Formats a share in whole percent, as the stage and the charts write it. The result is a dash if
+/// `all` is 0.
 pub(crate) fn percentage(part: usize, all: usize) -> String {
     let percent = (part * 100 + all / 2).checked_div(all);
     percent.map_or_else(|| "–".into(), |percent| format!("{percent} %"))

@@ -48,7 +48,8 @@ declare!(
     pub(crate) const ONE_FETCH: &Property = one_fetch::ONE_FETCH;
 );
 
-/// Guaranteed unless a node is Byzantine, the origin has lost writes or a clock is wrong.
+/// Returns the guarantee that several properties share: they are promised unless a node is
+/// Byzantine, the origin has lost writes or a clock is wrong.
 fn base_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let why = if assumptions.active_byzantine > 0 {
         "Edge caches and the origin trust each other: Byzantine faults are not tolerated."

@@ -56,8 +56,8 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// How long an entry is valid: the shorter of TTL and lease. `None` means until it is
-    /// invalidated.
+    /// Returns how long an entry is valid, which is the shorter of the TTL and the lease. `None`
+    /// means that the entry is valid until it is invalidated.
     #[must_use]
     pub fn lifetime(&self) -> Option<Span> {
         let lease = (self.coherence == Coherence::Lease).then_some(self.lease);
@@ -67,24 +67,26 @@ impl Settings {
         }
     }
 
-    /// The longest time after expiry that an entry may be served. The stale-if-error and
-    /// stale-while-revalidate windows both start at expiry, so they overlap [6, 9].
+    /// Returns the longest time after expiry for which an entry may be served. The stale-if-error
+    /// and stale-while-revalidate windows both start at expiry, so they overlap [6, 9].
     pub(crate) fn grace(&self) -> Span {
         self.stale_if_error.max(self.stale_while_revalidate)
     }
 
-    /// Until when an entry that expires at this instant is served without waiting [9].
+    /// Returns the time until which an entry that expires at `expiry` is served without waiting for
+    /// a fetch [9].
     pub(crate) const fn usable_until(&self, expiry: i64) -> i64 {
         expiry.saturating_add_unsigned(self.stale_while_revalidate.0)
     }
 
-    /// The expiry time of an entry whose fetch was sent at this local time [2].
+    /// Returns the expiry time of an entry whose fetch was sent at the local time `asked` [2].
     pub(crate) fn expiry(&self, asked: i64) -> i64 {
         let span = self.lifetime();
         span.map_or(i64::MAX, |span| asked.saturating_add_unsigned(span.0))
     }
 
-    /// Until when the origin must assume that a version fetched now may be served [5].
+    /// Returns the time until which the origin must assume that a version fetched now may be served
+    /// [5].
     pub(crate) fn lease_until(&self, now: i64) -> i64 {
         match self.coherence {
             Coherence::Lease => now.saturating_add_unsigned(self.lease.0),
@@ -92,7 +94,8 @@ impl Settings {
         }
     }
 
-    /// The client's timeout. A PUT may also have to wait for a whole lease.
+    /// Returns the client's timeout for a GET (`reads`) or a PUT. A PUT may also have to wait for a
+    /// whole lease.
     pub(crate) fn client_timeout(&self, reads: bool) -> Span {
         if !reads && self.coherence == Coherence::Lease {
             self.timeout + self.lease
@@ -257,7 +260,7 @@ declare!(
 /// The default TTL with [`Coherence::Ttl`].
 const DEFAULT_TTL: Span = Span::from_ms(10_000);
 
-/// The settings of a scenario, whose defaults are filled in.
+/// Reads the settings of a scenario from `args`, in which the defaults are filled in.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let span = |name| args.span(name).unwrap_or_default();
     let coherence = match args.name(COHERENCE.name) {
@@ -297,7 +300,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     }
 }
 
-/// The effective value of `ttl_ms` when it is omitted.
+/// Returns the effective value of `ttl_ms` when it is omitted, and `None` for any other setting.
 pub(super) fn implied_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     let ttl = read(args, membership).ttl.filter(|_| name == TTL_MS.name);
     ttl.map(Value::Span)

@@ -1,4 +1,5 @@
-//! The card of one client or several: the last result, and what is outstanding.
+//! The card of one client or of a group of clients, which shows the last result and the outstanding
+//! requests.
 
 use super::super::client::Client;
 use super::super::{Cache, EDGES, How, ORIGIN, Object};
@@ -11,14 +12,16 @@ use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::{t, text};
 
-/// When a request completed, if it has, and its result unless it failed.
+/// Returns when a request ended and with what result, or `None` if it is still outstanding at
+/// `now`. A failed request has no result.
 pub(super) fn completion(asked: &RequestRecord, now: Time) -> Option<(Time, Option<u64>)> {
     let answered = asked.response.map(|(at, result)| (at, Some(result)));
     let end = answered.or(asked.failed.map(|(at, _)| (at, None)));
     end.filter(|(at, _)| *at <= now)
 }
 
-/// Whether a GET returned a value that an acknowledged write had overwritten before it began.
+/// Returns whether a GET returned a value that an acknowledged write had overwritten before the GET
+/// began.
 pub(super) fn is_stale(run: &Run<'_>, get: &RequestRecord, result: u64) -> bool {
     let Cache::Origin(origin) = run.node(ORIGIN) else {
         return false;
@@ -31,6 +34,8 @@ pub(super) fn is_stale(run: &Run<'_>, get: &RequestRecord, result: u64) -> bool 
     let mut newer = newer
         .take_while(|write| Some(*write) != read)
         .filter_map(times);
+    // A write certainly overwrote the value only if it began after that value's PUT was
+    // acknowledged. Every write overwrites the initial value.
     newer.any(|(began, ended)| {
         let overwrote = acknowledged.is_none_or(|at| at.is_some_and(|at| at < began));
         overwrote && ended.is_some_and(|ended| ended < get.at)
@@ -41,6 +46,8 @@ pub(super) fn name(run: &Run<'_>, op: Op) -> String {
     Operations::of(run.world).name(op)
 }
 
+/// Builds the card that the clients in `nodes` share, from the latest result of any of them and
+/// their outstanding requests.
 pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     let mut card = match nodes {
         [node] => run.card(*node),
@@ -98,7 +105,7 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     card
 }
 
-/// How a request ended and how long it took.
+/// Returns the row that says how a request ended and how long it took.
 fn last_result(run: &Run<'_>, asked: &RequestRecord, at: Time, result: Option<u64>) -> Row {
     let stale = asked.op.read && result.is_some_and(|result| is_stale(run, asked, result));
     let stale = Text::from(if stale { t!("stale") } else { "" });
@@ -112,6 +119,8 @@ fn last_result(run: &Run<'_>, asked: &RequestRecord, at: Time, result: Option<u6
     Row::Value(value.toned(tone), stale.toned(Tone::Bad).observed())
 }
 
+/// Returns the word and the tone that describe how an operation ended. `result` is `None` if the
+/// operation failed.
 fn verdict(op: Op, result: Option<u64>) -> (&'static str, Tone) {
     let Some(result) = result else {
         return (t!("failed"), Tone::Bad);
@@ -130,12 +139,13 @@ fn verdict(op: Op, result: Option<u64>) -> (&'static str, Tone) {
     (outcome(how), tone)
 }
 
-/// How its last request ended; it is empty while it waits for the next.
+/// Returns a client's main value, which says how its last request ended. The value is drawn
+/// unfilled while another request is outstanding.
 pub(super) fn main_value(run: &Run<'_>, node: NodeId, client: &Client) -> MainValue {
     let asked =
         run.world.event_log().requests[node.index()].get((client.last.0 as usize).wrapping_sub(1));
     let Some((word, tone)) =
-        asked.and_then(|it| Some(verdict(it.op, completion(it, run.now())?.1)))
+        asked.and_then(|request| Some(verdict(request.op, completion(request, run.now())?.1)))
     else {
         return MainValue::default();
     };

@@ -18,7 +18,7 @@ use quorumscope_engine::{t, text};
 
 /// Up to this many keys, each has a fixed place in every cache.
 pub(super) const FIXED_KEYS: u32 = 3;
-/// No card has room for more entries.
+/// The most entries for which a card has room.
 const MAX_CELLS: usize = 10;
 /// The time over which the origin's load is counted.
 const SECOND: Span = Span::from_ms(1000);
@@ -27,8 +27,8 @@ pub(super) fn keys(run: &Run<'_>) -> u32 {
     quorumscope_engine::shared::stage::key_count(run.world.scenario())
 }
 
-/// The cell for one entry. With more than `FIXED_KEYS` keys, a never-written key shows only its
-/// name.
+/// Returns the cell for one entry. With more than `FIXED_KEYS` keys, a key that was never written
+/// shows only its name.
 fn entry(run: &Run<'_>, key: u32, object: Object) -> Cell {
     let version = object.version;
     let text = if version == 0 && keys(run) > FIXED_KEYS {
@@ -43,6 +43,7 @@ fn entry(run: &Run<'_>, key: u32, object: Object) -> Cell {
     }
 }
 
+/// Builds the origin's card: its first keys, its load, and the PUTs that wait for leases.
 pub(super) fn origin(run: &Run<'_>, origin: &Origin) -> Card {
     let keys = keys(run);
     let shown = 0..keys.min(MAX_CELLS as u32);
@@ -67,6 +68,7 @@ pub(super) fn origin(run: &Run<'_>, origin: &Origin) -> Card {
     }
 }
 
+/// Builds an edge cache's card: its entries, their lifetime, and a status line.
 pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
     let settings = settings(run);
     let node_status = run.world.node_status(node);
@@ -104,8 +106,9 @@ pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
     card
 }
 
-/// The keys on an edge cache's card: all if there are at most `FIXED_KEYS`, otherwise the
-/// lowest-numbered (most popular) keys that are cached or being fetched.
+/// Returns the keys to show on an edge cache's card. With at most `FIXED_KEYS` keys, all are shown.
+/// Otherwise the card shows the lowest-numbered (most popular) keys that are cached or being
+/// fetched.
 fn shown_keys(run: &Run<'_>, edge: &Edge) -> Vec<u32> {
     let fixed = Some(keys(run)).filter(|keys| *keys <= FIXED_KEYS);
     let mut shown: Vec<u32> = (0..fixed.unwrap_or(0)).collect();
@@ -120,6 +123,8 @@ fn shown_keys(run: &Run<'_>, edge: &Edge) -> Vec<u32> {
     shown
 }
 
+/// Returns the cell for a key at an edge cache. `fetched` says whether a fetch of the key is in
+/// progress, and `now` is the cache's local time.
 fn cell(run: &Run<'_>, key: u32, cached: Option<&Entry>, fetched: bool, now: i64) -> Cell {
     let name = key_name(key);
     let vacant = |text: Text, hue, fill, state: &str| Cell {
@@ -161,6 +166,7 @@ fn cell(run: &Run<'_>, key: u32, cached: Option<&Entry>, fetched: bool, now: i64
             (cached.expires_at - now) as f32 / (cached.expires_at - cached.fetched_at) as f32;
         cell.level = Some(left.min(1.0));
     }
+    // An outdated entry is flagged as stale only while the cache may still serve it.
     let grace = settings(run).grace().0;
     let served = now < cached.expires_at.saturating_add_unsigned(grace);
     let outdated =
@@ -169,7 +175,8 @@ fn cell(run: &Run<'_>, key: u32, cached: Option<&Entry>, fetched: bool, now: i64
     cell
 }
 
-/// A cache's status line: its occupancy or, with few keys, its coalesced GETs or fetches.
+/// Returns a cache's status line, which gives its occupancy or, with few keys, its coalesced GETs
+/// or its fetches.
 fn status(run: &Run<'_>, edge: &Edge) -> Text {
     let fetches = edge.fetches.len();
     let count = edge.entries.len();
@@ -193,7 +200,8 @@ fn status(run: &Run<'_>, edge: &Edge) -> Text {
     }
 }
 
-/// The origin's requests per second.
+/// Returns the origin's load in requests per second: over the last second, or the mean once the run
+/// has ended.
 fn load(run: &Run<'_>) -> Text {
     let now = run.now();
     let worked = run.world.worked();
@@ -207,7 +215,7 @@ fn load(run: &Run<'_>) -> Text {
     }
 }
 
-/// The origin's first entry or, with many keys, its load.
+/// Returns the origin's main value: its first entry or, with many keys, its load.
 pub(super) fn origin_main_value(run: &Run<'_>, origin: &Origin) -> MainValue {
     match keys(run) {
         ..=FIXED_KEYS => shrunk(entry(run, 0, origin.newest(0))),
@@ -215,14 +223,16 @@ pub(super) fn origin_main_value(run: &Run<'_>, origin: &Origin) -> MainValue {
     }
 }
 
-/// A cache's first entry or, with many keys, its occupancy.
+/// Returns an edge cache's main value: its first entry or, with many keys, its occupancy.
 pub(super) fn edge_main_value(run: &Run<'_>, node: NodeId, edge: &Edge) -> MainValue {
     let keys = keys(run);
     let count = edge.entries.len();
     if count == 0 && edge.fetches.is_empty() {
         return MainValue::default();
     } else if keys > FIXED_KEYS {
-        let room = settings(run).capacity.map_or(keys as f32, |it| it as f32);
+        let room = settings(run)
+            .capacity
+            .map_or(keys as f32, |capacity| capacity as f32);
         return MainValue::new(
             status(run, edge).or(count.to_string()),
             Hue::GREEN,
@@ -232,7 +242,7 @@ pub(super) fn edge_main_value(run: &Run<'_>, node: NodeId, edge: &Edge) -> MainV
     let now = run.now().0 as i64 + run.world.node_status(node).ahead;
     let first = (0..keys).find_map(|key| {
         let cached = edge.entries.get(key);
-        let fetched = edge.fetches.values().any(|it| it.key == key);
+        let fetched = edge.fetches.values().any(|fetch| fetch.key == key);
         let cell = cell(run, key, cached, fetched, now);
         match cell.fill {
             Fill::Empty => None,
@@ -244,7 +254,8 @@ pub(super) fn edge_main_value(run: &Run<'_>, node: NodeId, edge: &Edge) -> MainV
     first.unwrap_or_default()
 }
 
-/// A valid entry, filled by its time to live. Versions differ in colour, so a stale copy stands out.
+/// Turns the cell of a valid entry into a main value, filled in proportion to its remaining time to
+/// live. Versions differ in colour, so a stale copy stands out.
 fn shrunk(cell: Cell) -> MainValue {
     let short = cell.text.full.replace(' ', "");
     MainValue::new(cell.text.or(short), cell.hue, cell.level.unwrap_or(1.0))

@@ -1,4 +1,8 @@
-//! Headline statistics over recent GETs or a finished run, and the alert for an unavailable origin.
+//! The headline of the stage: statistics about the GETs, and an alert while the origin is
+//! unavailable.
+//!
+//! During a run, the statistics cover only the most recent GETs. Once the run has ended, they cover
+//! all of them.
 
 use super::super::route::Routing;
 use super::super::{EDGES, How, ORIGIN, SPEC};
@@ -26,7 +30,7 @@ const SEARCHED: usize = 8;
 
 #[derive(Default)]
 struct Recent {
-    /// The GETs that were answered, as in the metrics.
+    /// The number of GETs that were answered. As in the metrics, failed GETs do not count.
     gets: usize,
     hits: usize,
     stale: usize,
@@ -37,6 +41,7 @@ struct Recent {
     unserved: bool,
 }
 
+/// Gathers the statistics of each client's latest GETs, or of all GETs once the run has ended.
 fn recent(run: &Run<'_>) -> Recent {
     let membership = run.membership();
     let now = run.now();
@@ -78,6 +83,7 @@ fn recent(run: &Run<'_>) -> Recent {
     sum
 }
 
+/// Builds the headline, with the figures that matter most in this scenario first.
 pub(super) fn headline(run: &Run<'_>) -> Headline {
     let recent = recent(run);
     let Recent {
@@ -119,6 +125,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
+/// Returns whether the workload or the script contains any write.
 pub(super) fn has_writes(scenario: &Scenario) -> bool {
     let writes = |action: &FaultInjection| match action.fault.name {
         names::REQUEST => !action.args.flag("read") && !action.prolongs_workload(),
@@ -128,8 +135,11 @@ pub(super) fn has_writes(scenario: &Scenario) -> bool {
         || scenario.script.iter().any(writes)
 }
 
-/// The figures of a demo: what caches gain, and the price if there is one. Failures replace the mean
-/// latency, which leaves them out and so would improve.
+/// Returns the two figures of a demo: the mean latency that caches improve, and the stale reads
+/// that they cost (or, without writes, the answered requests).
+///
+/// If requests have failed, their number replaces the mean latency. The mean leaves failures out,
+/// so it would seem to improve.
 fn plain_figures(run: &Run<'_>, stale: Option<HeadlineMetric>) -> [HeadlineMetric; 2] {
     let count = |metric: &Metric| (metric.measure)(run.world).unwrap_or_default() as u64;
     let second =
@@ -161,8 +171,8 @@ fn title(run: &Run<'_>) -> Text {
     Text::from(title).or(t(text!("card" | "Caching")))
 }
 
-/// The alert for a crashed or unreachable origin. Edge cache failures need none, because clients
-/// fall back to the origin.
+/// Returns the alert for a crashed or unreachable origin. Edge cache failures need no alert,
+/// because clients fall back to the origin.
 fn alert(run: &Run<'_>) -> Option<Text> {
     let membership = run.membership();
     let origin = run.world.node_status(ORIGIN);

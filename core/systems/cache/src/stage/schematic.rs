@@ -13,7 +13,8 @@ use quorumscope_engine::world::{InFlight, World};
 const MAX_CACHES: u16 = 8;
 const MAX_CLIENTS: u16 = 32;
 
-/// A run in many regions keeps the world map.
+/// Builds the schematic. Returns `None` if there are too many caches, clients or regions; a run in
+/// many regions keeps the world map.
 pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Caches> {
     let run = &Run::of(world)?;
     let membership = run.membership();
@@ -36,6 +37,8 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Caches> {
     Some(caches)
 }
 
+/// Describes a GET that has ended: its latency, its version, and whether it was stale or went to an
+/// unusual server.
 fn read(run: &Run<'_>, client: NodeId, ended: &Ended) -> Option<Read> {
     let request = run.world.event_log().requests[client.index()]
         .get((ended.number as usize).checked_sub(1)?)?;
@@ -49,7 +52,8 @@ fn read(run: &Run<'_>, client: NodeId, ended: &Ended) -> Option<Read> {
     Some(read)
 }
 
-/// The latency of a miss at a cache beside the client that is furthest from the origin.
+/// Returns the latency of a miss at a cache beside the client that is furthest from the origin.
+/// This latency sets the schematic's scale.
 fn longest_miss(run: &Run<'_>) -> Span {
     let Some(regions) = regions(run) else {
         let latency = &run.world.scenario().latency;

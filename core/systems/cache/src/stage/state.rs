@@ -44,7 +44,7 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     }
 }
 
-/// The PUT that made a version; none for the initial value.
+/// Returns the name of the PUT that wrote a version, or `None` for the initial value.
 fn write(object: Object) -> Option<String> {
     let (client, number) = object.write;
     (number > 0).then(|| Op::plain(client, number, false).to_string())
@@ -58,6 +58,7 @@ fn with_value(run: &Run<'_>, object: Object, mut fields: Value) -> Value {
     fields
 }
 
+/// Describes an edge cache's entries, fetches and counters at its local time `now`.
 fn edge(run: &Run<'_>, edge: &Edge, now: i64) -> Value {
     let between = |from: i64, to: i64| Span(to.saturating_sub(from).max(0) as u64).ms();
     let entry = |(key, copy): (u32, &Entry)| {

@@ -7,7 +7,8 @@ use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::inspect::{latencies, state};
 use serde_json::{Value, json};
 
-/// One edge cache with a TTL of 1 s that fetches key 0 at the start; the origin then turns slow.
+/// Returns a run in which one edge cache, with a TTL of 1 s, fetches key 0 at the start, and the
+/// origin then turns slow.
 fn slow_origin(mut settings: Value, actions: &[Value]) -> Box<dyn World> {
     settings["ttl_ms"] = json!(1000);
     let slow = json!({ "at_ms": 500, "do": "slow", "from": 0, "to": 1, "extra_ms": 300 });

@@ -28,7 +28,7 @@ fn a_hit_takes_two_messages_and_a_miss_four() {
     );
 }
 
-/// Poisson GETs and PUTs of one key, with one edge cache at zero distance from the client.
+/// Runs Poisson GETs and PUTs of one key, with one edge cache at zero distance from the client.
 fn poisson_run(origin_delay: f64, reads: u64, ttl: u64, rate: u64) -> Box<dyn World> {
     run(
         &json!({ "cast": { "edges": 1 }, "clients": 1, "until_ms": 1_000_000_000,

@@ -10,7 +10,7 @@ fn slow(kind: &str, extra: u64, until: u64) -> Value {
     json!({ "do": "slow", "from": 0, "to": 1, "kinds": [kind], "extra_ms": extra, "until_ms": until })
 }
 
-/// One edge cache and two clients that send only scripted requests.
+/// Returns a scenario with one edge cache, and two clients that send only scripted requests.
 fn single_edge(settings: &Value, script: &Value) -> Value {
     json!({ "cast": { "edges": 1 }, "clients": 2, "workload": { "requests": 0 },
         "settings": settings, "script": script })

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_cache);
 
-/// A cache scenario with 10 ms latency, overridden by `fields`.
+/// Returns a cache scenario with 10 ms latency, overridden by `fields`.
 fn scenario(fields: &Value) -> Scenario {
     let mut document = json!({ "protocol": "cache", "latency": { "model": "constant", "ms": 10 } });
     for (name, value) in fields.as_object().into_iter().flatten() {
@@ -25,12 +25,12 @@ fn scenario(fields: &Value) -> Scenario {
     read(&document)
 }
 
-/// Runs that scenario to its end.
+/// Runs `scenario(fields)` to its end.
 fn run(fields: &Value) -> Box<dyn World> {
     quorumscope_testkit::run(&scenario(fields))
 }
 
-/// A script action for a GET or PUT of key 0.
+/// Returns a script action for a GET or PUT of key 0.
 fn request(at: u64, client: u16, read: bool) -> Value {
     json!({ "at_ms": at, "do": "request", "client": client, "read": read, "key": 0 })
 }

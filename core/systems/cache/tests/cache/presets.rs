@@ -5,7 +5,7 @@ use quorumscope_engine::declarations::metric::issued_requests;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, metric, sent};
 
-/// The mean latency of the requests issued in a time range, in milliseconds.
+/// Returns the mean latency of the requests issued in a time range, in milliseconds.
 fn latency(world: &dyn World, from: f64, to: f64) -> f64 {
     let within = issued_requests(world).filter(|asked| (from..to).contains(&asked.at.ms()));
     let spans = within.filter_map(|asked| Some(asked.response?.0.since(asked.at).ms()));
@@ -13,13 +13,13 @@ fn latency(world: &dyn World, from: f64, to: f64) -> f64 {
     sum / f64::from(count.max(1))
 }
 
-/// The number of requests that the origin handled in a time range.
+/// Returns the number of requests that the origin handled in a time range.
 fn load(world: &dyn World, from: f64, to: f64) -> usize {
     let worked = world.worked().iter();
     worked.filter(|at| (from..to).contains(&at.ms())).count()
 }
 
-/// Whether a run shows the effect that its preset describes.
+/// Returns whether a run shows the effect that its preset describes.
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     match name {

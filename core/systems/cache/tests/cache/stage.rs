@@ -1,4 +1,4 @@
-//! The cards, labels and figures of `cache` equal the state of its run.
+//! Tests that the cards, labels and figures of `cache` match the state of its run.
 
 use quorumscope_cache::SYSTEM;
 use quorumscope_engine::base::time::Span;
@@ -27,7 +27,7 @@ fn entries(world: &dyn World, node: u16) -> Vec<Cell> {
     }
 }
 
-/// The version of a key in a node's details.
+/// Returns the version of a key in a node's details.
 fn version(world: &dyn World, node: u16, key: u64) -> Option<u64> {
     let log = world.details(NodeId(node)).log;
     log.iter().find(|cell| cell.slot == key + 1)?.digest

@@ -55,7 +55,11 @@ fn idle_edge_caches_get_a_warning() {
     let warnings = |clients: u16, routing: &str| {
         let scenario = super::scenario(&json!({ "cast": { "edges": 8, "clients": clients },
             "settings": { "routing": routing } }));
-        Vec::from_iter(ignored::inputs(&scenario).into_iter().map(|it| it.path))
+        Vec::from_iter(
+            ignored::inputs(&scenario)
+                .into_iter()
+                .map(|input| input.path),
+        )
     };
     assert_eq!(warnings(3, "near"), ["cast.edges"]);
     assert!(warnings(8, "near").is_empty());

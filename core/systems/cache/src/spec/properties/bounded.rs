@@ -1,4 +1,8 @@
 //! Bounded staleness: a stale value is served only for a limited time after it is overwritten.
+//!
+//! The checker records when the origin overwrote each version. Whenever an edge cache serves a
+//! cached value, the checker compares the time since that overwrite with the bound that the
+//! settings imply.
 
 use super::super::settings;
 use super::base_guarantee;
@@ -39,6 +43,7 @@ pub(super) const BOUNDED: Property = Property::builder(text!("bounded-stale"))
         })
     });
 
+/// Returns whether the property is guaranteed, which requires that entries have a limited lifetime.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     match settings.lifetime() {
@@ -52,7 +57,8 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// How long a version may be served after it is overwritten.
+/// Returns how long a version may be served after it is overwritten, or `None` if entries never
+/// expire.
 pub(super) fn max_staleness(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings, &scenario.membership);
     let lifetime = settings.lifetime()?;
@@ -88,7 +94,7 @@ impl Checker for BoundedStaleness {
         Some(why.into())
     }
 
-    /// A Byzantine origin still writes the versions that correct caches serve.
+    /// Records the writes of a Byzantine origin too, because correct caches serve those versions.
     fn overheard(&mut self, _: AuthenticatedSender, event: ByzantineEvent<'_>) {
         if let ByzantineEvent::Claim(claim, now) = event {
             self.changes.on_claim(claim, now);

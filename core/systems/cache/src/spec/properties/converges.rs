@@ -1,4 +1,8 @@
 //! Eventual consistency: every edge cache eventually serves the latest version.
+//!
+//! A finite run cannot test "eventually", so the checker sets a deadline. Once a key's overwrite
+//! and the last fault both lie further back than the staleness bound plus a propagation delay,
+//! serving the old version is a violation.
 
 use super::super::settings;
 use super::base_guarantee;
@@ -33,6 +37,8 @@ pub(super) const CONVERGES: Property = Property::builder(text!("converges"))
     ])
     .checker(|scenario| Box::new(Converges::new(scenario)));
 
+/// Returns whether the property is guaranteed. Entries need a limited lifetime, because a lost
+/// invalidation is not sent again.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     match settings.lifetime() {
@@ -46,7 +52,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
 #[derive(Clone, Debug)]
 struct Converges {
     changes: VersionHistory,
-    /// `None` while a fault is active.
+    /// The time since which no fault has been active, or `None` during a fault.
     fault_free_since: Option<Time>,
     /// How long a stale entry may still be served after the last fault or write.
     within: Span,

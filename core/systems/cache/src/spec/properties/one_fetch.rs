@@ -44,7 +44,7 @@ impl Checker for OneFetch {
         Some(t!("No edge cache has fetched a key.").into())
     }
 
-    /// A crash aborts the node's fetches.
+    /// Forgets the fetches of crashed edge caches, because a crash aborts them.
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         self.0.retain(|(edge, _)| !change.down.contains(edge));
     }

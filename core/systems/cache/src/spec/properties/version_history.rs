@@ -1,4 +1,5 @@
-//! When each version of a key was overwritten at the origin server, for the property checkers.
+//! Records when each version of a key was overwritten at the origin server, so that the property
+//! checkers can tell how stale a served value is.
 
 use litemap::LiteMap;
 use quorumscope_engine::base::time::{Span, Time};
@@ -55,13 +56,14 @@ impl VersionHistory {
         }
     }
 
-    /// Whether a key was ever written.
+    /// Returns whether a key has been written.
     pub(super) fn written(&self, key: u32) -> bool {
         self.versions.contains_key(&key)
     }
 
-    /// When a version was overwritten, if it was. For a version that is no longer retained, returns
-    /// the time of the oldest retained write, an upper bound.
+    /// Returns when a version was overwritten, or `None` if it is still the latest. For a version
+    /// that is no longer retained, the result is an upper bound: the time of the oldest retained
+    /// write.
     pub(super) fn overwritten_at(&self, key: u32, version: u64) -> Option<Time> {
         let versions = self.versions.get(&key)?;
         let index = versions.iter().rposition(|(known, _)| *known == version);
