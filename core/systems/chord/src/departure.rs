@@ -1,4 +1,8 @@
-//! Voluntary departure: the member that leaves, and the neighbours that it tells [10, 11].
+//! Handles the voluntary departure of a member [10, 11].
+//!
+//! Unlike a node that crashes, a member that leaves tells its neighbours. The notice carries the
+//! member's pointers, so the neighbours can close the gap without waiting for a timeout. The
+//! successor also takes over the member's keys.
 
 use crate::circle::{Id, Peer, Peers};
 use crate::message::{Msg, label};
@@ -9,7 +13,8 @@ use quorumscope_engine::model::protocol::Out;
 use quorumscope_engine::shared::stages::reached;
 
 impl Node {
-    /// Hands its keys to its successor, tells both neighbours, and stops being a member [10].
+    /// Leaves the ring: hands this node's keys to its successor, tells both neighbours, and resets
+    /// the node's state [10].
     pub(crate) fn leave(&mut self, out: &mut Out<Self>) {
         let lookups = self.lookups.keys().map(|serial| Timer::Lookup(*serial));
         for timer in lookups.chain([Timer::Stabilize, Timer::Query, Timer::Ping]) {
@@ -29,6 +34,7 @@ impl Node {
         if let Some(heir) = heir {
             out.send(heir.node, notice(self.keys.keys().copied().collect()));
         }
+        // If the predecessor is also the successor, it has been told already.
         if let Some(predecessor) = predecessor.filter(|predecessor| Some(*predecessor) != heir) {
             out.send(predecessor.node, notice(Vec::new()));
         }
@@ -39,7 +45,8 @@ impl Node {
         };
     }
 
-    /// Replaces each pointer to a node that has left by that node's own, and stores its keys [11].
+    /// Handles a notice that `from` has left. Replaces each pointer to that node with the node's
+    /// own pointer, and stores the keys that it hands over [11].
     pub(crate) fn on_leave(
         &mut self,
         from: Peer,
@@ -48,7 +55,7 @@ impl Node {
         keys: &[Id],
         out: &mut Out<Self>,
     ) {
-        // Its answer may still name the node that has left.
+        // Abandon any pending query, because the answer may still name the node that has left.
         if self.stabilization.take().is_some() {
             out.cancel_timer(Timer::Query);
         }

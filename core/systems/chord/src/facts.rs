@@ -1,4 +1,5 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violation of a Chord property into short facts, which the stage shows beside the nodes
+//! involved.
 
 use crate::circle::Peers;
 use crate::message::key_in;
@@ -7,7 +8,7 @@ use crate::spec::{names, properties};
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts of a wrong lookup, a wrong pointer or a broken ring.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let checker = violation.world.checker::<Connected>()?;
@@ -26,7 +27,7 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
         _ => {
             let member = |node, count: usize| fact(node, t!("in a ring of {count}", count));
             let mut cycles = checker.cycles.iter();
-            let other = cycles.find(|cycle| cycle.iter().all(|it| it.node != node));
+            let other = cycles.find(|cycle| cycle.iter().all(|peer| peer.node != node));
             let own = member(node, violation.witness.nodes.len());
             Some(match other {
                 Some(other) => member(other.first()?.node, other.len()).and(own),
@@ -37,7 +38,8 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     }
 }
 
-/// A member's pointers, and those of the ideal ring. They are checked on the present state.
+/// Contrasts a member's wrong successor list or predecessor with that of the ideal ring. The
+/// comparison uses the present state of the run.
 fn wrong_pointer(violation: &Violation<'_>, checker: &Connected) -> Option<Facts> {
     let node = violation.node(0)?;
     let ring = &checker.ring;

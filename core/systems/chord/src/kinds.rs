@@ -32,7 +32,8 @@ declare!(
         "ends a lookup, and says whether the owner stores the key",
     )
     .with_article("the owner's answer")
-    // A join and the refresh of a finger end like this too, and they are not counted as lookups.
+    // A join and the refresh of a finger also end with this message, and they do not count as
+    // lookups.
     .caption(text!(
         "Answer: {who} {who:replies as the owner|reply as the owners}."
     ));

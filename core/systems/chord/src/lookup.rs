@@ -1,4 +1,13 @@
-//! Lookups: the routing step, iterative and recursive routing, and dead nodes [1, 2, 3].
+//! Finds the owner of a key [1, 2, 3].
+//!
+//! In each routing step, a node names its successor if that successor owns the key, and otherwise
+//! the closest node before the key that it knows. In an iterative lookup, the origin asks each node
+//! in turn. If a node does not answer, the origin marks it as dead and asks the previous node for
+//! another route. In a recursive lookup, each node forwards the request, and a timeout fails the
+//! whole lookup.
+//!
+//! The application, joins and finger refreshes all use lookups. Only the application's lookups are
+//! reported to the checkers, and only they can be recursive.
 
 use crate::circle::{Id, Peer, Peers, in_half_open, in_open, rank};
 use crate::message::{Hop, Msg, Purpose, Request, Route, answer_label, label};
@@ -9,7 +18,7 @@ use crate::spec::stages::index::ANSWERED;
 use quorumscope_engine::model::protocol::Out;
 use quorumscope_engine::shared::stages::reached;
 
-/// A lookup in progress, at its origin.
+/// The state that the origin keeps for a lookup in progress.
 #[derive(Clone, Debug)]
 pub(crate) struct Lookup {
     pub(crate) request: Request,
@@ -20,7 +29,7 @@ pub(crate) struct Lookup {
     asked: Option<Hop>,
 }
 
-/// One of the application's lookups, for reports.
+/// The path and the result of an application lookup, which reports show.
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
     pub(crate) key: Id,
@@ -30,7 +39,7 @@ pub(crate) struct Record {
 }
 
 impl Node {
-    /// Starts a lookup for the application.
+    /// Starts a lookup for the application. The lookup fails at once if this node is not a member.
     pub(crate) fn look_up(&mut self, key: Id, out: &mut Out<Self>) {
         let purpose = Purpose::Application(self.records.len() as u32);
         self.records.push(Record {
@@ -46,7 +55,7 @@ impl Node {
         }
     }
 
-    /// Starts a lookup whose first step is at `first` [2].
+    /// Starts a lookup whose first routing step takes place at the node `first` [2].
     pub(crate) fn start_lookup(
         &mut self,
         key: Id,
@@ -61,7 +70,8 @@ impl Node {
             key,
             purpose,
         };
-        // After a restart, others may still point to this node, which cannot answer before it joins.
+        // After a restart, other nodes may still point to this node. It cannot answer before it has
+        // joined, so its own join must avoid it.
         let dead = Peers::from_iter((purpose == Purpose::Join).then_some(self.me));
         self.lookups.insert(
             serial,
@@ -96,7 +106,8 @@ impl Node {
         }
     }
 
-    /// The next node on the way to `key`; `None` if all successors are dead [1, 3].
+    /// Returns the next node on the way to `key`, avoiding the nodes in `dead`. Returns `None` if
+    /// all successors are dead [1, 3].
     fn next_hop(&self, key: Id, dead: &[Peer]) -> Option<Hop> {
         let me = self.me.id;
         let mut to = *self
@@ -174,7 +185,8 @@ impl Node {
         self.call(request.origin, found, out);
     }
 
-    /// Sends the next `find` of an iterative lookup, which fails if no node is left to ask [2, 3].
+    /// Sends the next `find` of an iterative lookup. If `hop` is `None`, no node is left to ask,
+    /// and the lookup fails [2, 3].
     fn ask(&mut self, serial: u32, hop: Option<Hop>, out: &mut Out<Self>) {
         let Some(lookup) = self.lookups.get_mut(&serial) else {
             return;
@@ -206,6 +218,8 @@ impl Node {
         );
     }
 
+    /// Handles a referral by asking the node that it names. Ignores a referral that does not answer
+    /// the latest `find`.
     pub(crate) fn on_next(
         &mut self,
         from: Peer,
@@ -215,7 +229,9 @@ impl Node {
         out: &mut Out<Self>,
     ) {
         if let Some(lookup) = self.lookups.get_mut(&request.serial)
-            && lookup.asked.is_some_and(|it| it.to == from && !it.is_owner)
+            && lookup
+                .asked
+                .is_some_and(|asked| asked.to == from && !asked.is_owner)
             && lookup.dead.len() == avoided
         {
             if lookup.path.last() != Some(&from) {
@@ -225,6 +241,8 @@ impl Node {
         }
     }
 
+    /// Completes a lookup with the owner's answer, by joining the ring, updating a finger or
+    /// recording the result. `forwarders` is the path of a recursive lookup.
     pub(crate) fn on_found(
         &mut self,
         owner: Peer,
@@ -235,14 +253,14 @@ impl Node {
         out: &mut Out<Self>,
     ) {
         let Request { serial, key, .. } = request;
-        let is_awaited = |lookup: &Lookup| lookup.asked.is_none_or(|it| it.to == owner);
+        let is_awaited = |lookup: &Lookup| lookup.asked.is_none_or(|asked| asked.to == owner);
         if !self.lookups.get(&serial).is_some_and(is_awaited) {
             return;
         }
         let mut path = self
             .lookups
             .remove(&serial)
-            .map(|it| it.path)
+            .map(|lookup| lookup.path)
             .unwrap_or_default();
         out.cancel_timer(Timer::Lookup(serial));
         match request.purpose {
@@ -267,7 +285,8 @@ impl Node {
         }
     }
 
-    /// Treats the silent node as dead, and asks the previous one again [3].
+    /// Handles a timeout: treats the silent node as dead, and asks the previous node again. A
+    /// recursive lookup fails instead [3].
     pub(crate) fn on_lookup_timeout(&mut self, serial: u32, out: &mut Out<Self>) {
         let Some(lookup) = self.lookups.get_mut(&serial) else {
             return;
@@ -288,8 +307,12 @@ impl Node {
         self.ask(serial, previous, out);
     }
 
+    /// Ends a lookup that has found no owner. A failed join is retried later.
     fn fail(&mut self, request: Request, out: &mut Out<Self>) {
-        let dead = self.lookups.remove(&request.serial).map(|it| it.dead);
+        let dead = self
+            .lookups
+            .remove(&request.serial)
+            .map(|lookup| lookup.dead);
         out.cancel_timer(Timer::Lookup(request.serial));
         match request.purpose {
             Purpose::Application(_) => {

@@ -1,4 +1,12 @@
-//! Ring maintenance: join, stabilize, rectify, and the transfer of keys [4 to 9].
+//! Maintains the ring while nodes join and fail, with Zave's corrections [4 to 9].
+//!
+//! A node joins by looking up its own identifier, and takes the owner as its successor. Each member
+//! periodically stabilizes: it asks its successor for that node's predecessor and successor list,
+//! adopts a closer successor once that node has answered a query, and then notifies its successor.
+//!
+//! A notified node rectifies its predecessor. It accepts a closer node at once, but accepts a more
+//! distant node only if the present predecessor fails to answer a ping. The node then hands any
+//! keys that it no longer owns to its predecessor.
 
 use crate::circle::{Id, Peer, Peers, in_half_open, in_open};
 use crate::message::{Msg, Purpose, label};
@@ -11,15 +19,16 @@ use quorumscope_engine::model::protocol::Out;
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::skips;
 
-/// An unanswered `query`.
+/// A stabilization in progress, which waits for the answer to a `query`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Stabilization {
     serial: u32,
-    /// Whether it went to the first successor [6], and not to that node's predecessor [7].
+    /// Whether the query went to the first successor [6], rather than to that node's predecessor
+    /// [7].
     to_successor: bool,
 }
 
-/// An unanswered `ping` to the predecessor.
+/// A rectification in progress, which waits for the predecessor to answer a `ping`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rectification {
     serial: u32,
@@ -28,7 +37,8 @@ pub(crate) struct Rectification {
 }
 
 impl Node {
-    /// Looks up the node's own identifier, unless it is doing so already [4].
+    /// Starts a lookup of the node's own identifier, if the node is joining and has no lookup in
+    /// progress [4].
     pub(crate) fn try_to_join(&mut self, out: &mut Out<Self>) {
         if self.status == Status::Joining && self.lookups.is_empty() {
             out.record_rule(rules::JOIN, label(self.me.id, Some(self.via)));
@@ -36,7 +46,8 @@ impl Node {
         }
     }
 
-    /// Schedules another attempt. A silent contact gives way to the next, unless it was named [4].
+    /// Schedules another attempt to join. If the contact node was silent, the next attempt uses the
+    /// next contact, unless the script named the contact [4].
     pub(crate) fn on_failed_join(&mut self, dead: &[Peer], out: &mut Out<Self>) {
         let settings = &self.context.settings;
         if !self.is_via_named && dead.contains(&self.via) {
@@ -45,7 +56,8 @@ impl Node {
         out.set_timer(Timer::Join, settings.timeout);
     }
 
-    /// Becomes a member, just before the owner of its identifier [4].
+    /// Makes this node a member, just before `owner`, which owns its identifier. `successors` is
+    /// the owner's successor list [4].
     pub(crate) fn join(&mut self, owner: Peer, successors: &[Peer], out: &mut Out<Self>) {
         debug_assert_eq!(self.status, Status::Joining, "a member does not join");
         self.status = Status::Member;
@@ -64,7 +76,8 @@ impl Node {
         self.schedule_stabilization(out);
     }
 
-    /// Staggers the nodes' first rounds evenly over one period [5].
+    /// Schedules this node's first round of maintenance. The nodes' first rounds are spread evenly
+    /// over one period [5].
     pub(crate) fn schedule_stabilization(&self, out: &mut Out<Self>) {
         let period = self.context.settings.period;
         if period > Span::ZERO {
@@ -73,11 +86,17 @@ impl Node {
         }
     }
 
-    /// The periodic round: stabilizes, and refreshes the next finger [5].
+    /// Runs one periodic round of maintenance: stabilizes, and refreshes the next finger [5].
     pub(crate) fn maintain(&mut self, out: &mut Out<Self>) {
         out.set_timer(Timer::Stabilize, self.context.settings.period);
         self.stabilize(out);
-        if self.lookups.values().all(|it| it.request.is_reported()) {
+        // Refresh only one finger at a time. Finger 0 is left out, since it always equals the first
+        // successor.
+        if self
+            .lookups
+            .values()
+            .all(|lookup| lookup.request.is_reported())
+        {
             let settings = &self.context.settings;
             self.refreshed = self.refreshed % (settings.bits - 1) + 1;
             let start = settings.finger_start(self.me.id, self.refreshed);
@@ -104,7 +123,8 @@ impl Node {
         self.call(peer, Msg::Query { serial }, out);
     }
 
-    /// Takes the sender and its list, and queries its predecessor if that is closer [6, 7].
+    /// Handles the answer to a query. Adopts the sender and its successor list, and then either
+    /// queries the sender's predecessor, if that node is closer, or notifies the successor [6, 7].
     pub(crate) fn on_state(
         &mut self,
         from: Peer,
@@ -113,7 +133,10 @@ impl Node {
         successors: &[Peer],
         out: &mut Out<Self>,
     ) {
-        let Some(query) = self.stabilization.take_if(|it| it.serial == serial) else {
+        let Some(query) = self
+            .stabilization
+            .take_if(|pending| pending.serial == serial)
+        else {
             return;
         };
         out.cancel_timer(Timer::Query);
@@ -134,7 +157,8 @@ impl Node {
         self.call(self.successors[0], Msg::Notify, out);
     }
 
-    /// Drops a silent successor unless it is the last [6], or ignores a silent candidate [7].
+    /// Handles an unanswered query. Drops a silent successor unless it is the last in the list [6],
+    /// or ignores a silent candidate [7].
     pub(crate) fn on_query_timeout(&mut self, out: &mut Out<Self>) {
         let Some(query) = self.stabilization.take() else {
             return;
@@ -150,12 +174,14 @@ impl Node {
         }
     }
 
-    /// A node followed by its successor list, cut to r entries.
+    /// Returns `first` followed by its successor list `rest`, cut to the configured length r.
     fn list_from(&self, first: Peer, rest: &[Peer]) -> Peers {
         let all = std::iter::once(first).chain(rest.iter().copied());
         all.take(self.context.settings.successors).collect()
     }
 
+    /// Replaces the successor list, reports any change, and keeps the first finger equal to the
+    /// first successor.
     pub(crate) fn set_successors(&mut self, list: Peers, out: &mut Out<Self>) {
         debug_assert!(
             (1..=self.context.settings.successors).contains(&list.len()),
@@ -172,7 +198,8 @@ impl Node {
         self.successors = list;
     }
 
-    /// Handles a `notify`: a node farther away than the predecessor replaces only a dead one [8].
+    /// Handles a `notify` from `candidate`. A candidate that is farther away than the predecessor
+    /// replaces it only if a ping shows that the predecessor is dead [8].
     pub(crate) fn rectify(&mut self, candidate: Peer, out: &mut Out<Self>) {
         let me = self.me.id;
         let Some(predecessor) = self
@@ -181,6 +208,7 @@ impl Node {
         else {
             return self.adopt_predecessor(candidate, out);
         };
+        // If a ping is already under way, only remember the closest candidate.
         if let Some(pending) = &mut self.rectification {
             if in_open(candidate.id, pending.candidate.id, me) {
                 pending.candidate = candidate;
@@ -201,7 +229,7 @@ impl Node {
     pub(crate) fn on_pong(&mut self, serial: u32, out: &mut Out<Self>) {
         if self
             .rectification
-            .take_if(|it| it.serial == serial)
+            .take_if(|pending| pending.serial == serial)
             .is_some()
         {
             out.cancel_timer(Timer::Ping);

@@ -1,4 +1,5 @@
-//! The messages of lookups and of ring maintenance.
+//! The messages of lookups and of ring maintenance, and the labels under which traces record keys
+//! and nodes.
 
 use crate::circle::{Id, Peer, Peers, identifiers};
 use crate::kinds::index;
@@ -9,10 +10,10 @@ use serde_json::Value;
 /// Why a key is looked up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// For the application; the result goes to this index of the origin's records.
+    /// The application wants the key. The result goes to this index of the origin's records.
     Application(u32),
     Join,
-    /// To refresh the finger with this index, from 0.
+    /// The origin is refreshing the finger with this zero-based index.
     Finger(u8),
 }
 
@@ -26,6 +27,8 @@ pub struct Request {
 }
 
 impl Request {
+    /// Returns whether this is an application lookup. Only such lookups are reported to the
+    /// checkers.
     pub(crate) const fn is_reported(&self) -> bool {
         matches!(self.purpose, Purpose::Application(_))
     }
@@ -38,14 +41,16 @@ pub struct Hop {
     pub(crate) is_owner: bool,
 }
 
+// How a lookup travels.
 #[derive(Clone, Debug)]
 pub enum Route {
-    /// The nodes that did not answer the origin.
+    /// The origin asks each node in turn. `dead` lists the nodes that did not answer.
     Iterative { dead: Peers },
-    /// The nodes that have forwarded the request.
+    /// Each node forwards the request. `path` lists the nodes that have done so.
     Recursive { path: Peers },
 }
 
+// A message between Chord nodes.
 #[derive(Clone, Debug)]
 pub enum Msg {
     Find {
@@ -53,13 +58,15 @@ pub enum Msg {
         is_owner: bool,
         route: Route,
     },
-    /// `avoided` counts the dead nodes in the `Find`, which tells this answer from earlier ones.
+    /// A referral to the next node. `avoided` is the number of dead nodes in the `Find`, which
+    /// tells this answer apart from earlier answers.
     Next {
         request: Request,
         hop: Option<Hop>,
         avoided: usize,
     },
-    /// `path` is empty in an iterative lookup, whose origin knows it.
+    /// The owner's answer. `path` is empty in an iterative lookup, whose origin already knows the
+    /// path.
     Found {
         request: Request,
         successors: Peers,
@@ -82,7 +89,7 @@ pub enum Msg {
         serial: u32,
     },
     Keys(Vec<Id>),
-    /// Only the successor gets the keys.
+    /// A notice of departure. `keys` is empty unless the notice goes to the successor.
     Leave {
         predecessor: Option<Peer>,
         successors: Peers,
@@ -90,16 +97,17 @@ pub enum Msg {
     },
 }
 
-/// Packs a key and a node into a `Label`: `{slot}` and `{value}` in sentences.
+/// Packs a key and a node into a `Label`. Sentence templates refer to them as `{slot}` and
+/// `{value}`.
 pub(crate) fn label(key: Id, peer: Option<Peer>) -> Label {
     Label {
         view: 0,
         sequence: key.into(),
-        digest: peer.map_or(0, |it| u64::from(it.id) + 1),
+        digest: peer.map_or(0, |peer| u64::from(peer.id) + 1),
     }
 }
 
-/// The [`label`] of a lookup that has found the owner of its key after this many hops.
+/// Returns the [`label`] of a lookup that has found the owner of its key after this many hops.
 pub(crate) fn answer_label(key: Id, owner: Peer, hops: u32) -> Label {
     Label {
         view: hops,
@@ -107,17 +115,17 @@ pub(crate) fn answer_label(key: Id, owner: Peer, hops: u32) -> Label {
     }
 }
 
-/// The hops in an [`answer_label`].
+/// Returns the number of hops in an [`answer_label`].
 pub(crate) const fn hops_in(label: Label) -> u32 {
     label.view
 }
 
-/// The key in a [`label`].
+/// Returns the key in a [`label`].
 pub(crate) const fn key_in(label: Label) -> u64 {
     label.sequence
 }
 
-/// The name of the node in the digest of a [`label`].
+/// Returns the name of the node in the digest of a [`label`], or `None` if the label has no node.
 pub(crate) fn node_in(digest: u64) -> Option<String> {
     Some(format!("N{}", digest.checked_sub(1)?))
 }
@@ -178,7 +186,7 @@ impl Message for Msg {
                 successors,
                 ..
             } => {
-                object!({ "predecessor": predecessor.map(|it| it.id), "successors": identifiers(successors) })
+                object!({ "predecessor": predecessor.map(|peer| peer.id), "successors": identifiers(successors) })
             }
             Self::Query { serial } | Self::Ping { serial } | Self::Pong { serial } => {
                 object!({ "serial": serial })
@@ -190,7 +198,7 @@ impl Message for Msg {
                 successors,
                 keys,
             } => {
-                object!({ "predecessor": predecessor.map(|it| it.id), "successors": identifiers(successors), "keys": keys })
+                object!({ "predecessor": predecessor.map(|peer| peer.id), "successors": identifiers(successors), "keys": keys })
             }
         }
     }

@@ -1,4 +1,11 @@
-//! The state of a node, and the dispatch of its inputs.
+//! The state of a Chord node, and the dispatch of its inputs.
+//!
+//! A member knows only a few other nodes: its predecessor, a short list of successors, and its
+//! fingers, which are shortcuts at exponentially growing distances around the circle. The initial
+//! members start with exact pointers.
+//!
+//! This module passes each message, timer and script action to its handler. The handlers are in
+//! `lookup`, `maintenance` and `departure`.
 
 use crate::circle::{Id, Peer, Peers};
 use crate::lookup::{Lookup, Record};
@@ -47,14 +54,14 @@ pub struct Node {
     pub(crate) context: NodeContext<Rc<Settings>>,
     pub(crate) me: Peer,
     pub(crate) status: Status,
-    /// The node at which its join begins.
+    /// The contact node at which this node's join begins.
     pub(crate) via: Peer,
-    /// Whether the script named that node, so that no other is tried.
+    /// Whether the script named `via`, in which case no other contact is tried.
     pub(crate) is_via_named: bool,
-    /// Empty exactly if the node is not a member.
+    /// The nearest members clockwise. The list is empty exactly if the node is not a member.
     pub(crate) successors: Peers,
     pub(crate) predecessor: Option<Peer>,
-    /// A member's m fingers; the first is its first successor.
+    /// A member's m fingers. The first finger is always the first successor.
     pub(crate) fingers: Vec<Peer>,
     /// The index of the finger that was refreshed last.
     pub(crate) refreshed: u8,
@@ -65,7 +72,8 @@ pub struct Node {
     pub(crate) records: PersistentList<Record>,
     pub(crate) stabilization: Option<Stabilization>,
     pub(crate) rectification: Option<Rectification>,
-    /// Numbers requests. It stands for a nonce, so it does not repeat after a restart.
+    /// The serial number of the latest request. The number stands in for a nonce, so it does not
+    /// repeat after a restart.
     pub(crate) serial: u32,
 }
 
@@ -163,7 +171,8 @@ impl Protocol for Node {
         }
     }
 
-    /// Nothing is on disk: a node that had joined does so again, without keys.
+    /// Returns the node after a restart. Nothing is on disk, so a former member joins again,
+    /// without keys.
     fn rebooted(&self, _: DiskState) -> Self {
         Self {
             status: match self.status {
@@ -215,6 +224,7 @@ impl Protocol for Node {
 }
 
 impl Node {
+    /// Creates a node that is not a member, and has no pointers or keys.
     pub(crate) fn outside(context: NodeContext<Rc<Settings>>) -> Self {
         let me = context.settings.peer(context.id());
         Self {
@@ -245,7 +255,8 @@ impl Node {
         self.serial
     }
 
-    /// Sends a message. One to the node itself is handled at once, so call this last.
+    /// Sends a message. A message to this node itself is handled at once, so call this function
+    /// after all other changes of state.
     pub(crate) fn call(&mut self, to: Peer, msg: Msg, out: &mut Out<Self>) {
         if to == self.me {
             self.receive(to, &msg, out)
@@ -254,6 +265,8 @@ impl Node {
         }
     }
 
+    /// Passes a message to its handler. A node that is not a member handles only the answers to its
+    /// own lookups.
     fn receive(&mut self, from: Peer, msg: &Msg, out: &mut Out<Self>) {
         match msg {
             Msg::Next {

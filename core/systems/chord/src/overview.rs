@@ -1,4 +1,5 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! The experiments that the page offers for Chord, and the account that explains its opening
+//! lookup.
 
 mod accounts;
 
@@ -30,7 +31,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     }).promises("rule(name = join) and rule(name = closer-successor) and holds(ideal-ring)"),
 ];
 
-/// A node two thirds of the way through the node numbers; the opening lookup passes it.
+/// Returns the node two thirds of the way through the node numbers. The opening preset's lookup
+/// passes through this node.
 fn distant_node(scenario: &Scenario) -> Value {
     (scenario.servers() * 2 / 3).into()
 }

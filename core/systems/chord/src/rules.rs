@@ -1,4 +1,4 @@
-//! The named rules of Chord, as traces and narration cite them, and the purpose of its messages.
+//! The named rules of Chord, which traces and narration cite.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::{Number, State};

@@ -74,7 +74,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("chord")
         })
     });
 
-/// The names of nodes, in the given order.
+/// Returns the short names of the peers, in the given order and separated by commas.
 pub(crate) fn names(membership: &Membership, peers: &[Peer]) -> String {
     let names: Vec<String> = peers
         .iter()

@@ -1,4 +1,7 @@
-//! The visualization of Chord: the headline, cards and message labels, and the state in reports.
+//! Describes how the page shows Chord: the headline, the nodes' cards, the labels of messages, and
+//! a node's state in reports.
+//!
+//! The module `illustration` draws the identifier circle itself.
 
 pub(crate) mod conclusion;
 pub(crate) mod illustration;
@@ -48,7 +51,8 @@ pub(crate) const OPENING: Opening = Opening {
     ],
 };
 
-/// The initial view of a run that only maintains the ring, and so routes no lookup.
+/// Returns the initial view of a run that only maintains the ring, or `None` if the run has
+/// lookups. The view offers no settings for routing.
 pub(crate) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     (!has_lookups(scenario)).then_some(Opening {
         settings: &["nodes"],
@@ -56,7 +60,7 @@ pub(crate) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     })
 }
 
-/// A card or a message names at most this many keys.
+/// The maximum number of keys that a card or a message label names.
 const MAX_KEYS: usize = 3;
 
 fn state(run: &Run<'_>, node: NodeId) -> Value {
@@ -66,7 +70,7 @@ fn state(run: &Run<'_>, node: NodeId) -> Value {
         "identifier": node.me.id,
         "member": node.is_member(),
         "successors": identifiers(&node.successors),
-        "predecessor": node.predecessor.map(|it| it.id),
+        "predecessor": node.predecessor.map(|peer| peer.id),
         "fingers": identifiers(&node.fingers),
         "keys": Vec::from_iter(node.keys.keys().copied()),
         "lookups": Vec::from_iter(node.records.iter().map(record))
@@ -112,12 +116,15 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
+/// Lists the first few of `count` keys, followed by the number of the rest, as in `K1 K5 K9 +2`.
 fn key_names<'a>(keys: impl Iterator<Item = &'a Id>, count: usize) -> String {
     let mut names: Vec<String> = keys.take(MAX_KEYS).map(|key| format!("K{key}")).collect();
     names.extend((count > MAX_KEYS).then(|| format!("+{}", count - MAX_KEYS)));
     names.join(" ")
 }
 
+/// Builds a node's card, with its successors, its predecessor and its keys. The short form of a
+/// list names only its first item.
 fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
@@ -154,6 +161,8 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
+/// Labels a message in flight. Messages of routine maintenance, including finger refreshes, get a
+/// faint label.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let kind = run.world.default_label(transit).text.full;
     let (subject, request) = match msg {

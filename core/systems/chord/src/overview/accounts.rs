@@ -1,4 +1,5 @@
-//! The account of one lookup along fingers.
+//! The account of a single lookup: captioned steps that follow the lookup from finger to finger,
+//! and conclude why O(log n) hops suffice.
 
 use crate::message::{key_in, node_in};
 use crate::rules;
@@ -54,7 +55,8 @@ fn has_only_one_lookup(world: &dyn World) -> bool {
     actions.eq(["lookup"]) && Settings::of(scenario).lookups == 0
 }
 
-/// A sentence about a routing step: its node, its key, and the next node as `value`.
+/// Builds the step about one routing decision. The template may use `{node}`, `{key}`, and
+/// `{value}` for the next node.
 fn hop(
     StepContext {
         world, event, at, ..
@@ -71,7 +73,8 @@ fn hop(
     Some(AccountStep::new(at, say(template, &fields).text))
 }
 
-/// The lookup has found the owner, and each hop but the last has at least halved the distance to the key.
+/// Returns the closing step, if the lookup found the right owner and each hop but the last at least
+/// halved the distance to the key.
 fn found_by_halving(world: &dyn World) -> Option<AccountStep> {
     let trail = world.checker::<Lookups>()?.latest.as_ref()?;
     let owner = trail.owner.filter(|_| !trail.is_wrong)?;

@@ -81,7 +81,8 @@ pub(crate) const LEAVE: Fault = LOOKUP
     .start_template(|_| "{Node} is asked to leave the ring.")
     .parameters(&[Parameter::new("node", NODE).description("The member that leaves.")]);
 
-/// Whether a key is looked up, at random or by the script. The ring's own lookups do not count.
+/// Returns whether the scenario looks up any key, at random or by script. Lookups for ring
+/// maintenance do not count.
 pub(crate) fn has_lookups(scenario: &Scenario) -> bool {
     let mut actions = scenario.script.iter();
     scenario.settings.number(settings::LOOKUPS.name) > Some(0)

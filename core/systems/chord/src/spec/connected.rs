@@ -1,4 +1,10 @@
-//! The checker of `connected`.
+//! Checks the property `connected`: every live member has a live successor, and the first live
+//! successors form exactly one ring, in identifier order.
+//!
+//! The checker keeps a copy of all successor lists, and checks the ring whenever a list or the set
+//! of live members changes. After a voluntary departure, the check waits for one timeout, so that
+//! the notices can arrive. The checker also records whether a violation is due to crashes or to a
+//! removed rule.
 
 use super::names;
 use super::ring::{Change, Ring};
@@ -19,7 +25,7 @@ use std::any::Any;
 pub(crate) struct Connected {
     pub(crate) ring: Ring,
     membership: Membership,
-    /// Successors that a node would list if no rule were removed.
+    /// For each node, the further successors that it would list if no rule were removed.
     omitted: LiteMap<NodeId, Peers>,
     has_restart: bool,
     violation: Option<Witness>,
@@ -29,7 +35,8 @@ pub(crate) struct Connected {
     pub(crate) has_lost_list: bool,
     /// Whether a member has left.
     pub(crate) has_departure: bool,
-    /// When the notices of the last departure are due. The ring is not checked before.
+    /// When the notices of the last departure should have arrived. The ring is not checked before
+    /// then.
     postponed_until: Option<Time>,
     is_drained: bool,
 }
@@ -50,7 +57,8 @@ impl Connected {
         }
     }
 
-    /// Makes the postponed check if its time has passed. Call it before the ring changes.
+    /// Runs the postponed check if its time has passed. Call this function before changing the
+    /// ring.
     fn catch_up(&mut self, now: Time) {
         if let Some(due) = self
             .postponed_until
@@ -60,10 +68,11 @@ impl Connected {
         }
     }
 
+    /// Checks the ring and records the first violation, unless the check is postponed.
     fn check(&mut self, now: Time) {
         // If all members crash at one instant, none was ever left without a successor.
         self.violation
-            .take_if(|it| it.at == now && self.ring.live.members().is_empty());
+            .take_if(|violation| violation.at == now && self.ring.live.members().is_empty());
         if self.violation.is_some() || self.postponed_until.is_some() {
             return;
         }
@@ -71,7 +80,7 @@ impl Connected {
         let members = ring.live.members().iter();
         for peer in members.filter(|member| ring.first_live_successor(**member).is_none()) {
             let mut omitted = self.omitted.get(&peer.node).into_iter().flatten();
-            self.has_lost_list |= !omitted.any(|it| ring.is_live(it.node));
+            self.has_lost_list |= !omitted.any(|successor| ring.is_live(successor.node));
             let node = self.membership.name(peer.node);
             let some = names(&self.membership, &ring.pointers(peer.node).successors);
             let says = t!(
@@ -91,10 +100,12 @@ impl Connected {
         }
     }
 
+    /// Returns the evidence if the ring has split, or is not in identifier order.
     fn check_cycles(&self, now: Time) -> Option<Witness> {
         let cycles = self.ring.cycles();
         let cycle = cycles.iter().min_by_key(|cycle| cycle.len())?;
         let edges = cycle.iter().zip(cycle.iter().cycle().skip(1));
+        // A ring in identifier order wraps past zero exactly once.
         let turns = edges
             .filter(|(from, to): &(&Peer, &Peer)| to.id <= from.id)
             .count();
@@ -107,7 +118,7 @@ impl Connected {
                 some = some()
             ),
         };
-        let nodes: Vec<NodeId> = cycle.iter().map(|it| it.node).collect();
+        let nodes: Vec<NodeId> = cycle.iter().map(|peer| peer.node).collect();
         Some(witness(now, &nodes, &[], says))
     }
 }
@@ -137,7 +148,7 @@ impl Checker for Connected {
             Some(change @ Change::Successors(_)) => {
                 let joins = self.ring.apply(node, change);
                 self.check(now);
-                // What a join omits is missing until the next change of the list.
+                // The successors that a join omitted stay missing until the list next changes.
                 if !joins {
                     self.omitted.remove(&node);
                 }

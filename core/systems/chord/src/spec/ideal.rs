@@ -1,4 +1,10 @@
-//! The checker of `ideal-ring`.
+//! Checks the property `ideal-ring`: at the end of the run, every live member has exactly the right
+//! successor list and predecessor.
+//!
+//! Stabilization needs time to repair the ring, so a wrong pointer is a violation only if the last
+//! join, departure or fault lies far enough back. The time allowed is 3(n + r) rounds, for n nodes
+//! and successor lists of length r. Each round takes one period and one timeout. If the run ends
+//! sooner with a wrong pointer, the property stays unchecked.
 
 use super::names;
 use super::ring::{Change, Ring};
@@ -16,7 +22,7 @@ use std::any::Any;
 #[derive(Clone)]
 pub(crate) struct IdealRing {
     ring: Ring,
-    /// The time that stabilization gets after the last join or fault.
+    /// The time that stabilization is allowed after the last join or fault.
     bound: Span,
     last_disturbance: Time,
     /// Whether the next change of the environment may be the end of a fault, or a restart.
@@ -37,6 +43,8 @@ impl IdealRing {
         }
     }
 
+    /// Returns the evidence if the member's successor list or predecessor differs from that of the
+    /// ideal ring.
     fn wrong_pointer(&self, peer: Peer, context: &EvaluationContext<'_>) -> Option<Witness> {
         let live = &self.ring.live;
         let pointers = self.ring.pointers(peer.node);
@@ -48,8 +56,8 @@ impl IdealRing {
         let name = |peer: Peer| context.membership.name(peer.node);
         let says = match pointers.predecessor {
             _ if pointers.successors != successors => {
-                let [some, last] =
-                    [&pointers.successors, &successors].map(|it| names(&context.membership, it));
+                let [some, last] = [&pointers.successors, &successors]
+                    .map(|list| names(&context.membership, list));
                 t!(
                     "the successor list of {node} is still {some}, but should be {last}",
                     node = name(peer),

@@ -1,4 +1,11 @@
-//! The checker of `correct-lookup`, which also follows lookups for the metrics and the stage.
+//! Checks the property `correct-lookup`, and follows lookups for the metrics and the stage.
+//!
+//! Nodes report the start, each routing step and the end of every application lookup. The checker
+//! compares each answer with the true owner among the live members. It also notes whether a lookup
+//! overlapped a join, since correct answers are not guaranteed then.
+//!
+//! The path of a lookup is called its trail. The stage draws the trail of the lookup that took a
+//! step most recently.
 
 use super::ring::{Change, Ring};
 use crate::circle::{Id, Peer, in_open};
@@ -14,14 +21,15 @@ use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::t;
 use std::any::Any;
 
-/// A checker is cloned with each snapshot, so it keeps the trails of only so many other lookups.
+/// The maximum number of trails kept besides the latest. The limit exists because the checker is
+/// cloned with each snapshot.
 const MAX_WAITING: usize = 8;
 
-/// A step of one of the application's lookups, as a node tells the checkers.
+/// A step of an application lookup, which a node reports to the checkers.
 pub(crate) enum Progress {
     Started(Request),
     Routed(Request, Hop),
-    /// With the owner that answered, unless the lookup failed.
+    /// The lookup has ended. Holds the owner that answered, or `None` if the lookup failed.
     Ended(Request, Option<Peer>),
 }
 
@@ -29,13 +37,14 @@ pub(crate) enum Progress {
 #[derive(Clone)]
 pub(crate) struct Trail {
     pub(crate) request: Request,
-    /// From the origin to the node that was chosen last.
+    /// The nodes from the origin to the node that was chosen last.
     pub(crate) path: Vec<Peer>,
     pub(crate) has_ended: bool,
     pub(crate) owner: Option<Peer>,
     pub(crate) is_wrong: bool,
 }
 
+// The checker of `correct-lookup`, which also keeps the statistics of lookups.
 #[derive(Clone)]
 pub(crate) struct Lookups {
     ring: Ring,
@@ -46,11 +55,12 @@ pub(crate) struct Lookups {
     is_join_under_way: bool,
     /// Whether a lookup was ever in progress during a join.
     pub(crate) overlapped_join: bool,
-    /// The lookup that took a step last, which is the one that the caption tells.
+    /// The lookup that took a step most recently, which the caption describes.
     pub(crate) latest: Option<Trail>,
-    /// Other lookups in progress, of which the last took a step most recently.
+    /// The other lookups in progress, with the most recently active one last.
     waiting: Vec<Trail>,
-    /// The lookup whose `ANSWERED` claim follows, and its answer.
+    /// The lookup that has just ended, and the owner that it found. The `ANSWERED` claim that
+    /// follows checks this answer.
     ended: Option<(Request, Peer)>,
     /// How many lookups the application has started.
     pub(crate) asked: u64,
@@ -83,11 +93,12 @@ impl Lookups {
         (self.answered > 0).then(|| self.total_hops as f64 / self.answered as f64)
     }
 
+    /// Updates whether a join is under way, and whether a lookup overlaps it.
     fn on_ring_change(&mut self, is_join: bool) {
         self.has_join |= is_join;
         self.is_join_under_way = self.has_join && self.ring.skips_a_member();
         self.overlapped_join |=
-            (is_join || self.is_join_under_way) && self.open.iter().any(|it| *it > 0);
+            (is_join || self.is_join_under_way) && self.open.iter().any(|count| *count > 0);
     }
 
     fn on_crash(&mut self, nodes: &[NodeId]) {
@@ -96,35 +107,43 @@ impl Lookups {
         }
     }
 
+    /// Discards the lookups that these nodes have started.
     fn forget_lookups(&mut self, nodes: &[NodeId]) {
         nodes.iter().for_each(|node| self.open[node.index()] = 0);
         let is_lost = |trail: &Trail| nodes.contains(&trail.request.origin.node);
-        self.latest.take_if(|it| is_lost(it));
-        self.waiting.retain(|it| !is_lost(it));
+        self.latest.take_if(|trail| is_lost(trail));
+        self.waiting.retain(|trail| !is_lost(trail));
         self.on_ring_change(false);
     }
 
+    /// Makes `trail` the latest trail. The previous trail moves to `waiting` if it has not ended.
     fn show(&mut self, trail: Trail) {
         let earlier = self.latest.replace(trail);
-        self.waiting.extend(earlier.filter(|it| !it.has_ended));
+        self.waiting
+            .extend(earlier.filter(|earlier| !earlier.has_ended));
         if self.waiting.len() > MAX_WAITING {
             self.waiting.remove(0);
         }
     }
 
-    /// The trail of a lookup in progress, which becomes the latest.
+    /// Returns the trail of a lookup in progress, and makes it the latest. Returns `None` if the
+    /// trail is no longer kept.
     fn trail(&mut self, request: Request) -> Option<&mut Trail> {
-        if let Some(index) = self.waiting.iter().position(|it| it.request == request) {
+        if let Some(index) = self
+            .waiting
+            .iter()
+            .position(|trail| trail.request == request)
+        {
             let trail = self.waiting.remove(index);
             self.show(trail);
         }
         self.latest
             .as_mut()
-            .filter(|it| it.request == request && !it.has_ended)
+            .filter(|trail| trail.request == request && !trail.has_ended)
     }
 
-    /// The live member that owns `key` in place of `named`. An owner that crashes while its answer
-    /// is in flight has still answered correctly.
+    /// Returns the live member that owns `key`, if the answer `named` lies beyond it. An owner that
+    /// crashes while its answer is in flight has still answered correctly.
     fn overlooked(&self, key: Id, named: Peer) -> Option<Peer> {
         let owner = self.ring.live.owner(key);
         owner.filter(|owner| in_open(owner.id, key.wrapping_sub(1), named.id))
@@ -146,7 +165,7 @@ impl Lookups {
             }
             Progress::Routed(request, hop) => {
                 if let Some(Trail { path, .. }) = self.trail(request)
-                    && let Some(index) = path.iter().position(|it| it.node == node)
+                    && let Some(index) = path.iter().position(|peer| peer.node == node)
                     && path.get(index + 1) != Some(&hop.to)
                 {
                     path.truncate(index + 1);
@@ -154,7 +173,8 @@ impl Lookups {
                 }
             }
             Progress::Ended(request, owner) => {
-                // The lookups of a node are forgotten when it falls silent.
+                // The count may be zero already, because a node's lookups are forgotten when it
+                // falls silent.
                 self.open[node.index()] = self.open[node.index()].saturating_sub(1);
                 self.ended = owner.map(|owner| (request, owner));
                 let is_wrong =

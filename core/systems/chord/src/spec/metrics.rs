@@ -38,7 +38,8 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] =
         }
     })];
 
-/// The mean path length for random keys in a ring that does not change.
+/// Returns the predicted mean path length for random keys. Returns `None` if the scenario has no
+/// random lookups, or has a script that might change the ring.
 fn mean_hops(scenario: &Scenario) -> Option<f64> {
     let settings = Settings::of(scenario);
     let members = settings.initial.members().len() as f64;

@@ -58,17 +58,19 @@ declare!(
         .violation(text!("Wrong owner"));
 );
 
+/// Adds the faults that only Chord's checkers can detect: a departure, the loss of a whole
+/// successor list, and a lookup during a join. Also counts silent nodes as crashed.
 pub(crate) fn amend_assumptions(world: &dyn World, faults: &mut FaultAssumptions) {
     faults.count_silence_as_crash(world);
     let lost_list = world
         .checker::<Connected>()
-        .is_some_and(|it| it.has_lost_list);
+        .is_some_and(|connected| connected.has_lost_list);
     let overlapped = world
         .checker::<Lookups>()
-        .is_some_and(|it| it.overlapped_join);
+        .is_some_and(|lookups| lookups.overlapped_join);
     if world
         .checker::<Connected>()
-        .is_some_and(|it| it.has_departure)
+        .is_some_and(|connected| connected.has_departure)
     {
         faults.add_effect(FaultEffect::Departure);
     }
@@ -80,6 +82,10 @@ pub(crate) fn amend_assumptions(world: &dyn World, faults: &mut FaultAssumptions
     }
 }
 
+/// Returns whether the ring is guaranteed to stay connected and to be repaired.
+///
+/// The guarantee needs timeouts that never mistake a live node for a dead one, no departures, a
+/// live entry in every successor list, and r + 1 initial members that never crash.
 fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
     let args = &faults.settings;
     let nodes = faults.membership.total();
@@ -94,7 +100,7 @@ fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
         .map(NodeId)
         .filter(|node| !args.nodes("outside").contains(node));
     let crashed = initial
-        .filter(|node| faults.may_have_crashed(|it| it == *node))
+        .filter(|node| faults.may_have_crashed(|crashed| crashed == *node))
         .count();
     let stable = settings::initial_members(args, nodes)
         .saturating_sub(crashed.min(faults.ever_crashed() as usize));

@@ -1,4 +1,8 @@
-//! The observer's view of the ring: the live members and their pointers, which no node knows.
+//! The observer's view of the ring: the live members and their pointers.
+//!
+//! No node knows the whole ring. Nodes therefore report each change of their pointers as a
+//! `Change`, and each of Chord's checkers applies these changes to its own `Ring`. A node that is
+//! down or silent does not count as a live member.
 
 use crate::circle::{Circle, Peer, Peers};
 use crate::spec::settings::Settings;
@@ -6,31 +10,33 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;
 
-/// A change of a node's pointers, as it tells the checkers.
+/// A change of a node's pointers, which the node reports to the checkers.
 pub(crate) enum Change {
-    /// Its new successor list. The first one makes it a member.
+    /// The node has a new successor list. A node's first list makes it a member.
     Successors(Peers),
     Predecessor(Peer),
-    /// Entries that its next list lacks only because a rule is removed.
+    /// The entries that the node's successor list lacks only because a rule is removed.
     Omitted(Peers),
-    /// It leaves the ring.
+    /// The node leaves the ring.
     Departure,
 }
 
 #[derive(Clone, Default)]
 pub(crate) struct Pointers {
-    /// Empty unless the node is a live member.
+    /// The successor list, which is empty unless the node is a live member.
     pub(crate) successors: Peers,
     pub(crate) predecessor: Option<Peer>,
 }
 
+// The live members of the ring, and the pointers of every node.
 #[derive(Clone)]
 pub(crate) struct Ring {
     pub(crate) settings: Rc<Settings>,
     pub(crate) live: Circle,
-    /// By node number.
+    /// The pointers of each node, indexed by node number.
     pointers: Vec<Pointers>,
-    /// The nodes that are down or silent. A silent one returns with its pointers.
+    /// The nodes that are down or silent, with their saved pointers. A silent node gets these
+    /// pointers back when it returns.
     absent: Vec<(NodeId, Pointers)>,
 }
 
@@ -61,7 +67,8 @@ impl Ring {
         !self.pointers(node).successors.is_empty()
     }
 
-    /// Returns whether the node joins by this change.
+    /// Applies a change that `node` has reported, and returns whether the change makes the node a
+    /// member.
     pub(crate) fn apply(&mut self, node: NodeId, change: &Change) -> bool {
         let was_live = self.is_live(node);
         let pointers = match self.absent.iter_mut().find(|(other, _)| *other == node) {
@@ -122,15 +129,15 @@ impl Ring {
 
     pub(crate) fn first_live_successor(&self, peer: Peer) -> Option<Peer> {
         let mut list = self.pointers(peer.node).successors.iter().copied();
-        list.find(|it| self.is_live(it.node))
+        list.find(|successor| self.is_live(successor.node))
     }
 
-    /// Whether a member's first successor is not the next live member.
+    /// Returns whether a member's first successor differs from the next live member.
     pub(crate) fn has_wrong_successor(&self, peer: Peer) -> bool {
         self.pointers(peer.node).successors.first().copied() != self.live.successors(peer.id).next()
     }
 
-    /// Whether the first live successor of some member is not the next member.
+    /// Returns whether any member's first live successor differs from the next live member.
     pub(crate) fn skips_a_member(&self) -> bool {
         let mut members = self.live.members().iter();
         members.any(|member| {
@@ -138,19 +145,22 @@ impl Ring {
         })
     }
 
-    /// The cycles that first live successors form.
+    /// Returns the cycles that arise from following each member's first live successor. A healthy
+    /// ring has exactly one.
     pub(crate) fn cycles(&self) -> Vec<Vec<Peer>> {
         let mut cycles = Vec::new();
         let mut visited = vec![false; self.pointers.len()];
         for start in self.live.members() {
             let mut walk = Vec::new();
             let mut next = Some(*start);
-            while let Some(peer) = next.filter(|it| !visited[it.node.index()]) {
+            while let Some(peer) = next.filter(|peer| !visited[peer.node.index()]) {
                 visited[peer.node.index()] = true;
                 walk.push(peer);
                 next = self.first_live_successor(peer);
             }
-            let entry = walk.iter().position(|it| Some(*it) == next);
+            // The walk has found a new cycle only if it ran into itself, rather than into an
+            // earlier walk.
+            let entry = walk.iter().position(|peer| Some(*peer) == next);
             cycles.extend(entry.map(|entry| walk.split_off(entry)));
         }
         cycles

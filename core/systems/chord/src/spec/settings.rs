@@ -122,7 +122,7 @@ declare!(
 #[derive(Clone, Debug)]
 pub struct Settings {
     pub(crate) bits: u8,
-    /// By node number.
+    /// The identifier of each node, indexed by node number.
     ids: Vec<Id>,
     outside: Vec<NodeId>,
     /// The initial members.
@@ -132,7 +132,7 @@ pub struct Settings {
     pub(crate) is_recursive: bool,
     pub(crate) uses_fingers: bool,
     pub(crate) lookups: u32,
-    /// Zero if nodes stabilize only by script.
+    /// The period of stabilization, or zero if nodes stabilize only by script.
     pub(crate) period: Span,
     pub(crate) timeout: Span,
     nodes: u16,
@@ -145,7 +145,7 @@ impl Settings {
         settings
     }
 
-    /// All that does not depend on the seed; [`Self::place_nodes`] adds the rest.
+    /// Parses the settings that do not depend on the seed. [`Self::place_nodes`] adds the rest.
     pub(crate) fn read(args: &Args, nodes: u16) -> Self {
         let list = |name| {
             args.numbers(name)
@@ -169,7 +169,8 @@ impl Settings {
         }
     }
 
-    /// Forms the initial ring. Unless identifiers are given, it draws them, ascending by node number.
+    /// Forms the initial ring. If the scenario gives no identifiers, draws random ones and assigns
+    /// them in ascending order of node number.
     pub(crate) fn place_nodes(&mut self, seed: u64) {
         let rng = Rng::new(seed, Stream::Nodes);
         let mut draws = 0;
@@ -199,8 +200,9 @@ impl Settings {
         }
     }
 
-    /// The node that `joiner` asks first, or after a `silent` one: in turn the initial members and
-    /// then the others, each by node number.
+    /// Returns the node through which `joiner` tries to join: the first contact, or the contact
+    /// after the `silent` one. The initial members come first and then the other nodes, each group
+    /// in order of node number.
     pub(crate) fn contact(&self, joiner: Peer, silent: Option<Peer>) -> Peer {
         let is_outside = |node: &NodeId| self.outside.contains(node);
         let others = (0..self.nodes)
@@ -211,25 +213,27 @@ impl Settings {
         let first = all.clone().next();
         let next =
             silent.and_then(|silent| all.find(|member| *member == silent.node).and(all.next()));
-        next.or(first).map_or(joiner, |it| self.peer(it))
+        next.or(first).map_or(joiner, |node| self.peer(node))
     }
 
-    /// The number of identifiers, 2^m.
+    /// Returns the number of identifiers, 2^m.
     pub(crate) const fn size(&self) -> u32 {
         1 << self.bits
     }
 
-    /// A number modulo 2^m.
+    /// Reduces a number modulo 2^m, to an identifier.
     pub(crate) const fn wrap(&self, number: u64) -> Id {
         (number & (self.size() as u64 - 1)) as Id
     }
 
-    /// The identifier whose owner is the finger with this index, from 0.
+    /// Returns `id` + 2^`index` on the circle. The owner of that identifier is the finger with this
+    /// zero-based index.
     pub(crate) const fn finger_start(&self, id: Id, index: u8) -> Id {
         self.wrap(id as u64 + (1 << index))
     }
 }
 
+/// Returns the number m of identifier bits. The default is 6, or more if the nodes need them.
 fn bits(args: &Args, nodes: u16) -> u8 {
     let needed = nodes.next_power_of_two().ilog2();
     args.number(BITS.name).unwrap_or(needed.max(6).into()) as u8
@@ -239,12 +243,14 @@ pub(crate) fn initial_members(args: &Args, nodes: u16) -> usize {
     usize::from(nodes).saturating_sub(args.nodes(OUTSIDE.name).len())
 }
 
+/// Returns the length r of a successor list. The default is 2, or 1 for up to two initial members.
 pub(crate) fn successors(args: &Args, nodes: u16) -> usize {
     let default = initial_members(args, nodes).clamp(2, 3) - 1;
     args.number(SUCCESSORS.name)
         .map_or(default, |number| number as usize)
 }
 
+/// Returns the value of a setting whose default depends on the number of nodes.
 pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     match name {
         name::BITS => Some(Value::Number(bits(args, membership.total()).into())),
@@ -264,6 +270,8 @@ pub(crate) fn node_names(args: &Args, nodes: u16, seed: u64) -> Vec<String> {
     settings.ids.iter().map(|id| format!("N{id}")).collect()
 }
 
+/// Rejects settings that do not fit together, such as too few identifiers for the nodes, or a ring
+/// without members.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = membership.total();
     let bits = bits(args, count);
@@ -306,12 +314,13 @@ pub(crate) fn check_action(
     )
 }
 
+/// Checks that the identifiers in the field `name` are distinct, and fit into `bits` bits.
 fn check_identifiers(name: &'static str, ids: &[i64], bits: u8) -> Result<(), ValidationError> {
     let mut seen = vec![false; 1 << bits];
     for &id in ids {
         let message = match seen
             .get_mut(id as usize)
-            .map(|it| std::mem::replace(it, true))
+            .map(|was_seen| std::mem::replace(was_seen, true))
         {
             Some(false) => continue,
             Some(true) => t!("lists the identifier {id} twice", id),

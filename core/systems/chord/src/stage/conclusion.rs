@@ -1,4 +1,4 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a run of Chord for the caption that is shown when playback pauses at the outcome.
 
 use super::Run;
 use crate::spec::connected::Connected;
@@ -6,7 +6,8 @@ use crate::spec::lookups::Lookups;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// How many lookups were answered, and whether the ring is intact.
+/// Returns sentences that say how many lookups were answered, and how many members have the right
+/// successor.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let lookups = run.world.checker::<Lookups>()?;
     let ring = &run.world.checker::<Connected>()?.ring;
@@ -25,7 +26,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     fields = fields.number("left", left).number("asked", lookups.asked);
     let ring = text!("{right} of {all} live members {right:has|have} the right successor");
     let ring = say(ring, &fields).text;
-    // Joins and fingers need lookups too, but only those of the application count.
+    // Joins and fingers need lookups too, but only the application's lookups count here.
     let template = if lookups.asked == 0 {
         return Some(ring);
     } else if left > 0 {

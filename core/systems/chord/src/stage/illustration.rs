@@ -1,4 +1,10 @@
-//! The identifier circle: nodes, keys, successors, one node's fingers, and the path of a lookup.
+//! Draws Chord's identifier circle.
+//!
+//! Each node stands at the angle of its identifier, with its keys and an arrow to its successor.
+//! The picture also shows the path of the latest lookup, and the fingers of one node in focus. That
+//! node is the one that the visitor has selected, or else the one that is routing the lookup.
+//!
+//! Each part of the picture also adds a sentence to the picture's text description.
 
 use super::key_names;
 use crate::circle::{Id, Peer};
@@ -18,6 +24,8 @@ use quorumscope_engine::{t, text};
 
 const MAX_TICKS: u32 = 64;
 
+/// Builds the picture of the circle at the present instant. `selected` is the node that the visitor
+/// has selected, if any.
 pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustration {
     let mut picture = Illustration::new(Placement::Angles(Vec::new()));
     let (Some(nodes), Some(Connected { ring, .. })) =
@@ -47,10 +55,12 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
         .observed(),
     );
 
-    let trail = world.checker::<Lookups>().and_then(|it| it.latest.as_ref());
+    let trail = world
+        .checker::<Lookups>()
+        .and_then(|lookups| lookups.latest.as_ref());
     let focus = selected
         .or_else(|| trail.map(router))
-        .and_then(|it| nodes.get(it.index()));
+        .and_then(|node| nodes.get(node.index()));
     let focus = focus.filter(|focus| ring.is_live(focus.me.node));
     // Once a lookup has found its owner, the shaded range is the one that should hold the key.
     let owner = trail
@@ -58,7 +68,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
         .filter(|_| selected.is_none());
     let owner = owner.and_then(|owner| nodes.get(owner.node.index()));
     let shaded = owner.filter(|owner| ring.is_live(owner.me.node)).or(focus);
-    if let Some((node, predecessor)) = shaded.and_then(|it| Some((it, it.predecessor?))) {
+    if let Some((node, predecessor)) = shaded.and_then(|node| Some((node, node.predecessor?))) {
         picture.shapes.push(Shape::Sector(
             circle.angle(predecessor.id),
             circle.angle(node.me.id),
@@ -78,7 +88,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
     picture
 }
 
-/// The node that chose the last hop, or the origin once the lookup has ended.
+/// Returns the node that chose the last hop, or the origin once the lookup has ended.
 fn router(trail: &Trail) -> NodeId {
     match trail.path[..] {
         [.., router, _] if !trail.has_ended => router.node,
@@ -92,6 +102,7 @@ struct CircleView<'a> {
 }
 
 impl CircleView<'_> {
+    /// Returns the position of an identifier on the circle, as a fraction of a full turn.
     fn angle(&self, id: Id) -> f32 {
         f32::from(id) / self.ring.settings.size() as f32
     }
@@ -100,6 +111,7 @@ impl CircleView<'_> {
         self.membership.short(peer.node)
     }
 
+    /// Draws a node with its keys and the arrow to its successor, which is marked if it is wrong.
     fn draw_node(&self, state: &Node, picture: &mut Illustration) {
         let me = state.me;
         let mut disc = Disc::new(me.node);
@@ -135,7 +147,8 @@ impl CircleView<'_> {
         }
     }
 
-    /// One arc for each run of equal fingers, marked with their distances.
+    /// Draws a node's fingers. Consecutive fingers that point to the same node share one arrow,
+    /// which is labelled with their distances.
     fn draw_fingers(&self, state: &Node, picture: &mut Illustration) {
         let mut distances = (0..).map(|index| format!("+{}", 1_u32 << index));
         for run in state.fingers.chunk_by(|one, other| one == other) {
@@ -160,6 +173,8 @@ impl CircleView<'_> {
         );
     }
 
+    /// Builds the finger table of the node in focus, and highlights the finger that the lookup
+    /// followed. The table is empty if no node is in focus.
     fn finger_table(&self, state: Option<&Node>, trail: Option<&Trail>) -> Panel {
         let mut title = Text::default();
         let mut rows = Vec::new();
@@ -189,6 +204,7 @@ impl CircleView<'_> {
         }
     }
 
+    /// Draws a lookup: its key, its numbered hops, and captions at the origin and the owner.
     fn draw_lookup(&self, trail: &Trail, picture: &mut Illustration) {
         let key = trail.request.key;
         let origin = trail.request.origin.node;

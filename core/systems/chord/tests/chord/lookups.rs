@@ -1,4 +1,4 @@
-//! The paths and the cost of lookups.
+//! Tests the paths and the cost of lookups.
 
 use super::*;
 use quorumscope_chord::SYSTEM;

@@ -1,4 +1,4 @@
-//! Chord: the presets, the rules, the costs and the properties of `docs/systems/chord.md`.
+//! Tests the presets, rules, costs and properties of Chord that `docs/systems/chord.md` describes.
 
 mod lookups;
 mod maintenance;
@@ -16,15 +16,15 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_chord);
 
-/// The finished run of a preset with some fields replaced.
+/// Runs a preset to its end, with some fields replaced.
 fn varied(name: &str, fields: &Value) -> Box<dyn World> {
     run(&read(&with(preset(name).to_value(), fields)))
 }
 
-/// The state of the node with this identifier.
+/// Returns the state of the node with this identifier.
 fn state(world: &dyn World, id: u64) -> Value {
     let mut all = replicas(world).map(|node| world.visuals().state(node));
-    all.find(|it| it["identifier"] == id)
+    all.find(|state| state["identifier"] == id)
         .expect("an identifier")
 }
 

@@ -1,4 +1,4 @@
-//! Joins, crashes and restarts, and the removable rules.
+//! Tests ring maintenance under joins, crashes and restarts, and with each removable rule removed.
 
 use super::*;
 use quorumscope_chord::flaw::REMOVABLE;

@@ -1,11 +1,12 @@
-//! The contact of a join, rings below the size that the proof needs, and voluntary departures.
+//! Tests which node a joining node contacts, rings that are smaller than the proof requires, and
+//! voluntary departures.
 
 use super::maintenance::pointers;
 use super::*;
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_testkit::assertions::{metric, sent};
 
-/// The finished run of a ring without random lookups, whose messages take 10 ms.
+/// Runs a ring to its end, without random lookups and with messages that take 10 ms.
 fn ring(ids: &[u64], settings: &Value, script: &[Value]) -> Box<dyn World> {
     let document = json!({ "protocol": "chord", "nodes": ids.len(), "script": script,
         "latency": { "model": "constant", "ms": 10 }, "settings": { "ids": ids, "lookups": 0 } });
@@ -54,7 +55,8 @@ fn a_ring_grows_from_one_member_without_guarantees() {
     assert_eq!(verdict_letters(&*world), "hhn");
 }
 
-/// Both lists name the founder twice, so one crash empties them (Zave, TSE 2017, figure 3).
+/// Both successor lists name the ring's first member twice, so its crash empties them (Zave, TSE
+/// 2017, figure 3).
 #[test]
 fn a_ring_that_began_with_one_member_breaks_on_one_crash() {
     let settings = json!({ "outside": ["N37", "N62"], "successors": 2, "stabilize_ms": 0 });
@@ -128,5 +130,8 @@ fn the_last_member_has_all_keys_and_returns_them_to_a_node_that_joins_again() {
 fn a_node_that_is_no_member_cannot_leave_and_the_run_says_so() {
     let script = [100, 200].map(|ms| action(ms, "leave", 25));
     let warnings = no_effect::warnings(&*ring(FOUR, &json!({}), &script));
-    assert_eq!(Vec::from_iter(warnings.iter().map(|it| it.0)), [1]);
+    assert_eq!(
+        Vec::from_iter(warnings.iter().map(|warning| warning.0)),
+        [1]
+    );
 }

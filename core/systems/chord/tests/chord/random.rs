@@ -1,4 +1,4 @@
-//! No guaranteed property is violated in random runs.
+//! Tests that no guaranteed property is violated in random runs.
 
 use super::*;
 use quorumscope_chord::SPEC;
@@ -6,7 +6,8 @@ use quorumscope_testkit::assertions::assert_guarantees;
 use quorumscope_testkit::channels::SimpleRng;
 use quorumscope_testkit::sample;
 
-/// Joins, crashes, restarts and lookups in quick succession, and then time to stabilize.
+/// Returns a random scenario with joins, crashes, restarts and lookups in quick succession,
+/// followed by time to stabilize.
 fn churn(seed: u64) -> Value {
     let mut rng = SimpleRng(seed);
     let successors = 1 + rng.below(3);
@@ -52,7 +53,10 @@ fn soak(seeds: std::ops::Range<u64>) {
         }
     }
     let least = seeds.count() / 10;
-    assert!(guaranteed.iter().all(|it| *it > least), "{guaranteed:?}");
+    assert!(
+        guaranteed.iter().all(|count| *count > least),
+        "{guaranteed:?}"
+    );
 }
 
 #[test]

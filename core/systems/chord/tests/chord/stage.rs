@@ -1,4 +1,4 @@
-//! What the identifier circle shows.
+//! Tests what the picture of the identifier circle shows.
 
 use super::lookup;
 use quorumscope_chord::SPEC;
