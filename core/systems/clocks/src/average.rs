@@ -1,4 +1,12 @@
-//! The Berkeley algorithm: a coordinator adjusts all clocks to their average [8].
+//! The Berkeley algorithm, in which a coordinator adjusts all clocks to their average [8].
+//!
+//! In each round, the coordinator polls every node for its clock reading, and estimates how far
+//! each clock is ahead of its own. After half a period it averages these offsets, leaving out
+//! outliers, and tells each node by how much to adjust. The clocks thus agree with one another, but
+//! not necessarily with true time.
+//!
+//! A node remembers the polls that it has answered, so that a late or duplicated adjustment cannot
+//! be applied twice.
 
 use super::{ClockNode, Msg, Timer, flaw};
 use quorumscope_engine::base::sorted::ascending;
@@ -18,8 +26,8 @@ pub(super) struct AnsweredPoll {
 const MAX_POLLS: usize = 16;
 
 impl ClockNode {
-    /// Reports its clock as it will read once slewing is done. Otherwise a clock that is ahead would
-    /// enter the average again in every round, and drag all others along.
+    /// Answers a poll with the clock as it will read once slewing is done. Otherwise a clock that
+    /// is ahead would enter the average again in every round, and drag all others along.
     pub(super) fn on_poll(&mut self, to: NodeId, sent: i64, moment: &Moment, out: &mut Out<Self>) {
         let known = self.polled.iter().find(|one| one.round == sent);
         let target = known.and_then(|one| one.target).unwrap_or(self.target());
@@ -36,8 +44,8 @@ impl ClockNode {
         out.send(to, Msg::Reading { sent, clock });
     }
 
-    /// Applies an adjustment relative to its round's reading, so that late or duplicate ones do not
-    /// accumulate.
+    /// Applies an adjustment relative to the reading of its round, so that late or duplicate
+    /// adjustments do not accumulate.
     pub(super) fn on_adjust(&mut self, round: i64, by: i64, moment: &Moment, out: &mut Out<Self>) {
         let Some(index) = self.polled.iter().position(|one| one.round == round) else {
             return;
@@ -92,9 +100,11 @@ impl ClockNode {
     }
 }
 
-/// The fault-tolerant average of clock offsets relative to the coordinator, in microseconds,
-/// rounded down. It uses the largest set of clocks within `gamma` of one another; ties go to the
-/// set with the coordinator's clock, then to the lowest (Gusella & Zatti 1989).
+/// Returns the fault-tolerant average of the clocks' offsets from the coordinator, in microseconds
+/// and rounded down.
+///
+/// The average uses the largest set of clocks within `gamma` of one another. Ties go to the set
+/// with the coordinator's clock, and then to the lowest set (Gusella & Zatti 1989).
 #[must_use]
 pub(crate) fn average(ahead: &[i64], gamma: Option<Span>) -> i64 {
     let counted = inliers(ahead, gamma);
@@ -103,7 +113,8 @@ pub(crate) fn average(ahead: &[i64], gamma: Option<Span>) -> i64 {
     sum.div_euclid(counted.len().max(1) as i64)
 }
 
-/// The offsets that `average` includes, in ascending order; the coordinator's own is 0.
+/// Returns the offsets that `average` includes, in ascending order. The coordinator's own clock
+/// takes part with the offset 0.
 pub(super) fn inliers(ahead: &[i64], gamma: Option<Span>) -> Vec<i64> {
     // Flipping the sign bit makes unsigned order match signed order.
     let flip_sign_bit = |number: u64| number ^ 1 << 63;

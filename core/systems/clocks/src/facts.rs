@@ -1,4 +1,5 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violation of a clock property into short facts, which the stage shows beside the nodes
+//! involved.
 
 use crate::spec::properties;
 use quorumscope_engine::base::time::{Span, Time};
@@ -6,7 +7,8 @@ use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, fact};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts of a violation, such as a clock's error and its error bound. Returns `None`
+/// unless setting a clock caused the violation.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let (
         node,
@@ -28,7 +30,7 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
                 .and(error(node, after, now))
         }
         properties::name::MONOTONIC => {
-            let [before, after] = [before, after].map(|it| signed(it, ""));
+            let [before, after] = [before, after].map(|reading| signed(reading, ""));
             let read = fact(node, t!("clock at {time}", time = before)).or(before);
             read.and(fact(node, t!("then at {time}", time = after)).or(after))
         }
@@ -45,13 +47,13 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     })
 }
 
-/// The error of a clock that was set to `reading` at the true time `at`.
+/// Returns a fact that states the error of a clock that was set to `reading` at the true time `at`.
 fn error(node: NodeId, reading: i64, at: Time) -> Fact {
     let off = signed(reading - at.0.cast_signed(), "+");
     fact(node, t!("clock error {off}", off)).or(off)
 }
 
-/// Microseconds with their sign; `plus` is that of a positive number.
+/// Formats a signed number of microseconds. `plus` is the prefix for a number that is not negative.
 fn signed(micros: i64, plus: &str) -> String {
     let sign = if micros < 0 { "−" } else { plus };
     format!("{sign}{}", Span(micros.unsigned_abs()))

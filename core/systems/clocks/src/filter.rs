@@ -1,4 +1,9 @@
-//! NTP's clock filter and selection: each server's best sample, and the majority's interval [7].
+//! NTP's clock filter and selection algorithm, which decide what measurements to trust [7].
+//!
+//! Each reply from a time server yields a sample, with a correctness interval that contains the
+//! true offset if the server is right. The filter picks each server's sample with the smallest
+//! error bound. The selection then finds an interval on which a majority of the servers agree.
+//! Those servers are the truechimers, and the others are falsetickers.
 //!
 //! This follows RFC 5905, sections 10 and 11.2.1, without jitter and clustering.
 
@@ -32,19 +37,21 @@ const TOLERANCE: i64 = 15;
 const MILLION: i64 = 1_000_000;
 
 impl Sample {
-    /// Half the round trip, rounded up.
+    /// Returns half the round-trip delay, rounded up.
     pub(super) const fn half_delay(&self) -> i64 {
         (self.delay + 1) / 2
     }
 
-    /// The sample's correctness interval: the range of possible offsets at monotonic time `now`.
+    /// Returns the sample's correctness interval: the range of possible offsets at monotonic time
+    /// `now`.
     fn interval(&self, now: i64) -> (i64, i64) {
         let dispersion = (now - self.steady).max(0).saturating_mul(TOLERANCE) / MILLION + 1;
         let distance = self.half_delay() + dispersion;
         (self.offset - distance, self.offset + distance)
     }
 
-    /// A sort key by error bound. All bounds grow at the same rate, so the order never changes.
+    /// Returns a key that sorts samples by their error bound. All bounds grow at the same rate, so
+    /// the order never changes.
     fn rank(&self) -> i128 {
         i128::from(self.delay) * i128::from(MILLION / 2)
             - i128::from(self.steady) * i128::from(TOLERANCE)
@@ -60,21 +67,21 @@ pub(super) struct Selection {
 }
 
 impl ClockNode {
-    /// The sample of a server with the smallest error bound; the newest wins a tie.
+    /// Returns the server's sample with the smallest error bound. The newest sample wins a tie.
     pub(super) fn best_of(&self, server: NodeId) -> Option<&Sample> {
         let own = self.samples.iter().filter(|one| one.server == server);
         own.rev().min_by_key(|one| one.rank())
     }
 
-    /// The best sample of each server that has replied.
+    /// Returns the best sample of each server that has replied.
     pub(super) fn candidates(&self) -> Vec<Sample> {
         let servers = self.context.membership.nodes_of(SERVERS).map(NodeId);
         let best = servers.filter_map(|server| self.best_of(server));
         best.copied().collect()
     }
 
-    /// Selects the interval on which a majority of all servers agree, counting those that have not
-    /// replied.
+    /// Selects the interval on which a majority of all servers agree, or returns `None` if there is
+    /// no majority. Servers that have not replied count towards the total.
     pub(super) fn select(&self, now: i64) -> Option<Selection> {
         let mut truechimers = self.candidates();
         let intervals: Vec<(i64, i64)> = truechimers.iter().map(|one| one.interval(now)).collect();
@@ -90,7 +97,8 @@ impl ClockNode {
     }
 }
 
-/// The interval that most of these share, if more than half of all `servers` do (Marzullo).
+/// Returns the range that the largest number of `intervals` share, if that number is more than half
+/// of `servers` (Marzullo's algorithm).
 fn marzullo(intervals: &[(i64, i64)], servers: usize) -> Option<(i64, i64)> {
     let containing = |at: i64| {
         let all = intervals.iter();

@@ -1,4 +1,11 @@
-//! The state machine of a node.
+//! The state machine of a node, and the clock that the node corrects.
+//!
+//! A node never changes its hardware clock, but adds a correction to each reading. A clock that is
+//! behind is stepped forward at once. If slewing is on, a clock that is ahead is instead slowed
+//! down in small ticks, so that it is not set back.
+//!
+//! All roles and algorithms share this one state machine. The modules `polling` and `average`
+//! estimate the correction, and pass it to `set_clock`.
 
 use crate::average::AnsweredPoll;
 use crate::charts::Offsets;
@@ -20,15 +27,15 @@ use std::rc::Rc;
 
 type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Config>>;
 
-/// Timers.
+/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
     /// The next synchronization is due.
     Period,
     /// The next slewing step is due [5].
     Slew,
-    /// On a server: its reply to the given node is due. On a requester: the reply from the given
-    /// server, held back to match a configured round-trip time, is due.
+    /// On a server, the reply to the given node is due. On a requester, the given server's reply is
+    /// due, after being held back to match a configured round-trip time.
     Answer(NodeId),
     /// The deadline for the replies to a Berkeley poll.
     Close,
@@ -46,9 +53,9 @@ pub(crate) struct ClockNode {
     adjustments: u32,
     /// The error bound at the last synchronization, if known.
     pub(crate) error_bound: Option<Span>,
-    /// Whether its clock has its initial offset.
+    /// Whether the clock has been given its initial offset.
     started: bool,
-    /// How many synchronizations it has begun since it started.
+    /// How many synchronizations this node has begun since it started.
     pub(crate) polls: u32,
     /// The last poll that got a reply in time.
     pub(crate) last_answered_poll: u32,
@@ -60,7 +67,7 @@ pub(crate) struct ClockNode {
     pub(crate) request_sent_steady: i64,
     /// Replies that wait for a given round-trip time to pass.
     pub(crate) held: Vec<Reply>,
-    /// The latest polls that it has answered [8].
+    /// The latest Berkeley polls that this node has answered [8].
     pub(crate) polled: Vec<AnsweredPoll>,
     /// The round-trip time of Cristian's last synchronization; for display only.
     pub(crate) round_trip: Option<Span>,
@@ -74,7 +81,7 @@ pub(crate) struct ClockNode {
     pub(crate) last_round: Vec<(NodeId, i64)>,
     /// How far the clock was last stepped, in microseconds; for display only.
     pub(crate) last_step: Option<i64>,
-    /// What the observer has measured; for display only.
+    /// The history of the clock's true offset, which only the observer measures; for display only.
     pub(crate) offsets: Offsets,
 }
 
@@ -130,8 +137,8 @@ impl Protocol for ClockNode {
         }
     }
 
-    /// The hardware clock keeps running during a crash; the correction and the remaining slew are
-    /// persistent.
+    /// Returns the node after a restart. The hardware clock keeps running during a crash, and the
+    /// correction and the remaining slew are persistent.
     fn rebooted(&self, kept: DiskState) -> Self {
         let fresh = Self {
             adjustments: self.adjustments,
@@ -203,21 +210,23 @@ pub(crate) const SLEW_PER_TICK: i64 = 50;
 const TICK: Span = Span::from_ms(100);
 
 impl ClockNode {
-    /// Whether this node has the time server role, which includes the Berkeley coordinator.
+    /// Returns whether this node has the time server role, which includes the Berkeley coordinator.
     pub(crate) fn is_server(&self) -> bool {
         self.context.membership.role_index(self.context.id()) == spec::SERVERS
     }
 
-    /// The corrected clock reading.
+    /// Returns the corrected clock reading, in microseconds.
     pub(crate) const fn reading(&self, moment: &Moment) -> i64 {
         moment.local() + self.offset
     }
 
-    /// Its correction once slewing is done.
+    /// Returns the correction that will apply once slewing is done.
     pub(crate) const fn target(&self) -> i64 {
         self.offset - self.slew_remaining
     }
 
+    /// Gives a new clock its random initial offset, resumes any slewing, and starts the first
+    /// synchronization.
     fn start(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let settings = Rc::clone(&self.context.settings);
         let is_reference = self.is_server() && settings.mode != Mode::Berkeley;
@@ -253,7 +262,8 @@ impl ClockNode {
         }
     }
 
-    /// Steps the clock to a new offset, or slews it if it is ahead and slewing is on [5].
+    /// Steps the clock to a new correction `offset`, or slews the clock if it is ahead and slewing
+    /// is on [5]. `within` is the error bound of the estimate, if known.
     pub(crate) fn set_clock(
         &mut self,
         offset: i64,

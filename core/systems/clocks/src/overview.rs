@@ -1,4 +1,8 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! The experiments that the page offers for clock synchronization, and the accounts, which explain
+//! a whole run in a few captioned steps.
+//!
+//! This file has the account of clocks that drift apart without any correction. The module `resync`
+//! has the other account.
 
 mod resync;
 
@@ -43,7 +47,8 @@ const DRIFT: &[WrittenStep] = &[
     .passage(DRIFT_SPEED),
 ];
 
-/// By how much the skew grows in a second, if only drift from the start causes it.
+/// Returns how much the skew grows per second. Returns `None` unless the clocks start equal and
+/// only a constant drift separates them.
 fn steady_gain(world: &dyn World) -> Option<Span> {
     let scenario = world.scenario();
     let is_steady = scenario.script.iter().all(|action| {
@@ -59,7 +64,8 @@ fn steady_gain(world: &dyn World) -> Option<Span> {
     (is_steady && is_set && gain > Span::ZERO).then_some(gain)
 }
 
-/// How far clocks that nothing corrects have come apart.
+/// Returns the closing step, which says how far apart the clocks are, if the run has no
+/// synchronization.
 fn uncorrected(world: &dyn World) -> Option<AccountStep> {
     let is_uncorrected = world.scenario().settings.name(settings::MODE.name) == Some("none");
     let (skew, _) = skew_and_offset(world);
@@ -93,12 +99,14 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     ),
 ];
 
-/// Without synchronization no message is sent, so a fault of the server or of a link changes nothing.
+/// Returns whether the scenario synchronizes its clocks. Otherwise no message is sent, so a fault
+/// of the server or of a link changes nothing.
 fn synchronizes(scenario: &Scenario) -> bool {
     scenario.settings.name(settings::MODE.name) != Some("none")
 }
 
-/// In Berkeley's algorithm the server asks first, so its crash before that would leave an empty run.
+/// Returns whether the Berkeley coordinator has yet to send its first poll. The coordinator speaks
+/// first, so crashing it before then would leave an empty run.
 fn awaits_first_poll(world: &dyn World) -> bool {
     let is_berkeley = world.scenario().settings.name(settings::MODE.name) == Some("berkeley");
     is_berkeley && (world.now() == Time::ZERO || world.stats().total_sent() == 0)

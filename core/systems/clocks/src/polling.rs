@@ -1,4 +1,13 @@
-//! Cristian's algorithm and NTP: a node polls time servers and estimates its offset [6, 7].
+//! Cristian's algorithm and NTP, in which a node polls time servers and estimates its clock's
+//! offset [6, 7].
+//!
+//! A node cannot measure the one-way delay of a reply, so both algorithms assume that each
+//! direction takes half the round trip. Cristian's algorithm asks one server one or more times, and
+//! uses the reply with the shortest round trip. NTP asks all servers, subtracts their processing
+//! time, and lets `filter` find a time on which a majority agrees.
+//!
+//! A scenario can prescribe round-trip times, as textbook exercises do. A reply that arrives early
+//! is then held back until its prescribed time.
 
 use super::filter::{FILTER_SIZE, Sample};
 use super::spec::SERVERS;
@@ -66,6 +75,8 @@ impl ClockNode {
         }
     }
 
+    /// Answers the pending request of the node `to`, with this server's receive and transmit
+    /// timestamps.
     pub(super) fn send_reply(&mut self, to: NodeId, moment: &Moment, out: &mut Out<Self>) {
         let found = self
             .pending_replies
@@ -78,7 +89,7 @@ impl ClockNode {
         }
     }
 
-    /// Whether a reply is the first one of its server to the latest request.
+    /// Returns whether a reply is its server's first answer to the latest request.
     fn awaits(&self, reply: &Reply) -> bool {
         let known = |sample: &Sample| (sample.server, sample.sent) == (reply.from, reply.sent);
         let held = self.held.iter().any(|other| other.from == reply.from);
@@ -91,6 +102,7 @@ impl ClockNode {
             return;
         }
         let settings = &self.context.settings;
+        // Successive requests cycle through the configured round-trip times.
         let turn = match settings.mode {
             Mode::Ntp => self.polls.saturating_sub(1) as usize,
             _ => self.samples.len(),
@@ -149,8 +161,9 @@ impl ClockNode {
         }
     }
 
-    /// Cristian: once all samples are in, uses the one with the shortest round trip. Samples from
-    /// an earlier, interrupted synchronization are ignored [6].
+    /// Sets the clock by Cristian's algorithm, using the sample with the shortest round trip [6].
+    /// Sends another request instead if more samples are needed. Samples from an earlier,
+    /// interrupted synchronization are ignored.
     fn sync_to_fastest(&mut self, moment: &Moment, out: &mut Out<Self>) {
         if self.samples.len() < self.context.settings.tries as usize {
             return self.send_requests(moment, out);
@@ -166,8 +179,8 @@ impl ClockNode {
         }
     }
 
-    /// NTP: sets the clock to the midpoint of the majority's interval, if it includes a new sample
-    /// [7].
+    /// Sets the clock by NTP, to the midpoint of the interval on which a majority agrees [7]. Does
+    /// nothing unless that majority includes an unused sample.
     fn sync_to_majority(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let selection = self.select(moment.monotonic());
         let Some(selection) = selection.filter(|all| all.truechimers.iter().any(|one| !one.used))
@@ -187,7 +200,8 @@ impl ClockNode {
         self.set_clock(low + (high - low) / 2, Some(within), moment, out);
     }
 
-    /// Why its attempts to synchronize fail, once that is known; `now` is by its monotonic clock.
+    /// Returns why this node's attempts to synchronize fail, or `None` if no failure is known yet.
+    /// `now` is the time by the node's monotonic clock.
     pub(super) fn sync_failure(&self, now: i64) -> Option<SyncFailure> {
         let waited = self.polls > 1;
         match self.context.settings.mode {

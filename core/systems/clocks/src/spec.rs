@@ -55,7 +55,8 @@ pub const SPEC: &Spec = &Spec::bare::<ClockNode>("clocks")
         clock: true,
         ..Uses::MESSAGES
     })
-    // Averaging sets the fast clocks back.
+    // Without slewing, the Berkeley algorithm gives up monotonicity, because averaging sets the
+    // fast clocks back.
     .trade_off(|run| {
         (run.settings.name(settings::MODE.name) == Some("berkeley")
             && !run.settings.flag(settings::SLEW.name))
@@ -94,7 +95,7 @@ const ROLES: &[Role] = &[
     },
 ];
 
-/// The standard terms for the identifiers of timers, kinds of work and facts.
+/// Maps the identifiers of timers, kinds of work and facts to the standard terms that users see.
 const LABELS: &[(&str, &str)] = &[
     ("period", text!("synchronization")),
     ("slew", text!("slewing")),

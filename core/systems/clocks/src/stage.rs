@@ -1,4 +1,10 @@
-//! Clock synchronization on the stage: time servers, clock skew and the timestamps in messages.
+//! Describes how the stage shows clock synchronization.
+//!
+//! The sources of time stand in the top row, with the nodes that follow them below. The headline
+//! gives the skew and the offset of the clocks, and warns when nodes cannot synchronize. Messages
+//! are labelled with the timestamps that they carry.
+//!
+//! This file also has the helpers that the cards, the conclusion and the reported state share.
 
 mod card;
 pub(crate) mod conclusion;
@@ -51,7 +57,7 @@ fn settings<'a>(run: &Run<'a>) -> &'a Config {
     &run.node(NodeId(0)).context.settings
 }
 
-/// The nodes from which the others take their time.
+/// Returns the sources of time: the nodes from which the others set their clocks.
 fn sources(run: &Run<'_>) -> Range<u16> {
     match settings(run).mode {
         Mode::None => 0..0,
@@ -60,7 +66,7 @@ fn sources(run: &Run<'_>) -> Range<u16> {
     }
 }
 
-/// The nodes that synchronize to a time source, drawn below the sources.
+/// Returns the nodes that synchronize to a source of time, which are drawn below the sources.
 fn followers(run: &Run<'_>) -> Range<u16> {
     match settings(run).mode {
         Mode::Berkeley => 1..run.membership().total(),
@@ -68,23 +74,25 @@ fn followers(run: &Run<'_>) -> Range<u16> {
     }
 }
 
-/// How far a clock is ahead of true time, in microseconds.
+/// Returns how far a node's clock is ahead of true time, in microseconds.
 fn offset(run: &Run<'_>, node: NodeId) -> i64 {
     run.world.node_status(node).ahead + run.node(node).offset
 }
 
-/// How far a node believes its clock to be off at most, including what it has yet to slew away.
+/// Returns the largest error that a node believes its clock to have, including what it has yet to
+/// slew away.
 fn error_bound(node: &ClockNode) -> Option<Span> {
     Some(node.error_bound? + Span(node.slew_remaining.unsigned_abs()))
 }
 
-/// Whether a clock that should show true time is further off than its node believes.
+/// Returns whether a clock is further from true time than its node believes. Always false for the
+/// Berkeley algorithm, which does not aim at true time.
 fn out_of_bounds(run: &Run<'_>, node: NodeId) -> bool {
     let bound = error_bound(run.node(node)).unwrap_or_default();
     settings(run).mode != Mode::Berkeley && offset(run, node).unsigned_abs() > bound.0
 }
 
-/// A difference between clocks with its sign: `+240 ms`.
+/// Formats a difference between clocks with its sign, such as `+240 ms`.
 fn signed(micros: i64) -> String {
     let sign = match micros {
         ..0 => "−",
@@ -94,20 +102,20 @@ fn signed(micros: i64) -> String {
     format!("{sign}{}", duration(Span(micros.unsigned_abs())))
 }
 
-/// The reading of a node's monotonic clock.
+/// Returns the reading of a node's monotonic clock, in microseconds.
 fn steady(run: &Run<'_>, node: NodeId) -> i64 {
     let status = run.world.node_status(node);
     run.now().0 as i64 + status.ahead - status.set_ahead
 }
 
-/// Why a live node cannot synchronize, if it cannot.
+/// Returns why a node cannot synchronize, or `None` if the node is down or no failure is known.
 fn sync_failure(run: &Run<'_>, node: NodeId) -> Option<SyncFailure> {
     let sync_failure = run.node(node).sync_failure(steady(run, node));
     sync_failure.filter(|_| run.world.node_status(node).up)
 }
 
-/// A clock reading as hours and minutes, `12:00`, and as seconds with this decimal sign, `:01.080`.
-/// A run starts at noon unless a time of day is given.
+/// Formats a clock reading in two parts: hours and minutes, such as `12:00`, and seconds, such as
+/// `:01.080`. `point` is the decimal sign. A run starts at noon unless a time of day is given.
 fn clock_face(run: &Run<'_>, micros: i64, point: &str) -> (String, String) {
     const DAY: i64 = 86_400_000;
     let start = settings(run).time_of_day;
@@ -119,7 +127,8 @@ fn clock_face(run: &Run<'_>, micros: i64, point: &str) -> (String, String) {
     )
 }
 
-/// A clock reading as a time of day, `12:00:01.080`, or its seconds alone.
+/// Formats a clock reading as a time of day, such as `12:00:01.080`. The short form has only the
+/// seconds.
 fn time_of_day(run: &Run<'_>, micros: i64) -> Text {
     let (minutes, seconds) = clock_face(run, micros, t!("."));
     Text::from(format!("{minutes}{seconds}")).or(seconds)
@@ -145,6 +154,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     }
 }
 
+/// Builds the headline: the algorithm, the skew and the largest offset, and an alert if
+/// synchronization has stalled.
 fn headline(run: &Run<'_>) -> Headline {
     let mode = settings(run).mode;
     let wrong = (0..run.membership().total()).any(|node| out_of_bounds(run, NodeId(node)));
@@ -190,7 +201,7 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// Why every live node fails to synchronize although messages get through.
+/// Returns an alert if every live node fails to synchronize although messages get through.
 fn failing(run: &Run<'_>) -> Option<Text> {
     if settings(run).mode == Mode::Berkeley {
         sync_failure(run, NodeId(0))?;
@@ -219,7 +230,8 @@ fn failing(run: &Run<'_>) -> Option<Text> {
     all.then(|| Text::from(full).or(short))
 }
 
-/// Why a correct node reaches no source of time, while one does not.
+/// Returns an alert if the sources of time are down or cut off, or if a correct node cannot reach
+/// any of them.
 fn unreachable(run: &Run<'_>) -> Option<Text> {
     let world = run.world;
     let mode = settings(run).mode;

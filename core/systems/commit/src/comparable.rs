@@ -13,8 +13,9 @@ pub(super) const COMPARABLE: Comparable = Comparable {
     ..Comparable::NONE
 };
 
-/// The equivalent Paxos scenario: an acceptor for each participant, and a proposer for the
-/// coordinator. A second proposer begins when a participant in doubt would time out.
+/// Translates a scenario into its Paxos equivalent, with an acceptor for each participant and a
+/// proposer for the coordinator. A second proposer begins when a participant in doubt would time
+/// out.
 pub(super) const COUNTERPARTS: &[Counterpart] = &[Counterpart::new(
     "paxos",
     |scenario| {

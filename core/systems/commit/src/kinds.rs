@@ -6,7 +6,8 @@ use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::{declare, t, text};
 
 declare!(
-    /// All kinds. Each has the colour of the log record that it stands for, or else none.
+    /// All kinds of message. A message that stands for a log record has that record's colour, and
+    /// the others are neutral.
     pub(crate) const KINDS: &[Kind];
     type Index = u8;
 
@@ -50,7 +51,8 @@ declare!(
     )
     .with_article("a no vote")
     .hue(Hue::RED)
-    // Of simultaneous votes, the one that decides is told.
+    // When yes and no votes are simultaneous, the caption describes the no, which decides the
+    // outcome.
     .caption(text!("{who} {who:says|say} no."))
     .reason(text!(
         "A single no aborts the transaction, since all must do the same."

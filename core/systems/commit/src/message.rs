@@ -10,20 +10,20 @@ use serde_json::Value;
 /// The state of the transaction at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
-    /// It has not voted, and may still abort on its own.
+    /// The node has not voted, and may still abort on its own.
     Working,
-    /// It has voted yes, and is in doubt.
+    /// The node has voted yes, and is in doubt about the decision.
     Prepared,
-    /// It knows that all voted yes, and is still in doubt (3PC).
+    /// The node knows that all participants voted yes, but is still in doubt (3PC).
     Precommitted,
-    /// It has committed.
+    /// The node has committed.
     Committed,
-    /// It has aborted.
+    /// The node has aborted.
     Aborted,
 }
 
 impl Phase {
-    /// Its name in reports.
+    /// Returns the phase's name in reports.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -35,19 +35,20 @@ impl Phase {
         }
     }
 
-    /// Whether the node has voted yes and does not know the decision.
+    /// Returns whether the node has voted yes and does not know the decision.
     #[must_use]
     pub(crate) const fn is_in_doubt(self) -> bool {
         matches!(self, Self::Prepared | Self::Precommitted)
     }
 
-    /// Whether the node has decided.
+    /// Returns whether the node has decided.
     #[must_use]
     pub const fn is_final(self) -> bool {
         matches!(self, Self::Committed | Self::Aborted)
     }
 
-    /// The phase's index in `Spec::stages`, which has no entry for [`Self::Working`].
+    /// Returns the phase's index in `Spec::stages`. Panics for [`Self::Working`], which has no
+    /// entry there.
     pub(super) fn stage(self) -> u8 {
         match self {
             Self::Working => unreachable!("a node does not report its initial phase"),
@@ -58,7 +59,7 @@ impl Phase {
         }
     }
 
-    /// The phase that a node has reported as this stage.
+    /// Returns the phase that a reported stage stands for.
     pub(super) fn of_stage(stage: u8) -> Self {
         match stage {
             PREPARED => Self::Prepared,
@@ -75,25 +76,25 @@ impl Phase {
 pub enum Msg {
     /// Asks for a vote.
     Prepare,
-    /// The sender is prepared.
+    /// A yes vote: the sender is prepared.
     VoteYes,
-    /// The sender has aborted.
+    /// A no vote: the sender has aborted.
     VoteNo,
     /// The decision to commit.
     Commit,
     /// The decision to abort.
     Abort,
-    /// The sender has the coordinator's decision.
+    /// Confirms that the sender has the coordinator's decision.
     Ack,
     /// Asks for the decision.
     DecisionRequest,
-    /// All have voted yes (3PC).
+    /// Announces that all participants have voted yes (3PC).
     Precommit,
-    /// The sender is precommitted (3PC).
+    /// Confirms that the sender is precommitted (3PC).
     PrecommitAck,
     /// A backup coordinator asks for the recipient's phase (3PC).
     StateRequest,
-    /// The sender's phase (3PC).
+    /// Tells a backup coordinator the sender's phase (3PC).
     StateReport(Phase),
 }
 

@@ -1,4 +1,13 @@
-//! The state machine of a coordinator or a participant: two-phase commit and recovery.
+//! The state machine of a coordinator or a participant: two-phase commit, and recovery after a
+//! restart.
+//!
+//! The coordinator asks every participant to vote. It commits if all vote yes, and aborts on a no
+//! vote or a timeout. A participant that has voted yes is in doubt: it may not decide alone, and
+//! keeps asking for the decision until some node knows it.
+//!
+//! A node logs each new phase before it sends anything, so that it can resume from its log after a
+//! crash. The running timer also says which replies a node is waiting for, and replies of any other
+//! kind are ignored. The module `three_phase` adds the extra steps of three-phase commit (3PC).
 
 mod three_phase;
 
@@ -21,7 +30,7 @@ use std::rc::Rc;
 pub(super) const COORDINATOR: NodeId = NodeId(0);
 const PARTICIPANTS: To = To::Role(1);
 
-/// What a node waits for. It has at most one timer.
+/// What a node is waiting for. A node runs at most one timer at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
     /// The coordinator waits for votes.
@@ -38,7 +47,7 @@ pub enum Timer {
     PrecommitAcks,
 }
 
-/// A record of the log on disk.
+/// A record in a node's log on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Record {
     Start,
@@ -56,7 +65,8 @@ impl Record {
     }
 }
 
-/// The replies that a coordinator or its backup collects, or collected last.
+/// The count of one round of replies, which a coordinator or its backup is collecting or has
+/// collected.
 #[derive(Clone, Debug)]
 pub(super) struct Tally {
     pub(super) reply: Msg,
@@ -76,9 +86,9 @@ pub struct Node {
     has_started: bool,
     pub(super) timer: Option<Timer>,
     pub(super) tally: Option<Tally>,
-    /// The replies that it collected before `tally`, in at most two rounds; for display only.
+    /// The at most two rounds of replies that this node collected before `tally`; for display only.
     pub(super) earlier_tallies: Vec<Tally>,
-    /// The state reports that it has as a backup coordinator.
+    /// The state reports that this node has received as a backup coordinator.
     reports: Vec<(NodeId, Phase)>,
     /// The participants that a restarted coordinator knows to have restarted in doubt [9].
     recovered: Voters,
@@ -124,7 +134,7 @@ impl Protocol for Node {
         }
     }
 
-    /// The phase is read from the log [6].
+    /// Returns the node after a restart, with its phase restored from what remains of the log [6].
     fn rebooted(&self, kept: DiskState) -> Self {
         let mut node = Self::new(self.context.clone());
         let kept = match kept {
@@ -160,7 +170,7 @@ impl Protocol for Node {
     }
 
     fn details(&self) -> NodeDetails {
-        let log: Vec<&str> = self.log.iter().map(|it| t(it.name())).collect();
+        let log: Vec<&str> = self.log.iter().map(|record| t(record.name())).collect();
         NodeDetails {
             summary: self.sketch(),
             facts: vec![(text!("log"), log.join(", "))],
@@ -193,7 +203,7 @@ impl Node {
         self.context.id() == COORDINATOR
     }
 
-    /// Whether it waits for replies, as a coordinator or as its backup.
+    /// Returns whether this node is waiting for replies, as the coordinator or as its backup.
     pub(super) const fn is_collecting(&self) -> bool {
         !matches!(self.timer, None | Some(Timer::Prepare | Timer::Decision))
     }
@@ -202,7 +212,8 @@ impl Node {
         self.context.membership.count(1).into()
     }
 
-    /// Whether the termination protocol of 3PC replaces asking for the decision [8].
+    /// Returns whether this node would run the termination protocol of 3PC instead of asking for
+    /// the decision. A node that has restarted never does [8].
     pub(super) fn may_take_over(&self) -> bool {
         self.context.settings.three_phases && !self.has_restarted
     }
@@ -240,6 +251,7 @@ impl Node {
         }
     }
 
+    /// Handles a message. A reply counts only while the timer of its round is running.
     fn receive(&mut self, sender: AuthenticatedSender, msg: Msg, out: &mut Out<Self>) {
         let from = sender.sender();
         match (msg, self.timer) {
@@ -289,6 +301,7 @@ impl Node {
         }
     }
 
+    /// Handles the expiry of a timer.
     fn expire(&mut self, timer: Timer, out: &mut Out<Self>) {
         match timer {
             Timer::Votes => {
@@ -321,7 +334,7 @@ impl Node {
         }
     }
 
-    /// A participant that has not voted aborts [2, 5, 8].
+    /// Aborts unilaterally, if this node is a participant that has not voted [2, 5, 8].
     fn withdraw(&mut self, out: &mut Out<Self>) {
         if self.phase == Phase::Working && !self.is_coordinator() {
             record_rule(rules::NO_REQUEST, out);
@@ -336,8 +349,8 @@ impl Node {
         self.await_acks(out);
     }
 
-    /// Adopts a received decision; acknowledges it if it came from the coordinator and acks are on
-    /// [4].
+    /// Adopts a received decision. Also acknowledges the decision if it came from the coordinator
+    /// and acknowledgements are on [4].
     fn adopt(&mut self, decision: Phase, from: NodeId, out: &mut Out<Self>) {
         if !self.phase.is_final() {
             self.enter(decision, out);
@@ -392,6 +405,7 @@ impl Node {
         }
     }
 
+    /// Returns the message that announces this node's decision.
     fn decision(&self) -> Msg {
         debug_assert!(
             self.phase.is_final(),
@@ -403,7 +417,8 @@ impl Node {
         }
     }
 
-    /// Logs a new phase, before anything is sent. A decided node waits no longer.
+    /// Enters and logs a new phase. Call this function before sending any message about the phase.
+    /// A final phase also cancels the timer.
     fn enter(&mut self, phase: Phase, out: &mut Out<Self>) {
         debug_assert!(
             !self.phase.is_final() || self.phase == phase,
@@ -433,6 +448,8 @@ impl Node {
         }
     }
 
+    /// Starts a new round, in which the node waits for `needed` replies of the kind of `reply`
+    /// until `timer` expires.
     fn collect(&mut self, timer: Timer, reply: Msg, needed: u32, out: &mut Out<Self>) {
         let earlier = self.tally.replace(Tally {
             reply,
@@ -444,12 +461,14 @@ impl Node {
         self.wait(timer, out);
     }
 
-    /// Counts a reply, and returns whether all have come.
+    /// Counts a reply, and returns whether it is the one that completes the round. A duplicate does
+    /// not count.
     fn completes(&mut self, sender: AuthenticatedSender) -> bool {
         let tally = self.tally.as_mut();
         tally.is_some_and(|tally| tally.heard.insert(sender) && tally.heard.count() == tally.needed)
     }
 
+    /// Starts a timer, replacing any timer that is running.
     fn wait(&mut self, timer: Timer, out: &mut Out<Self>) {
         self.stop_waiting(out);
         let Settings { timeout, doubt, .. } = *self.context.settings;

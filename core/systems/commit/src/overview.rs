@@ -58,7 +58,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("in_doubt == 0 and (sent(kind = precommit) or rule(name = take-over))"),
 ];
 
-/// Whether a yes vote is in flight: a crash of the coordinator then leaves its sender in doubt.
+/// Returns whether a yes vote is in flight. A crash of the coordinator then leaves the voter in
+/// doubt.
 fn votes_in_flight(world: &dyn World) -> bool {
     let mut kinds = world.kinds().iter().zip(world.in_flight_by_kind());
     kinds.any(|(kind, count)| kind.name == kinds::VOTE_YES.name && count > 0)

@@ -1,4 +1,4 @@
-//! The named rules of atomic commit, as traces and narration cite them, and why it has its phases.
+//! The named rules of atomic commit, which traces and narration cite.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::State;

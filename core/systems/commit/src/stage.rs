@@ -1,4 +1,9 @@
-//! Atomic commit on the stage: each node's phase and log, and the locks of those in doubt.
+//! Describes how the stage shows atomic commit.
+//!
+//! Each node's card shows its phase and its log. A participant in doubt is marked as holding its
+//! locks, and a coordinator shows how many replies it has collected. The headline counts the
+//! decisions, and warns when participants are blocked. The module `rings` gives the compact form of
+//! a node.
 
 pub(crate) mod conclusion;
 mod rings;
@@ -29,7 +34,7 @@ pub(super) const STAGING: Staging<Node> = Staging {
     label,
     state: |run, node| {
         let node = run.node(node);
-        let log: Vec<&str> = node.log.iter().map(|it| it.name()).collect();
+        let log: Vec<&str> = node.log.iter().map(|record| record.name()).collect();
         object!({ "phase": node.phase.name(), "log": log })
     },
     ..Staging::DEFAULT
@@ -49,7 +54,8 @@ pub(crate) const OPENING: Opening = Opening {
     ],
 };
 
-/// Without a failure, only the coordinator and each participant exchange messages.
+/// Arranges the nodes in a ring, with a link from the coordinator to each participant. Without a
+/// failure, messages use only these links.
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let nodes = Group::each(0..run.membership().total(), 236);
     let links = participants(run).map(|(id, _)| Link {
@@ -74,7 +80,7 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let count = |phase| {
         participants(run)
-            .filter(|(_, it)| it.phase == phase)
+            .filter(|(_, node)| node.phase == phase)
             .count()
     };
     let committed = count(Phase::Committed);
@@ -92,7 +98,7 @@ fn headline(run: &Run<'_>) -> Headline {
         figure(t!("committed"), committed, is_split),
         figure(t!("aborted"), aborted, is_split),
     ];
-    // The decisions that were taken come first.
+    // Put the decisions that were actually taken earlier in the headline.
     if is_split {
         figures.rotate_left(1);
     } else if aborted > 0 {
@@ -105,11 +111,13 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// Why the first participant in doubt cannot learn the decision, if it cannot.
+/// Returns an alert that says why the first participant in doubt cannot learn the decision, or
+/// `None` if it still can.
 fn blocked(run: &Run<'_>, in_doubt: &[NodeId]) -> Option<Text> {
     let first = *in_doubt.first()?;
     let links = Connectivity::of(run.world);
     let settings = &run.node(first).context.settings;
+    // A reachable peer helps if it is not in doubt and may be asked, or if it can take over in 3PC.
     let helps = |(id, peer): (NodeId, &Node)| {
         let knows = settings.cooperative && !peer.phase.is_in_doubt();
         (knows || peer.may_take_over() && peer.phase.is_in_doubt()) && links.connected(first, id)
@@ -135,6 +143,7 @@ fn blocked(run: &Run<'_>, in_doubt: &[NodeId]) -> Option<Text> {
     Some(Text::from(why).or(t!("Blocked in doubt")))
 }
 
+/// Builds a node's card, with its phase, its log and, for a participant, the state of its locks.
 fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
@@ -166,7 +175,8 @@ fn time_in_doubt(run: &Run<'_>, id: NodeId) -> Text {
     time.map_or_else(Text::default, |time| t!("for {time}", time).into())
 }
 
-/// What a participant may do about its locks.
+/// Returns a row that says whether a participant is free to abort, must wait, or has released its
+/// locks.
 fn locks(phase: Phase) -> Row {
     Row::line(if phase.is_in_doubt() {
         t!("cannot decide alone")
@@ -198,7 +208,8 @@ fn log(node: &Node) -> Row {
     })
 }
 
-/// A row showing how many of the required replies a coordinator or its backup has received.
+/// Returns a row that shows how many of the required replies a coordinator or its backup has
+/// received.
 fn tally(node: &Node) -> Row {
     let counted = node.tally.as_ref().map(|tally| {
         let kind = tally.reply.kind();
@@ -238,6 +249,8 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     }
 }
 
+/// Returns the row with a node's phase. A prepared participant also shows how long it has been in
+/// doubt.
 fn phase_row(run: &Run<'_>, id: NodeId) -> Row {
     let node = run.node(id);
     let (_, letters) = look(node.phase);
@@ -254,7 +267,7 @@ fn phase_row(run: &Run<'_>, id: NodeId) -> Row {
     }
 }
 
-/// The colour and the abbreviation of a phase.
+/// Returns the colour and the abbreviation of a phase.
 const fn look(phase: Phase) -> (Hue, &'static str) {
     match phase {
         Phase::Committed => (Hue::GREEN, "C"),

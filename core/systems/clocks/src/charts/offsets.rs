@@ -1,4 +1,8 @@
 //! The chart of each clock's offset from true time, over the run so far.
+//!
+//! Each node carries an `Offsets` history, which the simulator's measurements fill and which serves
+//! only for display. The history is thinned out to keep long runs cheap. Jumps are recorded with
+//! both ends, so that a correction appears as a vertical step.
 
 use crate::ClockNode;
 use crate::node::SLEW_PER_TICK;
@@ -18,10 +22,11 @@ pub(super) const OFFSETS: Chart = Chart::new("offsets", ChartSource::Run(plot))
     .title("Offset over time")
     .question("How do the clocks drift and get corrected?");
 
-/// One look for each curve. Of more clocks, the chart has those that were furthest off.
+/// The styles of the curves. If there are more clocks than styles, the chart shows the clocks that
+/// were furthest off.
 const LOOKS: [Look; 5] = [Look::Main, Look::Warn, Look::Good, Look::Second, Look::Bad];
-/// After this many periods, a curve begins at its first synchronization: the initial offset would
-/// dwarf the later ones.
+/// The number of periods after which a curve omits the time before its first synchronization. The
+/// initial offset would otherwise dwarf the later ones.
 const SETTLED_PERIODS: u64 = 3;
 
 /// An instant, and how many microseconds a clock was ahead of true time.
@@ -33,16 +38,17 @@ type OffsetReading = (Time, i64);
 pub(crate) struct Offsets {
     kept: PersistentList<OffsetReading>,
     latest: OffsetReading,
-    /// When the clock last made a jump that was kept.
+    /// The time of the last jump that was kept.
     jumped: Time,
-    /// The index of the sample after its first jump since the start, if it has jumped.
+    /// The index of the sample just after the clock's first jump, if it has jumped since the start.
     first_jump: Option<usize>,
-    /// The largest offset since then.
+    /// The largest absolute offset since the first jump, in microseconds.
     peak: u64,
 }
 
 impl Offsets {
-    /// Takes note of a measurement. Two different ones at one instant are the ends of a jump.
+    /// Records that the clock is `ahead` microseconds ahead of true time. Two measurements at one
+    /// instant that differ by more than a tick of slewing are the ends of a jump.
     pub(crate) fn record(&mut self, now: Time, ahead: i64) {
         const JUMPS_PER_RUN: u64 = 256;
         const SAMPLES_PER_RUN: u64 = 64;
@@ -54,7 +60,7 @@ impl Offsets {
             self.kept.truncate(0);
         } else if is_jump && is_due(self.jumped, JUMPS_PER_RUN) {
             // The jump starts a microsecond early, because a table has one row for each instant.
-            while self.kept.last().is_some_and(|it| it.0 == now) {
+            while self.kept.last().is_some_and(|sample| sample.0 == now) {
                 self.kept.truncate(self.kept.len() - 1);
             }
             self.kept.push((Time(now.0 - 1), before.1));
@@ -66,7 +72,7 @@ impl Offsets {
             || self
                 .kept
                 .last()
-                .is_some_and(|it| !is_due(it.0, SAMPLES_PER_RUN))
+                .is_some_and(|sample| !is_due(sample.0, SAMPLES_PER_RUN))
         {
             return;
         }
@@ -74,6 +80,7 @@ impl Offsets {
     }
 }
 
+/// Plots true time and the offsets of the clocks that were furthest off.
 fn plot(world: &dyn World) -> Plot {
     let nodes = world.node_states::<ClockNode>().unwrap_or_default();
     let present = |node: &ClockNode| error(world, node.context.id());
@@ -85,9 +92,9 @@ fn plot(world: &dyn World) -> Plot {
             .filter(|node| !node.is_server() || peak(node) > 0),
     );
     let all = shown.len();
-    shown.sort_unstable_by_key(|it| (Reverse(peak(it)), it.context.id()));
+    shown.sort_unstable_by_key(|node| (Reverse(peak(node)), node.context.id()));
     shown.truncate(LOOKS.len());
-    shown.sort_unstable_by_key(|it| it.context.id());
+    shown.sort_unstable_by_key(|node| node.context.id());
     let mut says = super::caption(world);
     if shown.len() < all {
         let note = t!(
@@ -126,6 +133,7 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
+/// Builds the curve of one clock, up to its present offset.
 fn curve(world: &dyn World, node: &ClockNode, style: Look) -> Curve {
     let id = node.context.id();
     let settings = &node.context.settings;
@@ -138,12 +146,14 @@ fn curve(world: &dyn World, node: &ClockNode, style: Look) -> Curve {
         offsets
             .kept
             .get(*index)
-            .is_some_and(|it| it.0.0 <= period.0)
+            .is_some_and(|sample| sample.0.0 <= period.0)
     };
-    let first = offsets.first_jump.filter(|it| is_settled && is_early(it));
+    let first = offsets
+        .first_jump
+        .filter(|index| is_settled && is_early(index));
     let samples = offsets.kept.since(first.unwrap_or(0)).copied();
     let samples = samples.chain([(world.now(), error(world, id))]);
-    // A value interns its text, and the name of a curve must be static.
+    // A curve's name must be a static string, and `Value::text` provides one by interning the text.
     let name = match Value::text(&node.context.membership.short(id)) {
         Value::Name(name) => name,
         _ => "",

@@ -1,4 +1,9 @@
-//! The account of slow clocks that Cristian's algorithm sets again and again.
+//! The account of slow clocks that Cristian's algorithm resets in every period.
+//!
+//! An account explains a run in a few captioned steps. These steps follow the first node that sets
+//! its clock: the request, the reply, the correction by half the round trip, and the drift that
+//! follows. The conclusion compares the algorithm's own error with the error that drift adds
+//! between synchronizations.
 
 use crate::rules;
 use crate::spec::{Mode, settings};
@@ -66,7 +71,8 @@ const CRISTIAN: &[WrittenStep] = &[
     }),
 ];
 
-/// One step of a clock, with its errors in microseconds ahead of true time.
+/// A step of a node's clock. `before` and `after` are the clock's errors, in microseconds ahead of
+/// true time.
 struct Correction {
     node: NodeId,
     at: Time,
@@ -95,12 +101,13 @@ impl Correction {
         })
     }
 
-    /// How far the clock was behind, if it was.
+    /// Returns how far the clock was behind before the correction, or `None` if it was not behind.
     fn behind(&self) -> Option<Span> {
         (self.before < 0).then_some(Span(self.before.unsigned_abs()))
     }
 
-    /// A step about its node and a span of time.
+    /// Builds a step of the account from `template`, with this correction's node as `{node}` and
+    /// the given span as `{time}`.
     fn step(&self, world: &dyn World, at: Time, template: &str, time: Span) -> AccountStep {
         let fields = Fields::new(&world.scenario().membership)
             .node("node", self.node)
@@ -118,13 +125,15 @@ fn first_message(world: &dyn World, from: NodeId, to: NodeId) -> Option<MessageA
     arrows.find(|arrow| (arrow.transit.from, arrow.transit.to) == (from, to))
 }
 
+/// Makes a step point at a message, and at its sender and recipient.
 fn with_message(mut step: AccountStep, MessageArrow { transit, .. }: MessageArrow) -> AccountStep {
     step.nodes = vec![transit.from, transit.to];
     step.messages.push(transit.message);
     step
 }
 
-/// Whether plain Cristian's algorithm runs, and the only fault is that nodes' clocks always drift.
+/// Returns whether the run uses plain Cristian's algorithm, and its only fault is a constant drift
+/// of clocks other than the server's.
 fn has_only_drift(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let own = settings(&scenario.settings);
@@ -141,7 +150,9 @@ fn has_only_drift(world: &dyn World) -> bool {
         && own.min_delay == Span::ZERO
 }
 
-/// The largest error just after a correction, and the larger one that drift adds before the next.
+/// Returns the closing step, which compares the largest error just after a correction with the
+/// largest error that drift causes. Returns `None` unless every error bound held and drift caused
+/// the larger error.
 fn accuracy(world: &dyn World) -> Option<AccountStep> {
     let mut nodes = Vec::new();
     let mut error = 0;
@@ -157,7 +168,8 @@ fn accuracy(world: &dyn World) -> Option<AccountStep> {
             nodes.push(correction.node);
         }
     }
-    // A clock that is ahead is slewed, and so is not right after its synchronization.
+    // A clock that is ahead is slewed, so it is still wrong just after its synchronization. The
+    // sentence does not fit such a run.
     let mut events = world.event_log().events.iter();
     let has_slewed = events.any(|event| Trigger::Rule(rules::SLEW.name).is(event, world));
     let sentence = t!(

@@ -9,17 +9,19 @@ use quorumscope_engine::world::World;
 /// All metrics, in the order in which reports list them.
 pub(crate) const ALL: &[&Metric] = &[&WORST, &ERROR, &SKEW, &MESSAGES, &DROPPED];
 
-/// How far the clock of a node is ahead of true time, in microseconds; behind if negative.
+/// Returns how far a node's clock is ahead of true time, in microseconds. The result is negative if
+/// the clock is behind.
 pub(crate) fn error(world: &dyn World, node: NodeId) -> i64 {
     let nodes = world.node_states::<ClockNode>();
-    world.node_status(node).ahead + nodes.map_or(0, |it| it[node.index()].offset)
+    world.node_status(node).ahead + nodes.map_or(0, |nodes| nodes[node.index()].offset)
 }
 
-/// The largest difference between two clocks, and between a clock and true time.
+/// Returns the skew, which is the largest difference between two clocks, and the offset, which is
+/// the largest difference between a clock and true time.
 pub(crate) fn skew_and_offset(world: &dyn World) -> (Span, Span) {
     let errors = (0..world.scenario().membership.total()).map(|node| error(world, NodeId(node)));
-    let (min, max) = errors.fold((i64::MAX, i64::MIN), |(min, max), it| {
-        (min.min(it), max.max(it))
+    let (min, max) = errors.fold((i64::MAX, i64::MIN), |(min, max), error| {
+        (min.min(error), max.max(error))
     });
     (
         Span(max.abs_diff(min)),

@@ -1,4 +1,8 @@
 //! The properties of clock synchronization: error bound, monotonicity and bounded skew.
+//!
+//! A node reports a `SetClock` claim whenever it steps its clock. The three checkers test these
+//! claims, using the true time that only an observer knows. Slewing makes no such claim, so each
+//! checker can also explain why it had nothing to check.
 
 use super::MONOTONIC_SOURCE;
 use super::settings::{self, Config, Mode};
@@ -74,7 +78,8 @@ declare!(
                     t!("The clocks are not synchronized, or message delay is unbounded.").into(),
                 );
             }
-            // Such an error stays with or without slewing, so it is the better reason.
+            // The error from a one-way delay remains with or without slewing, so report it in
+            // preference to the other reasons.
             let asymmetry = assumptions.one_way_delay.map(|delay| {
                 t!(
                     "A delay of {time} in one direction causes a clock error of half that.",
@@ -112,6 +117,8 @@ declare!(
         });
 );
 
+/// Returns whether the error bound is guaranteed, which needs an external time source, no faulty
+/// clock, and no assumed minimum delay.
 fn bound_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let config = settings::read(&assumptions.settings);
     match config.mode {
@@ -131,7 +138,7 @@ fn no_time_source() -> String {
     t!("The clocks are not synchronized with an external time source.").into()
 }
 
-/// Why no clock has been stepped.
+/// Explains why no clock has been stepped in a run with these settings.
 fn never_stepped(mode: Mode, slew: bool) -> String {
     match (mode, slew) {
         (Mode::None, _) => t!("The clocks are not synchronized."),
@@ -152,8 +159,8 @@ fn never_stepped(mode: Mode, slew: bool) -> String {
     .into()
 }
 
-/// The bound on the skew of two clocks that were just set, if delay is bounded: each estimate is
-/// off by at most half a round trip.
+/// Returns the bound on the skew of two clocks that were just set, or `None` if message delay is
+/// unbounded. Each clock's estimate is off by at most half a round trip.
 fn max_skew(settings: &Config, max_delay: Option<Span>) -> Option<Span> {
     // Slack for integer division.
     let rounding = Span(4);
@@ -172,6 +179,7 @@ fn max_skew(settings: &Config, max_delay: Option<Span>) -> Option<Span> {
 /// The time of a clock's last step, and its error then in microseconds.
 type LastStep = (Time, i64);
 
+// Checks that two clocks that are stepped in the same round differ by at most `max_skew`.
 #[derive(Clone, Debug)]
 struct BoundedSkew {
     max_skew: Option<Span>,
@@ -243,7 +251,7 @@ impl Checker for BoundedSkew {
     }
 }
 
-/// An evaluation without violations, which only records whether the property was checked.
+/// Returns an evaluation without violations, which only records whether the property was checked.
 const fn checked(judged: bool) -> Evaluation {
     Evaluation {
         checked: judged,
@@ -251,6 +259,7 @@ const fn checked(judged: bool) -> Evaluation {
     }
 }
 
+// Checks that a clock's error just after a step is within the bound that its node claims.
 #[derive(Clone, Debug)]
 struct ErrorBound {
     config: Rc<Config>,
@@ -306,6 +315,7 @@ impl Checker for ErrorBound {
     }
 }
 
+// Checks that synchronization never steps a clock back.
 #[derive(Clone, Debug)]
 struct Monotonic(Rc<Config>);
 

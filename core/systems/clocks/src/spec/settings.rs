@@ -32,7 +32,7 @@ pub struct Settings {
     pub tries: u32,
     /// Berkeley's outlier threshold: clocks further apart are not averaged together.
     pub gamma: Option<Span>,
-    /// Whether a clock that is ahead is slowed, and never set back [5].
+    /// Whether a clock that is ahead is slowed down instead of being set back [5].
     pub slew: bool,
     /// A time server's processing time.
     pub process: Span,
@@ -171,25 +171,26 @@ declare!(
     pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
 );
 
+/// Returns the default number of samples: one for each given round-trip time, or else one.
 fn default_tries(args: &Args) -> Value {
     let given = args.name(ROUND_TRIPS.name).and_then(round_trips);
     Value::Number(given.map_or(1, |all| all.len() as i64))
 }
 
-/// A whole number of one to six digits.
+/// Parses a whole number of one to six digits.
 fn digits(text: &str) -> Option<u64> {
     let plain = text.len() <= 6 && text.bytes().all(|byte| byte.is_ascii_digit());
     text.parse().ok().filter(|_| plain)
 }
 
-/// A number with up to three decimals, in thousandths.
+/// Parses a number with up to three decimals, and returns it in thousandths.
 fn thousandths(text: &str) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
     let missing = 3usize.checked_sub(fraction.len())?;
     Some(digits(whole)? * 1000 + digits(fraction)? * 10u64.pow(missing as u32))
 }
 
-/// Reads `22, 25, 20`.
+/// Parses a list of round-trip times in milliseconds, such as `22, 25, 20`.
 fn round_trips(text: &str) -> Option<Vec<Span>> {
     let parts = text.split(|c: char| c == ',' || c.is_whitespace());
     let parts = parts.filter(|part| !part.is_empty());
@@ -199,7 +200,8 @@ fn round_trips(text: &str) -> Option<Vec<Span>> {
     (1..=MAX_TRIES).contains(&(all.len() as i64)).then_some(all)
 }
 
-/// Reads `10:54`, `10:54:28` or `10:54:28.285`.
+/// Parses a time of day, such as `10:54`, `10:54:28` or `10:54:28.285`, into the time since
+/// midnight.
 fn time_of_day(text: &str) -> Option<Span> {
     let mut parts = text.trim().splitn(3, ':');
     let hours = digits(parts.next()?)?;
@@ -209,7 +211,7 @@ fn time_of_day(text: &str) -> Option<Span> {
         .then(|| Span::from_ms((hours * 60 + minutes) * 60_000 + ms))
 }
 
-/// The settings of a scenario, whose defaults are filled in.
+/// Parses the settings of a scenario. The defaults must already be filled in.
 pub(crate) fn read(args: &Args) -> Config {
     let span = |name| args.span(name).unwrap_or_default();
     let settings = Settings {

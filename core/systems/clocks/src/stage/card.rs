@@ -1,4 +1,9 @@
-//! A clock's card: its reading against true time, what it measured, and how it was corrected.
+//! Draws a clock's card: its reading against true time, what its node measured, and how it was
+//! corrected.
+//!
+//! Every card has a dial. The other rows depend on the algorithm and the role. A node that polls
+//! time servers shows its round trips and its error bound, and the Berkeley coordinator shows the
+//! offsets that it has collected.
 
 use super::{
     Run, error_bound, followers, offset, out_of_bounds, settings, signed, sources, sync_failure,
@@ -18,6 +23,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 
+/// Builds a node's card, with the rows that suit its role and the algorithm.
 pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
@@ -48,8 +54,8 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
-/// The offset in microseconds that the scenario makes usual. It does not change as the clocks do,
-/// so all dials keep one scale.
+/// Returns a typical offset for this scenario, in microseconds, which sets the scale of the dials.
+/// The value does not depend on the present readings, so all dials keep one scale.
 fn usual_offset(run: &Run<'_>) -> f64 {
     const LEAST: Span = Span::from_ms(60);
     let scenario = run.world.scenario();
@@ -72,14 +78,15 @@ fn usual_offset(run: &Run<'_>) -> f64 {
     drifted.max(delay.times(2).max(LEAST).0.max(initial) as f64)
 }
 
-/// The angle for a difference between clocks, in turns: almost proportional up to the `usual` one,
-/// and less than half a turn for any.
+/// Converts a difference between clocks to an angle, in turns. The angle is almost proportional up
+/// to the `usual` difference, and always stays below half a turn.
 fn angle(micros: i64, usual: f64) -> f32 {
     let ratio = micros as f64 / usual;
     (0.48 * ratio / (1.0 + ratio * ratio).sqrt()) as f32
 }
 
-/// The error bound as of the last synchronization; drift may have added to the error since.
+/// Describes the error bound as of the last synchronization. Drift may have added to the error
+/// since then.
 fn last_sync(node: &ClockNode) -> Text {
     error_bound(node).map_or_else(Text::default, |bound| {
         let bound = duration(bound);
@@ -87,8 +94,8 @@ fn last_sync(node: &ClockNode) -> Text {
     })
 }
 
-/// The clock dial, drawn relative to the node's own reading, which the hand marks. True time lies
-/// within the wedge around the hand if and only if the error bound holds.
+/// Builds the clock dial, which is drawn relative to the node's own reading. The hand marks that
+/// reading, and true time lies within the wedge around the hand exactly if the error bound holds.
 fn dial(run: &Run<'_>, id: NodeId) -> Row {
     let offset = offset(run, id);
     let up = run.world.node_status(id).up;
@@ -120,7 +127,7 @@ fn dial(run: &Run<'_>, id: NodeId) -> Row {
     })
 }
 
-/// The time of day that the last synchronization gave.
+/// Describes the time of day that the last synchronization estimated.
 fn estimate(run: &Run<'_>, node: &ClockNode) -> Text {
     node.estimate.map_or_else(Text::default, |reading| {
         let time = time_of_day(run, reading).full;
@@ -128,6 +135,7 @@ fn estimate(run: &Run<'_>, node: &ClockNode) -> Text {
     })
 }
 
+/// Returns the tag of a polling node's card, such as "waiting" or "slewing".
 fn status(run: &Run<'_>, id: NodeId) -> Text {
     let node = run.node(id);
     let up = run.world.node_status(id).up;
@@ -152,13 +160,13 @@ fn status(run: &Run<'_>, id: NodeId) -> Text {
     }
 }
 
-/// The round-trip time measured in the last synchronization.
+/// Describes the round-trip time measured in the last synchronization.
 fn round_trip(node: &ClockNode) -> Text {
     let time = node.round_trip.map_or_else(|| "–".into(), duration);
     Text::from(t!("round trip {time}", time)).or(format!("RTT {time}"))
 }
 
-/// What remains to be slewed away, or else the last step of the clock.
+/// Describes what remains to be slewed away, or else the last step of the clock.
 fn correction(node: &ClockNode) -> Text {
     let (text, by) = match (node.slew_remaining, node.last_step) {
         (0, None) => return Text::default(),
@@ -169,7 +177,8 @@ fn correction(node: &ClockNode) -> Text {
     Text::from(text).or(signed(by)).toned(tone)
 }
 
-/// NTP's round-trip delays in milliseconds, with each server's best sample highlighted.
+/// Builds the row of NTP's round-trip delays in milliseconds, with each server's best sample
+/// highlighted. With several servers, the row shows only the best samples.
 fn samples(node: &ClockNode) -> Row {
     let membership = &node.context.membership;
     let several = membership.count(SERVERS) > 1;
@@ -202,7 +211,8 @@ fn samples(node: &ClockNode) -> Row {
     })
 }
 
-/// How far the coordinator found each clock ahead of its own, and the average that it chose.
+/// Builds the Berkeley coordinator's rows: how far it found each clock ahead of its own, and the
+/// average that it chose.
 fn poll(run: &Run<'_>, node: &ClockNode) -> [Row; 2] {
     let open = node.request_sent.is_some();
     let round = if open { &node.round } else { &node.last_round };
@@ -245,7 +255,8 @@ fn poll(run: &Run<'_>, node: &ClockNode) -> [Row; 2] {
     [Row::Cells(cells), Row::line(result)]
 }
 
-/// The present drift rate of a clock; `None` if the scenario never makes it drift.
+/// Describes the present drift rate of a clock. Returns empty text if the clock is not drifting
+/// now, and `None` if the scenario never makes it drift.
 fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
     let begun = run.world.begun_actions();
     let mut total = None;
@@ -270,7 +281,7 @@ fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
     Some(Text::from(t!("drift {rate}", rate)).or(rate))
 }
 
-/// A clock's offset from true time.
+/// Returns a node's main value, which is its clock's offset from true time.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let mut main_value = MainValue::of_row(dial(run, node));
     let offset = signed(offset(run, node));

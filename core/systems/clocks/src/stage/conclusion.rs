@@ -1,4 +1,5 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a run of clock synchronization for the caption that is shown when playback pauses at the
+//! outcome.
 
 use super::{Run, offset};
 use quorumscope_engine::base::time::Span;
@@ -6,7 +7,8 @@ use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
-/// The skew, and the largest offset.
+/// Returns a sentence that gives the skew between the clocks, and their largest offset from true
+/// time.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let offsets = || (0..run.membership().total()).map(|node| offset(run, NodeId(node)));
     let min = offsets().min()?;

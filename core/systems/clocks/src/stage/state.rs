@@ -12,6 +12,7 @@ fn ms(micros: i64) -> f64 {
     micros as f64 / 1000.0
 }
 
+/// Returns a node's state as JSON, with extra fields that depend on the algorithm and the role.
 pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
     let node = run.node(id);
     let offset = offset(run, id);
@@ -43,6 +44,7 @@ pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
     state
 }
 
+/// Returns the keyword that reports use for a node's state of synchronization.
 fn status(run: &Run<'_>, id: NodeId) -> &'static str {
     let node = run.node(id);
     let reference = node.context.settings.mode != Mode::Berkeley && sources(run).contains(&id.0);
@@ -57,7 +59,8 @@ fn status(run: &Run<'_>, id: NodeId) -> &'static str {
     }
 }
 
-/// NTP's best sample of each server. Falsetickers can be identified only once a majority agrees.
+/// Lists NTP's best sample of each server. Falsetickers, the servers that disagree with the
+/// majority, can be identified only once a majority agrees.
 fn servers(run: &Run<'_>, id: NodeId) -> Value {
     let node = run.node(id);
     let selection = node.select(steady(run, id));

@@ -1,4 +1,4 @@
-//! Textbook exercises and the rules of RFC 5905, with their published results.
+//! Tests textbook exercises and the rules of RFC 5905 against their published results.
 
 use super::{offset_ms, run, state};
 use quorumscope_engine::analysis::verdict::{Status, verdicts};

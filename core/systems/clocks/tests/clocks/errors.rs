@@ -1,4 +1,4 @@
-//! Clock errors match their closed forms.
+//! Tests that clock errors match their closed forms.
 
 use super::{offset_ms, run};
 use quorumscope_testkit::assertions::metric;

@@ -1,4 +1,4 @@
-//! Each planted bug of clock synchronization violates a property.
+//! Tests that each planted bug of clock synchronization violates a property.
 
 use super::scenario;
 use quorumscope_clocks::flaw;

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_clocks);
 
-/// A clocks scenario with 10 ms latency, overridden by `fields`.
+/// Returns a clocks scenario with 10 ms latency, overridden by `fields`.
 fn scenario(fields: &Value) -> Scenario {
     let latency = json!({ "model": "constant", "ms": 10 });
     let mut document = json!({ "protocol": "clocks", "latency": latency, "until_ms": 3000 });
@@ -26,14 +26,14 @@ fn scenario(fields: &Value) -> Scenario {
     read(&document)
 }
 
-/// Runs that scenario to its end.
+/// Runs the scenario that `fields` describes to its end.
 fn run(fields: &Value) -> Box<dyn World> {
     let mut world = open(&scenario(fields));
     finish(world.as_mut());
     world
 }
 
-/// How far the clock of a node is ahead of true time, in milliseconds.
+/// Returns how far a node's clock is ahead of true time, in milliseconds.
 fn offset_ms(world: &dyn World, node: u16) -> f64 {
     let added = world.details(NodeId(node));
     let added: i64 = added

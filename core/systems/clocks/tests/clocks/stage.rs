@@ -1,4 +1,4 @@
-//! The cards, labels and figures of `clocks` equal the state of its run.
+//! Tests that the cards, labels and figures of `clocks` match the state of the run.
 
 use quorumscope_clocks as clocks;
 use quorumscope_engine::base::time::{Span, Time};
@@ -25,7 +25,7 @@ fn dial(world: &dyn World, node: u16) -> Dial {
     }
 }
 
-/// The offset of each clock in microseconds, as the chart has it.
+/// Returns the offset of each clock in microseconds, as the chart shows it.
 fn offsets(world: &dyn World) -> Vec<i64> {
     let ChartSource::Run(plot) = registry::system("clocks").charts()[0].plot else {
         panic!("a chart of one run");
@@ -37,7 +37,7 @@ fn offsets(world: &dyn World) -> Vec<i64> {
     micros.collect()
 }
 
-/// A time of day in milliseconds after noon.
+/// Converts a displayed time of day to milliseconds after noon.
 fn after_noon(reading: &str) -> i64 {
     let parts = reading.split([':', '.']).zip([3_600_000, 60_000, 1000, 1]);
     let ms = parts.map(|(part, unit)| part.parse::<i64>().expect("digits") * unit);
@@ -203,7 +203,7 @@ fn a_finished_run_also_shows_its_peak_offset() {
     assert_ne!(figures[1].value.full, figures[2].value.full);
 }
 
-/// The points of the last clock's curve in the chart of offsets.
+/// Returns the points of the last clock's curve in the chart of offsets.
 fn last_curve(world: &dyn World) -> Vec<(f64, f64)> {
     let ChartSource::Run(plot) = registry::system("clocks").charts()[1].plot else {
         panic!("a chart of one run");

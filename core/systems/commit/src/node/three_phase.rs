@@ -1,10 +1,18 @@
-//! What three-phase commit adds: the precommit round, and the termination protocol.
+//! The steps that three-phase commit (3PC) adds: the precommit round, and the termination protocol.
+//!
+//! Before it commits, the coordinator tells the participants that all have voted yes, and they
+//! enter the precommitted phase. This round lets the participants finish without the coordinator.
+//!
+//! A participant that times out in doubt becomes the backup coordinator, and asks the others for
+//! their phases. It adopts any decision that it finds. Otherwise it commits if some participant is
+//! precommitted, and aborts if none is.
 
 use super::{Msg, Node, PARTICIPANTS, Phase, Timer, record_rule, rules};
 use quorumscope_engine::model::protocol::{AuthenticatedSender, NodeId, Out, To};
 
 impl Node {
-    /// Precommits, and tells `count` participants to do so [7].
+    /// Precommits, and tells the `count` participants in `to` to do the same. Commits at once if
+    /// there are none [7].
     pub(super) fn precommit(&mut self, to: To, count: u32, out: &mut Out<Self>) {
         debug_assert!(self.context.settings.three_phases, "only 3PC precommits");
         self.enter(Phase::Precommitted, out);
@@ -23,7 +31,7 @@ impl Node {
         }
     }
 
-    /// Becomes the backup coordinator [8].
+    /// Takes over as the backup coordinator, and asks the other participants for their phases [8].
     pub(super) fn take_over(&mut self, out: &mut Out<Self>) {
         debug_assert!(
             !self.is_coordinator() && self.phase.is_in_doubt(),
@@ -38,7 +46,8 @@ impl Node {
         self.collect(Timer::Reports, Msg::StateReport(self.phase), peers, out);
     }
 
-    /// A restarted node in doubt stays silent: it may have missed a round [8].
+    /// Reports this node's phase to a backup coordinator. A restarted node in doubt stays silent,
+    /// because it may have missed a round [8].
     pub(super) fn report(&mut self, to: NodeId, out: &mut Out<Self>) {
         self.withdraw(out);
         if self.phase.is_final() || !self.has_restarted {
@@ -46,9 +55,11 @@ impl Node {
         }
     }
 
-    /// Counts a decision request at a coordinator that restarted in doubt. In 3PC only participants
-    /// that restarted in doubt send one, so once all have, no node has decided and only the
-    /// coordinator can [9].
+    /// Counts a decision request at a coordinator that restarted in doubt [9].
+    ///
+    /// In 3PC, only participants that restarted in doubt send such a request. Once all of them have
+    /// done so, no node has decided and only the coordinator can, so it repeats the precommit
+    /// round.
     pub(super) fn count_recovered(&mut self, sender: AuthenticatedSender, out: &mut Out<Self>) {
         if self.recovered.insert(sender) && self.recovered.count() == self.participants() {
             record_rule(rules::TOTAL_FAILURE, out);
@@ -56,7 +67,8 @@ impl Node {
         }
     }
 
-    /// Decides by the state reports, and by its own phase [8].
+    /// Finishes the termination protocol, by deciding from the state reports and this node's own
+    /// phase [8].
     pub(super) fn terminate(&mut self, out: &mut Out<Self>) {
         let reports = std::mem::take(&mut self.reports);
         let phases = || reports.iter().map(|(_, phase)| *phase).chain([self.phase]);

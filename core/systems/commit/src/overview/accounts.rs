@@ -1,4 +1,8 @@
-//! The account of a transaction that its coordinator's crash blocks.
+//! The account of a transaction that is blocked by the coordinator's crash.
+//!
+//! An account explains a run in a few captioned steps. Here the participants vote yes, the
+//! coordinator crashes, and the participants ask each other in vain until the coordinator restarts
+//! and aborts. Each step appears only if the run supports what it says.
 
 use crate::node::COORDINATOR;
 use crate::spec::properties::Termination;
@@ -38,14 +42,16 @@ const BLOCKING: &[WrittenStep] = &[
         );
         Some(AccountStep::new(moment.at, sentence))
     }),
-    // This rule also proves that the coordinator had not decided, so that nobody could answer.
+    // The recovery rule also proves that the coordinator had not decided, so no node could have
+    // answered the participants.
     WrittenStep::showing(Trigger::Rule(rules::RECOVER.name), |moment| {
         let sentence = t!("The coordinator restarts, finds no decision in its log, and aborts.");
         Some(AccountStep::new(moment.at, sentence))
     }),
 ];
 
-/// Whether the run is two-phase commit with peers to ask, and the coordinator's outage is its only fault.
+/// Returns whether the run is two-phase commit in which participants can ask each other, and the
+/// coordinator's crash and restart are its only faults.
 fn restarts_only_the_coordinator(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let settings = settings::read(&scenario.settings);
@@ -61,7 +67,7 @@ fn restarts_only_the_coordinator(world: &dyn World) -> bool {
         && faults.eq([names::CRASH, names::RESTART].map(|name| (name, Some(COORDINATOR))))
 }
 
-/// Claims that every participant has voted yes by now.
+/// Returns the step for the coordinator's crash, if every participant had voted yes by then.
 fn crash_after_all_votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let mut votes = world.checker::<Termination>()?.in_doubt_since[1..].iter();
     let sentence = t!(
@@ -72,7 +78,8 @@ fn crash_after_all_votes(StepContext { world, at, .. }: StepContext<'_>) -> Opti
         .then(|| AccountStep::new(at, sentence))
 }
 
-/// The participants decide only after the restart.
+/// Returns the closing step, which says how long the participants were blocked, if their last
+/// decision came after the restart.
 fn blocked_until_restart(world: &dyn World) -> Option<AccountStep> {
     let mut script = world.scenario().script.iter();
     let restart = script.find(|action| action.fault.name == names::RESTART)?;

@@ -1,4 +1,5 @@
-//! The steps in which votes are counted.
+//! Declares the one vote of atomic commit for the views that count votes: the participants answer a
+//! `prepare` with yes or no, and every vote is needed.
 
 use crate::kinds;
 use quorumscope_engine::declarations::overview::{VoteSubject, Voting};

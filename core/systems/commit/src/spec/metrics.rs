@@ -30,7 +30,7 @@ pub(crate) const ALL: &[&Metric] = &[
     .description("The time of the latest decision of a participant."),
 ];
 
-/// The participants that are in one of these phases.
+/// Returns the participants that are in one of these phases.
 fn among<'a>(world: &'a dyn World, phases: &'a [Phase]) -> impl Iterator<Item = NodeId> + 'a {
     let participants = world.scenario().membership.nodes_of(1).map(NodeId);
     participants.filter(|node| {

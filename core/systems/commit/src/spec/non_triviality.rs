@@ -1,4 +1,8 @@
-//! The property that rules out needless aborts.
+//! Non-triviality, the property that rules out needless aborts.
+//!
+//! A protocol that always aborts would satisfy agreement and validity. This property therefore
+//! demands a commit when no participant votes no and nothing fails. It is guaranteed only if the
+//! timeouts are long enough for the network's latency.
 
 use super::properties::{entered, intact_logs};
 use crate::Phase;
@@ -33,7 +37,8 @@ pub(super) const NON_TRIVIALITY: Declared<Property> = Property::builder(text!("n
     })
     .violation(text!("Needless abort"));
 
-/// The votes arrive within two message delays, `prepare` within one, and `precommit` within three.
+/// Promises non-triviality only if no timeout can expire in a run without faults. The votes arrive
+/// within two message delays, `prepare` within one, and `precommit` within three.
 fn timeouts_fit(faults: &FaultAssumptions) -> Guarantee {
     let own = settings::read(&faults.settings);
     let delays = if own.three_phases { 3 } else { 1 };
@@ -50,9 +55,10 @@ fn timeouts_fit(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+// Checks that the first abort of a run has a reason.
 #[derive(Clone, Default)]
 struct NonTriviality {
-    /// Whether a participant is to vote no, or a fault has begun.
+    /// Whether an abort is justified, because a participant is set to vote no or a fault has begun.
     may_abort: bool,
     has_committed: bool,
     has_aborted: bool,
@@ -67,7 +73,8 @@ impl Checker for NonTriviality {
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         // A fault is reported only after the step that it triggers, so excuse an abort at the same
         // instant.
-        self.violation.take_if(|it| it.at == change.now);
+        self.violation
+            .take_if(|violation| violation.at == change.now);
         self.may_abort = true;
     }
 

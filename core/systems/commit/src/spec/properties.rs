@@ -1,4 +1,11 @@
-//! The properties of atomic commit: agreement, stability, validity and termination.
+//! The properties of atomic commit, the faults under which each is guaranteed, and their checkers.
+//!
+//! Nodes report every phase that they enter, and the checkers of agreement, stability and validity
+//! test each decision as it is made. Termination can be judged only later, once the participants
+//! have had enough time or the run has ended blocked.
+//!
+//! Two-phase commit is safe as long as logs survive, but may block. Three-phase commit avoids
+//! blocking, but is safe only in a synchronous network.
 
 use crate::node::COORDINATOR;
 use crate::rules::GRAY;
@@ -68,6 +75,7 @@ declare!(
     pub(crate) const NON_TRIVIALITY: &Property = non_triviality::NON_TRIVIALITY;
 );
 
+/// Promises a property unless a node has lost part of its log.
 pub(super) fn intact_logs(faults: &FaultAssumptions) -> Guarantee {
     if faults.lost {
         Guarantee::NotNow(t!("A node has lost part of its log in a restart.").into())
@@ -76,7 +84,8 @@ pub(super) fn intact_logs(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// 3PC takes a timeout for a crash, which is right only in a synchronous network.
+/// Promises a property of 3PC only if the network is synchronous, because 3PC treats every timeout
+/// as a crash.
 fn synchronous(faults: &FaultAssumptions) -> Guarantee {
     let own = settings::read(&faults.settings);
     let fits = |delay: Span| {
@@ -93,6 +102,7 @@ fn synchronous(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Returns whether every live participant is guaranteed to decide under these faults.
 fn terminates(faults: &FaultAssumptions) -> Guarantee {
     let is_cut_off =
         faults.down_among(|node| node == COORDINATOR) > 0 || faults.may_have(FaultEffect::Ongoing);
@@ -116,10 +126,12 @@ fn terminates(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Returns the phase that a node has entered, if the claim reports one.
 pub(super) fn entered(claim: &Claim) -> Option<Phase> {
     claimed(claim).map(|(stage, _)| Phase::of_stage(stage))
 }
 
+// Checks that no node commits while another aborts.
 #[derive(Clone, Default)]
 struct Agreement {
     /// The first two nodes that committed, and the first two that aborted. Keeping two ensures that
@@ -162,7 +174,7 @@ impl Checker for Agreement {
     }
 }
 
-/// The first decision of each node.
+/// Checks that no node changes its decision, by keeping the first decision of each node.
 #[derive(Clone)]
 struct Stability(Vec<Option<Phase>>);
 
@@ -188,6 +200,7 @@ impl Checker for Stability {
     }
 }
 
+// Checks that a node commits only after every participant has voted yes.
 #[derive(Clone, Default)]
 struct Validity {
     prepared: Voters,
@@ -218,7 +231,8 @@ impl Checker for Validity {
     }
 }
 
-/// Which participants have decided, and since when the others are in doubt.
+/// Checks that every live participant decides. Also records the times of doubt and decision, for
+/// the metrics and the stage.
 #[derive(Clone)]
 pub(crate) struct Termination {
     deadline: Deadline,
@@ -228,7 +242,7 @@ pub(crate) struct Termination {
     decided: Vec<bool>,
     /// When each node was first in doubt.
     pub(crate) in_doubt_since: Vec<Option<Time>>,
-    /// The latest decision of a participant.
+    /// The time of the latest decision by any participant.
     pub(crate) last_decision: Option<Time>,
     is_cut_short: bool,
 }
@@ -237,6 +251,8 @@ impl Termination {
     fn new(scenario: &Scenario) -> Self {
         let own = settings::read(&scenario.settings);
         let nodes = scenario.total_nodes();
+        // In 3PC, the participants time out one after another, so the deadline allows a turn for
+        // every node.
         let turns = if own.three_phases { nodes.into() } else { 2 };
         Self {
             deadline: Deadline::new(scenario, own.doubt.times(turns) + own.timeout.times(2), 4),
@@ -254,7 +270,8 @@ impl Termination {
         !self.decided[node.index()] && self.in_doubt_since[node.index()].is_some()
     }
 
-    /// Whether the run of 2PC is over, and nobody can tell the decision to a participant in doubt.
+    /// Returns whether a run of 2PC has ended with no way for a participant in doubt to learn the
+    /// decision.
     fn is_blocked(&self, mut participants: impl Iterator<Item = NodeId>) -> bool {
         let down = &self.deadline.down;
         let can_tell = |node| !down.contains(&node) && !self.is_in_doubt(node);

@@ -18,9 +18,9 @@ pub struct Settings {
     pub(crate) vote_no: Vec<NodeId>,
     pub(crate) acks: bool,
     pub(crate) cooperative: bool,
-    /// T: how long a coordinator waits for replies.
+    /// How long a coordinator waits for replies, called T.
     pub(crate) timeout: Span,
-    /// D: how long a participant waits for the coordinator.
+    /// How long a participant waits for the coordinator, called D.
     pub(crate) doubt: Span,
 }
 
@@ -77,7 +77,8 @@ declare!(
     pub(crate) const BROKEN: Parameter = flaw::SETTING;
 );
 
-/// Each timeout outlasts a round trip. In 3PC, D also outlasts the two rounds of a coordinator.
+/// Returns the default of a timeout setting, long enough to outlast a round trip at the given
+/// `delay`. In 3PC, D also outlasts the two rounds of a coordinator.
 pub(crate) fn default_timeout(name: &str, args: &Args, delay: Span) -> Option<Span> {
     let own = read(args);
     let (preferred_ms, timers) = match name {

@@ -4,7 +4,7 @@ use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::{declare, text};
 
 declare!(
-    /// In the order of [`Phase::stage`](super::Phase).
+    /// The phases that nodes report, in the order of [`Phase::stage`](super::Phase).
     pub(crate) const STAGES: &[Stage];
     type Index = u8;
 

@@ -1,4 +1,5 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a run of atomic commit for the caption that is shown when playback pauses at the
+//! outcome.
 
 use super::{Run, participants};
 use crate::Phase;
@@ -6,15 +7,16 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// What the participants decided, and which live ones stay in doubt.
+/// Returns sentences that say what the participants decided, and which live participants stay in
+/// doubt.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let count = |phase| {
         participants(run)
-            .filter(|(_, it)| it.phase == phase)
+            .filter(|(_, node)| node.phase == phase)
             .count() as u64
     };
     let in_doubt = participants(run)
-        .filter(|(id, it)| it.phase.is_in_doubt() && run.world.node_status(*id).up);
+        .filter(|(id, node)| node.phase.is_in_doubt() && run.world.node_status(*id).up);
     let in_doubt: Vec<NodeId> = in_doubt.map(|(id, _)| id).collect();
     let committed = count(Phase::Committed);
     let aborted = count(Phase::Aborted);

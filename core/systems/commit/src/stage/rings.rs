@@ -1,5 +1,8 @@
-//! The round nodes of atomic commit: the coordinator's ring, which needs every vote, and the
-//! participants that wait in doubt.
+//! Describes how atomic commit's nodes look when they are drawn as circles.
+//!
+//! A coordinator or its backup has a ring for each round of replies that it collects. The ring
+//! closes only when every reply has arrived, and a no vote breaks it. The node's colour shows its
+//! phase, and a note gives the count of replies or the time spent in doubt.
 
 use super::{Run, look, time_in_doubt};
 use crate::kinds::{self, KINDS};
@@ -12,7 +15,7 @@ use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 
-/// A run has one transaction.
+/// The slot number of the transaction. A run has only one transaction.
 const TRANSACTION: u64 = 1;
 
 pub(crate) const RINGS: RingSource<Node> = RingSource {
@@ -25,6 +28,7 @@ pub(crate) const RINGS: RingSource<Node> = RingSource {
     of_node,
 };
 
+/// Describes a node's circle: its phase, its rings, its note and its last logged phase.
 fn of_node(run: &Run<'_>, id: NodeId, _: Option<u64>) -> Rings {
     let node = run.node(id);
     let mut value = MainValue::plain(t(node.phase.name()));
@@ -47,6 +51,7 @@ fn of_node(run: &Run<'_>, id: NodeId, _: Option<u64>) -> Rings {
     }
 }
 
+/// Builds the ring for one round of replies.
 fn ring(tally: &Tally) -> Ring {
     let held = tally.heard.count();
     let mut ring = Ring::new(&KINDS[tally.reply.kind()], Label::default(), tally.needed)
@@ -64,6 +69,8 @@ fn ring(tally: &Tally) -> Ring {
     ring
 }
 
+/// Returns a node's note: the count of replies while it collects them, or else its decision or its
+/// time in doubt.
 fn note(run: &Run<'_>, id: NodeId) -> Text {
     let node = run.node(id);
     let phase = capital(t(node.phase.name()));
@@ -99,7 +106,8 @@ fn note(run: &Run<'_>, id: NodeId) -> Text {
     }
 }
 
-/// Returns the last phase that the node has logged, which is the one that it would restart in.
+/// Returns a cell with the last phase that the node has logged, which is the phase that it would
+/// restart in.
 fn last_record(node: &Node) -> Option<Cell> {
     let phase = node.log.iter().rev().find_map(|record| match record {
         Record::Entered(phase) => Some(*phase),

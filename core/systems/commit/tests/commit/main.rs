@@ -1,4 +1,4 @@
-//! Two-phase and three-phase commit: outcomes, costs, recovery, guarantees and the stage.
+//! Tests two-phase and three-phase commit: outcomes, costs, recovery, guarantees and the stage.
 
 mod properties;
 mod rules;
@@ -29,7 +29,8 @@ fn preset(name: &str) -> Value {
     short_runs::preset(&format!("commit-{name}"))
 }
 
-/// How many participants have committed, have aborted and are in doubt, and the last decision's time.
+/// Returns how many participants have committed, have aborted and are in doubt, and the time of the
+/// last decision.
 fn outcome(report: &Value) -> Value {
     metrics(
         report,

@@ -1,4 +1,4 @@
-//! When the properties of atomic commit are guaranteed, violated or not checked.
+//! Tests when the properties of atomic commit are guaranteed, violated or not checked.
 
 use super::{document, preset, report};
 use proptest::collection::vec;

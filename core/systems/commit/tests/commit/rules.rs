@@ -1,4 +1,4 @@
-//! Timeouts, lost messages and restarts in atomic commit.
+//! Tests timeouts, lost messages and restarts in atomic commit.
 
 use super::{document, log, outcome, report};
 use quorumscope_testkit::report_on;
@@ -57,7 +57,7 @@ fn the_decision_is_resent_only_where_an_acknowledgement_is_missing() {
 fn participants_in_doubt_ask_again_and_never_decide_alone() {
     let blocked = document(json!({}), json!([act(15, "crash", 0)]));
     let report = report_on(&with(blocked, "until_ms", 1000));
-    // At 260, 510 and 760 ms, each of three asks three others.
+    // At 260, 510 and 760 ms, each of the three participants asks the three other nodes.
     let sent = json!({ "prepare": 3, "vote-yes": 3, "decision-request": 27 });
     assert_eq!(report["messages"]["sent"], sent);
 }

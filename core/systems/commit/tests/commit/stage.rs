@@ -1,4 +1,5 @@
-//! The stage of atomic commit shows who is in doubt, holds locks and waits for what.
+//! Tests that the stage of atomic commit shows who is in doubt, who holds locks, and what each node
+//! waits for.
 
 use super::preset;
 use quorumscope_engine::model::protocol::NodeId;

@@ -1,4 +1,5 @@
-//! Default timeouts follow the latency, and timeouts that are too short abort needlessly.
+//! Tests that default timeouts follow the latency, and that timeouts that are too short cause
+//! needless aborts.
 
 use super::{preset, report};
 use quorumscope_engine::scenario::Scenario;
