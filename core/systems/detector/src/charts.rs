@@ -1,4 +1,9 @@
-//! The detectors' charts: who suspects whom, when and whether rightly, and the timeout trade-off.
+//! The charts of failure detection.
+//!
+//! This file draws two of them: a matrix of who suspects whom at present, and a timeline of all
+//! suspicions so far. Both use the observer's knowledge of which nodes are really down to tell
+//! detections from false positives. The module `gauge` shows phi, and `curve` shows the trade-off
+//! in choosing a timeout.
 
 mod curve;
 mod gauge;
@@ -38,6 +43,7 @@ const STATES: &[Key] = &[
 /// The maximum number of rows and columns.
 const MAX_NODES: u16 = 40;
 
+/// Plots each node's present opinion of every other node, with one row per observing node.
 fn matrix(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let nodes: Vec<NodeId> = (0..membership.total().min(MAX_NODES)).map(NodeId).collect();
@@ -102,7 +108,8 @@ const TIMELINE: Chart = Chart::new("when", ChartSource::Run(timeline))
     .title("Suspicions")
     .question("Which nodes were suspected, and had they crashed?");
 
-/// A lane for each pair of nodes one of which ever suspected the other.
+/// Plots the suspicions over time, with one lane for each observer and each node that it has ever
+/// suspected.
 fn timeline(world: &dyn World) -> Plot {
     const MAX_LANES: usize = 30;
     const RIGHT: u8 = 0;

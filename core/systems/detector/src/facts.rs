@@ -1,10 +1,12 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violation of completeness or accuracy into short facts, which the stage shows beside the
+//! two nodes involved.
 
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the conflicting facts: a node crashed but is not suspected, or was alive but was
+/// suspected.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let first = violation.node(0)?;
     let second = violation.node(1)?;

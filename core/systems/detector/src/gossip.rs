@@ -1,7 +1,12 @@
-//! SWIM gossip: suspicions and refutations are piggybacked on probes [20-22].
+//! SWIM's gossip, which spreads suspicions and refutations by piggybacking them on probes [20-22].
 //!
-//! Each node has an incarnation number, which only it raises, to refute a suspicion. An update with
-//! a higher number overrides one with a lower (Das, Gupta & Motivala 2002, section 4).
+//! Each message carries at most two updates, and a node repeats each update a limited number of
+//! times. A message to a suspected node always tells that node of the suspicion, so that it can
+//! refute it.
+//!
+//! Each node has an incarnation number, which only that node raises, to refute a suspicion. An
+//! update with a higher number overrides an update with a lower number (Das, Gupta & Motivala 2002,
+//! section 4).
 
 use super::{Algorithm, Monitor, flaw, rules};
 use quorumscope_engine::base::json::object::object;
@@ -11,9 +16,9 @@ use serde_json::Value;
 /// A gossiped update on one node's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MembershipUpdate {
-    /// The node that it concerns.
+    /// The node whose status is reported.
     pub node: NodeId,
-    /// The incarnation number that it refers to.
+    /// The incarnation of that node to which the update refers.
     pub incarnation: u32,
     /// Whether the node is suspected rather than alive.
     pub suspected: bool,
@@ -29,11 +34,11 @@ pub(super) struct Member {
     pub(super) incarnation: u32,
     /// Whether the node has ever acknowledged a probe.
     pub(super) has_acked: bool,
-    /// How many more messages will carry its latest update.
+    /// How many more messages will carry the latest update about this member.
     transmissions_left: u32,
 }
 
-/// The fields that gossip adds to the contents of a message.
+/// Adds the piggybacked updates, if any, to the JSON contents of a message.
 pub(super) fn with_gossip(mut fields: Value, gossip: Gossip) -> Value {
     let updates = gossip.into_iter().flatten().map(|update| {
         object!({ "node": update.node, "suspected": update.suspected, "incarnation": update.incarnation })
@@ -45,7 +50,7 @@ pub(super) fn with_gossip(mut fields: Value, gossip: Gossip) -> Value {
     fields
 }
 
-/// How often each update is piggybacked: about 3 log2(n) times.
+/// Returns how many times each update is piggybacked: about 3 log2(n) for n nodes.
 const fn transmission_limit(total: usize) -> u32 {
     3 * (usize::BITS - total.leading_zeros())
 }
@@ -87,6 +92,7 @@ impl Monitor {
         self.set_suspected(node, true, out);
     }
 
+    /// Handles the updates that a received message carries.
     pub(super) fn on_gossip(&mut self, gossip: Gossip, out: &mut Out<Self>) {
         for update in gossip.into_iter().flatten() {
             if update.node == self.context.id() {
@@ -121,8 +127,8 @@ impl Monitor {
         );
     }
 
-    /// Applies an update on a peer. A higher incarnation wins; within one, suspected overrides
-    /// alive.
+    /// Applies an update about a peer. A higher incarnation wins, and within one incarnation a
+    /// suspicion overrides "alive".
     fn apply_update(&mut self, update: MembershipUpdate, out: &mut Out<Self>) {
         let Algorithm::Probes(probe) = &mut self.algorithm else {
             return;

@@ -1,4 +1,14 @@
-//! Heartbeat detectors: a timer for each peer, with a fixed, adaptive or phi timeout [14-16].
+//! The failure detectors that use heartbeats, with a fixed, adaptive or phi accrual timeout
+//! [14-16].
+//!
+//! Each monitored node sends a numbered heartbeat in every period. A monitor keeps a deadline for
+//! each peer, which every new heartbeat moves, and suspects the peer when the deadline passes. A
+//! single timer serves all peers, and is set to the earliest deadline.
+//!
+//! The detectors differ in how they choose the timeout. An adaptive timeout grows each time a
+//! suspicion is withdrawn. Phi accrual estimates the distribution of recent gaps between
+//! heartbeats, and sets the timeout to the silence at which the suspicion level phi reaches its
+//! threshold.
 
 use super::{Algorithm, Config, Monitor, Msg, Timer, flaw, rules};
 use crate::spec::Mode;
@@ -16,6 +26,7 @@ pub(super) struct Heartbeats {
     armed: Option<i64>,
 }
 
+// What a monitor knows about one peer's heartbeats.
 #[derive(Clone, Debug)]
 struct Peer {
     /// The number and local arrival time of the latest heartbeat.
@@ -45,7 +56,7 @@ impl Heartbeats {
         self.peers[other.index()].timeout
     }
 
-    /// The time since a peer's last heartbeat, or since the start if none has come.
+    /// Returns the time since a peer's last heartbeat, or since this node's start if none has come.
     pub(super) fn silence(&self, peer: NodeId, now: i64) -> Span {
         let known = &self.peers[peer.index()];
         // Before the node starts, it has no deadline yet.
@@ -53,8 +64,8 @@ impl Heartbeats {
         Span(now.saturating_sub(since).max(0).unsigned_abs())
     }
 
-    /// A peer's inter-arrival statistics, with phi accrual only. The mean includes the acceptable
-    /// pause.
+    /// Returns the statistics of a peer's inter-arrival times, or `None` unless phi accrual has
+    /// measured a gap. The mean includes the acceptable pause.
     pub(super) fn arrival_stats(&self, other: NodeId, settings: &Config) -> Option<ArrivalStats> {
         let known = &self.peers[other.index()];
         let (_, last) = known.last?;
@@ -69,7 +80,8 @@ impl Heartbeats {
 }
 
 impl Monitor {
-    /// The clock on which timeouts are measured.
+    /// Reads the clock on which timeouts are measured. This is the monotonic clock, unless the bug
+    /// `wall-clock` is on.
     fn clock(&self, moment: &Moment) -> i64 {
         if self.context.flawed(flaw::WALL_CLOCK) {
             moment.local()
@@ -78,6 +90,7 @@ impl Monitor {
         }
     }
 
+    /// Starts the detector: gives every peer its first deadline, and begins the first period.
     pub(super) fn start(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let now = self.clock(moment);
         // After a lost disk, derive the heartbeat number from the clock, or peers would ignore the
@@ -118,7 +131,8 @@ impl Monitor {
         self.count += 1;
     }
 
-    /// A new heartbeat restarts its sender's timeout and ends any suspicion.
+    /// Handles a heartbeat: restarts its sender's timeout, and ends any suspicion of the sender. A
+    /// heartbeat that is not newer than the last is ignored.
     pub(super) fn on_heartbeat(
         &mut self,
         from: NodeId,
@@ -139,6 +153,7 @@ impl Monitor {
             return;
         }
         let first = other.last.is_none();
+        // With `skip_outages`, a gap that led to a suspicion stays out of phi accrual's history.
         let outage = suspected && settings.skip_outages;
         if let (Mode::Phi, Some((_, before)), false) = (settings.mode, other.last, outage) {
             other.gaps.push_back(now.abs_diff(before));
@@ -239,7 +254,8 @@ impl Monitor {
     }
 }
 
-/// The mean and standard deviation of heartbeat inter-arrival times, in microseconds [16].
+/// Returns the mean and the standard deviation of heartbeat inter-arrival times, in microseconds
+/// [16].
 fn mean_and_deviation(gaps: &VecDeque<u64>) -> (f64, f64) {
     debug_assert!(!gaps.is_empty(), "an estimate needs a sample");
     let count = gaps.len() as f64;
@@ -251,19 +267,20 @@ fn mean_and_deviation(gaps: &VecDeque<u64>) -> (f64, f64) {
     )
 }
 
-/// The suspicion level: -log10 of the probability of an inter-arrival time longer than `silence`,
-/// under a normal distribution (Hayashibara et al. 2004).
+/// Returns the suspicion level phi: -log10 of the probability of an inter-arrival time longer than
+/// `silence`, under a normal distribution (Hayashibara et al. 2004).
 pub(super) fn phi(silence: f64, arrival_stats: &ArrivalStats) -> f64 {
     let z = (silence - arrival_stats.mean) / arrival_stats.sigma;
     let probability = libm::erfc(z / std::f64::consts::SQRT_2) / 2.0;
     -libm::log10(probability.max(1e-300))
 }
 
-/// The silence at which the suspicion level reaches `phi`, given the mean and standard deviation of
-/// inter-arrival times in microseconds (Hayashibara et al. 2004).
+/// Returns the silence at which the suspicion level reaches `phi`, given the mean and the standard
+/// deviation of inter-arrival times in microseconds (Hayashibara et al. 2004).
 #[must_use]
 pub(crate) fn threshold(mean: f64, sigma: f64, phi: u32) -> Span {
     let probability = libm::pow(10.0, -f64::from(phi));
+    // Bisect for the number of standard deviations at which the normal tail has this probability.
     let mut low = 0.0;
     let mut high = 40.0;
     for _ in 0..60 {

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::model::protocol::Label;
 
-/// The trace label for a heartbeat, period or incarnation number.
+/// Returns the trace label for a heartbeat, period or incarnation number.
 pub(crate) const fn period_label(number: u32) -> Label {
     Label {
         view: number,

@@ -45,7 +45,7 @@ pub enum Msg {
 }
 
 impl Msg {
-    /// The piggybacked updates.
+    /// Returns the piggybacked updates. A heartbeat carries none.
     pub(crate) const fn gossip(&self) -> Gossip {
         match *self {
             Self::Heartbeat(_) => [None; 2],

@@ -1,4 +1,9 @@
-//! The state machine of a node.
+//! The state machine of a node that runs a failure detector.
+//!
+//! The detector's output is the set of peers that the node suspects, and every change of that set
+//! is reported to the checkers. This module holds the state that all detectors share, and
+//! dispatches the inputs. The detection itself is in `heartbeats` or, for SWIM, in `probes` and
+//! `gossip`.
 
 use crate::heartbeats::Heartbeats;
 use crate::message::Msg;
@@ -19,7 +24,7 @@ use std::rc::Rc;
 
 type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Config>>;
 
-/// Timers.
+/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
     /// The next heartbeat or protocol period is due.
@@ -93,7 +98,8 @@ impl Protocol for Monitor {
         }
     }
 
-    /// A restart forgets all peer state; only the counter is persistent.
+    /// Returns the node after a restart. Only the period counter is persistent, so all knowledge of
+    /// peers is lost.
     fn rebooted(&self, kept: DiskState) -> Self {
         let fresh = Self::new(self.context.clone());
         Self {
@@ -156,7 +162,8 @@ impl Protocol for Monitor {
         }
     }
 
-    /// In SWIM, the end of a period is the deadline for its ack.
+    /// Returns whether a timer is a deadline. In SWIM, even the end of a period is one, because the
+    /// probe's ack is due by then.
     fn is_deadline(&self, timer: Timer) -> bool {
         timer != Timer::Beat || matches!(self.algorithm, Algorithm::Probes(_))
     }
@@ -171,7 +178,7 @@ impl Protocol for Monitor {
 }
 
 impl Monitor {
-    /// Starts or stops suspecting a node, and reports it to the checkers.
+    /// Starts or stops suspecting a node, and reports the change to the checkers.
     pub(crate) fn set_suspected(&mut self, node: NodeId, on: bool, out: &mut Out<Self>) {
         debug_assert!(
             !on || node != self.context.id(),

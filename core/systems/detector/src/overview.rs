@@ -31,7 +31,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("mistakes < before.mistakes and (not lost(reason = crashed) or detection_mean_ms > before.detection_mean_ms)"),
 ];
 
-/// Whether the detector has been seen working, for two periods.
+/// Returns whether the run has lasted two heartbeat intervals, so that the visitor has seen the
+/// detector at work.
 fn has_heard_heartbeats(world: &dyn World) -> bool {
     let period = world
         .scenario()

@@ -1,4 +1,11 @@
-//! SWIM probes: one ping per protocol period, then indirect probes if no ack arrives [17].
+//! SWIM's failure detection, by direct and indirect probes [17].
+//!
+//! In each protocol period, a node pings one peer, and takes the peers in turn. If no ack arrives
+//! in time, the node asks k other nodes to ping that peer and to relay its ack. A single bad link
+//! therefore does not cause a suspicion. The node suspects the peer only if the period ends without
+//! any ack.
+//!
+//! Every message also carries updates from the module `gossip`.
 
 use super::gossip::{Gossip, Member};
 use super::{Algorithm, Monitor, Msg, Timer, flaw, rules};
@@ -10,7 +17,8 @@ use quorumscope_engine::skips;
 pub(super) struct Probes {
     /// The node being probed.
     pub(super) target: Option<NodeId>,
-    /// Who delivered its ack, once one has come: the target, or a node that relayed it.
+    /// The node that delivered the ack, once an ack has come: either the target or a node that
+    /// relayed it.
     pub(super) acked_by: Option<NodeId>,
     /// How many nodes got a ping-req in this period; for display only.
     pub(super) helpers: usize,
@@ -30,14 +38,15 @@ impl Probes {
 }
 
 impl Monitor {
-    /// Round robin: every peer is probed once in n - 1 periods.
+    /// Returns the next peer to probe, in round-robin order, so that every peer is probed once in n -
+    /// 1 periods.
     fn next_target(&self) -> Option<NodeId> {
         let total = self.context.membership.total();
         let distance = 1 + (self.count % u32::from(total.max(2) - 1)) as u16;
         (total > 1).then(|| NodeId((self.context.id().0 + distance) % total))
     }
 
-    /// The current period's target, until its ack arrives.
+    /// Returns the current period's target, unless its ack has arrived.
     pub(super) const fn unacked_target(&self) -> Option<NodeId> {
         match &self.algorithm {
             Algorithm::Probes(probe) if probe.acked_by.is_none() => probe.target,
@@ -45,7 +54,8 @@ impl Monitor {
         }
     }
 
-    /// Ends a period, and begins the next.
+    /// Ends the period, suspecting a target that has not answered, and begins the next period with
+    /// a new ping.
     pub(super) fn probe(&mut self, out: &mut Out<Self>) {
         if let Some(target) = self.unacked_target()
             && !self.suspects[target.index()]
@@ -103,6 +113,8 @@ impl Monitor {
         }
     }
 
+    /// Applies a message's gossip, and then answers a ping, probes on another node's behalf, relays
+    /// an ack, or accepts an ack.
     pub(super) fn on_swim_message(&mut self, from: NodeId, msg: Msg, out: &mut Out<Self>) {
         let own = self.context.id();
         self.on_gossip(msg.gossip(), out);
@@ -151,13 +163,15 @@ impl Monitor {
             return;
         };
         probe.acked_by = Some(from);
+        // Report trust only on the first ack. A suspicion ends by a refutation in the gossip, and
+        // not by an ack.
         let had_acked = std::mem::replace(&mut probe.members[whom.index()].has_acked, true);
         if !had_acked && !self.suspects[whom.index()] {
             self.set_suspected(whom, false, out);
         }
     }
 
-    /// The updates to piggyback on a message to this node.
+    /// Returns the updates to piggyback on a message to the node `to`.
     fn gossip(&mut self, to: NodeId) -> Gossip {
         let own = self.context.id();
         let suspects = &self.suspects;

@@ -1,4 +1,4 @@
-//! What this system says of the events and inputs that all systems share.
+//! Failure detection's wording for events and inputs that all systems share.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::declarations::meaning::Meaning;
@@ -12,7 +12,8 @@ pub(crate) const WORDING: &[Wording] = &[
             "{Who} {who:hears|hear} nothing from {node}.",
             "Timeout. {Who} {who:suspects|suspect} {node}.",
         )),
-    // A first heartbeat is no news, and rules tell of a suspicion that ends.
+    // Trust is not narrated: a first heartbeat is unremarkable, and the rules already describe the
+    // end of a suspicion.
     shared::TRUSTS.untold().cue(Cue::recovery(
         "{Who} {who:hears|hear} of {node} again, and {who:withdraws|withdraw} the suspicion.",
     )),

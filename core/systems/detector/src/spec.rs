@@ -50,7 +50,8 @@ pub const SPEC: &Spec = &Spec::bare::<Monitor>("detector")
         clock: true,
         ..Uses::MESSAGES
     })
-    // An adaptive detector learns from its mistakes. Those after a fault are its effect.
+    // An adaptive detector learns from false positives, so in a run without faults they are an
+    // accepted trade-off. False positives after a fault count as the fault's effect.
     .trade_off(|run| {
         (run.settings.name(settings::MODE.name) == Some("adaptive") && run.script.is_empty())
             .then_some(properties::ACCURACY.name)
@@ -76,7 +77,7 @@ const ROLES: &[Role] = &[Role {
     ..Role::SERVES
 }];
 
-/// The standard terms for the identifiers of timers, kinds of work and facts.
+/// Maps the identifiers of timers, kinds of work and facts to the standard terms that users see.
 const LABELS: &[(&str, &str)] = &[
     ("beat", text!("heartbeat")),
     ("beats", text!("heartbeats")),

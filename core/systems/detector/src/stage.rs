@@ -1,4 +1,8 @@
-//! Failure detection on the stage: a ring of nodes, detection times and false positives.
+//! Describes how the stage shows failure detection.
+//!
+//! The nodes stand in a ring. The headline gives the detection time and the number of false
+//! positives. While the run is in progress, these figures cover only a window of recent history.
+//! Routine messages are drawn faintly, so that late heartbeats, probes and gossip stand out.
 
 mod card;
 pub(crate) mod conclusion;
@@ -47,7 +51,7 @@ pub(crate) const OPENING: Opening = Opening {
 
 type Run<'a> = Observer<'a, Monitor>;
 
-/// The headline statistics cover this many of the latest entries in the run's history.
+/// How many of the latest entries in the run's history the headline's statistics cover.
 const WINDOW: usize = 4096;
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
@@ -55,7 +59,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     Arrangement::new(Flow::Ring, vec![vec![nodes]])
 }
 
-/// The index of the first history entry that the statistics cover; 0 once the run has ended.
+/// Returns the index of the first history entry that the statistics cover. Once the run has ended,
+/// they cover all entries.
 fn first_counted(world: &dyn World) -> usize {
     if world.ended() {
         0
@@ -64,7 +69,8 @@ fn first_counted(world: &dyn World) -> usize {
     }
 }
 
-/// The mean detection time, the number of detections, and that of false positives.
+/// Returns the mean detection time, the number of detections, and the number of false positives,
+/// within the covered history.
 fn quality(world: &dyn World) -> (Option<Span>, u64, u64) {
     let history = world.history();
     let recent = &history[first_counted(world)..];
@@ -113,7 +119,8 @@ fn headline(run: &Run<'_>) -> Headline {
         Mode::Swim => "SWIM",
     };
     let (detection, detections, false_positives) = quality(run.world);
-    // A caption tells how long the last of several detections took, which is another number.
+    // With several detections, call the figure a mean. A caption may give the time of the last
+    // detection, which is a different number.
     let measured = if detections > 1 {
         t!("mean detection")
     } else {
@@ -139,6 +146,7 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
+/// Labels a message in flight with its purpose and its first piggybacked update, if any.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let name = |node| run.membership().short(node);
     let (text, routine) = match *msg {
@@ -168,7 +176,8 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     }
 }
 
-/// The label of a heartbeat in flight: faint, or a warning once it exceeds the maximum latency.
+/// Labels a heartbeat in flight. The label is faint, but turns into a warning once the heartbeat
+/// exceeds the maximum latency.
 fn heartbeat(run: &Run<'_>, transit: &Transit) -> MessageLabel {
     let longest = run.world.scenario().max_delay();
     if longest.is_none_or(|longest| run.now().since(transit.sent) <= longest) {

@@ -1,4 +1,9 @@
-//! The detection trade-off: a longer timeout means slower detection but fewer false positives.
+//! The chart of the detection trade-off: a longer timeout means slower detection but fewer false
+//! positives.
+//!
+//! The chart sweeps a range of fixed timeouts. It runs each timeout with many seeds, on two nodes
+//! that never crash but lose some messages, so every suspicion is a false positive. The measured
+//! rate is plotted against the worst-case detection time, beside the rate that theory predicts.
 
 use super::key;
 use crate::spec::{self, Mode, false_positives_per_hour, settings};
@@ -35,18 +40,19 @@ pub(super) const CURVE: Chart = Chart::new(
 /// The number of timeouts in the sweep, a fifth of a heartbeat interval apart.
 const TIMEOUTS: u64 = 20;
 const SEEDS: u64 = 50;
-/// Message loss, which causes the false positives.
+/// The rate of message loss in the sweep, which causes the false positives.
 const LOSS_PER_MILLE: u64 = 100;
 /// The length of a run, in heartbeat intervals.
 const HEARTBEATS: u64 = 400;
 
+/// Returns the timeout at this step of the sweep, starting from 1.5 heartbeat intervals.
 fn timeout(scenario: &Scenario, step: u64) -> Span {
     let beat = spec::settings(&scenario.settings).heartbeat_interval;
     Span(beat.0 * (2 * step + 15) / 10)
 }
 
-/// Two-node runs with message loss. All timeouts are run with one seed before the next seed, so
-/// that a rough curve appears early.
+/// Returns the runs of the sweep, each with two nodes and message loss. All timeouts are run with
+/// one seed before the next seed, so that a rough curve appears early.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
     let beat = spec::settings(&scenario.settings).heartbeat_interval;
     let fixed = scenario
@@ -79,8 +85,8 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
     valid((0..SEEDS * TIMEOUTS).map(run)).collect()
 }
 
-/// The expected false positives per pair and hour. One occurs when a delivered heartbeat is
-/// followed by as many consecutive losses as fit in the timeout.
+/// Returns the expected false positives per pair of nodes and per hour. A false positive occurs
+/// when a delivered heartbeat is followed by as many consecutive losses as fit in the timeout.
 fn predicted_rate(run: &Scenario, per_mille: u64) -> f64 {
     let settings = spec::settings(&run.settings);
     let lost = per_mille as f64 / 1000.0;
@@ -93,8 +99,8 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] =
     &[ClosedForm::new("mistakes_per_hour", closed_form)
         .written(|_| t!("(1 − p) pᵏ per heartbeat"))];
 
-/// The result of `predicted_rate`, if uniform loss is the only fault and jitter cannot affect
-/// whether a timeout expires.
+/// Returns the predicted rate of false positives for a run with a fixed timeout. Returns `None`
+/// unless uniform loss is the only fault, and jitter cannot affect whether a timeout expires.
 fn closed_form(run: &Scenario) -> Option<f64> {
     let jitter = match run.latency {
         Latency::Constant(_) => 0,
@@ -116,6 +122,8 @@ fn closed_form(run: &Scenario) -> Option<f64> {
     (is_uniform && is_clear && own.mode == Mode::Fixed).then(|| predicted_rate(run, per_mille))
 }
 
+/// Plots the measured and the predicted rates. `results` holds the rates of the runs that have
+/// finished so far.
 fn plot(scenario: &Scenario, runs: &[Scenario], results: &[f64]) -> Plot {
     let own = spec::settings(&scenario.settings);
     let max_delay = scenario.latency.upper_bound().unwrap_or_default();

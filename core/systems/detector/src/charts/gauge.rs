@@ -1,4 +1,7 @@
-//! How close each node is to being suspected: phi as a gauge that fills.
+//! The chart that shows how close each node is to being suspected.
+//!
+//! The phi accrual detector raises a suspicion level, phi, while a heartbeat is overdue. The chart
+//! has one bar for each observer and peer, which fills as phi approaches the threshold.
 
 use super::key;
 use crate::heartbeats::phi;
@@ -75,7 +78,8 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The time since `by` received the peer's last heartbeat, in microseconds of its monotonic clock.
+/// Returns the time since `by` received the peer's last heartbeat, in microseconds of its monotonic
+/// clock.
 fn silence(world: &dyn World, by: NodeId, stats: &ArrivalStats) -> f64 {
     let status = world.node_status(by);
     let now = world.now().0 as i64 + status.ahead - status.set_ahead;

@@ -1,4 +1,11 @@
-//! The accounts of one monitor and its peer, of a partition, and of a crash beside a delay.
+//! The accounts of failure detection, which explain a whole run in a few captioned steps.
+//!
+//! This file has two accounts. In the first, a central monitor watches a single peer that crashes
+//! or becomes slow. In the second, a partition makes live nodes suspect each other. The modules
+//! `crash_and_delay` and `twins` compare a crash with a delay.
+//!
+//! Visitors can edit a scenario, so each function checks that the run supports its sentence, and
+//! returns `None` otherwise.
 
 mod crash_and_delay;
 
@@ -78,7 +85,8 @@ const SILENCE: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Start, |StepContext { world, .. }| {
         let first = *suspicions(world).first()?;
         let template = text!("The timeout expires, and {who} suspects {node}.");
-        // After a crash, that is the point itself.
+        // After a crash, the suspicion is the account's conclusion, so only a delay needs this
+        // step.
         only_fault(world, &[names::SLOW]).and_then(|_| of_peer(world, first.at, template))
     })
     .passage(BEATS),
@@ -122,7 +130,7 @@ const TWO_SIDES: &[WrittenStep] = &[
     .optional(),
 ];
 
-/// A step about the central monitor and its only peer.
+/// Builds a step about the central monitor, `{who}`, and its only peer, `{node}`.
 fn of_peer(world: &dyn World, at: Time, template: &str) -> Option<AccountStep> {
     let own = settings(&world.scenario().settings);
     let fields = Fields::new(&world.scenario().membership)
@@ -132,19 +140,21 @@ fn of_peer(world: &dyn World, at: Time, template: &str) -> Option<AccountStep> {
     Some(AccountStep::naming(at, say(template, &fields)))
 }
 
-/// The instant at which the last message from before the fault has arrived, if a suspicion follows.
+/// Returns when the silence begins: the time by which every message from before the fault has
+/// arrived. Returns `None` unless the first suspicion comes later.
 fn silence(world: &dyn World) -> Option<Time> {
     let scenario = world.scenario();
     let at = scenario.script.first()?.at + scenario.max_delay()?;
     (at < suspicions(world).first()?.at).then_some(at)
 }
 
-/// SWIM has no heartbeats, and a timeout of its own need not end in a suspicion.
+/// Returns whether the detector uses heartbeats. These accounts do not fit SWIM, which has none,
+/// and whose timeouts need not end in a suspicion.
 pub(super) fn has_heartbeats(world: &dyn World) -> bool {
     settings(&world.scenario().settings).mode != Mode::Swim
 }
 
-/// The run's only action, if it has one of these names.
+/// Returns the script's only action, if it has one of these names.
 pub(super) fn only_fault<'a>(world: &'a dyn World, names: &[&str]) -> Option<&'a FaultInjection> {
     match &world.scenario().script[..] {
         [action] if names.contains(&action.fault.name) => Some(action),
@@ -152,7 +162,8 @@ pub(super) fn only_fault<'a>(world: &'a dyn World, names: &[&str]) -> Option<&'a
     }
 }
 
-/// A central monitor, whose only peer crashes or is slow.
+/// Returns the closing step for a central monitor whose only peer crashes or is slow. The step says
+/// whether the peer was suspected, and whether rightly.
 fn one_peer(world: &dyn World) -> Option<AccountStep> {
     let fault = only_fault(world, &[names::CRASH, names::SLOW])?;
     let scenario = world.scenario();
@@ -176,7 +187,8 @@ fn one_peer(world: &dyn World) -> Option<AccountStep> {
     };
     let Some(crash) = first.down else {
         let template = text!("{Who} hears nothing, and suspects {node}: wrongly, for it is alive.");
-        // Only what follows shows that it was wrong, unless a crash follows.
+        // With a slow peer, only the rest of the run shows that the suspicion was wrong, so the
+        // step comes at the end. If a crash follows the suspicion instead, the step cannot wait.
         let at = if is_slow { world.now() } else { first.at };
         return Some(AccountStep::naming(at, say(template, &fields)));
     };
@@ -186,7 +198,8 @@ fn one_peer(world: &dyn World) -> Option<AccountStep> {
     Some(AccountStep::naming(first.at, say(template, &fields)))
 }
 
-/// Two sides, which between them have all nodes.
+/// Returns the closing step for a partition of all nodes into two sides, if the partition explains
+/// every suspicion.
 fn partition(world: &dyn World) -> Option<AccountStep> {
     let fault = only_fault(world, &[names::PARTITION])?;
     let [one, other] = fault.args.groups("groups") else {
@@ -206,7 +219,7 @@ fn partition(world: &dyn World) -> Option<AccountStep> {
     };
     let is_mutual = all.len() == 2 * one.len() * other.len()
         && (all.iter()).all(|suspicion| suspicion.until.is_none_or(|until| until > last.at));
-    // A moment is no longer than it took to suspect anyone.
+    // A suspicion counts as brief if it lasts no longer than the first suspicion took to arise.
     let moment = all.first()?.at.since(fault.at);
     let is_brief = all.iter().all(|suspicion| {
         (suspicion.until).is_some_and(|until| until.since(suspicion.at) <= moment)
@@ -226,7 +239,8 @@ fn partition(world: &dyn World) -> Option<AccountStep> {
     (is_mutual || is_brief).then(|| AccountStep::naming(last.at, say(template, &fields)))
 }
 
-/// A partition that is healed after it has caused suspicions, all of which are then withdrawn.
+/// Returns the closing step for a partition that causes suspicions and is then healed, if all the
+/// suspicions are withdrawn.
 fn healed(world: &dyn World) -> Option<AccountStep> {
     let [cut, heal] = &world.scenario().script[..] else {
         return None;

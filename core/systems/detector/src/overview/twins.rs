@@ -1,4 +1,9 @@
-//! A crash and a delay, which look the same to the monitor until its timeout expires.
+//! Compares twin runs, which the page shows side by side: the monitored peer crashes in one run,
+//! and its heartbeats are delayed in the other.
+//!
+//! The monitor sees exactly the same in both runs, until either its timeout expires or a late
+//! heartbeat arrives. A short timeout therefore suspects the slow peer wrongly, and a long timeout
+//! notices the crash late.
 
 use super::accounts::{PEER, has_heartbeats, only_fault};
 use crate::spec::{settings, suspicions};
@@ -16,6 +21,8 @@ use quorumscope_engine::{t, text};
 pub(super) const CRASH_OR_DELAY: WrittenAccount =
     WrittenAccount::of_twins(["heartbeats-stop", "heartbeats-late"], crash_or_delay);
 
+/// Builds the captioned steps of the comparison, or returns `None` if the two runs do not support
+/// it.
 fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
     let (monitor, fault) = monitored([crashed, slow])?;
     let detected = suspicions(crashed).first()?.at;
@@ -87,7 +94,8 @@ fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
     Some(Twins::new(lead, point, sides(&time, mistake.is_some())))
 }
 
-/// `time` is how long the crash went unnoticed.
+/// Returns the titles and verdicts of the two runs. `time` is how long the crash went unnoticed,
+/// and `is_mistaken` says whether the slow peer was suspected.
 fn sides(time: &str, is_mistaken: bool) -> [Side; 2] {
     let verdict = if is_mistaken {
         t!("Wrongly suspected")
@@ -101,7 +109,8 @@ fn sides(time: &str, is_mistaken: bool) -> [Side; 2] {
     ]
 }
 
-/// The monitor of both runs, and the instant at which its only peer crashes or becomes slow.
+/// Returns the monitor, and the instant at which its only peer crashes or becomes slow. Returns
+/// `None` unless the runs are alike apart from that fault.
 fn monitored([crashed, slow]: [&dyn World; 2]) -> Option<(NodeId, Time)> {
     let crash = only_fault(crashed, &[names::CRASH])?;
     let delay = only_fault(slow, &[names::SLOW])?;
@@ -114,7 +123,7 @@ fn monitored([crashed, slow]: [&dyn World; 2]) -> Option<(NodeId, Time)> {
     (are_alike && has_heartbeats(crashed)).then_some((monitor, crash.at))
 }
 
-/// When the first heartbeat after an instant is sent.
+/// Returns when the first heartbeat at or after `since` is sent.
 fn first_send(world: &dyn World, since: Time) -> Option<Time> {
     let mut events = world.event_log().events.iter();
     let send =
@@ -122,7 +131,7 @@ fn first_send(world: &dyn World, since: Time) -> Option<Time> {
     send.map(|event| event.at)
 }
 
-/// When heartbeats reach the monitor.
+/// Returns the times at which heartbeats reach the monitor.
 fn arrivals(world: &dyn World, monitor: NodeId) -> Vec<Time> {
     let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     let heard = arrows.filter(|arrow| arrow.lost.is_none() && arrow.transit.to == monitor);

@@ -1,4 +1,7 @@
 //! The metrics of a failure detector: detection time and false positives.
+//!
+//! Both derive from `suspicions`, which reads every suspicion from the run's history and compares
+//! it with the real state of the suspected node. The charts and the accounts use the same list.
 
 use quorumscope_engine::base::sorted::ascending;
 use quorumscope_engine::base::time::{Span, Time};
@@ -27,15 +30,15 @@ pub(crate) struct Suspicion {
     pub node: NodeId,
     /// When the suspicion began.
     pub at: Time,
-    /// When it was withdrawn, if it was.
+    /// When the suspicion was withdrawn, or `None` if it has not been.
     pub until: Option<Time>,
-    /// When the suspected node crashed, if it is down.
+    /// When the suspected node crashed, if it was down when the suspicion began.
     pub down: Option<Time>,
-    /// Whether it is a false positive: both nodes were correct.
+    /// Whether the suspicion is a false positive, meaning that both nodes were correct.
     pub is_false: bool,
 }
 
-/// All suspicions so far, in the order in which they began.
+/// Returns all suspicions so far, in the order in which they began.
 pub(crate) fn suspicions(world: &dyn World) -> Vec<Suspicion> {
     let total = world.nodes();
     let was_silent = silences(world);
@@ -71,7 +74,7 @@ pub(crate) fn suspicions(world: &dyn World) -> Vec<Suspicion> {
     all
 }
 
-/// How long it took to notice each crash, shortest first.
+/// Returns how long each observer took to notice each crash, shortest first.
 fn detection_times(world: &dyn World) -> Vec<Span> {
     let all = suspicions(world);
     let took = all.iter().filter_map(|one| Some(one.at.since(one.down?).0));
@@ -111,6 +114,8 @@ const MISTAKES_PER_HOUR: Metric =
              node.",
         );
 
+/// Returns the false positives per simulated hour and per pair of observer and peer, or `None` if
+/// no time has passed.
 pub(crate) fn false_positives_per_hour(world: &dyn World) -> Option<f64> {
     let settings = super::settings(&world.scenario().settings);
     let observers = settings.central_monitor().map_or(world.nodes(), |_| 1);

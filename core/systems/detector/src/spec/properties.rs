@@ -1,4 +1,11 @@
-//! The properties of a failure detector: completeness and accuracy [13].
+//! The properties of a failure detector, their guarantees and their checkers [13].
+//!
+//! Completeness demands that every crash is eventually detected. Accuracy demands that no live node
+//! is ever suspected, and eventual accuracy demands this only from some time on.
+//!
+//! A finite run cannot refute "eventually" directly. The checkers therefore derive a time limit
+//! from the settings and the maximum message delay, and report a violation only once that limit has
+//! passed. Each checker keeps a `Tracker` of crashes and suspicions.
 
 use super::settings::{self, Config, Mode, Settings};
 use quorumscope_engine::base::time::{Span, Time};
@@ -83,11 +90,13 @@ declare!(
         });
 );
 
-/// Allows for the part of the delay that all heartbeats of a link share, which opens no gap.
+/// Adjusts the assumptions for the minimum delay of a link. All heartbeats share that part of the
+/// delay, so it does not widen the gaps between them.
 ///
-/// The guarantees count the interval from a heartbeat's earliest arrival until the next is sent.
-/// It is at least zero, since the first heartbeat takes its whole delay. Eventual accuracy does
-/// not depend on that one, so a timeout that covers all later gaps is recorded separately.
+/// The guarantees then use a shorter interval: from a heartbeat's earliest arrival until the next
+/// heartbeat is sent. That interval is never below zero, since the first heartbeat takes its whole
+/// delay. Eventual accuracy does not depend on the first heartbeat, so a timeout that covers all
+/// later gaps is recorded separately.
 pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut FaultAssumptions) {
     let settings = settings::read(&assumptions.settings);
     let latency = &world.scenario().latency;
@@ -123,6 +132,8 @@ pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut Fault
         .insert(settings::BEAT_MS.name, Value::Span(interval));
 }
 
+/// Returns whether false positives are guaranteed to cease. This needs bounded delay, and a timeout
+/// that is long enough or can grow.
 fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings);
     let Some(max_delay) = assumptions.max_latency else {
@@ -164,6 +175,8 @@ fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Returns whether the run is guaranteed to have no false positive. This needs bounded delay, a
+/// constant timeout that covers the delay, and undisturbed messages.
 fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings);
     let Some(max_delay) = assumptions.max_latency else {
@@ -183,7 +196,8 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         _ => (settings.heartbeat_interval, 1),
     };
     if !suffices(timeout, interval, delays, max_delay) {
-        // The bound on the delay grows with the queues, so a figure would differ between instants.
+        // The sentence does not quote the bound on the delay, because that bound grows with the
+        // queues and would differ between instants.
         return Guarantee::Never(t!(
             "The detector waits only {patience}, but a live node may take longer to be heard from.",
             patience = timeout
@@ -203,11 +217,12 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
 struct Tracker {
     settings: Rc<Config>,
     max_delay: Option<Span>,
-    /// For each node that is down or silent, since when.
+    /// For each node, the time since which it has been down or silent, if it is.
     down: Vec<Option<Time>>,
     /// For each node, the time of its last start.
     up: Vec<Time>,
-    /// Since when no fault other than crashes has been active; `None` while one is.
+    /// The time since which no fault other than crashes has been active, or `None` while such a
+    /// fault is active.
     stable_since: Option<Time>,
     /// The start of each current suspicion, indexed by suspect and then observer.
     suspected_by: Vec<Vec<Option<Time>>>,
@@ -252,7 +267,7 @@ impl Tracker {
         nodes.iter().all(|node| self.down[node.index()].is_none())
     }
 
-    /// The live, correct nodes that monitor others.
+    /// Returns the indices of the live, correct nodes that monitor others.
     fn observers(&self) -> impl Iterator<Item = usize> {
         let central = self.settings.central_monitor();
         (0..self.suspected_by.len())
@@ -260,7 +275,7 @@ impl Tracker {
             .filter(|node| self.down[*node].is_none() && self.honest[*node])
     }
 
-    /// Why there are no observers.
+    /// Explains why there are no observers.
     fn why_unobserved(&self) -> &'static str {
         match self.settings.central_monitor() {
             Some(_) => t!("The central monitor is faulty."),
@@ -268,7 +283,7 @@ impl Tracker {
         }
     }
 
-    /// Whether a live node suspects a live one at present.
+    /// Returns whether an observer suspects a live node at present.
     fn has_false_positive(&self) -> bool {
         let mut live = (0..self.suspected_by.len()).filter(|node| self.down[*node].is_none());
         live.any(|node| {
@@ -277,6 +292,7 @@ impl Tracker {
         })
     }
 
+    /// Records which nodes are down, and whether any other fault is active.
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         self.only_crashes &= change.fault_free;
         self.stable_since = change
@@ -305,7 +321,8 @@ impl Tracker {
         }
     }
 
-    /// How long a false positive may last once faults have ended, if delay is bounded.
+    /// Returns how long a false positive may last once faults have ended, or `None` if delay is
+    /// unbounded.
     fn max_false_positive_duration(&self) -> Option<Span> {
         let beat = self.settings.heartbeat_interval;
         let max_delay = self.max_delay?;
@@ -316,7 +333,7 @@ impl Tracker {
         })
     }
 
-    /// How long it may take all observers to detect a crash, if there is a bound.
+    /// Returns how long all observers may take to detect a crash, or `None` if there is no bound.
     fn max_detection_time(&self) -> Option<Span> {
         let Settings {
             mode,
@@ -440,7 +457,8 @@ fn why_completeness_is_unchecked(tracker: &Tracker) -> String {
     why.into()
 }
 
-/// Checks that no live node stays suspected by a live node.
+/// Checks that no live node stays suspected by a live node for too long. The property counts as
+/// shown if false positives ceased in the first half of the time since the last fault.
 fn evaluate_eventual_accuracy(tracker: &Tracker, present: &EvaluationContext<'_>) -> Evaluation {
     let limit = tracker
         .max_false_positive_duration()
@@ -503,7 +521,7 @@ fn why_eventual_accuracy_is_unchecked(tracker: &Tracker) -> String {
     }
 }
 
-/// Checks each suspicion at the instant at which it begins.
+/// Checks strong accuracy, by testing each suspicion at the instant at which it begins.
 #[derive(Clone, Debug)]
 struct Accuracy(Tracker);
 

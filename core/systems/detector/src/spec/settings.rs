@@ -30,7 +30,8 @@ pub struct Settings {
     pub mode: Mode,
     /// The heartbeat interval, or SWIM's protocol period.
     pub heartbeat_interval: Span,
-    /// The heartbeat timeout; the initial one for adaptive and phi accrual detectors.
+    /// The heartbeat timeout. For the adaptive and phi accrual detectors, this is only the initial
+    /// value.
     pub timeout: Span,
     /// The increase of an adaptive timeout after a false positive.
     pub adapt: Span,
@@ -46,7 +47,7 @@ pub struct Settings {
     pub k: u32,
 }
 
-/// The [`Settings`], and what Akka adds to phi accrual.
+/// The [`Settings`], plus Akka's additions to phi accrual and the choice of a central monitor.
 #[derive(Clone, Debug)]
 pub struct Config {
     settings: Settings,
@@ -60,12 +61,12 @@ pub struct Config {
 }
 
 impl Config {
-    /// The node that alone monitors the others, if one does.
+    /// Returns the central monitor, which alone monitors the others, if the run has one.
     pub(crate) fn central_monitor(&self) -> Option<NodeId> {
         self.is_central.then_some(NodeId(0))
     }
 
-    /// Whether one node monitors another.
+    /// Returns whether `observer` monitors `peer`.
     pub(crate) fn monitors(&self, observer: NodeId, peer: NodeId) -> bool {
         observer != peer && self.central_monitor().is_none_or(|only| only == observer)
     }
@@ -81,7 +82,8 @@ impl Deref for Config {
 
 /// SWIM's default ping timeout: just above the longest round trip of the default latency.
 const SWIM_ACK: Span = Span::from_ms(125);
-/// Its default period, three round trips: an indirect probe takes two (Das et al., section 3.1).
+/// SWIM's default protocol period. It lasts three round trips, since an indirect probe takes two
+/// (Das et al., section 3.1).
 const SWIM_PERIOD: Span = Span::from_ms(375);
 
 fn default_period(args: &Args) -> Value {
@@ -219,7 +221,7 @@ declare!(
     pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
 );
 
-/// The settings of a scenario, whose defaults are filled in.
+/// Parses the settings of a scenario. The defaults must already be filled in.
 pub(crate) fn read(args: &Args) -> Config {
     let span = |name| args.span(name).unwrap_or_default();
     let number = |name| args.number(name).unwrap_or(0).unsigned_abs() as u32;
@@ -250,7 +252,7 @@ pub(crate) fn read(args: &Args) -> Config {
     }
 }
 
-/// Below this a period floods the network.
+/// The shortest period allowed. A shorter period would flood the network.
 const MIN_PERIOD: Span = Span::from_ms(1);
 
 /// Rejects a period that would flood the network, and a ping timeout that is not shorter than the

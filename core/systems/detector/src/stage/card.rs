@@ -1,4 +1,10 @@
-//! A node's card: how close each peer is to being suspected, and whether its suspicions are right.
+//! Draws a node's card: how close each peer is to being suspected, and whether the node's
+//! suspicions are right.
+//!
+//! With heartbeats and few peers, each peer has a meter that fills as its timeout runs out.
+//! Otherwise each peer has a small coloured cell, and SWIM adds a meter for the current probe. The
+//! last line compares the suspicions with the true state of the peers, which only the observer
+//! knows.
 
 use super::Run;
 use crate::heartbeats::{Heartbeats, phi};
@@ -17,17 +23,17 @@ use quorumscope_engine::text::language::decimal;
 
 /// With up to this many peers, each gets a progress bar; with more, each gets a small cell.
 const MAX_METERS: usize = 4;
-/// This many cells fit in a line.
+/// The number of cells that fit in a line.
 const CELLS_PER_LINE: usize = 6;
-/// No card shows more cells than this.
+/// The maximum number of cells on a card.
 const MAX_CELLS: usize = 100;
 
-/// One node and its peers.
+/// A node and the peers that it monitors, at the present instant.
 struct View<'a> {
     run: &'a Run<'a>,
     node: &'a Monitor,
     peers: Vec<NodeId>,
-    /// The reading of its monotonic clock, unless it is down.
+    /// The reading of the node's monotonic clock, or `None` if the node is down.
     now: Option<i64>,
 }
 
@@ -47,15 +53,16 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
-/// The fraction that is left of the time until a node suspects another, or probes indirectly.
+/// Returns the fraction of the timeout that remains until the node next suspects a peer or, in
+/// SWIM, probes indirectly.
 pub(crate) fn timeout_left(run: &Run<'_>, id: NodeId) -> Option<f32> {
     let view = View::of(run, id);
     let Algorithm::Heartbeats(beats) = &view.node.algorithm else {
         return run.world.timer_left(id, &[Monitor::timer_name(Timer::Ack)]);
     };
     let trusted = view.peers.iter().filter(|peer| !view.suspects(**peer));
-    let levels = trusted.filter_map(|it| view.level(beats, *it));
-    levels.reduce(f32::max).map(|it| 1.0 - it)
+    let levels = trusted.filter_map(|peer| view.level(beats, *peer));
+    levels.reduce(f32::max).map(|level| 1.0 - level)
 }
 
 impl<'a> View<'a> {
@@ -79,7 +86,7 @@ impl<'a> View<'a> {
         NodeCondition::of(self.run.world, peer).takes_part()
     }
 
-    /// The peers that pass a test, as `N1, N3` or `N1 +4`; `None` if there are none.
+    /// Names the peers that pass a test, as `N1, N3` or `N1 +4`. Returns `None` if there are none.
     fn named(&self, test: &dyn Fn(NodeId) -> bool) -> Option<String> {
         let mut found = self.peers.iter().filter(|peer| test(**peer));
         let first = self.run.membership().short(*found.next()?);
@@ -90,7 +97,8 @@ impl<'a> View<'a> {
         })
     }
 
-    /// The suspected peers; otherwise the incarnation number, once a suspicion was refuted.
+    /// Returns the card's tag: the suspected peers, or else the node's incarnation number once it
+    /// has refuted a suspicion.
     fn tag(&self) -> Text {
         if let Some(nodes) = self.named(&|peer| self.suspects(peer)) {
             let text = Text::from(t!("suspects {node}", node = nodes));
@@ -106,8 +114,8 @@ impl<'a> View<'a> {
         }
     }
 
-    /// Compares the suspicions with the true state: shows false positives, else undetected crashes,
-    /// else detected ones.
+    /// Compares the node's suspicions with the true state. Names any false positives, or else
+    /// undetected crashes, or else detected crashes.
     fn verdict(&self) -> Text {
         if self.now.is_none() {
             return Text::default();
@@ -134,7 +142,8 @@ impl<'a> View<'a> {
         }
     }
 
-    /// The silence of a peer as a fraction of its timeout, which is where phi reaches its threshold.
+    /// Returns a peer's silence as a fraction of its timeout, or `None` if this node is down. With
+    /// phi accrual, the timeout is the point at which phi reaches its threshold.
     fn level(&self, beats: &Heartbeats, peer: NodeId) -> Option<f32> {
         let silence = beats.silence(peer, self.now?).0 as f32;
         Some(if self.suspects(peer) {
@@ -144,6 +153,8 @@ impl<'a> View<'a> {
         })
     }
 
+    /// Builds a peer's meter, with a note that depends on the detector, such as phi or the current
+    /// timeout.
     fn meter(&self, beats: &Heartbeats, peer: NodeId) -> Row {
         let label = Text::from(self.run.membership().short(peer));
         let Some(now) = self.now else {
@@ -179,6 +190,7 @@ impl<'a> View<'a> {
         }
     }
 
+    /// Builds a peer's cell, which is red if the peer is suspected and green if it is trusted.
     fn cell(&self, peer: NodeId) -> Cell {
         let membership = self.run.membership();
         let suspected = self.suspects(peer);
@@ -214,7 +226,8 @@ impl<'a> View<'a> {
         }
     }
 
-    /// A cell for each peer; where not all fit, the suspected ones come first.
+    /// Builds a row with a cell for each peer. If the cells do not all fit in two lines, the
+    /// suspected peers come first.
     fn cells(&self) -> Row {
         let crowded = self.peers.len() > 2 * CELLS_PER_LINE;
         let mut cells = Vec::new();
@@ -234,7 +247,8 @@ impl<'a> View<'a> {
         })
     }
 
-    /// SWIM's probe of this period: the target is suspected if the meter fills before an ack comes.
+    /// Builds the meter of SWIM's current probe. The target is suspected if the meter fills before
+    /// an ack comes.
     fn probe(&self, probes: &Probes) -> Row {
         let Some((now, target)) = self.now.zip(probes.target) else {
             return Row::meter("", None);
@@ -265,7 +279,8 @@ impl<'a> View<'a> {
     }
 }
 
-/// Whom a node suspects. Until it does, it fills as its most silent peer nears the timeout.
+/// Returns a node's main value: whom it suspects. While the node suspects nobody, the level rises
+/// as its most silent peer nears the timeout.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let view = View::of(run, node);
     if let Some(nodes) = view.named(&|peer| view.suspects(peer)) {

@@ -1,4 +1,5 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a run of failure detection for the caption that is shown when playback pauses at the
+//! outcome.
 
 use super::Run;
 use crate::spec::metrics::false_positives;
@@ -7,13 +8,16 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// Whom live nodes suspect, and how often a live node was suspected.
+/// Returns sentences that say whom the live nodes suspect, and how many false positives there were.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let nodes = || (0..run.membership().total()).map(NodeId);
     let live: Vec<NodeId> = nodes()
         .filter(|node| NodeCondition::of(run.world, *node).takes_part())
         .collect();
-    let is_suspected = |peer: &NodeId| live.iter().any(|it| run.node(*it).suspects[peer.index()]);
+    let is_suspected = |peer: &NodeId| {
+        live.iter()
+            .any(|observer| run.node(*observer).suspects[peer.index()])
+    };
     let suspected: Vec<NodeId> = nodes().filter(is_suspected).collect();
     let mistakes = false_positives(run.world) as u64;
     let template = if suspected.is_empty() && mistakes == 0 {

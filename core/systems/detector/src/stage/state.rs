@@ -6,6 +6,8 @@ use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::NodeId;
 use serde_json::Value;
 
+/// Returns a node's state as JSON. Each peer's entry has its timeout and arrival statistics or, in
+/// SWIM, its incarnation number.
 pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
     let node = run.node(id);
     let all = (0..run.membership().total()).map(NodeId);

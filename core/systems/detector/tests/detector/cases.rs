@@ -7,7 +7,7 @@ use quorumscope_testkit::assertions::{guarantee, metric, sent};
 use quorumscope_testkit::inspect::state;
 use serde_json::json;
 
-/// The statuses of completeness, accuracy and eventual accuracy.
+/// Returns the statuses of completeness, accuracy and eventual accuracy.
 fn statuses(world: &dyn World) -> Vec<&'static str> {
     let all = verdicts(world);
     all.iter().map(|verdict| verdict.status.name()).collect()
@@ -128,8 +128,8 @@ fn a_timeout_must_cover_the_interval_and_the_variation_of_the_delay() {
         let fields = json!({ "latency": latency, "until_ms": 200 * beat,
             "settings": { "beat_ms": beat, "timeout_ms": timeout } });
         let world = run(&fields);
-        let found =
-            ["accuracy", "eventual-accuracy"].map(|it| guarantee(&*world, it).is_guaranteed());
+        let found = ["accuracy", "eventual-accuracy"]
+            .map(|property| guarantee(&*world, property).is_guaranteed());
         assert_eq!(found, expected, "{fields}");
         let statuses = statuses(&*world);
         assert_eq!(statuses[1] == "holds", expected[0], "{fields}");

@@ -1,4 +1,4 @@
-//! Each planted bug of the failure detectors violates a property.
+//! Tests that each planted bug of the failure detectors violates a property.
 
 use super::scenario;
 use quorumscope_detector::flaw;
@@ -50,7 +50,7 @@ fn refuting_in_the_same_incarnation_violates_eventual_accuracy(flaw: &'static st
 }
 
 fn wall_clock_timeouts_violate_accuracy(flaw: &'static str) {
-    // Between the last heartbeat and the next timeout check.
+    // The clock jumps between the last heartbeat and the next timeout check.
     let ahead = json!({ "at_ms": 1060, "do": "set-clock", "node": 0, "offset_ms": 60_000 });
     let fields = json!({ "script": [ahead] });
     assert_violates(flaw, "accuracy", &fields);

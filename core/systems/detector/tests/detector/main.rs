@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_detector);
 
-/// A detector scenario with 40 ms latency, overridden by `fields`.
+/// Returns a detector scenario with 40 ms latency, overridden by `fields`.
 fn scenario(fields: &Value) -> Scenario {
     let latency = json!({ "model": "constant", "ms": 40 });
     let mut document = json!({ "protocol": "detector", "latency": latency, "until_ms": 5000 });
@@ -24,7 +24,7 @@ fn scenario(fields: &Value) -> Scenario {
     read(&document)
 }
 
-/// Runs that scenario to its end.
+/// Runs the scenario that `fields` describes to its end.
 fn run(fields: &Value) -> Box<dyn World> {
     let mut world = open(&scenario(fields));
     finish(world.as_mut());

@@ -1,10 +1,11 @@
-//! Each preset meets its expectations and shows its effect, with its own seed and twenty others.
+//! Tests that each preset meets its expectations and shows its effect, with its own seed and twenty
+//! others.
 
 use quorumscope_detector as detector;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, metric};
 
-/// Whether the run has the behaviour that the named preset demonstrates.
+/// Returns whether the run has the behaviour that the named preset demonstrates.
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     match name {

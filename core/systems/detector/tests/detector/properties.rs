@@ -1,4 +1,4 @@
-//! Guaranteed properties hold in random scenarios.
+//! Tests that guaranteed properties hold in random scenarios.
 
 use super::scenario;
 use proptest::prelude::*;

@@ -1,4 +1,4 @@
-//! The cards, labels and figures of `detector` equal the state of its run.
+//! Tests that the cards, labels and figures of `detector` match the state of the run.
 
 use quorumscope_detector as detector;
 use quorumscope_engine::base::time::{Span, Time};
@@ -17,7 +17,7 @@ fn preset_at(name: &str, ms: u64) -> Box<dyn World> {
     world
 }
 
-/// The end of a run in which messages take 40 ms.
+/// Returns a finished run in which messages take 40 ms.
 fn ended(settings: &Value, script: &Value, until_ms: u64) -> Box<dyn World> {
     run(&read(&json!({
         "protocol": "detector",
@@ -28,7 +28,7 @@ fn ended(settings: &Value, script: &Value, until_ms: u64) -> Box<dyn World> {
     })))
 }
 
-/// For each peer in order, whether the card shows it as suspected.
+/// Returns, for each peer in order, whether the card shows it as suspected.
 fn shown(card: &Card) -> Vec<bool> {
     if let Row::Cells(row) = &card.rows[0] {
         return row.cells.iter().map(|cell| cell.hue == Hue::RED).collect();

@@ -1,4 +1,4 @@
-//! Detection times, false positive rates and message counts match their closed forms.
+//! Tests that detection times, false positive rates and message counts match their closed forms.
 
 use super::run;
 use quorumscope_engine::declarations::chart::ChartSource;

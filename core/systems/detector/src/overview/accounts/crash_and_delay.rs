@@ -1,4 +1,9 @@
 //! The account of a monitor that hears the same silence from a crashed node and from a slow one.
+//!
+//! An account explains a run in a few captioned steps. Here one node crashes and is rightly
+//! suspected. The network then delays another node's heartbeats. Depending on the timeout, the
+//! monitor either suspects that live node too, or waits long enough and pays with slower detection
+//! of the crash.
 
 use super::has_heartbeats;
 use crate::kinds;
@@ -26,7 +31,8 @@ pub(super) const SAME_SILENCE: WrittenAccount =
         ])
         .concluding();
 
-/// A crash, and then a slow link between two other nodes.
+/// The roles of the nodes in the script: one node crashes, and then the link from `slow` to
+/// `monitor` becomes slow.
 struct Plot {
     crashed: NodeId,
     slow: NodeId,
@@ -35,7 +41,8 @@ struct Plot {
 }
 
 impl Plot {
-    /// That of a script which has nothing else but the restart of the crashed node.
+    /// Reads the roles from the script. Returns `None` unless the script is exactly a crash, a slow
+    /// link between two other nodes, and the restart of the crashed node.
     fn of(world: &dyn World) -> Option<Self> {
         let [crash, delay, restart] = &world.scenario().script[..] else {
             return None;
@@ -53,21 +60,23 @@ impl Plot {
         fits.then_some(plot)
     }
 
-    /// When the monitor detects the crash, and the detection time.
+    /// Returns when the monitor detects the crash, and how long the detection took, as text.
     fn detection(&self, world: &dyn World) -> Option<(Time, String)> {
         let mut all = suspicions(world).into_iter();
         let first = all.find(|other| (other.by, other.node) == (self.monitor, self.crashed))?;
         Some((first.at, duration(first.at.since(first.down?))))
     }
 
-    /// The fields of a sentence about the monitor and one of its peers.
+    /// Returns the fields for a sentence about the monitor, `{who}`, and one of its peers,
+    /// `{node}`.
     fn fields<'a>(&self, world: &'a dyn World, peer: NodeId) -> Fields<'a> {
         Fields::new(&world.scenario().membership)
             .node("who", self.monitor)
             .node("node", peer)
     }
 
-    /// Whether a heartbeat that was sent on the slow link arrives.
+    /// Returns whether the event delivers a heartbeat that was sent over the link after it became
+    /// slow.
     fn is_late_heartbeat(&self, event: &Event) -> bool {
         matches!(&event.kind, EventKind::Delivered(beat)
             if (beat.from, beat.to) == (self.slow, self.monitor) && beat.sent >= self.slowed_at)
@@ -106,7 +115,7 @@ fn delay(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> 
     Some(AccountStep::naming(at, say(template, &fields)))
 }
 
-/// The slow link causes the only false positive, or there is none.
+/// Returns the closing step, if the slow link causes the only false positive or the run has none.
 fn ending(world: &dyn World) -> Option<AccountStep> {
     let plot = Plot::of(world)?;
     let (detected, time) = plot.detection(world)?;
