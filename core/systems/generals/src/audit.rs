@@ -1,4 +1,5 @@
-//! The statements of the generals and their one offence, as `docs/reference/audit.md` lists them.
+//! Turns the generals' messages into statements for an audit, and defines their only offence: a
+//! double order. `docs/reference/audit.md` lists the statements.
 
 use crate::order::{Msg, Order};
 use crate::path::Path;
@@ -12,12 +13,14 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::{t, text};
 use std::any::Any;
 
-/// An oral message, or the commander's signature on an order.
+/// The kind of statement for an oral message, or for the commander's signature on an order.
 const ORDER: u8 = 0;
-/// A lieutenant's signature on an order that he relays. He may sign two: that exposes the commander.
+/// The kind of statement for a lieutenant's signature on an order that he relays. Signing two
+/// orders is no offence for a lieutenant, because that is how he exposes the commander.
 const RELAY: u8 = 1;
 
-/// A statement's `view` is its round, and its `sequence` the number of its [`Path`].
+/// Declares how the generals are audited. A statement's `view` is its round, and its `sequence` is
+/// the number of its [`Path`].
 pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
     kinds: &[kind("order", text!("order")), kind("relay", text!("relay"))],
     offences: &[Offence {
@@ -43,6 +46,7 @@ const fn kind(name: &'static str, title: &'static str) -> StatementKind {
     }
 }
 
+/// Extracts the statements of a message: one for an oral message, or one for each signature.
 fn read(message: &dyn Any, out: &mut Statements<'_>) {
     let Some(msg) = message.downcast_ref::<Msg>() else {
         return;
@@ -104,6 +108,7 @@ fn describe(_: &Audit<'_>, statement: &Statement) -> String {
     }
 }
 
+/// Describes a double order in a sentence, given the two conflicting statements.
 fn two_orders(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [one, other] = statements else {
         return String::new();

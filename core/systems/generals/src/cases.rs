@@ -36,25 +36,26 @@ pub(super) const CASES: Cases = Cases {
     ],
 };
 
-/// Signed messages with `m` rounds of relaying, and a random order for each commander.
+/// Returns a setup for signed messages with `m` rounds of relaying, and a random order for each
+/// commander.
 fn signed(dice: &mut Dice, nodes: u16, m: u16) -> Value {
     let attackers = &dice.shuffled(0, nodes)[..usize::from(nodes / 2)];
     let settings = json!({ "algorithm": "sm", "m": m, "commanders": "each", "starts": attackers });
     json!({ "nodes": nodes, "settings": settings })
 }
 
-/// Oral messages with one commander and one round of relaying.
+/// Returns a setup for oral messages with one commander and one round of relaying.
 fn oral(nodes: u16) -> Value {
     json!({ "nodes": nodes, "settings": { "m": 1 } })
 }
 
-/// How many of these generals hand in a log: at least two do not.
+/// Returns how many of the generals hand in a log. At least two do not.
 fn log_count(nodes: u16) -> usize {
     usize::from(nodes / 2)
 }
 
-/// Each traitor signs ATTACK for one witness and RETREAT for the others. Without relaying, only
-/// pooled logs show it.
+/// Drafts a case in which each traitor signs ATTACK for one witness and RETREAT for the others.
+/// Without relaying, only the pooled logs show the lie.
 fn two_orders(dice: &mut Dice, nodes: u16, m: u16, traitors: usize) -> Draft {
     let generals = dice.shuffled(0, nodes);
     let (traitors, loyal) = generals.split_at(traitors);
@@ -64,7 +65,8 @@ fn two_orders(dice: &mut Dice, nodes: u16, m: u16, traitors: usize) -> Draft {
     Draft::provable(signed(dice, nodes, m), script, witnesses)
 }
 
-/// One lieutenant reports RETREAT: either he lies, or the commander has told him so.
+/// Drafts a case in which one lieutenant reports RETREAT. Either he lies, or the commander told him
+/// so.
 fn who_lied(dice: &mut Dice, nodes: u16) -> Draft {
     let lieutenants = dice.shuffled(1, nodes);
     let outvoted = lieutenants[0];
@@ -76,6 +78,7 @@ fn who_lied(dice: &mut Dice, nodes: u16) -> Draft {
     Draft::either(dice, oral(nodes), scripts, &others[..log_count(nodes)])
 }
 
+/// Drafts a case in which a general is not heard from, and may or may not be a traitor.
 fn silent(dice: &mut Dice, nodes: u16, m: u16) -> Draft {
     let generals = dice.shuffled(0, nodes);
     let setup = signed(dice, nodes, m);
@@ -86,6 +89,7 @@ fn silent(dice: &mut Dice, nodes: u16, m: u16) -> Draft {
     Draft::either(dice, setup, scripts, &generals[1..=log_count(nodes)])
 }
 
+/// Drafts a case in which an order is missing. Either its sender withholds it, or the link is cut.
 fn missing_order(dice: &mut Dice) -> Draft {
     let generals = dice.shuffled(0, 6);
     let setup = signed(dice, 6, 0);
@@ -98,7 +102,8 @@ fn missing_order(dice: &mut Dice) -> Draft {
     Draft::either(dice, setup, scripts, &generals[1..4])
 }
 
-/// One witness hears both orders from a lieutenant, but could have made up the second.
+/// Drafts a case in which a witness hears both orders from a lieutenant, but could have made up the
+/// second.
 fn both_orders(dice: &mut Dice) -> Draft {
     let lieutenants = dice.shuffled(1, 5);
     let lie = corrupt(lieutenants[0], "both", json!({ "to": [lieutenants[1]] }));

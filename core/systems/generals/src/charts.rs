@@ -20,7 +20,7 @@ const RETREAT: u8 = 1;
 const HOLD: u8 = 2;
 const NOTHING: u8 = 3;
 
-/// The chart state for the name of an order.
+/// Returns the state of a chart's cell for the order of this name, or for no order.
 fn state(order: Option<&str>) -> u8 {
     match order {
         Some("ATTACK") => ATTACK,
@@ -30,7 +30,7 @@ fn state(order: Option<&str>) -> u8 {
     }
 }
 
-/// A general's decision, if he has made one.
+/// Returns the name of the order that a general has decided on, if he has decided.
 fn decision_of(world: &dyn World, node: NodeId) -> Option<&'static str> {
     let summary = world.summary(node);
     (summary.done > 0).then_some(summary.phase)

@@ -1,4 +1,5 @@
-//! How the generals compare with other systems.
+//! Classifies the traitors' behaviours as general attacks, so that they can be compared with those
+//! of other systems.
 
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
 

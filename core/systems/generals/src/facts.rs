@@ -1,14 +1,15 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Breaks a violation down into short facts, which the stage shows beside the nodes concerned.
 
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts to show for a violation of any of the generals' properties.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::UNANIMITY => common::not_unanimous(violation),
-        // The stage has the facts of two generals already; here the commander disobeys himself.
+        // The stage already has the facts for two different generals. Here the commander disobeys
+        // his own order.
         properties::name::IC2 => {
             let given = t(violation.value(0)?);
             let obeyed = t(violation.value(1)?);

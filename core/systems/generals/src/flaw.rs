@@ -8,7 +8,7 @@ use quorumscope_engine::model::removable::RemovableRule;
 
 /// Only the orders of the last round count.
 pub const LAST_ROUND: &str = "last-round";
-/// One majority is taken over all orders, instead of recursively by path.
+/// A single majority is taken over all orders, instead of recursively by path.
 pub const ALL_AT_ONCE: &str = "all-at-once";
 /// Orders that arrived on different paths overwrite each other.
 pub const MIXED_PATHS: &str = "mixed-paths";

@@ -3,8 +3,8 @@
 use crate::path::Path;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 
-/// A `Claim::Reached`, which reports to the checkers a general's `stage` for this commander's
-/// order.
+/// Returns the claim that tells the checkers that a general has reached `stage` for this
+/// commander's order.
 pub(crate) const fn reached(stage: u8, commander: NodeId, votes: u32) -> Claim {
     Claim::Reached {
         stage,
@@ -13,7 +13,7 @@ pub(crate) const fn reached(stage: u8, commander: NodeId, votes: u32) -> Claim {
     }
 }
 
-/// The trace label of a round and relay path.
+/// Returns the trace label for a round and a relay path.
 pub(crate) const fn label(round: u32, path: Path) -> Label {
     Label {
         view: round,

@@ -1,7 +1,10 @@
 //! The Byzantine generals problem: agreement by oral messages, signed messages or phase king.
 //!
-//! All three run in synchronous rounds and are in `algorithms`. `path` is the relay path of an
-//! order.
+//! A commander sends an order to the other generals, his lieutenants. The loyal generals must agree
+//! on an order although up to m generals, possibly including the commander, are traitors.
+//!
+//! All three algorithms run in synchronous rounds. `node` drives the rounds, `algorithms` holds the
+//! algorithms, and `path` records which generals have relayed an order.
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/systems/generals.md`.
 //!
@@ -41,7 +44,7 @@ pub use spec::{Algorithm, SPEC, Settings, Tie, messages};
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of the Byzantine generals system, with its presets, charts and explanations.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

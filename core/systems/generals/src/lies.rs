@@ -1,4 +1,8 @@
-//! How a traitor falsifies orders without forging a loyal general's signature.
+//! Implements the lies of a traitor.
+//!
+//! A traitor runs the same code as a loyal general, and these functions replace the messages that
+//! he sends. An oral order can be changed freely. A signed order can be changed only if all of its
+//! signers are traitors, because a loyal general's signature cannot be forged.
 
 use super::General;
 use super::algorithms::signed::countersign;
@@ -6,8 +10,8 @@ use super::order::{Msg, Order, SignatureChain};
 use super::path::Path;
 use quorumscope_engine::model::protocol::NodeId;
 
-/// A dummy message for a traitor to falsify where a loyal general would send nothing. It is marked
-/// by an empty signature list, and is never sent unchanged.
+/// Returns a dummy message for a traitor to falsify where a loyal general would send nothing. An
+/// empty signature list marks the dummy, which is never sent unchanged.
 pub(super) fn placeholder(order: Order, round: u32, sender: NodeId) -> Msg {
     Msg {
         order,
@@ -23,7 +27,10 @@ fn is_placeholder(msg: &Msg) -> bool {
         .is_some_and(|signatures| signatures.is_empty())
 }
 
-/// The messages that a traitor sends instead of `msg`. Traitors share their signing keys.
+/// Returns the messages that a traitor sends to `to` instead of `msg`, for the lie called `name`.
+///
+/// The meaning of `bits` depends on the lie: random bits, a round, or a set of orders. The
+/// `accomplices` are the traitors, who share their signing keys.
 pub(super) fn lie(
     name: &str,
     msg: &Msg,
@@ -60,14 +67,15 @@ pub(super) fn lie(
     vec![with_order(order, msg, accomplices).unwrap_or_else(|| msg.clone())]
 }
 
-/// The message that a traitor sends instead of `msg` for the named choice.
+/// Returns `msg` with the order named `choice`, or `None` if that order is unknown, changes nothing
+/// or cannot be signed.
 pub(super) fn alternative(choice: &str, msg: &Msg, accomplices: &[&General]) -> Option<Msg> {
     let order = Order::named(choice)?;
     let other = (order != msg.order || is_placeholder(msg)).then_some(order)?;
     with_order(other, msg, accomplices)
 }
 
-/// The message with another order; `None` if that needs a loyal general's signature.
+/// Returns the message with another order, or `None` if that needs a loyal general's signature.
 fn with_order(order: Order, msg: &Msg, accomplices: &[&General]) -> Option<Msg> {
     if is_placeholder(msg) {
         return Some(Msg {

@@ -12,9 +12,9 @@ use std::rc::Rc;
 /// The two orders of the binary problem; [`order::Order`] has a third.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum BinaryOrder {
-    /// To attack.
+    /// The order to attack.
     Attack,
-    /// To retreat: also the default for a missing message [12].
+    /// The order to retreat, which is also the default for a missing message [12].
     Retreat,
 }
 
@@ -22,7 +22,7 @@ impl BinaryOrder {
     /// Both orders.
     pub const BOTH: [Self; 2] = [Self::Attack, Self::Retreat];
 
-    /// The opposite order.
+    /// Returns the opposite order.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {
@@ -31,13 +31,13 @@ impl BinaryOrder {
         }
     }
 
-    /// Its index in `BOTH`.
+    /// Returns the order's index in `BOTH`.
     #[must_use]
     pub const fn index(self) -> usize {
         self as usize
     }
 
-    /// Its display name.
+    /// Returns the order's display name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -79,7 +79,7 @@ pub type SignatureChain<O = BinaryOrder> = Rc<[Signed<SignedOrder<O>>]>;
 pub struct Msg<O = BinaryOrder> {
     /// The order.
     pub order: O,
-    /// The round for which it is meant.
+    /// The round for which the message is meant.
     pub round: u32,
     /// The relay path.
     pub path: Path,
@@ -114,7 +114,7 @@ where
         }
     }
 
-    /// Corruption flips an oral order; in a signed one it is detected.
+    /// Flips an oral order. Returns `None` for a signed order, whose corruption is detected.
     fn garbled(&self, _: u64) -> Option<Self> {
         let order = O::from(self.order.into().other());
         self.signatures.is_none().then(|| Self {

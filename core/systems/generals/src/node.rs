@@ -1,4 +1,11 @@
-//! The state machine of a node.
+//! The state machine of a general, which runs the synchronous rounds of all three algorithms.
+//!
+//! Each round lasts a fixed time. A general sends his messages when the round begins, and treats
+//! whatever has not arrived by its end as missing. After the last round he decides. What he sends
+//! and how he decides is left to the modules in `algorithms`.
+//!
+//! For interactive consistency, every general is the commander in turn, and the algorithm starts
+//! afresh for each commander.
 
 use crate::algorithms::oral::Tree;
 use crate::algorithms::phase_king::{PhaseKing, Step};
@@ -27,7 +34,7 @@ pub(crate) type Setup = Settings<Order>;
 /// A general's identity, membership and settings.
 pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Setup>>;
 
-/// A general.
+/// The state of one general, who may be the commander or a lieutenant.
 #[derive(Clone, Debug)]
 pub struct General {
     pub(crate) context: NodeContext,
@@ -53,7 +60,7 @@ pub(crate) enum AlgorithmState {
     King(Box<PhaseKing>),
 }
 
-/// Timers.
+/// The timers of a general.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
     /// A round is over [1].
@@ -102,7 +109,8 @@ impl Protocol for General {
         }
     }
 
-    /// A restarted general has lost round synchronization, and no longer participates.
+    /// Returns the general after a restart. He has lost track of the rounds, and no longer takes
+    /// part.
     fn rebooted(&self, kept: DiskState) -> Self {
         let fresh = Self::new(self.context.clone());
         Self {
@@ -146,7 +154,8 @@ impl Protocol for General {
         lies::alternative(choice, msg, accomplices)
     }
 
-    /// A traitor can propose a value although he has not received n − m matching ones [30].
+    /// Returns a placeholder when the general has no proposal to send, so that a traitor can
+    /// propose a value without having received n − m matching values [30].
     fn unsent(&self, input: Input<'_, Self>) -> Option<(To, Msg)> {
         let (Input::Timer(Timer::Close), AlgorithmState::King(phase_king)) = (input, &self.state)
         else {
@@ -177,7 +186,7 @@ impl AlgorithmState {
 }
 
 impl General {
-    /// The number of rounds needed to agree on one order.
+    /// Returns the number of rounds needed to agree on one order.
     pub(crate) fn rounds(&self) -> u32 {
         let settings = &self.context.settings;
         if self.context.flawed(flaw::KING_TOO_FEW) {
@@ -224,7 +233,7 @@ impl General {
         }
     }
 
-    /// As commander: sends the order to every lieutenant [10, 20].
+    /// Sends the commander's order to every lieutenant [10, 20].
     fn send_order(&self, out: &mut Out<Self>) {
         let order = self.context.settings.order_of(self.context.id());
         let signatures = match self.state {
@@ -241,6 +250,8 @@ impl General {
         });
     }
 
+    /// Handles a message: buffers it if early, drops it if late, and otherwise passes it to the
+    /// algorithm. Signed messages check their own deadline.
     pub(crate) fn receive(&mut self, from: AuthenticatedSender, msg: &Msg, out: &mut Out<Self>) {
         if self.round == 0 || msg.path.last() != Some(from.sender()) {
             return;
@@ -322,7 +333,7 @@ impl General {
         }
     }
 
-    /// The commander or king of this round, if his order has not arrived.
+    /// Returns the commander or king of this round, if his order is due but has not arrived.
     fn unheard_leader(&self) -> Option<NodeId> {
         let is_missing = match &self.state {
             AlgorithmState::King(phase_king) => {

@@ -1,4 +1,7 @@
-//! A general as observers see him: the orders he received, from whom, and his decision.
+//! Describes a general to observers: the orders that he received, from whom, and his decision.
+//!
+//! The charts and the stage read the algorithms' state from the `LogSlot`s built here. `slot` holds
+//! the number of a path or phase, and `digest` holds a count of votes.
 
 use super::algorithms::oral::Tree;
 use super::algorithms::phase_king;
@@ -12,7 +15,8 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::{t, text};
 
-/// Levels of the message tree that exceed this limit are omitted.
+/// The most cells that the message tree may have in a view. Levels that would exceed the limit are
+/// omitted.
 const MAX_CELLS: usize = 1200;
 
 impl General {
@@ -85,7 +89,7 @@ impl General {
     }
 }
 
-/// The received and the resolved order of each path, shortest paths first.
+/// Returns a cell for each path, shortest first, with the order received and the order resolved.
 fn tree_cells(tree: &Tree) -> Vec<LogSlot> {
     let mut cells = Vec::new();
     for (level, received) in tree.received.iter().enumerate() {
@@ -110,7 +114,7 @@ fn tree_cells(tree: &Tree) -> Vec<LogSlot> {
     cells
 }
 
-/// The received orders with their signatures.
+/// Returns a cell for each signed order received, with its signatures.
 fn seen(orders: &Orders) -> Vec<LogSlot> {
     let seen = Order::ALL.into_iter().zip(&orders.seen);
     let cell = |(order, signatures): (Order, &Option<super::order::SignatureChain>)| {
@@ -132,7 +136,8 @@ fn seen(orders: &Orders) -> Vec<LogSlot> {
     seen.filter_map(cell).collect()
 }
 
-/// The result of a phase.
+/// Returns the cell for the result of a phase. `number` counts from 0, and `age` is set if the
+/// majority was strong.
 fn phase(phase: &phase_king::Phase, number: u64, membership: &Membership) -> LogSlot {
     LogSlot {
         slot: number + 1,

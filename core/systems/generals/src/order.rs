@@ -10,11 +10,12 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Order {
-    /// To attack.
+    /// The order to attack.
     Attack,
-    /// To retreat: the default, where nothing came or no order has a majority [12].
+    /// The order to retreat. This is the default when nothing arrived or no order has a majority
+    /// [12].
     Retreat,
-    /// To hold the position; it occurs only where a scenario names it.
+    /// The order to hold the position, which occurs only where a scenario names it.
     Hold,
 }
 
@@ -26,7 +27,7 @@ impl Order {
     /// All orders.
     pub(super) const ALL: [Self; 3] = [Self::Attack, Self::Retreat, Self::Hold];
 
-    /// The order that a lie or corruption turns it into.
+    /// Returns the order into which a lie or corruption turns this order.
     pub(super) const fn other(self) -> message::BinaryOrder {
         match self {
             Self::Attack => message::BinaryOrder::Retreat,
@@ -34,12 +35,12 @@ impl Order {
         }
     }
 
-    /// Its index in `ALL`.
+    /// Returns the order's index in `ALL`.
     pub(super) const fn index(self) -> usize {
         self as usize
     }
 
-    /// The kind of the messages that carry this order.
+    /// Returns the kind of the messages that carry this order.
     pub(super) const fn kind(self) -> u8 {
         match self {
             Self::Attack => kinds::index::ATTACK,
@@ -48,7 +49,7 @@ impl Order {
         }
     }
 
-    /// The index in `Spec::stages` for a general who starts with this order.
+    /// Returns the index in `Spec::stages` for a general who starts with this order.
     pub(super) const fn initial_stage(self) -> u8 {
         match self {
             Self::Attack => stages::BEGINS_WITH_ATTACK,
@@ -57,7 +58,7 @@ impl Order {
         }
     }
 
-    /// The index in `Spec::stages` for a general who has decided on this order.
+    /// Returns the index in `Spec::stages` for a general who has decided on this order.
     pub(super) const fn decided_stage(self) -> u8 {
         match self {
             Self::Attack => stages::OBEYS_ATTACK,
@@ -66,7 +67,7 @@ impl Order {
         }
     }
 
-    /// Its name on screen and in reports.
+    /// Returns the order's name on screen and in reports.
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Attack => text!("ATTACK"),

@@ -1,4 +1,9 @@
-//! Why the generals agreed or did not: the votes that two loyal generals counted.
+//! Explains the outcome of a run: why the loyal generals agreed, or why they did not.
+//!
+//! The engine calls the functions of [`EXPLAINER`] to build its report. The main evidence is a
+//! table of the votes that two loyal generals counted, which `count` reads from a replay. If a
+//! property was violated, the table shows the general who decided wrongly beside another. If all
+//! properties held, a sentence also says why the algorithm led the generals to the same order.
 
 mod count;
 
@@ -20,6 +25,7 @@ use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::World;
 
+/// The functions with which the engine explains a run of the generals.
 pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
     task: &[
@@ -36,14 +42,15 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     ..Explainer::PLAIN
 };
 
-/// A round must outlast one message.
+/// The timeouts of this system. A round must outlast one message delay.
 pub(crate) const TIMEOUTS: &[Timeout] = &[Timeout::new(settings::ROUND_MS.name, 1)];
 
 fn generals(world: &dyn World) -> &[General] {
     world.node_states().unwrap_or_default()
 }
 
-/// The commander, if the first round of oral messages has ended without his order.
+/// Returns the commander if the lieutenant `node` has no oral order from him. Meant for the end of
+/// the first round, and only for runs with a single commander.
 pub(crate) fn unheard_commander(world: &dyn World, node: NodeId) -> Option<NodeId> {
     let general = generals(world).get(node.index())?;
     let AlgorithmState::Oral(tree) = &general.state else {
@@ -54,7 +61,7 @@ pub(crate) fn unheard_commander(world: &dyn World, node: NodeId) -> Option<NodeI
     (is_lieutenant && tree.received.first()?.first()?.is_none()).then_some(general.commander)
 }
 
-/// How many decisions a general makes in a whole run.
+/// Returns how many decisions a general makes in a whole run.
 fn decisions_due(world: &dyn World, general: &General) -> usize {
     match general.state {
         _ if general.context.settings.interactive_consistency => world.nodes() - 1,
@@ -63,7 +70,7 @@ fn decisions_due(world: &dyn World, general: &General) -> usize {
     }
 }
 
-/// The loyal generals who take part and have a decision left to make.
+/// Returns the loyal generals who take part and still have a decision to make.
 fn waiting(world: &dyn World) -> Vec<NodeId> {
     let is_undecided = |general: &&General| {
         general.round > 0 && general.decisions.len() < decisions_due(world, general)
@@ -71,10 +78,11 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
     let undecided = generals(world).iter().filter(is_undecided);
     let undecided = undecided.map(|general| general.context.id());
     undecided
-        .filter(|it| NodeCondition::of(world, *it).is_correct())
+        .filter(|node| NodeCondition::of(world, *node).is_correct())
         .collect()
 }
 
+/// Says in a sentence what the run has achieved so far.
 fn achieved(world: &dyn World) -> String {
     let has_stake = |general: &General| {
         world.node_status(general.context.id()).honest && decisions_due(world, general) > 0
@@ -89,6 +97,7 @@ fn achieved(world: &dyn World) -> String {
     }
 }
 
+/// Says which round the generals are in, or returns `None` if nobody is waiting to decide.
 fn awaited(world: &dyn World) -> Option<String> {
     let general = generals(world).get(waiting(world).first()?.index())?;
     Some(t!(
@@ -99,12 +108,14 @@ fn awaited(world: &dyn World) -> Option<String> {
     ))
 }
 
+/// Explains a violation by the votes of the general who decided wrongly, beside those of another
+/// loyal general. Late messages, if any, are given as the cause.
 async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
     let commander = Path::from_number(witness.sequence).first();
     let counts = count::read(world, commander.unwrap_or_default()).await;
     let wrong = counts.of(*witness.nodes.last()?)?;
     let named = witness.nodes.first().and_then(|node| counts.of(*node));
-    let named = named.filter(|it| it.general != wrong.general);
+    let named = named.filter(|count| count.general != wrong.general);
     let other = named.or_else(|| counts.partner(wrong));
     let shown = Vec::from_iter(other.into_iter().chain([wrong]));
     let table = table(world, &shown);
@@ -129,6 +140,7 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
     })
 }
 
+/// Explains a run in which the properties held: what the generals decided, and why they agree.
 async fn held(world: &dyn World) -> Option<Reason> {
     let settings = &generals(world).first()?.context.settings;
     if settings.interactive_consistency {
@@ -140,10 +152,10 @@ async fn held(world: &dyn World) -> Option<Reason> {
     let shown = Vec::from_iter([first].into_iter().chain(counts.partner(first)));
     let cause = why_they_agree(world, settings.algorithm, &counts, &shown, commander);
     let order = first.decision;
-    let is_unanimous = counts.all.iter().all(|it| it.decision == order);
+    let is_unanimous = counts.all.iter().all(|count| count.decision == order);
     // The table shows two generals, but the result must not leave out the others.
     let reason = if is_unanimous {
-        let all = Vec::from_iter(counts.all.iter().map(|it| it.general));
+        let all = Vec::from_iter(counts.all.iter().map(|count| count.general));
         let fields = fields(world).nodes("who", &all).text("order", order.name());
         let fact = say("{Who} {who:obeys|obey} {order}.", &fields).text;
         Reason::new(fact, cause.into())
@@ -156,7 +168,8 @@ async fn held(world: &dyn World) -> Option<Reason> {
     })
 }
 
-/// The reason for interactive consistency, in which no single commander's votes tell the result.
+/// Explains a successful run of interactive consistency by the vector that all loyal generals hold.
+/// No single commander's votes would show that result.
 fn same_vector(world: &dyn World) -> Option<Reason> {
     let (who, vector) = vector::agreed(world)?;
     let fields = fields(world).nodes("who", &who).text("vector", vector);
@@ -170,7 +183,8 @@ fn same_vector(world: &dyn World) -> Option<Reason> {
     })
 }
 
-/// Names the loyal generals whose decisions do not count, if there are any.
+/// Returns a sentence that names the loyal generals whose decisions do not count, or an empty
+/// string if there are none.
 fn excused(world: &dyn World) -> String {
     let all = generals(world).iter().map(|general| general.context.id());
     let who = Vec::from_iter(
@@ -183,7 +197,8 @@ fn excused(world: &dyn World) -> String {
     say(template, &fields(world).nodes("who", &who)).text
 }
 
-/// The argument that fits the votes of this run; empty if none does.
+/// Returns the argument for agreement that fits the votes of this run, or an empty string if none
+/// fits.
 fn why_they_agree(
     world: &dyn World,
     algorithm: Algorithm,
@@ -193,17 +208,19 @@ fn why_they_agree(
 ) -> &'static str {
     let is_commander_loyal = !is_faulty(world, commander);
     let is_within_bound = crate::overview::bound(world.scenario()).holds;
-    let has_tie = counts.all.iter().any(|it| it.is_tied);
+    let has_tie = counts.all.iter().any(|count| count.is_tied);
     let all_take_default = generals(world)[0].context.settings.tie == Tie::Retreat
-        && counts.all.iter().all(|it| it.is_tied);
+        && counts.all.iter().all(|count| count.is_tied);
     let is_unanimous = |count: &Count| count.votes.iter().all(|vote| vote.1 == count.decision);
     let is_uncontested = !counts.is_mixed && counts.all.iter().all(is_unanimous);
-    let are_alike = shown.iter().all(|it| it.totals() == shown[0].totals());
+    let are_alike = shown
+        .iter()
+        .all(|count| count.totals() == shown[0].totals());
     match algorithm {
-        Algorithm::Sm if counts.all.iter().all(|it| it.votes.len() > 1) => t!(
+        Algorithm::Sm if counts.all.iter().all(|count| count.votes.len() > 1) => t!(
             "The commander signed two orders, and the relayed signatures showed that to every loyal lieutenant, so all take the default."
         ),
-        Algorithm::Sm if counts.all.iter().any(|it| it.votes.len() != 1) => "",
+        Algorithm::Sm if counts.all.iter().any(|count| count.votes.len() != 1) => "",
         Algorithm::Sm if !is_commander_loyal => t!(
             "Each loyal lieutenant relays a signed order that is new to him, so all hold the same one."
         ),
@@ -230,7 +247,7 @@ fn why_they_agree(
     }
 }
 
-/// What the generals decided and why, in a sentence.
+/// Says in a sentence what the `shown` generals decided, and on how many votes.
 fn decisions(world: &dyn World, shown: &[&Count]) -> String {
     let is_signed = matches!(generals(world)[0].state, AlgorithmState::Signed(_));
     let mut fields = fields(world);
@@ -250,6 +267,8 @@ fn decisions(world: &dyn World, shown: &[&Count]) -> String {
     say(template, &fields).text
 }
 
+/// Builds the table of votes, with a row for each `shown` general. A voter is marked if two rows
+/// have different orders from him.
 fn table(world: &dyn World, shown: &[&Count]) -> VoteCounts {
     let heading = match generals(world)[0].state {
         AlgorithmState::Oral(_) => t!("The order according to"),

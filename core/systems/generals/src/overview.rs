@@ -1,4 +1,8 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! Supplies the page's first screen for the generals: the experiments on offer, and the bound on
+//! the number of traitors.
+//!
+//! The submodules hold the written accounts, which explain a run in captioned steps, and the set-up
+//! that each attack needs.
 
 mod accounts;
 mod attacks;
@@ -16,6 +20,8 @@ use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_engine::{t, text};
 
+/// The experiments on offer. Each edits the scenario, and promises a condition that the new run
+/// meets.
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::edit(text!("Make the commander lie"), |scenario| {
         Some(ATTACKS.with_only_traitors(scenario, 1, "split"))
@@ -36,17 +42,22 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     }).promises("awaited > 0"),
 ];
 
-/// The most traitors for which an attack leaves m high enough.
+/// Returns the largest number of traitors, up to `most`, for which an attack can raise the setting
+/// m to match.
 fn most_configurable(scenario: &Scenario, most: u32) -> u32 {
     let plain = tolerance::lowered(scenario);
     let is_enough = |f: &u32| {
         let raised = tolerance::raised(&plain, *f as usize);
-        raised.is_ok_and(|it| settings(&it.settings, &it.membership).m >= *f)
+        raised.is_ok_and(|raised| settings(&raised.settings, &raised.membership).m >= *f)
     };
     (1..=most).take_while(is_enough).count() as u32
 }
 
-/// The algorithm's bound on traitors, unless a setting voids it.
+/// Returns the algorithm's bound on traitors, and whether the scenario stays within it.
+///
+/// Even with enough generals, the bound does not hold if m or the number of rounds does not suit
+/// the traitors, or if a message can take longer than a round. The description then gives the
+/// reason.
 pub(crate) fn bound(scenario: &Scenario) -> Bound {
     let settings = settings(&scenario.settings, &scenario.membership);
     let (factor, extra) = settings.algorithm.bound();

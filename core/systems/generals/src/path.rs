@@ -1,4 +1,9 @@
-//! The relay path of an order: the commander first, the latest sender last.
+//! The relay path of an order: the generals that it passed through, from the commander to the
+//! latest sender.
+//!
+//! A path is packed into one integer, so that it fits the sequence number of a trace label. Each
+//! general takes six bits, with the commander in the highest. IDs are stored plus one, so that zero
+//! can mean "no general".
 
 use quorumscope_engine::model::protocol::NodeId;
 use std::fmt;
@@ -16,7 +21,7 @@ pub(crate) const MAX_GENERALS: u16 = 40;
 pub struct Path(u64);
 
 impl Path {
-    /// The path of an order that comes directly from the commander.
+    /// Returns the path of an order that comes directly from the commander.
     #[must_use]
     pub const fn of(commander: NodeId) -> Self {
         Self(0).then(commander)
@@ -28,31 +33,31 @@ impl Path {
         Self(number)
     }
 
-    /// The path as a number.
+    /// Returns the path as a number, for a trace label.
     #[must_use]
     pub const fn number(self) -> u64 {
         self.0
     }
 
-    /// This path extended by one general.
+    /// Returns this path extended by one general.
     #[must_use]
     pub const fn then(self, next: NodeId) -> Self {
         Self(self.0 << BITS | (next.0 as u64 + 1))
     }
 
-    /// The number of generals on the path.
+    /// Returns the number of generals on the path.
     #[must_use]
     pub const fn len(self) -> usize {
         (u64::BITS - self.0.leading_zeros()).div_ceil(BITS) as usize
     }
 
-    /// Whether the path has no generals.
+    /// Returns whether the path has no generals.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// The generals on the path, the commander first.
+    /// Returns the generals on the path, the commander first.
     pub fn names(self) -> impl Iterator<Item = NodeId> + Clone {
         let name = move |place: usize| (self.0 >> (place as u32 * BITS) & ((1 << BITS) - 1)) as u16;
         (0..self.len())
@@ -60,19 +65,19 @@ impl Path {
             .map(move |place| NodeId(name(place).saturating_sub(1)))
     }
 
-    /// The commander.
+    /// Returns the commander, or `None` for an empty path.
     #[must_use]
     pub fn first(self) -> Option<NodeId> {
         self.names().next()
     }
 
-    /// The latest sender.
+    /// Returns the latest sender, or `None` for an empty path.
     #[must_use]
     pub fn last(self) -> Option<NodeId> {
         self.names().last()
     }
 
-    /// Whether this general is on the path.
+    /// Returns whether this general is on the path.
     #[must_use]
     pub fn has(self, node: NodeId) -> bool {
         self.names().any(|name| name == node)

@@ -22,7 +22,7 @@ pub(crate) use settings::is_signed;
 pub(super) use settings::read as settings;
 pub use settings::{Algorithm, Settings, Tie, messages};
 
-/// The Byzantine generals.
+/// The specification that the engine needs in order to run the Byzantine generals.
 pub const SPEC: &Spec = &Spec::bare::<General>("generals")
     .title("Byzantine generals")
     .description(
@@ -74,8 +74,8 @@ pub const SPEC: &Spec = &Spec::bare::<General>("generals")
     .schematic(Schematic::Arrows(schematic::build))
     .labels(LABELS);
 
-/// Measures the cost of OM(m) with the largest tolerable m. It stops at ten generals, since the
-/// next m takes over 100,000 messages.
+/// Describes how to measure the cost of one decision, using OM(m) with the largest tolerable m. The
+/// measurement stops at ten generals, since the next m takes over 100,000 messages.
 const DECISION: Decision = Decision {
     run: |nodes, decides| {
         let m = (nodes - 1) / 3;
@@ -108,6 +108,7 @@ const SENTENCES: Sentences = Sentences {
     ..Sentences::PLAIN
 };
 
+/// The messages that a traitor can be told to send in place of the genuine one.
 const CHOICES: &[Choice] = &[
     Choice {
         name: "genuine",
@@ -127,7 +128,7 @@ const CHOICES: &[Choice] = &[
     },
 ];
 
-/// How sentences word the arguments of its Byzantine behaviours.
+/// The phrases with which sentences describe the arguments of the traitors' behaviours.
 pub(crate) const PHRASES: &[(&str, &str)] = &[
     ("attack", text!("ATTACK for {value}")),
     ("retreat", text!("RETREAT for {value}")),

@@ -1,4 +1,8 @@
-//! How the generals appear on the stage: what each heard from whom, and what he decides.
+//! Describes the generals for the stage: what each heard from whom, and what he decides.
+//!
+//! This module supplies the arrangement of the nodes, the headline and the labels of messages. A
+//! general is drawn either as a card (`cards`) or as a round node (`rings`), and both take his
+//! received orders from `received`.
 
 mod cards;
 pub(crate) mod conclusion;
@@ -37,7 +41,8 @@ pub(super) const STAGING: Staging<General> = Staging {
     ..Staging::DEFAULT
 };
 
-/// A value is the index of an order in [`Order::ALL`].
+/// Tells the stage which value a message carries. A value is the index of an order in
+/// [`Order::ALL`].
 pub(crate) const VALUES: Values = Values {
     stated: |_, kind, _| {
         let order = Order::ALL.into_iter().find(|order| order.kind() == kind)?;
@@ -71,20 +76,21 @@ fn is_loyal(run: &Run<'_>, node: NodeId) -> bool {
     faulty::is_bound(run.world, node)
 }
 
-/// The name of an order, or its initial for short.
+/// Returns the name of an order, with its initial as the short form.
 fn named(order: Order) -> Text {
     let name = t(order.name());
     Text::from(name).or(name.chars().take(1).collect::<String>())
 }
 
-/// What one of the two generals of a violation ordered or decided.
+/// Describes what one of the two generals in a violation ordered or decided. `index` selects the
+/// general in the witness.
 fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDecision> {
     let value = Order::named(&witness.values[index])?;
     let order = t(value.name());
     // A witness of validity names the commander first.
     let mut validity =
         (world.properties().iter()).filter(|status| status.promise.name == properties::IC2.name);
-    let text = if index == 0 && validity.any(|it| it.witnesses.contains(witness)) {
+    let text = if index == 0 && validity.any(|status| status.witnesses.contains(witness)) {
         t!("orders {order}", order)
     } else {
         t!("decides {order}", order)
@@ -101,6 +107,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     Arrangement::new(Flow::Ring, vec![vec![generals]])
 }
 
+/// Builds the headline: the algorithm, the round, and the loyal decision or the current commander.
 fn headline(run: &Run<'_>) -> Headline {
     let settings = settings(run);
     let (title, short) = match settings.algorithm {
@@ -130,7 +137,8 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// What the loyal generals have decided so far; red if they disagree or disobey a loyal commander.
+/// Returns what the loyal generals have decided so far. The text is red if they disagree or disobey
+/// a loyal commander.
 fn loyal_decision(run: &Run<'_>) -> Text {
     let mut decided = None;
     for (node, general) in (0..).map(NodeId).zip(run.nodes) {
@@ -147,13 +155,14 @@ fn loyal_decision(run: &Run<'_>) -> Text {
     )
 }
 
-/// Whether this decision goes against the order of a correct commander.
+/// Returns whether deciding on `order` goes against the order of a correct commander.
 fn disobeys(run: &Run<'_>, commander: NodeId, order: Order) -> bool {
     let settings = settings(run);
     let commands = settings.interactive_consistency || settings.initial_attackers.is_none();
     commands && !faulty::is_faulty(run.world, commander) && order != settings.order_of(commander)
 }
 
+/// Labels a message in flight with its order and, where there is room, its path or purpose.
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     let settings = settings(run);
     let order = t(msg.order.name());

@@ -1,7 +1,13 @@
-//! OM(m), oral messages: lieutenants relay every order, then take recursive majorities [10-12].
+//! OM(m), the oral messages algorithm: lieutenants relay every order, then take recursive
+//! majorities [10-12].
 //!
-//! A lieutenant stores each order under its relay path. Paths of one length are numbered in order,
-//! so the extensions of a path are adjacent.
+//! A lieutenant stores each order in a tree, under its relay path: the list of generals that the
+//! order passed through. After the last round, he resolves the tree from the leaves up. The value
+//! of a path is the majority of the order received on that path and the values of its children. The
+//! value of the root is his decision.
+//!
+//! Each level of the tree is a flat vector. Paths of one length are numbered in order, so the
+//! children of a path are adjacent in the next level.
 
 use crate::flaw;
 use crate::order::{Msg, Order};
@@ -17,7 +23,8 @@ pub(crate) struct Tree {
     generals: u16,
     me: NodeId,
     commander: NodeId,
-    /// Indexed by path length minus one, then by `index_of` the path.
+    /// The order received on each path, indexed by the path's length minus one, and then by
+    /// `index_of`.
     pub(crate) received: Vec<Vec<Option<Order>>>,
     /// The recursive majorities, indexed like `received` and filled from the leaves up.
     pub(crate) resolved: Vec<Vec<Majority>>,
@@ -26,14 +33,14 @@ pub(crate) struct Tree {
 /// The resolved value of a path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Majority {
-    /// The order.
+    /// The order that won the majority, or the tie-break.
     pub order: Order,
-    /// The votes for it, and the total.
+    /// The number of votes for the order, and the total number of votes.
     pub votes: (u16, u16),
 }
 
 impl Tree {
-    /// An empty tree for `rounds` rounds.
+    /// Creates an empty tree with one level for each of the `rounds` rounds.
     pub(crate) fn new(context: &NodeContext, commander: NodeId, rounds: u32) -> Self {
         let mut tree = Self {
             generals: context.membership.total(),
@@ -55,12 +62,13 @@ impl Tree {
         tree
     }
 
-    /// The number of children of a path of this length.
+    /// Returns the number of children of a path of this length.
     pub(crate) fn fan_out(&self, length: usize) -> usize {
         usize::from(self.generals).saturating_sub(length + 1)
     }
 
-    /// All relay paths of this length that can reach this general, in order.
+    /// Returns all relay paths of this length that can reach this general, in the order of their
+    /// indices.
     pub(crate) fn paths(&self, length: usize) -> Vec<Path> {
         let mut paths = vec![Path::of(self.commander)];
         for _ in 1..length {
@@ -76,7 +84,7 @@ impl Tree {
         paths
     }
 
-    /// The index of a path within its level; `None` if it is not in this tree.
+    /// Returns the index of a path within its level, or `None` if the path is not in this tree.
     fn index_of(&self, path: Path) -> Option<usize> {
         let mut names = path.names();
         if names.next() != Some(self.commander) || path.has(self.me) {
@@ -84,7 +92,8 @@ impl Tree {
         }
         let mut place = 0;
         for (passed, name) in names.enumerate() {
-            // Skip lower IDs that cannot occur here: those already on the path, and his own.
+            // Skip the lower IDs that cannot occur here: those already on the path, and this
+            // general's own.
             let before = path.names().take(passed + 1).chain([self.me]);
             let gone = before.filter(|other| *other < name).count();
             let next = usize::from(name.0).checked_sub(gone)?;
@@ -174,7 +183,7 @@ impl Tree {
         level == 0
     }
 
-    /// The value of the root, once it is resolved.
+    /// Returns the value of the root, or `None` until the tree is resolved.
     pub(crate) fn decision(&self) -> Option<Majority> {
         self.resolved.first()?.first().copied()
     }
@@ -198,7 +207,8 @@ impl Tree {
     }
 }
 
-/// The strict majority, or else the tie-break value [12].
+/// Returns the order that has a strict majority. If no order has, the setting `tie` selects RETREAT
+/// or `own`, the order that the general received directly [12].
 fn majority(orders: impl Iterator<Item = Order>, own: Order, context: &NodeContext) -> Majority {
     let mut counts = [0; Order::ALL.len()];
     orders.for_each(|order| counts[order.index()] += 1);

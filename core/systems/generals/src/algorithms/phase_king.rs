@@ -1,4 +1,9 @@
-//! Phase king: fewer messages than OM(m), in more rounds [30, 31].
+//! The phase king algorithm, which needs fewer messages than OM(m), but more rounds [30, 31].
+//!
+//! The algorithm runs m + 1 phases, each with a different general as king, so at least one king is
+//! loyal. In a phase, all generals exchange their values. A general who sees a strong majority
+//! keeps that value, and the others adopt the king's. `King2` has two rounds per phase, and `King3`
+//! adds a round of proposals between them.
 
 use crate::order::{Msg, Order};
 use crate::path::Path;
@@ -9,11 +14,11 @@ use quorumscope_engine::skipped;
 /// A general's state in the phase king algorithm.
 #[derive(Clone, Debug)]
 pub(crate) struct PhaseKing {
-    /// His current preference.
+    /// The order that the general currently prefers.
     pub(crate) value: Order,
     /// Whether `value` has enough support for him to ignore the king.
     pub(crate) strong_majority: bool,
-    /// His proposal for the next round, in the three-round variant.
+    /// The value that the general will propose in the next round, in the three-round variant.
     proposal: Option<Order>,
     /// The senders of each value in this round.
     received: [Voters; Order::ALL.len()],
@@ -24,7 +29,7 @@ pub(crate) struct PhaseKing {
 /// The result of a phase for one general.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Phase {
-    /// His preference after the phase.
+    /// The order that the general prefers after the phase.
     pub value: Order,
     /// The votes for his value before the king's round, including his own.
     pub count: u32,
@@ -45,8 +50,10 @@ pub(crate) enum Step {
     King,
 }
 
-/// The step of a round, and the king of its phase.
+/// Returns the step that `round` performs, and the king of its phase. Rounds count from 1.
 pub(crate) fn step(settings: &Setup, round: u32) -> (Step, NodeId) {
+    // Unless the generals start with values of their own, the commander's order takes up the first
+    // round.
     let ordered = u32::from(settings.initial_attackers.is_none());
     let Some(since) = (round - 1).checked_sub(ordered) else {
         return (Step::Order, NodeId(0));
@@ -73,7 +80,7 @@ impl PhaseKing {
         }
     }
 
-    /// Only the first value from each sender counts.
+    /// Records a value for the current round. Only the first value from each sender counts.
     pub(crate) fn receive(&mut self, from: AuthenticatedSender, order: Order) {
         if !self
             .received
@@ -84,13 +91,13 @@ impl PhaseKing {
         }
     }
 
-    /// The value received from `sender` in this round.
+    /// Returns the value received from `sender` in this round, if any.
     pub(crate) fn received_from(&self, sender: NodeId) -> Option<Order> {
         let mut orders = Order::ALL.into_iter();
         orders.find(|order| self.received[order.index()].contains(sender))
     }
 
-    /// Broadcasts his message for this round, if he has one.
+    /// Starts a round, and broadcasts the general's message for that round if he has one.
     pub(crate) fn begin_round(
         &mut self,
         round: u32,
@@ -110,7 +117,7 @@ impl PhaseKing {
         if step == Step::Proposals {
             out.record_rule(rules::PROPOSE, label(round, Path::default()));
         }
-        // His own vote counts too.
+        // The general counts his own vote too.
         self.receive(context.sender(), order);
         let msg = Msg {
             order,
@@ -121,7 +128,7 @@ impl PhaseKing {
         out.multicast(msg);
     }
 
-    /// Updates his value from the messages of this round.
+    /// Ends a round, and updates the general's value from the messages received in it.
     pub(crate) fn end_round(&mut self, round: u32, context: &NodeContext, out: &mut Out<General>) {
         let (step, king) = step(&context.settings, round);
         let n = u32::from(context.membership.total());
@@ -142,7 +149,8 @@ impl PhaseKing {
             (Step::King, _) if king == context.id() => {}
             (Step::Order, _) => self.value = king_value.unwrap_or(Order::Retreat),
             (Step::Values, Algorithm::King2) => {
-                // The majority value, or else the default. It is strong above n / 2 + f votes.
+                // Take the majority value, or else the default. A majority is strong above n / 2 +
+                // f votes.
                 self.value = if 2 * count > n {
                     plurality
                 } else {
@@ -191,7 +199,7 @@ impl PhaseKing {
         });
     }
 
-    /// Without a strong majority, he adopts the king's value.
+    /// Replaces the general's value by the king's. Called when the general has no strong majority.
     fn adopt_king_value(&mut self, king_value: Order, round: u32, out: &mut Out<General>) {
         out.record_rule(rules::OBEY_KING, label(round, Path::default()));
         self.value = king_value;

@@ -1,4 +1,9 @@
-//! SM(m), signed messages: an order is valid with the signatures of all who relayed it [20-22].
+//! SM(m), the signed messages algorithm [20-22].
+//!
+//! An order is valid only with the signatures of the commander and of everyone who relayed it. A
+//! lieutenant collects the valid orders, and signs and relays each new order that has at most m
+//! signatures. In the end he obeys the only order that he has seen, or else retreats. Two different
+//! signed orders prove that the commander is a traitor.
 
 use crate::order::{Msg, Order, SignatureChain, SignedOrder};
 use crate::path::Path;
@@ -33,6 +38,7 @@ impl Orders {
         if path.first() != Some(commander) || path.has(context.id()) {
             return;
         }
+        // An order with k signatures is accepted only until the end of round k.
         if path.len() < round as usize
             && !skips!(
                 context,
@@ -85,7 +91,8 @@ impl Orders {
         }
     }
 
-    /// choice(V) and the size of V: the only order, or RETREAT if there are none or several [22].
+    /// Returns the paper's choice(V) and the size of V. The choice is the only order received, or
+    /// RETREAT if there are none or several [22].
     pub(crate) fn choice(&self) -> (Order, u32) {
         let seen = self.seen.iter().flatten().count() as u32;
         let one = Order::ALL
@@ -107,7 +114,10 @@ pub(crate) fn countersign(
     signatures.iter().cloned().chain([own]).collect()
 }
 
-/// The signers, if they are distinct and each signed this order and the path up to himself.
+/// Verifies a signature chain, and returns its signers as a path.
+///
+/// Returns `None` unless the chain has at least one signer, the signers are distinct, and each
+/// signed this order and the path up to himself.
 fn verify_chain(order: Order, signatures: &SignatureChain) -> Option<Path> {
     let mut path = Path::default();
     for signature in signatures.iter() {

@@ -1,4 +1,5 @@
-//! Message complexity against the number of traitors: measured in runs, beside the formulas.
+//! The chart of message complexity against the number of traitors tolerated. For each algorithm, it
+//! shows the messages counted in real runs beside the formula's prediction.
 
 use super::key;
 use crate::spec::{self, Algorithm, messages, settings};
@@ -25,7 +26,7 @@ pub(super) const GROWTH: Chart = Chart::new(
 .title("Message complexity")
 .question("How many messages does each additional traitor cost?");
 
-/// With more traitors, OM(m) would take over 100,000 messages.
+/// The largest m in the chart. With more traitors, OM(m) would take over 100,000 messages.
 const MAX_TRAITORS: u16 = 3;
 const ALGORITHMS: [(Algorithm, &str, &str, Look); 3] = [
     (Algorithm::Om, "om", "OM", Look::Bad),
@@ -33,7 +34,7 @@ const ALGORITHMS: [(Algorithm, &str, &str, Look); 3] = [
     (Algorithm::King3, "king3", text!("phase king"), Look::Second),
 ];
 
-/// For each algorithm and m, a run of 3m + 1 loyal generals.
+/// Returns the scenarios to measure: for each algorithm and each m, a run of 3m + 1 loyal generals.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
     let run = |name: &'static str, m: u16| {
         let spec: &Spec = scenario.spec;
@@ -51,6 +52,8 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
     valid(all).collect()
 }
 
+/// Draws a measured and a predicted curve for each algorithm. `measured` holds the messages sent in
+/// each of the `runs`.
 fn plot(_: &Scenario, runs: &[Scenario], measured: &[f64]) -> Plot {
     let mut curves = Vec::new();
     for (algorithm, _, name, look) in ALGORITHMS {

@@ -1,4 +1,7 @@
-//! The orders that each general received; with three generals, also the indistinguishable scenario.
+//! The chart "Orders received": a matrix of the orders that each general received.
+//!
+//! With oral messages and three generals, an extra row shows what lieutenant 1 would receive if the
+//! other general were the traitor. Equal rows show that he cannot tell who is lying.
 
 use super::{decision_of, key, state};
 use crate::path::Path;
@@ -36,7 +39,7 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// One general's row: the commander's order as received from each sender.
+/// Returns the row of `node`: the commander's order as received from each of the `senders`.
 fn received(world: &dyn World, node: NodeId, senders: &[NodeId]) -> Vec<Option<u8>> {
     let log = world.details(node).log;
     let commander = world.summary(node).leader.unwrap_or_default();
@@ -53,6 +56,7 @@ fn received(world: &dyn World, node: NodeId, senders: &[NodeId]) -> Vec<Option<u
     senders.iter().map(by).collect()
 }
 
+/// Draws the matrix for oral messages, with a row per lieutenant and a column per sender.
 fn oral_plot(world: &dyn World) -> Plot {
     let membership = world.scenario().membership;
     let all: Vec<NodeId> = (0..membership.total()).map(NodeId).collect();
@@ -113,7 +117,7 @@ fn oral_plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The loyal generals' decisions so far, in a sentence.
+/// Summarises the loyal generals' decisions so far in a sentence.
 fn summary(world: &dyn World) -> String {
     let all = (0..world.scenario().membership.total()).map(NodeId);
     let loyal = all.filter(|node| world.node_status(*node).honest);
@@ -167,7 +171,8 @@ fn indistinguishable_run(world: &dyn World) -> Option<Box<dyn World>> {
     Some(other)
 }
 
-/// A matrix with a row per general, and a column per distinct `name` among their log cells.
+/// Draws a matrix with a row per general, and a column per distinct `name` among their log cells.
+/// `what` says what the columns stand for.
 fn matrix_plot(
     world: &dyn World,
     what: &'static str,

@@ -1,4 +1,8 @@
-//! The message tree: a general's orders by relay path, with majorities taken from the leaves up.
+//! The chart "Message tree", which shows how one general reaches his decision.
+//!
+//! With oral messages, the chart shows his orders by relay path, with the majorities taken from the
+//! leaves up. With signed messages it shows each order's signatures, and with phase king the result
+//! of each phase. The data comes from the log cells that `node_view` builds.
 
 use super::{NOTHING, decision_of, key, state};
 use crate::order::Order;
@@ -28,6 +32,7 @@ const STATES: &[Key] = &[
     key("sent by a traitor", Look::Bad),
 ];
 
+/// Draws the tree of the picked general, or by default of the first general who has a tree.
 fn plot(world: &dyn World, pick: Pick) -> Plot {
     let scenario = world.scenario();
     let settings = spec::settings(&scenario.settings, &scenario.membership);
@@ -71,6 +76,7 @@ fn caption(world: &dyn World, node: NodeId, log: &[LogSlot], algorithm: Algorith
     let Some(order) = decision_of(world, node) else {
         return t!("The messages that {name} has received so far.", name);
     };
+    // In a cell of the oral tree, `digest` holds the winning votes and `round` the total.
     let (votes, of) = log.first().map_or((0, 0), |cell| {
         (cell.digest.unwrap_or(0), u64::from(cell.round))
     });
@@ -124,13 +130,14 @@ fn caption(world: &dyn World, node: NodeId, log: &[LogSlot], algorithm: Algorith
     }
 }
 
-/// An order in words, and as a letter.
+/// Returns the translated name of an order, and its first letter.
 fn order_labels(order: &str) -> (String, String) {
     let order = t(order);
     (order.into(), order.chars().take(1).collect())
 }
 
-/// A row for each path length, with children below their parent.
+/// Builds the tree for oral messages: a row for each path length, with children below their parent.
+/// `reveal` marks the messages that traitors sent.
 fn oral_rows(world: &dyn World, log: &[LogSlot], reveal: bool) -> Vec<Vec<Vertex>> {
     let membership = &world.scenario().membership;
     let mut rows: Vec<Vec<Vertex>> = Vec::new();
@@ -187,7 +194,8 @@ fn oral_rows(world: &dyn World, log: &[LogSlot], reveal: bool) -> Vec<Vec<Vertex
     rows
 }
 
-/// Each received order above its signatures, the commander's first.
+/// Builds the tree for signed messages: each received order above its signatures, the commander's
+/// first.
 fn signed_rows(world: &dyn World, log: &[LogSlot]) -> Vec<Vec<Vertex>> {
     let membership = &world.scenario().membership;
     let wide = 1.0 / log.len().max(1) as f64;
@@ -232,7 +240,7 @@ fn signed_rows(world: &dyn World, log: &[LogSlot]) -> Vec<Vec<Vertex>> {
     rows
 }
 
-/// One row per phase of the phase king algorithm.
+/// Builds one row for each phase of the phase king algorithm.
 fn phase_rows(log: &[LogSlot], membership: &Membership) -> Vec<Vec<Vertex>> {
     let phase = |cell: &LogSlot| {
         let order = cell.value.clone().unwrap_or_default();

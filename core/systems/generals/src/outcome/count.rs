@@ -1,4 +1,7 @@
-//! The votes from which each loyal general made his decision, read from a replay.
+//! Recovers the votes from which each loyal general made his decision.
+//!
+//! A general discards his votes when the next phase or commander begins, so the final state is not
+//! enough. This module replays the run, and records the votes as the general counts them.
 
 use crate::algorithms::oral::Tree;
 use crate::algorithms::phase_king::{Step, step};
@@ -11,14 +14,14 @@ use quorumscope_engine::replay::{replay, until};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
-/// Each vote: who it is attributed to, and its order.
+/// A list of votes, each with the general to whom it is attributed and its order.
 type Votes = Vec<(NodeId, Order)>;
 
-/// One general's decision on one commander's order.
+/// A general's decision on one commander's order, with the votes that he counted.
 #[derive(Clone, Debug)]
 pub(super) struct Count {
     pub(super) general: NodeId,
-    /// In ascending order of the voters. A missing oral message counts as RETREAT [10].
+    /// The votes, sorted by voter. A missing oral message counts as RETREAT [10].
     pub(super) votes: Votes,
     pub(super) decision: Order,
     /// Whether no order had a majority of the oral messages [12].
@@ -26,7 +29,7 @@ pub(super) struct Count {
 }
 
 impl Count {
-    /// How many votes each order has.
+    /// Returns the number of votes for each order, indexed like `Order::ALL`.
     pub(super) fn totals(&self) -> [usize; 3] {
         Order::ALL.map(|order| self.voters_for(order).len())
     }
@@ -43,27 +46,34 @@ pub(super) struct Counts {
     pub(super) all: Vec<Count>,
     /// How many messages loyal generals ignored because they came late.
     pub(super) late: u64,
-    /// Whether loyal generals received different orders. A count holds only the last phase or level.
+    /// Whether loyal generals received different orders at any time. A `Count` cannot show this,
+    /// because it holds only the last phase or level.
     pub(super) is_mixed: bool,
 }
 
 impl Counts {
     pub(super) fn of(&self, general: NodeId) -> Option<&Count> {
-        self.all.iter().find(|it| it.general == general)
+        self.all.iter().find(|count| count.general == general)
     }
 
-    /// Another general to show beside this one: if possible, one who counted other votes.
+    /// Picks another general's count to show beside `count`. Prefers one with different totals, and
+    /// then one in which some voter said something else.
     pub(super) fn partner(&self, count: &Count) -> Option<&Count> {
-        let mut others = self.all.iter().filter(|it| it.general != count.general);
-        let differing = others.clone().find(|it| it.totals() != count.totals());
-        let mut contradicted = others.clone().filter(|it| {
+        let mut others = self
+            .all
+            .iter()
+            .filter(|other| other.general != count.general);
+        let differing = others
+            .clone()
+            .find(|other| other.totals() != count.totals());
+        let mut contradicted = others.clone().filter(|other| {
             let opposes = |vote: &(NodeId, Order)| {
                 count
                     .votes
                     .iter()
                     .any(|own| own.0 == vote.0 && own.1 != vote.1)
             };
-            it.votes.iter().any(opposes)
+            other.votes.iter().any(opposes)
         });
         differing
             .or_else(|| contradicted.next())
@@ -71,6 +81,8 @@ impl Counts {
     }
 }
 
+/// Replays the run, and returns the votes and the decision of each loyal general on this
+/// commander's order.
 pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
     let mut votes: Vec<Votes> = vec![Vec::new(); world.nodes()];
     let mut decisions = vec![None; world.nodes()];
@@ -102,7 +114,7 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
     })
     .await;
     let is_oral = world.node_states::<General>().and_then(<[_]>::first);
-    let is_oral = is_oral.is_some_and(|it| matches!(it.state, AlgorithmState::Oral(_)));
+    let is_oral = is_oral.is_some_and(|general| matches!(general.state, AlgorithmState::Oral(_)));
     let count = |(general, (mut votes, decision)): (u16, (Votes, Option<Order>))| {
         let decision = decision?;
         votes.sort_unstable();
@@ -141,7 +153,8 @@ fn update(votes: &mut Votes, general: &General, event: &Event) {
     }
 }
 
-/// What the commander told him, and the resolved value of each other lieutenant's relay [11].
+/// Returns a lieutenant's votes in OM(m): what the commander told him, and the resolved value of
+/// each other lieutenant's relay [11].
 fn oral(tree: &Tree, commander: NodeId) -> Votes {
     let own = tree.received[0][0].unwrap_or(Order::Retreat);
     let relays = tree
@@ -152,7 +165,8 @@ fn oral(tree: &Tree, commander: NodeId) -> Votes {
     relays.chain([(commander, own)]).collect()
 }
 
-/// Each order that has arrived, attributed to its last signer.
+/// Returns a lieutenant's votes in SM(m): each order that has arrived, attributed to its last
+/// signer.
 fn signed(orders: &Orders) -> Votes {
     let seen = Order::ALL.into_iter().zip(&orders.seen);
     seen.filter_map(|(order, chain)| Some((chain.as_ref()?.last()?.by(), order)))

@@ -1,4 +1,9 @@
-//! The account of one lying lieutenant.
+//! The written accounts of a run with one lying lieutenant. An account explains a whole run in a
+//! few captioned steps.
+//!
+//! The steps show the commander's order, the relays and the lie. The conclusion depends on the
+//! number of generals: among three, a loyal lieutenant cannot tell who lies, while among four the
+//! lie is outvoted.
 
 use crate::General;
 use crate::spec::{Algorithm, settings};
@@ -24,6 +29,7 @@ pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
     super::twins::WHO_LIES,
 ];
 
+/// The opening steps: the commander orders, the lieutenants relay, and the traitor lies.
 const RELAYS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Start, |StepContext { world, at, .. }| {
         let orders = arrows(world, |arrow| arrow.transit.from == COMMANDER);
@@ -66,7 +72,7 @@ fn delivers_lie(event: &Event, _: &dyn World) -> bool {
     MessageArrow::of(event).is_some_and(|arrow| arrow.transit.forged)
 }
 
-/// The messages that pass a test, in the order of their arrival.
+/// Returns the messages that pass `test`, in the order of their arrival.
 fn arrows(world: &dyn World, test: fn(&MessageArrow) -> bool) -> Vec<MessageArrow> {
     let all = world.event_log().events.iter().filter_map(MessageArrow::of);
     all.filter(test).collect()
@@ -76,7 +82,7 @@ fn order_of(world: &dyn World, arrow: &MessageArrow) -> &'static str {
     world.kinds()[usize::from(arrow.transit.kind)].title
 }
 
-/// The same step, about these messages and the generals at their ends.
+/// Adds these messages, and the generals at their ends, to the subjects of a step.
 fn about(mut step: AccountStep, arrows: &[MessageArrow]) -> AccountStep {
     for MessageArrow { transit, .. } in arrows {
         step.messages.push(transit.message);
@@ -89,7 +95,8 @@ fn about(mut step: AccountStep, arrows: &[MessageArrow]) -> AccountStep {
     step
 }
 
-/// The only traitor of a run of OM(1) in which no message is late, if he has this behaviour.
+/// Returns the traitor if the run is OM(1), no message can be late, and the script's only action
+/// gives one general this behaviour.
 pub(super) fn only_traitor(world: &dyn World, behaviour: &str) -> Option<NodeId> {
     let scenario = world.scenario();
     let own = settings(&scenario.settings, &scenario.membership);
@@ -108,13 +115,14 @@ pub(super) fn only_traitor(world: &dyn World, behaviour: &str) -> Option<NodeId>
     (scenario.max_delay()? <= own.round).then_some(traitor)
 }
 
-/// The messages that reach a general.
+/// Returns the messages that reach a general.
 pub(super) fn heard_by(world: &dyn World, general: NodeId) -> impl Iterator<Item = MessageArrow> {
     let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     arrows.filter(move |arrow| arrow.lost.is_none() && arrow.transit.to == general)
 }
 
-/// What a loyal lieutenant hears in OM(1), and whether he obeys.
+/// Builds the concluding step: what a loyal lieutenant hears in OM(1), and whether he obeys.
+/// Returns `None` if the run does not fit either sentence.
 fn one_liar(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let traitor = only_traitor(world, "flip").filter(|node| *node != COMMANDER)?;

@@ -1,4 +1,8 @@
-//! The occasion that each traitor's behaviour needs in order to act.
+//! Declares what each attack needs in order to have a visible effect.
+//!
+//! A lie changes nothing in some scenarios: always sending ATTACK is harmless if the order is
+//! ATTACK anyway. An occasion adjusts the scenario so that the behaviour can act, and `needs` tells
+//! the user what an attack requires.
 
 use crate::spec::settings;
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
@@ -50,8 +54,8 @@ const OCCASIONS: &[Occasion] = &[
     Occasion {
         behaviours: &["sleeper"],
         description: text!("The traitors start to lie in the last round."),
-        argument: |it| {
-            let rounds = settings(&it.settings, &it.membership).rounds;
+        argument: |scenario| {
+            let rounds = settings(&scenario.settings, &scenario.membership).rounds;
             Some(("from_round", Value::Number(rounds.into())))
         },
         ..Occasion::NONE

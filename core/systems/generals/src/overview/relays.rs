@@ -1,10 +1,14 @@
-//! Tells a general's own order from one that he only passes on.
+//! Tells a general's own order from an order that he only relays.
+//!
+//! The message kinds use these tests to choose a caption. A lieutenant may relay what he heard, or
+//! the default in place of an order that never arrived.
 
 use crate::path::Path;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{Event, EventKind, event_index};
 
-/// The kind and the path of the order that an event relays.
+/// Returns the kind and the path of the order that an event relays, or `None` if the event is no
+/// relay.
 fn relayed(event: &Event) -> Option<(u8, Path)> {
     let EventKind::Sent { kind, label, .. } = event.kind else {
         return None;
@@ -13,12 +17,12 @@ fn relayed(event: &Event) -> Option<(u8, Path)> {
     (path.len() > 1).then_some((kind, path))
 }
 
-/// Whether these events all relay an order.
+/// Returns whether all of the `sent` events relay an order.
 pub(crate) fn are_relayed(_: &EventLog, sent: &[&Event]) -> bool {
     sent.iter().all(|event| relayed(event).is_some())
 }
 
-/// Whether each sender has received the first order that he relays here.
+/// Returns whether each sender had really received the first order that he relays in `sent`.
 pub(crate) fn were_heard(log: &EventLog, sent: &[&Event]) -> bool {
     let was_heard = |relay: &Event| {
         let Some((kind, path)) = relayed(relay) else {

@@ -1,4 +1,9 @@
-//! A lying lieutenant and a lying commander, who look the same to a loyal lieutenant.
+//! The account of two twin runs, which are shown side by side: in one a lieutenant lies, and in the
+//! other the commander.
+//!
+//! A loyal lieutenant cannot tell from his messages who the liar is. Among three generals he
+//! therefore disobeys a loyal commander in one of the runs. Among four, the majority is right in
+//! both.
 
 use super::accounts::{COMMANDER, heard_by, only_traitor};
 use crate::General;
@@ -13,6 +18,8 @@ use quorumscope_engine::{t, text};
 pub(super) const WHO_LIES: WrittenAccount =
     WrittenAccount::of_twins(["three-generals-liar", "three-generals-traitor"], who_lies);
 
+/// Builds the account from the run with the lying lieutenant (`relayed`) and the run with the lying
+/// commander (`split`). Returns `None` if the runs do not fit the account.
 fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     let liar = only_traitor(relayed, "flip").filter(|node| *node != COMMANDER)?;
     only_traitor(split, "split").filter(|node| *node == COMMANDER)?;
@@ -23,12 +30,12 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     let of = |sender| Some(heard.iter().find(|(from, _)| *from == sender)?.1);
     let order = of(COMMANDER)?;
     let second = of(liar)?;
-    // Among four generals, the odd order may reach him through another lieutenant.
+    // Among four generals, the odd order may reach the loyal lieutenant through another lieutenant.
     let misled = only_other(split, loyal, order).filter(|node| *node != COMMANDER)?;
     only_other(relayed, loyal, order)
         .filter(|_| membership.has_sizes_of(&split.scenario().membership))?;
     let choice = decision(relayed, loyal)?;
-    // The loyal lieutenants of each run all do as he does.
+    // The account holds only if all loyal lieutenants decide alike in both runs.
     let mut others = lieutenants().filter(|node| *node != liar);
     let is_common = others.all(|node| decision(relayed, node) == Some(choice))
         && lieutenants().all(|node| decision(split, node) == Some(choice));
@@ -82,14 +89,15 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     Some(Twins::new(lead, point, sides))
 }
 
-/// The orders that a general hears, each with its sender.
+/// Returns the orders that a general hears, each with its sender.
 fn orders(world: &dyn World, general: NodeId) -> Vec<(NodeId, &'static str)> {
     let title = |kind| world.kinds()[usize::from(kind)].title;
     let heard = heard_by(world, general).map(|arrow| arrow.transit);
     Vec::from_iter(heard.map(|message| (message.from, title(message.kind))))
 }
 
-/// The only sender from whom a general hears something else than this order.
+/// Returns the sender from whom a general hears something other than `order`, if there is exactly
+/// one such message.
 fn only_other(world: &dyn World, general: NodeId, order: &str) -> Option<NodeId> {
     let mut heard = orders(world, general);
     heard.retain(|(_, own)| *own != order);

@@ -1,4 +1,7 @@
-//! The traitors' behaviours: which false orders they send, and to whom.
+//! Declares the behaviours that a traitor can have: which false orders he sends, and to whom.
+//!
+//! Each behaviour turns its arguments into a plan, a list of rules that name a lie for some
+//! recipients. The module `lies` then falsifies the messages.
 
 use crate::path::Path;
 use quorumscope_engine::fault::behaviours::{DELAY, KINDS, PUPPET, SILENT, TO, WITHHOLD, rule};
@@ -120,8 +123,8 @@ const TABLE: Behaviour = Behaviour::new("table", table)
             .default_value(DefaultValue::Nothing),
     ]);
 
-/// The plan of a traitor who sends the listed order on each listed relay path, and nothing on
-/// others.
+/// Builds the plan of a traitor who sends the listed order on each listed relay path, and nothing
+/// on other paths.
 fn table(scope: &Scope<'_>) -> ByzantinePlan {
     let lists = ["attack", "retreat", "hold"].map(|name| (name, scope.args.groups(name)));
     let mut rules = Vec::new();
@@ -133,6 +136,8 @@ fn table(scope: &Scope<'_>) -> ByzantinePlan {
             let senders = senders.iter();
             let path = senders.fold(Path::default(), |path, sender| path.then(*sender));
             let mut rule = lie_rule(vec![*to], Some(path.number()), name);
+            // A path that is in several lists gets all of their orders. The mask has a bit for each
+            // order.
             let orders = lists.iter().rev().fold(0u64, |mask, (_, paths)| {
                 mask << 1 | u64::from(paths.contains(listed))
             });
@@ -156,7 +161,8 @@ fn plan_of(rules: Vec<ByzantineRule>) -> ByzantinePlan {
     }
 }
 
-/// A rule that applies `lie` to the recipients `to`, on one path or on all.
+/// Returns a rule that applies `lie` to the recipients `to`. `sequence` is the number of one path,
+/// or `None` for all paths.
 const fn lie_rule(to: Vec<NodeId>, sequence: Option<u64>, lie: &'static str) -> ByzantineRule {
     ByzantineRule {
         to,

@@ -33,6 +33,7 @@ const FORMULA: Metric = Metric::new("messages_by_formula", Unit::Count, |world| 
      phase king.",
 );
 
+/// Returns the number of messages that the algorithm's formula predicts for a run without traitors.
 fn formula(scenario: &Scenario) -> f64 {
     let settings = settings::read(&scenario.settings, &scenario.membership);
     let m = settings.rounds / settings.algorithm.rounds_per_phase() - 1;
@@ -45,7 +46,8 @@ fn formula(scenario: &Scenario) -> f64 {
     one as f64 * f64::from(commanders)
 }
 
-/// The formula is exact for OM and SM if nothing fails and every message arrives within its round.
+/// The formula for the message count. It is exact for OM and SM if nothing fails and every message
+/// arrives within its round.
 pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[ClosedForm::new(MESSAGES.name, |scenario| {
     let own = settings::read(&scenario.settings, &scenario.membership);
     let is_exact = matches!(own.algorithm, Algorithm::Om | Algorithm::Sm)
@@ -73,7 +75,10 @@ const FOOLED: Metric = Metric::new("fooled", Unit::Count, |world| Some(misled(wo
          majority.",
     );
 
-/// If each commands in turn, a general counts once, however many of his entries are wrong.
+/// Counts the loyal generals who disobey a loyal commander or, without one, differ from the loyal
+/// majority.
+///
+/// If each general commands in turn, a general counts once, however many of his entries are wrong.
 fn misled(world: &dyn World) -> usize {
     let scenario = world.scenario();
     let settings = settings::read(&scenario.settings, &scenario.membership);
@@ -121,7 +126,10 @@ const HOLD: Metric = Metric::new("hold", Unit::Count, |world| obeying(world, Ord
     .title("Obey HOLD")
     .description("Loyal generals whose latest decision is HOLD.");
 
-/// `None` if each commands in turn: the generals then hold a vector, and obey no single order.
+/// Counts the loyal generals whose latest decision is `order`.
+///
+/// Returns `None` if each general commands in turn, because they then hold a vector and obey no
+/// single order.
 fn obeying(world: &dyn World, order: Order) -> Option<f64> {
     let scenario = world.scenario();
     let obeys = |general: &&General| {

@@ -1,4 +1,9 @@
 //! The generals' properties (§1), and the conditions under which they are guaranteed.
+//!
+//! Each property has its own submodule. This module holds the conditions that they share:
+//! synchronous rounds, reliable links, and enough generals and rounds for the number of traitors. A
+//! function that "withdraws" a guarantee returns the reason why the property is not promised, or
+//! `None` if its condition is met.
 
 mod agreement;
 pub(crate) mod faulty;
@@ -39,8 +44,8 @@ declare!(
     pub(crate) const UNANIMITY: &Property = unanimity::UNANIMITY;
 );
 
-/// The settings and the number of faulty generals, or the violated assumption that voids all
-/// guarantees.
+/// Returns the settings and the number of faulty generals. Fails with the reason if a message can
+/// outlast a round, which voids every guarantee.
 fn traitors(assumptions: &FaultAssumptions) -> Result<(Setup, u32), Guarantee> {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if assumptions
@@ -54,7 +59,8 @@ fn traitors(assumptions: &FaultAssumptions) -> Result<(Setup, u32), Guarantee> {
     Ok((settings, assumptions.byzantine + assumptions.down))
 }
 
-/// Withdraws the guarantee after a fault that the model lacks. Too many traitors are named before it.
+/// Withdraws the guarantee after a fault that the paper's model lacks: a faulty clock or an
+/// unreliable link. Callers check for too many traitors first.
 fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     if assumptions.faulty_clocks > 0 {
         let why = "The algorithm assumes synchronized clocks: with clock drift or skew, a message can miss \
@@ -69,7 +75,8 @@ fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     None
 }
 
-/// Says why a count of traitors includes generals who did not lie.
+/// Extends the reason for a withdrawn guarantee to say why the count of traitors includes generals
+/// who did not lie.
 fn counting_failed(assumptions: &FaultAssumptions, mut guarantee: Guarantee) -> Guarantee {
     if let (Guarantee::NotNow(why), 1..) = (&mut guarantee, assumptions.down) {
         *why = t!(
@@ -117,7 +124,8 @@ fn too_few_rounds(traitors: u32, m: u32) -> Option<Guarantee> {
     })
 }
 
-/// [`too_few_rounds`] for phase king, each of whose phases has several rounds.
+/// Withdraws the guarantee like [`too_few_rounds`], but for phase king, whose phases have several
+/// rounds each.
 fn too_few_phases(traitors: u32, m: u32) -> Option<Guarantee> {
     (traitors > m).then(|| {
         Guarantee::NotNow(t!(
@@ -148,7 +156,7 @@ pub(crate) fn phase_king_bound(settings: &Setup, n: u32, traitors: u32) -> Optio
     })
 }
 
-/// The number of traitors that the configured rounds tolerate.
+/// Returns the number of traitors that the configured rounds tolerate.
 pub(crate) fn tolerated_by_rounds(settings: &Setup) -> u32 {
     let m = (settings.rounds / settings.algorithm.rounds_per_phase()).saturating_sub(1);
     match settings.algorithm {

@@ -27,7 +27,7 @@ pub enum Algorithm {
 }
 
 impl Algorithm {
-    /// The rounds per phase; each tolerated traitor adds a phase.
+    /// Returns the number of rounds per phase. Each tolerated traitor adds a phase.
     #[must_use]
     pub(crate) const fn rounds_per_phase(self) -> u32 {
         match self {
@@ -37,7 +37,7 @@ impl Algorithm {
         }
     }
 
-    /// The numbers a and b in its bound n ≥ af + b.
+    /// Returns the numbers a and b in the algorithm's bound n ≥ af + b.
     pub(crate) const fn bound(self) -> (u32, u32) {
         match self {
             Self::Sm => (1, 2),
@@ -45,13 +45,14 @@ impl Algorithm {
         }
     }
 
-    /// The most traitors that it tolerates with enough rounds.
+    /// Returns the most traitors that the algorithm tolerates among this many generals, given
+    /// enough rounds.
     pub(crate) fn most_traitors(self, generals: u16) -> u32 {
         let (factor, extra) = self.bound();
         u32::from(generals).saturating_sub(extra) / factor
     }
 
-    /// The factor k in the bound n > km, without signatures.
+    /// Returns the factor k in the bound n > km, which applies without signatures.
     #[must_use]
     pub(crate) const fn generals_per_traitor(self) -> u32 {
         match self {
@@ -66,7 +67,7 @@ impl Algorithm {
 pub enum Tie {
     /// The general defaults to RETREAT.
     Retreat,
-    /// He uses the order that he received directly.
+    /// The general uses the order that he received directly.
     Own,
 }
 
@@ -92,7 +93,7 @@ pub struct Settings<O = message::BinaryOrder> {
 }
 
 impl<O: Copy + From<message::BinaryOrder>> Settings<O> {
-    /// A general's order as commander, or his initial value.
+    /// Returns a general's order as commander, or his initial value.
     #[must_use]
     pub(crate) fn order_of(&self, node: NodeId) -> O {
         match &self.initial_attackers {
@@ -217,7 +218,8 @@ declare!(
     pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
 );
 
-/// The messages of one agreement among loyal generals; an upper bound for phase king [10, 20, 30].
+/// Returns the number of messages in one agreement among loyal generals. For phase king, this is an
+/// upper bound [10, 20, 30].
 #[must_use]
 pub fn messages(algorithm: Algorithm, generals: u16, m: u32) -> u64 {
     let n = u64::from(generals);
@@ -240,6 +242,7 @@ pub fn messages(algorithm: Algorithm, generals: u16, m: u32) -> u64 {
 /// The default m is lowered until a run takes at most this many messages.
 const DEFAULT_MESSAGE_BUDGET: u64 = 4_000;
 
+/// Returns the largest m that the number of generals and the message budget allow, and at least 1.
 fn default_m(algorithm: Algorithm, generals: u16) -> u32 {
     let most = u32::from(generals - 1) / algorithm.generals_per_traitor();
     let within_budget = |m: &u32| messages(algorithm, generals, *m) <= DEFAULT_MESSAGE_BUDGET;
@@ -249,7 +252,7 @@ fn default_m(algorithm: Algorithm, generals: u16) -> u32 {
         .unwrap_or(1)
 }
 
-/// The settings of a scenario, whose defaults are filled in.
+/// Reads the settings of a scenario, and fills in the defaults.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
     let number = |name| args.number(name).map(|number| number.unsigned_abs() as u32);
     let algorithm = match args.name(ALGORITHM.name) {
@@ -282,18 +285,20 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
     }
 }
 
-/// Whether orders carry signatures.
+/// Returns whether orders carry signatures.
 pub(crate) fn is_signed(args: &Args) -> bool {
     args.name(ALGORITHM.name) == Some("sm")
 }
 
-/// The effective values of `m` and `rounds` when a scenario omits them.
+/// Returns the value that `m` or `rounds` takes when a scenario omits it, or `None` for any other
+/// setting.
 pub(super) fn effective_value(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     let settings = read(args, membership);
     match name {
         name::M => {
             let most = settings.algorithm.most_traitors(membership.total());
-            // More rounds cannot help beyond the bound, and given rounds are not overruled.
+            // Raise m to the number of traitors, unless that is beyond the bound or the scenario
+            // sets the rounds.
             let helps = |f: &i64| *f <= i64::from(most) && !args.0.contains_key("rounds");
             let traitors = args.number(tolerance::TRAITORS).filter(helps);
             Some(Value::Number(traitors.unwrap_or(0).max(settings.m.into())))
@@ -305,7 +310,8 @@ pub(super) fn effective_value(name: &str, args: &Args, membership: &Membership) 
     }
 }
 
-/// The choices that the adversary search tries. In OM(m), withholding equals sending RETREAT.
+/// Returns the choices that the adversary search tries. OM(m) omits withholding, which equals
+/// sending RETREAT.
 pub(super) fn search_choices(args: &Args, membership: &Membership) -> &'static [&'static str] {
     match read(args, membership).algorithm {
         Algorithm::Om => &["genuine", "attack", "retreat"],
@@ -313,7 +319,7 @@ pub(super) fn search_choices(args: &Args, membership: &Membership) -> &'static [
     }
 }
 
-/// More messages would exhaust a browser's memory.
+/// The most messages that a run may need. More would exhaust a browser's memory.
 const MAX_MESSAGES: u64 = 250_000;
 
 /// Rejects invalid settings, and those that have no effect in this combination.

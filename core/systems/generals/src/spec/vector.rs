@@ -8,14 +8,15 @@ use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
 impl General {
-    /// What he has decided on a commander's order.
+    /// Returns the general's decision on this commander's order, if he has made one.
     pub(crate) fn decision_under(&self, commander: NodeId) -> Option<Order> {
         let mut decisions = self.decisions.iter();
         let decision = decisions.find(|(under, ..)| *under == commander);
         decision.map(|(_, order, _)| *order)
     }
 
-    /// His entry for a commander. His own is his initial value.
+    /// Returns the general's vector entry for a commander. His entry for himself is his initial
+    /// value.
     pub(crate) fn entry(&self, commander: NodeId) -> Option<Order> {
         if commander == self.context.id() {
             Some(self.context.settings.order_of(commander))
@@ -25,15 +26,15 @@ impl General {
     }
 }
 
-/// The generals whose decisions count.
+/// Returns the generals whose decisions count.
 pub(crate) fn loyal(world: &dyn World) -> Vec<&General> {
     let all: &[General] = world.node_states().unwrap_or_default();
     let is_loyal = |general: &&General| is_bound(world, general.context.id());
     all.iter().filter(is_loyal).collect()
 }
 
-/// The loyal generals and their vector in words, if each commands in turn and all hold the same
-/// complete one.
+/// Returns the loyal generals and their vector in words. Returns `None` unless each general
+/// commands in turn, and all loyal generals hold the same complete vector.
 pub(crate) fn agreed(world: &dyn World) -> Option<(Vec<NodeId>, String)> {
     let loyal = loyal(world);
     let first = loyal

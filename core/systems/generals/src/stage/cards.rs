@@ -1,4 +1,5 @@
-//! The card of a general: the commander's order, or what a lieutenant received and decides.
+//! Builds the card of a general, which shows the commander's order, or what a lieutenant received
+//! and decides.
 
 use super::super::algorithms::phase_king;
 use super::super::{AlgorithmState, General};
@@ -8,6 +9,7 @@ use quorumscope_engine::drawing::stage::{Card, Cell, Cells, Row, Text};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
+/// Builds the card of `node`. If each general commands in turn, a last row shows his vector.
 pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let general = run.node(node);
     let mut card = run.card(node);
@@ -49,6 +51,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     card
 }
 
+/// Returns the word that marks a general's role or state, such as "commander" or "disobeys".
 fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
     let settings = &general.context.settings;
     let commander = general.commander;
@@ -75,6 +78,7 @@ fn order_row(commander: &General) -> Row {
     Row::value(Text::from(t!("orders {order}", order)).or(order))
 }
 
+/// Returns a row of the received orders, and a row with the decision or the order favoured so far.
 fn lieutenant_rows(general: &General, received: Received) -> Vec<Row> {
     let outcome = match general.decision_under(general.commander) {
         Some(order) => {
@@ -88,7 +92,8 @@ fn lieutenant_rows(general: &General, received: Received) -> Vec<Row> {
     vec![Row::Cells(received.cells), outcome]
 }
 
-/// Interactive consistency: the value that a general holds for each commander.
+/// Returns the row for interactive consistency, with the value that a general holds for each
+/// commander.
 fn vector_row(run: &Run<'_>, general: &General) -> Row {
     let cell = |commander: NodeId| {
         let what = t!(

@@ -1,4 +1,4 @@
-//! The outcome of a run, for the caption at rest.
+//! Words the outcome of a run, for the caption that appears when playback pauses at the result.
 
 use super::{Order, Run, is_loyal, settings};
 use crate::spec::faulty::is_faulty;
@@ -6,7 +6,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
-/// Which loyal generals decided on which order.
+/// Says which loyal generals decided on which order, or which vector they share.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     if let Some((who, vector)) = crate::spec::vector::agreed(run.world) {
         let fields = Fields::new(run.membership()).nodes("who", &who);
@@ -26,8 +26,9 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
             .filter(obeys)
             .collect()
     };
+    // A camp is the group of loyal generals who obey the same order.
     let mut camps = Order::ALL
-        .map(|it| (it, obeying(it)))
+        .map(|order| (order, obeying(order)))
         .into_iter()
         .filter(|(_, who)| !who.is_empty());
     let mut fields = Fields::new(run.membership());
@@ -37,7 +38,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         }
     }
     let template = match (
-        Order::ALL.iter().all(|it| obeying(*it).is_empty()),
+        Order::ALL.iter().all(|order| obeying(*order).is_empty()),
         settings(run).interactive_consistency,
     ) {
         (true, _) => text!("No loyal general has decided"),
@@ -58,7 +59,8 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     )
 }
 
-/// Whether a commander looks correct on the stage, although nobody has to obey him.
+/// Returns whether a commander looks correct on the stage but counts as faulty, so that nobody has
+/// to obey him.
 fn is_excused_commander(run: &Run<'_>, commander: NodeId) -> bool {
     let settings = settings(run);
     let commands = settings.interactive_consistency || settings.initial_attackers.is_none();

@@ -1,4 +1,5 @@
-//! The generals' transcripts as tables: one for each round, and for each path that is relayed in it.
+//! Lays out the generals' transcripts as tables, with one table for each round and each path that
+//! is relayed in that round.
 
 use super::named;
 use crate::audit::{order_of, path_of};
@@ -9,16 +10,18 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
 pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
-    topic: |it| {
-        let before = earlier(it).into_iter().fold(Path::default(), Path::then);
-        [it.view.into(), before.number(), 0]
+    topic: |statement| {
+        let before = earlier(statement)
+            .into_iter()
+            .fold(Path::default(), Path::then);
+        [statement.view.into(), before.number(), 0]
     },
     heading,
-    value: |_, _, it| (it.value, named(order_of(it))),
+    value: |_, _, statement| (statement.value, named(order_of(statement))),
     ..LogFormat::PLAIN
 };
 
-/// The generals through whom an order came to its sender.
+/// Returns the generals through whom an order came to its sender.
 fn earlier(statement: &Statement) -> Vec<NodeId> {
     let mut generals: Vec<NodeId> = path_of(statement).names().collect();
     generals.pop();
@@ -30,7 +33,7 @@ fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
     let round = statement.view;
     let names: Vec<_> = earlier(statement)
         .iter()
-        .map(|it| membership.short(*it))
+        .map(|general| membership.short(*general))
         .collect();
     if names.is_empty() {
         t!("Round {round}: orders", round)

@@ -1,4 +1,8 @@
-//! The cells that show the orders a general has received, and his provisional decision.
+//! Works out the orders that a general has received and his provisional decision, and turns them
+//! into cells.
+//!
+//! Cards and round nodes both use this module. `oral`, `signed` and `king` each build the part of a
+//! card for one algorithm.
 
 use super::super::algorithms::oral::Tree;
 use super::super::algorithms::phase_king::{self, PhaseKing, Step};
@@ -24,7 +28,7 @@ pub(super) struct Received {
     pub(super) final_note: Text,
 }
 
-/// One input of a general's decision.
+/// An input of a general's decision: the order from one sender.
 #[derive(Clone, Copy)]
 pub(super) struct Heard {
     pub(super) sender: NodeId,
@@ -70,7 +74,8 @@ pub(super) fn majority(votes: [u32; Order::ALL.len()]) -> Option<Order> {
     orders.find(|order| 2 * votes[order.index()] > all)
 }
 
-/// A cell in the colour of the messages that carry its order; without an order, an empty one.
+/// Returns a cell in the colour of the messages that carry `order`, or an empty cell for `None`.
+/// `what` begins the cell's description.
 pub(super) fn order_cell(order: Option<Order>, spelled_out: bool, what: &str) -> Cell {
     let Some(order) = order else {
         let description = format!("{what}: {}", t!("nothing"));
@@ -87,7 +92,7 @@ pub(super) fn order_cell(order: Option<Order>, spelled_out: bool, what: &str) ->
     Cell::new(word, hue(order), Fill::Solid, description)
 }
 
-/// The order from one sender, headed by his name.
+/// Returns the cell for the order from one sender, headed by his name.
 fn cell_from(run: &Run<'_>, sender: NodeId, order: Option<Order>, spelled_out: bool) -> Cell {
     let what = t!("from {sender}", sender = run.membership().name(sender));
     let short = run.membership().short(sender);
@@ -102,7 +107,8 @@ fn cell_from(run: &Run<'_>, sender: NodeId, order: Option<Order>, spelled_out: b
     }
 }
 
-/// Flags a traitor's order that differs from the one a loyal general would send.
+/// Returns the flag "lie" if the sender is a traitor, and his order differs from what a loyal
+/// general would send.
 fn lie(
     run: &Run<'_>,
     sender: NodeId,
@@ -115,7 +121,8 @@ fn lie(
     (differs && !run.world.node_status(sender).honest).then(|| t(text!("noun" | "lie")).into())
 }
 
-/// The order that `sender` would send for this commander if he were loyal, if it is known.
+/// Returns the order that `sender` would send for this commander if he were loyal, if that is
+/// known.
 fn expected_from(sender: &General, commander: NodeId) -> Option<Order> {
     match &sender.state {
         _ if sender.context.id() == commander => Some(sender.context.settings.order_of(commander)),
@@ -240,7 +247,7 @@ fn counted(cells: Vec<Cell>, votes: [u32; Order::ALL.len()]) -> Received {
     }
 }
 
-/// The orders that bear the commander's signature, each with all who signed it.
+/// Returns a cell for each order that bears the commander's signature, headed by all who signed it.
 pub(super) fn signed(orders: &Orders) -> Received {
     let mut cells = Vec::new();
     for (order, signatures) in Order::ALL.into_iter().zip(&orders.seen) {
@@ -273,7 +280,7 @@ pub(super) fn signed(orders: &Orders) -> Received {
     }
 }
 
-/// The values received in the current round of phase king, and the general's own.
+/// Returns the values received in the current round of phase king, and the general's own value.
 pub(super) fn king(run: &Run<'_>, general: &General, phase_king: &PhaseKing) -> Received {
     let (step, king) = phase_king::step(&general.context.settings, general.round.max(1));
     let senders = match step {
@@ -319,7 +326,7 @@ pub(super) fn king(run: &Run<'_>, general: &General, phase_king: &PhaseKing) -> 
     }
 }
 
-/// A general's value in phase king, once he has one.
+/// Returns a general's value in phase king, or `None` while he waits for the commander's order.
 pub(super) fn king_value(general: &General, phase_king: &PhaseKing) -> Option<Order> {
     let (step, king) = phase_king::step(&general.context.settings, general.round.max(1));
     if step == Step::Order && king != general.context.id() {

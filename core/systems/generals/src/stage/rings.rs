@@ -1,5 +1,7 @@
-//! The round node of a general. Each slot of his ring is one input of his decision, and his body has
-//! the colour of that decision. He decides when time is up, so his ring never closes.
+//! Describes a general as a round node with a ring of slots.
+//!
+//! Each slot is one input of his decision, and his body has the colour of that decision. A general
+//! decides when time is up rather than on a quorum, so his ring never closes.
 
 use super::super::algorithms::phase_king::{self, PhaseKing, Step};
 use super::super::algorithms::signed::Orders;
@@ -23,6 +25,7 @@ pub(crate) const RINGS: RingSource<General> = RingSource {
     of_node,
 };
 
+/// Builds a general's round node: his ring, his colour, his note and the orders beside him.
 fn of_node(run: &Run<'_>, node: NodeId, _: Option<u64>) -> Rings {
     let general = run.node(node);
     let heard = inputs(general);
@@ -149,6 +152,7 @@ fn order_of(general: &General, heard: &[Heard]) -> (Option<Order>, bool) {
     (favoured, false)
 }
 
+/// Builds the ring, with a slot for each input.
 fn ring(general: &General, heard: &[Heard]) -> Ring {
     // A signed order may come from anybody, and a copy of a known one fills no further slot.
     let is_signed = matches!(general.state, AlgorithmState::Signed(_));
@@ -173,6 +177,8 @@ fn ring(general: &General, heard: &[Heard]) -> Ring {
     ring.with_inputs(inputs)
 }
 
+/// Returns the short text that sums up a general's state, such as how many orders he holds or what
+/// he decided.
 fn note(general: &General, heard: &[Heard], order: Option<Order>) -> Text {
     let is_decided = general.decision_under(general.commander).is_some();
     if general.round == 0 && !is_decided {

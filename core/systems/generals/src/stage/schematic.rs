@@ -1,5 +1,7 @@
-//! What the traitors have told whom, as in the figures by Lamport, Shostak and Pease. The orders of
-//! loyal generals need no arrows, because the slots of their recipients show them.
+//! Draws arrows for what the traitors have told whom, as in the figures by Lamport, Shostak and
+//! Pease.
+//!
+//! The orders of loyal generals need no arrows, because the slots of their recipients show them.
 
 use super::Run;
 use super::received::told_orally;

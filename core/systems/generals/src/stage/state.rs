@@ -1,4 +1,4 @@
-//! The state of a general in reports: what he received, and what he decided.
+//! Writes the state of a general as JSON for reports: what he received, and what he decided.
 
 use super::super::algorithms::oral::Tree;
 use super::super::algorithms::phase_king;
@@ -53,7 +53,7 @@ fn decision(general: &General, commander: NodeId) -> Option<&'static str> {
     general.decision_under(commander).map(Order::name)
 }
 
-/// The two top levels of the message tree, whose majority is the decision.
+/// Lists the two top levels of the message tree, whose majority is the decision.
 fn received(tree: &Tree) -> Value {
     let mut entries = Vec::new();
     for (level, told) in tree.received.iter().enumerate().take(2) {

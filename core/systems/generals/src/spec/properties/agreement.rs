@@ -28,6 +28,7 @@ pub(super) const IC1: Declared<Property> = Property::builder("IC1")
     })
     .means(Meaning::Termination);
 
+/// Returns whether agreement is guaranteed under these assumptions, and if not, why.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let (settings, traitors) = match traitors(assumptions) {
         Ok(known) => known,
@@ -43,12 +44,13 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         Algorithm::Sm => too_few_rounds(traitors, m),
         _ => phase_king_bound(&settings, n, traitors).or_else(|| too_few_phases(traitors, m)),
     };
-    why.map(|it| super::counting_failed(assumptions, it))
+    why.map(|guarantee| super::counting_failed(assumptions, guarantee))
         .or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
 }
 
-/// The proof of OM(m) needs all lieutenants to break a tie in the same way.
+/// Withdraws the guarantee if each lieutenant breaks a tie by the order that he received. The proof
+/// of OM(m) needs all lieutenants to break a tie in the same way.
 fn private_tie_break(tie: Tie, traitors: u32) -> Option<Guarantee> {
     let why =
         "Each lieutenant breaks a tie by the order that he received, which a traitor can vary.";

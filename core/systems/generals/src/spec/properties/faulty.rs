@@ -1,8 +1,12 @@
-//! Which generals count as faulty, and so are bound by no property.
+//! Decides which generals count as faulty, and so are bound by no property.
 //!
-//! Besides traitors, they are those who have ever crashed or been silent. The paper also counts a
-//! failed line as a failed general. That is done here only while the algorithm tolerates them
-//! all: beyond its bound, a bad link excuses nobody.
+//! The faulty generals are the traitors, and everyone who has ever crashed or been silent. The
+//! paper also counts a failed link as a failed general at one of its ends. This module does so only
+//! while the algorithm tolerates all of those generals. Beyond that bound, a bad link excuses
+//! nobody.
+//!
+//! `AmongCorrect` wraps the checker of each property, and hides the faulty generals' decisions from
+//! it.
 
 use super::ORDERS;
 use super::settings;
@@ -28,20 +32,23 @@ pub(super) struct AmongCorrect {
     tolerated: usize,
     /// The generals who are faulty by their own behaviour.
     failed: Vec<NodeId>,
-    /// For each bad link, the generals of whom any one accounts for it.
-    /// They are sorted, since the order in which effects are reported depends on how a run is stepped.
+    /// For each bad link, the generals who could be blamed for it. The links are sorted, since the
+    /// order in which effects are reported depends on how a run is stepped.
     links: BTreeSet<Vec<NodeId>>,
-    /// Whether those need more faulty generals than are tolerated.
+    /// Whether blaming a general for each bad link would need more faulty generals than are
+    /// tolerated.
     is_beyond_bound: bool,
     has_decision: bool,
     last_change: Time,
     /// The failed generals and, within the bound, one at each bad link.
     faulty: Vec<NodeId>,
-    /// Those whose decision was not checked.
+    /// The generals whose decisions were not checked.
     excused: Vec<NodeId>,
 }
 
 impl AmongCorrect {
+    /// Wraps `inner` so that it sees only the decisions of correct generals. A scenario with the
+    /// former fault model gets `inner` unchanged.
     pub(super) fn check(scenario: &Scenario, inner: impl Checker + 'static) -> Box<dyn Checker> {
         if scenario.has_former_fault_model() {
             return Box::new(inner);
@@ -69,7 +76,7 @@ impl AmongCorrect {
         }
     }
 
-    /// Updates `faulty`, and tells the inner checker.
+    /// Recomputes `faulty`, and reports those generals to the inner checker as down.
     fn count(&mut self) {
         // A later failure may account for the links, but not for what was decided before it.
         let is_settled = self.is_beyond_bound && self.has_decision;
@@ -84,8 +91,10 @@ impl AmongCorrect {
         });
     }
 
-    /// The failed generals and one at each bad link, if so many are tolerated. Of a link's ends,
-    /// it takes that with more bad links, or else the last.
+    /// Returns the failed generals and one general at each bad link, or `None` if blaming the links
+    /// exceeds what the algorithm tolerates.
+    ///
+    /// Of a link's ends, the general with more bad links is blamed. On a tie, the last is blamed.
     fn accounting_for_links(&self) -> Option<Vec<NodeId>> {
         let mut faulty = self.failed.clone();
         let degree = |node: &&NodeId| self.links.iter().filter(|ends| ends.contains(node)).count();
@@ -99,6 +108,7 @@ impl AmongCorrect {
     }
 }
 
+/// Returns whether an action loses, delays, reorders or duplicates messages.
 fn is_on_links(action: &FaultInjection) -> bool {
     matches!(action.fault.family, Family::Omission | Family::Partition)
         || matches!(
@@ -131,6 +141,7 @@ impl Checker for AmongCorrect {
                 .filter(|node| !only.contains(node));
             groups.push(rest.collect());
         }
+        // In a partition, every general outside the largest group is blamed.
         if let Some(largest) = groups.iter().max_by_key(|group| group.len()) {
             let cut_off = groups.iter().filter(|group| *group != largest).flatten();
             self.links.extend(cut_off.map(|node| vec![*node]));
@@ -177,14 +188,14 @@ impl Checker for AmongCorrect {
     }
 }
 
-/// Whether a general counts towards f.
+/// Returns whether a general counts towards f, the number of faulty generals.
 pub(crate) fn is_faulty(world: &dyn World, node: NodeId) -> bool {
     world
         .checker::<AmongCorrect>()
         .is_some_and(|all| all.faulty.contains(&node))
 }
 
-/// Whether the properties bind a general's decision.
+/// Returns whether the properties apply to a general's decision.
 pub(crate) fn is_bound(world: &dyn World, node: NodeId) -> bool {
     let is_excused = world
         .checker::<AmongCorrect>()
@@ -192,7 +203,8 @@ pub(crate) fn is_bound(world: &dyn World, node: NodeId) -> bool {
     world.node_status(node).honest && !is_excused
 }
 
-/// Counts all faulty generals. The faults for which they account disturb no assumption.
+/// Adds all faulty generals to `assumptions`. A fault that is blamed on a general no longer counts
+/// as a disturbance.
 pub(crate) fn count_faulty(world: &dyn World, assumptions: &mut FaultAssumptions) {
     let Some(all) = world.checker::<AmongCorrect>() else {
         return;

@@ -22,6 +22,7 @@ pub(super) const UNANIMITY: Property = Property::builder(text!("unanimity"))
         AmongCorrect::check(scenario, Unanimity::new(ORDERS, says, &[]))
     });
 
+/// Returns whether unanimity is guaranteed under these assumptions, and if not, why.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let (settings, traitors) = match traitors(assumptions) {
         Ok(known) => known,
@@ -34,7 +35,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
     }
     let n = u32::from(assumptions.membership.total());
     phase_king_bound(&settings, n, traitors)
-        .map(|it| super::counting_failed(assumptions, it))
+        .map(|guarantee| super::counting_failed(assumptions, guarantee))
         .or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
 }

@@ -38,6 +38,7 @@ pub(super) const IC2: Property = Property::builder("IC2")
         )
     });
 
+/// Returns whether validity is guaranteed under these assumptions, and if not, why.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let (settings, traitors) = match traitors(assumptions) {
         Ok(known) => known,
@@ -54,7 +55,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         }
         _ => phase_king_bound(&settings, n, traitors),
     };
-    why.map(|it| super::counting_failed(assumptions, it))
+    why.map(|guarantee| super::counting_failed(assumptions, guarantee))
         .or_else(|| untolerated_fault(assumptions))
         .unwrap_or(Guarantee::Promised)
 }
