@@ -1,4 +1,4 @@
-//! What the audit finds among the generals.
+//! Tests which offences the audit finds among the generals.
 
 use quorumscope_engine::registry::presets::find;
 use quorumscope_testkit::channels::with;

@@ -4,7 +4,7 @@ use super::run;
 use quorumscope_testkit::broken;
 use serde_json::json;
 
-/// All paths on which a traitor sends within `rounds`, each ending with the recipient.
+/// Returns all paths on which a traitor sends within `rounds`, each ending with the recipient.
 fn paths(n: u16, traitor: u16, rounds: usize) -> Vec<Vec<u16>> {
     let mut known = vec![vec![0]];
     let mut found = Vec::new();
@@ -25,7 +25,8 @@ fn paths(n: u16, traitor: u16, rounds: usize) -> Vec<Vec<u16>> {
     found
 }
 
-/// The number of strategies against OM(m) that violate IC1, that violate IC2, and in total.
+/// Counts the strategies against OM(m): those that violate IC1, those that violate IC2, and the
+/// total.
 fn count_violations(n: u16, m: usize, traitors: &[u16]) -> (usize, usize, usize) {
     let each: Vec<(u16, Vec<Vec<u16>>)> = traitors
         .iter()
@@ -114,7 +115,7 @@ fn sm_with_too_few_rounds_violates_agreement() {
     }
 }
 
-/// These strategy spaces are too large to enumerate, so they are sampled.
+/// The strategy spaces of this test are too large to enumerate, so it samples them.
 #[test]
 fn random_traitors_succeed_only_beyond_the_bounds() {
     let broke = |n: u16, settings: &serde_json::Value, traitors: &[u16]| {
