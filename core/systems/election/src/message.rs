@@ -12,14 +12,14 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Lap {
     pub(crate) starter: NodeId,
-    /// The number of the election among those of its starter, from 1.
+    /// The number of the election among those that its starter has begun, counting from 1.
     pub(crate) serial: u32,
-    /// [`ELECTION`] or [`COORDINATOR`].
+    /// The kind of the message on this lap: [`ELECTION`] or [`COORDINATOR`].
     pub(crate) kind: u8,
 }
 
 impl Lap {
-    /// The second lap of the same election.
+    /// Returns the second lap of the same election, which announces the winner.
     pub(crate) const fn announcement(self) -> Self {
         Self {
             kind: COORDINATOR,
@@ -28,13 +28,16 @@ impl Lap {
     }
 }
 
+// A message of any of the three election algorithms.
 #[derive(Clone, Debug)]
 pub enum Msg {
-    /// Chang-Roberts: `election` or `coordinator`, with the identifier of the lap's starter.
+    /// An `election` or `coordinator` message of Chang-Roberts, with the identifier of the lap's
+    /// starter.
     Candidate(Lap, Identifier),
-    /// The ring with a list: `election` or `coordinator`, with identifiers in the order visited.
+    /// An `election` or `coordinator` message of the ring with a list, with the identifiers in the
+    /// order visited.
     List(Lap, Rc<[Identifier]>),
-    /// Acknowledges a list, whose highest identifier it repeats for traces.
+    /// Acknowledges a list, and repeats the list's highest identifier for traces.
     Ack(Lap, Identifier),
     /// The bully algorithm's three messages, each with its sender's identifier.
     Election(Identifier),
@@ -45,7 +48,8 @@ pub enum Msg {
     Pong(Identifier),
 }
 
-/// Packs an identifier into a `Label`, for traces and checkers. A digest of 0 would mean none.
+/// Packs an identifier into a `Label`, for traces and checkers. The digest is the identifier plus
+/// one, because a digest of 0 means "no value".
 pub(crate) const fn label(identifier: Identifier) -> Label {
     Label {
         view: 0,
@@ -54,7 +58,7 @@ pub(crate) const fn label(identifier: Identifier) -> Label {
     }
 }
 
-/// The identifier in the digest of a [`label`].
+/// Returns the identifier in the digest of a [`label`], if it has one.
 pub(crate) fn identifier_in(digest: u64) -> Option<Identifier> {
     digest.checked_sub(1)?.try_into().ok()
 }

@@ -1,4 +1,12 @@
-//! The state machine of a node: what the three algorithms share, and the probing of the leader.
+//! The state machine of a node that takes part in elections.
+//!
+//! All three algorithms aim to elect the live node with the highest identifier. This module holds
+//! their shared state, starts elections, and dispatches each input to `bully`, `chang_roberts` or
+//! `ring_list`.
+//!
+//! This module also detects the failure of a leader. An idle follower pings its leader
+//! periodically, and starts a new election if no reply comes in time. A node that restarts has
+//! forgotten its leader, and starts an election too.
 
 mod bully;
 mod chang_roberts;
@@ -34,6 +42,8 @@ pub enum Timer {
     Probe,
 }
 
+// A node's part in an election. Only the bully algorithm uses `Waiting`, for a node that has
+// received an `ok` and awaits the winner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Status {
     Idle,
@@ -56,9 +66,9 @@ impl Status {
 pub(crate) struct Recent {
     /// The nodes that have replied `ok` in this node's latest election.
     pub(crate) replied: Voters,
-    /// The last identifier that it dropped, with the reading of its monotonic clock.
+    /// The last identifier that this node dropped, and the time of the drop by its monotonic clock.
     pub(crate) dropped: Option<(Identifier, i64)>,
-    /// Where it last sent a list instead of to its successor.
+    /// The node to which this node last sent a list, if it had to skip its successor.
     pub(crate) skipped_to: Option<NodeId>,
 }
 
@@ -72,7 +82,8 @@ pub struct Node {
     pub(crate) recent: Recent,
     /// The last announced list, in ring order.
     members: Rc<[Identifier]>,
-    /// How many elections it has started. It survives a restart, as a stand-in for a random nonce.
+    /// How many elections this node has started. The count survives a restart, as a stand-in for a
+    /// random nonce.
     elections: u32,
     seen: SeenLaps,
     /// The recipient and the content of each list that awaits its `ack`.
@@ -200,7 +211,7 @@ impl Node {
             .map(|leader| self.context.settings.identifier(leader))
     }
 
-    /// The identifiers of the last announced list, ascending.
+    /// Returns the identifiers of the last announced list, in ascending order.
     pub(crate) fn members(&self) -> Vec<Identifier> {
         let mut members = self.members.to_vec();
         members.sort_unstable();
@@ -232,7 +243,7 @@ impl Node {
         }
     }
 
-    /// Takes a node, possibly itself, as its leader, and becomes idle.
+    /// Accepts `leader`, which may be this node itself, and becomes idle.
     fn adopt(&mut self, leader: NodeId, out: &mut Out<Self>) {
         (self.leader, self.status) = (Some(leader), Status::Idle);
         self.end_probe(out);
@@ -249,7 +260,8 @@ impl Node {
         }
     }
 
-    /// Pings the leader. The timeout runs from the first unanswered ping [9].
+    /// Pings the leader, if this node is an idle follower. The timeout runs from the first
+    /// unanswered ping [9].
     fn probe(&mut self, out: &mut Out<Self>) {
         self.schedule_probe(out);
         if let Some(leader) = self.leader
@@ -269,6 +281,7 @@ impl Node {
         }
     }
 
+    /// Suspects the leader, which has not answered a ping, and starts an election.
     fn on_pong_timeout(&mut self, out: &mut Out<Self>) {
         debug_assert!(
             self.status == Status::Idle && !self.leads(),

@@ -66,7 +66,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("delivered(kind = pong)"),
 ];
 
-/// Whether all live nodes know a live leader, and no crash or restart is about to happen.
+/// Returns whether all live nodes know a live leader, and no crash or restart is about to happen.
 fn has_settled(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let is_up = |node: NodeId| world.node_status(node).up;
@@ -81,7 +81,8 @@ fn has_settled(world: &dyn World) -> bool {
         && changes.all(|action| action.at < world.now() || action.at > world.now() + Span(1))
 }
 
-/// Without probes, no node notices that its leader has become unreachable.
+/// Returns whether nodes probe their leader. Without probes, no node notices that its leader has
+/// become unreachable.
 fn has_probes(scenario: &Scenario) -> bool {
     scenario
         .settings

@@ -1,4 +1,4 @@
-//! What this system says of the events and inputs that all systems share.
+//! Leader election's wording for events and inputs that all systems share.
 
 use quorumscope_engine::declarations::wording::{Wording, shared};
 

@@ -1,4 +1,9 @@
-//! The visualization of elections: the headline, each node's card and state, and message labels.
+//! Describes how the page shows elections: the headline, each node's card and reported state, and
+//! the labels of messages.
+//!
+//! The headline names the leader, and says how many live nodes know it. A card shows the leader
+//! that its node names, and the time left on its timeout. The module `illustration` draws the
+//! picture of the whole ring.
 
 pub(crate) mod conclusion;
 pub(crate) mod illustration;
@@ -29,7 +34,7 @@ pub(super) const STAGING: Staging<Node> = Staging {
     ..Staging::DEFAULT
 };
 
-/// A longer list of identifiers is abbreviated.
+/// The longest list of identifiers that is shown in full.
 const MAX_LISTED: usize = 8;
 
 fn state(run: &Run<'_>, node: NodeId) -> Value {
@@ -59,6 +64,8 @@ fn listed(identifiers: &[Identifier], separator: &str) -> String {
     texts.join(separator)
 }
 
+/// Builds the headline. Several leaders are marked as an error, and a run that ends without a
+/// leader gets an alert.
 fn headline(run: &Run<'_>) -> Headline {
     let title = match run.node(NodeId(0)).context.settings.algorithm {
         Algorithm::ChangRoberts => t!("Chang-Roberts ring election"),
@@ -66,12 +73,15 @@ fn headline(run: &Run<'_>) -> Headline {
         Algorithm::Bully => t!("Bully algorithm"),
     };
     let live = live(run);
-    let leaders = live.iter().filter(|it| it.leads()).map(|it| it.identifier);
+    let leaders = live
+        .iter()
+        .filter(|node| node.leads())
+        .map(|node| node.identifier);
     let leaders: Vec<Identifier> = leaders.collect();
     let highest = leaders.iter().copied().max();
     let informed = live
         .iter()
-        .filter(|it| highest.is_some() && it.leader_identifier() == highest);
+        .filter(|node| highest.is_some() && node.leader_identifier() == highest);
     let some = informed.count();
     let all = live.len();
     let leader = match leaders.len() {
@@ -108,6 +118,8 @@ const fn tone(status: Status) -> Tone {
     }
 }
 
+/// Builds a node's card, with its leader, its timeout and, in the ring with a list, the members
+/// that it knows.
 fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
@@ -130,6 +142,8 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
+/// Labels a message in flight. Ring messages show their identifiers, and acknowledgements and
+/// probes are faint.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let kind = run.world.default_label(transit).text.full;
     match msg {

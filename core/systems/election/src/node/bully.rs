@@ -1,4 +1,11 @@
-//! The bully algorithm: a node wins if no higher one replies in time.
+//! The bully algorithm, in which a node wins if no node with a higher identifier replies in time.
+//!
+//! A node starts an election by sending `election` to all higher nodes. Each live recipient replies
+//! `ok` and starts its own election, so only the highest live node hears no reply. That node wins
+//! when its timeout expires, and sends `coordinator` to all lower nodes.
+//!
+//! A node that has received an `ok` waits for the winner, and starts again if no winner is
+//! announced in time.
 
 use super::{Node, Status, Timer};
 use crate::message::{Msg, label};
@@ -8,7 +15,8 @@ use quorumscope_engine::skips;
 use std::rc::Rc;
 
 impl Node {
-    /// Sends `election` to all higher identifiers. The highest node waits too [6, 7].
+    /// Sends `election` to all higher nodes, and waits for an `ok`. Even the highest node waits for
+    /// the timeout [6, 7].
     pub(super) fn challenge(&mut self, out: &mut Out<Self>) {
         self.status = Status::Electing;
         self.recent.replied.clear();
@@ -18,7 +26,8 @@ impl Node {
         out.set_timer(Timer::Ok, self.context.settings.timeout);
     }
 
-    /// Replies `ok`, and takes over the election [6].
+    /// Handles an `election` from a lower node: replies `ok`, and starts an election unless one is
+    /// under way [6].
     pub(super) fn on_election(&mut self, from: NodeId, out: &mut Out<Self>) {
         debug_assert!(self.outranks(from), "election goes to higher identifiers");
         if !skips!(self.context, flaw::NO_OK, [from]) {
@@ -27,7 +36,7 @@ impl Node {
         self.start_if_idle(out);
     }
 
-    /// The first `ok` makes an electing node wait for the winner [8].
+    /// Handles an `ok`. The first `ok` makes an electing node give up and wait for the winner [8].
     pub(super) fn on_ok(&mut self, sender: AuthenticatedSender, out: &mut Out<Self>) {
         let from = sender.sender();
         debug_assert!(!self.outranks(from), "ok comes from a higher identifier");
@@ -43,7 +52,7 @@ impl Node {
         }
     }
 
-    /// Wins, and tells all lower identifiers [7].
+    /// Wins the election, since no higher node has replied, and tells all lower nodes [7].
     pub(super) fn on_ok_timeout(&mut self, out: &mut Out<Self>) {
         debug_assert!(
             self.status == Status::Electing,
@@ -55,7 +64,7 @@ impl Node {
         send_to_all(lower.collect(), Msg::Coordinator(self.identifier), out);
     }
 
-    /// Adopts the sender, which ends this node's own election [7].
+    /// Accepts the sender as leader, which ends this node's own election [7].
     pub(super) fn on_coordinator(&mut self, from: NodeId, out: &mut Out<Self>) {
         debug_assert!(
             !self.outranks(from),
@@ -69,7 +78,7 @@ impl Node {
         self.adopt(from, out);
     }
 
-    /// Starts again, because the node that took over may have crashed [8].
+    /// Starts a new election, because the node that took over may have crashed [8].
     pub(super) fn on_coordinator_timeout(&mut self, out: &mut Out<Self>) {
         debug_assert!(self.status == Status::Waiting, "W runs only after an ok");
         out.record_rule(rules::NO_WINNER, label(self.identifier));

@@ -1,4 +1,12 @@
-//! Chang-Roberts: only the highest identifier travels all the way around the ring.
+//! The Chang-Roberts algorithm, in which only the highest identifier travels all the way around the
+//! ring.
+//!
+//! A node starts an election by sending its identifier to its successor. Each node forwards a
+//! higher identifier than its own. It drops a lower identifier, and nominates itself instead unless
+//! it is already taking part.
+//!
+//! A node that receives its own identifier has won. It then sends a `coordinator` message on a
+//! second lap, so that every node learns the result.
 
 use super::{Node, Status};
 use crate::kinds::index::ELECTION;
@@ -10,14 +18,14 @@ use quorumscope_engine::skips;
 use std::cmp::Ordering;
 
 impl Node {
-    /// Becomes electing, and sends an identifier to the next node [1, 2].
+    /// Marks this node as electing, and sends the identifier `candidate` to its successor [1, 2].
     pub(super) fn nominate(&mut self, lap: Lap, candidate: Identifier, out: &mut Out<Self>) {
         self.status = Status::Electing;
         self.end_probe(out);
         out.send(self.successor(), Msg::Candidate(lap, candidate));
     }
 
-    /// Handles `election` [2] or `coordinator` [3].
+    /// Handles an `election` [2] or a `coordinator` message [3], and ignores duplicates.
     pub(super) fn on_candidate(
         &mut self,
         lap: Lap,
@@ -39,6 +47,8 @@ impl Node {
         }
     }
 
+    /// Forwards a higher identifier, drops a lower one, or wins if the identifier is this node's
+    /// own.
     fn compare(&mut self, lap: Lap, candidate: Identifier, moment: &Moment, out: &mut Out<Self>) {
         let own = self.identifier;
         match candidate.cmp(&own) {
@@ -61,6 +71,7 @@ impl Node {
         }
     }
 
+    /// Accepts the lap's starter as leader, and passes the announcement on.
     fn announce(&mut self, lap: Lap, winner: Identifier, out: &mut Out<Self>) {
         self.adopt(lap.starter, out);
         self.recent.dropped = None;

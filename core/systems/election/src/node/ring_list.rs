@@ -1,4 +1,12 @@
-//! The ring with a list: one lap collects the live identifiers, and a second announces them.
+//! The ring algorithm with a list, in which one lap collects the live identifiers and a second lap
+//! announces them.
+//!
+//! Each node appends its identifier to the `election` message and passes it on. When the list
+//! returns, its starter sends it round again as a `coordinator` message, and every node takes the
+//! highest identifier in it as leader.
+//!
+//! Every hop is acknowledged. A node that gets no acknowledgement skips the silent node and tries
+//! the next, so a list can pass crashed nodes.
 
 use super::{Node, Status, Timer};
 use crate::kinds::index::ELECTION;
@@ -12,7 +20,8 @@ use quorumscope_engine::skips;
 use std::rc::Rc;
 
 impl Node {
-    /// Sends a list and awaits its `ack`. A node that has tried all others handles it itself [5].
+    /// Sends a list and awaits its `ack`. If all other nodes have been tried, so that `to` is this
+    /// node, handles the list at once [5].
     pub(super) fn send_list(
         &mut self,
         to: NodeId,
@@ -39,7 +48,8 @@ impl Node {
         self.handle_list(lap, list, out);
     }
 
-    /// Acts on the first copy of each lap [4, 5].
+    /// Extends, announces or finishes a list, according to its lap. Only the first copy of each lap
+    /// counts [4, 5].
     fn handle_list(&mut self, lap: Lap, list: &Rc<[Identifier]>, out: &mut Out<Self>) {
         debug_assert!(self.status == Status::Idle, "nodes stay idle");
         debug_assert!(
@@ -51,7 +61,8 @@ impl Node {
         }
         let is_back = lap.starter == self.context.id();
         match (lap.kind, is_back) {
-            // The node has restarted since it added itself.
+            // This node has restarted since it added itself, and so has forgotten the lap. Drop the
+            // list.
             (ELECTION, false) if list.contains(&self.identifier) => {}
             (ELECTION, false) => {
                 out.record_rule(rules::APPEND, label(self.identifier));
@@ -67,6 +78,7 @@ impl Node {
         }
     }
 
+    /// Accepts the highest identifier in the list as leader, and passes the list on.
     fn announce_list(&mut self, lap: Lap, list: &Rc<[Identifier]>, out: &mut Out<Self>) {
         self.members = Rc::clone(list);
         if let Some(winner) = self.context.settings.node_with(highest(list)) {
@@ -87,7 +99,7 @@ impl Node {
         }
     }
 
-    /// Tries the node after the one that did not acknowledge [5].
+    /// Handles a missing `ack` by sending the list to the node after the silent one [5].
     pub(super) fn on_ack_timeout(&mut self, lap: Lap, out: &mut Out<Self>) {
         if let Some((to, list)) = self.unacknowledged.remove(&lap)
             && !skips!(self.context, flaw::NO_SKIP, [to])

@@ -1,4 +1,8 @@
 //! The account of a crashed leader that the bully algorithm replaces.
+//!
+//! An account explains a run in a few captioned steps. These steps cover the first election, the
+//! leader's crash, the probe that times out, the challenges, and the win of the next highest node.
+//! The account applies only if the run really goes that way.
 
 use crate::node::Node;
 use crate::spec::settings::{Algorithm, Settings};
@@ -65,13 +69,13 @@ const FAILOVER: &[WrittenStep] = &[
     }),
 ];
 
-/// A sentence about a node.
+/// Fills in a sentence template, with this node as `{node}`.
 fn about(world: &dyn World, node: NodeId, template: &str) -> String {
     let fields = Fields::new(&world.scenario().membership).node("node", node);
     say(template, &fields).text
 }
 
-/// The events in which a node reaches a stage.
+/// Returns the events in which any node reaches this stage.
 fn reaching(world: &dyn World, stage: u8) -> impl Iterator<Item = &Event> {
     let events = world.event_log().events.iter();
     events.filter(move |event| match &event.kind {
@@ -80,7 +84,7 @@ fn reaching(world: &dyn World, stage: u8) -> impl Iterator<Item = &Event> {
     })
 }
 
-/// Whether the run is the bully algorithm, and a crash is the only action of its script.
+/// Returns whether the run uses the bully algorithm, and a crash is the only action of its script.
 fn has_only_one_crash(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let actions = scenario.script.iter().map(|action| action.fault.name);
@@ -88,14 +92,15 @@ fn has_only_one_crash(world: &dyn World) -> bool {
         && Settings::read(&scenario.settings, &scenario.membership).algorithm == Algorithm::Bully
 }
 
-/// The node with the highest identifier, if it is down at the end.
+/// Returns the node with the highest identifier, if it is down at the end of the run.
 fn crashed_highest(world: &dyn World) -> Option<NodeId> {
     let nodes = world.node_states::<Node>()?.iter();
     let highest = nodes.max_by_key(|node| node.identifier)?.context.id();
     (!world.node_status(highest).up).then_some(highest)
 }
 
-/// The highest node has won once, then the next highest, and all live nodes follow that one.
+/// Returns the closing step, if exactly the highest node and then the next highest have won, and
+/// all live nodes follow the second winner.
 fn next_highest_leads(world: &dyn World) -> Option<AccountStep> {
     let crashed = crashed_highest(world)?;
     let nodes = world.node_states::<Node>()?.iter();

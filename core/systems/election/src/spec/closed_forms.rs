@@ -1,4 +1,12 @@
-//! What theory predicts for the messages and the duration of one election, for sweeps.
+//! The textbook formulas for the message count and the duration of an election, which sweeps draw
+//! beside the measured values.
+//!
+//! A formula applies only to a regular run, with a constant latency and with all crashes and starts
+//! at time zero. The run must also last long enough for the election to end. For any other scenario
+//! there is no prediction.
+//!
+//! In the formulas, n is the number of nodes, s the number of starters, d the message delay and T
+//! the reply timeout.
 
 use crate::spec::settings::{Algorithm, Settings};
 use quorumscope_engine::base::time::{Span, Time};
@@ -9,23 +17,29 @@ use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::scenario::Scenario;
 
 pub(crate) const ALL: &[ClosedForm] = &[
-    ClosedForm::new("protocol_messages", |it| {
-        Some(predict(it)?.messages.0 as f64)
+    ClosedForm::new("protocol_messages", |scenario| {
+        Some(predict(scenario)?.messages.0 as f64)
     })
-    .written(|it| predict(it).map_or("", |it| it.messages.1)),
-    ClosedForm::new("elected_ms", |it| Some(predict(it)?.elected?.0.ms()))
-        .written(|it| predict(it).and_then(|it| it.elected).map_or("", |it| it.1)),
+    .written(|scenario| predict(scenario).map_or("", |prediction| prediction.messages.1)),
+    ClosedForm::new("elected_ms", |scenario| {
+        Some(predict(scenario)?.elected?.0.ms())
+    })
+    .written(|scenario| {
+        predict(scenario)
+            .and_then(|prediction| prediction.elected)
+            .map_or("", |elected| elected.1)
+    }),
 ];
 
-/// The predicted values, each with its formula.
+/// The predicted number of messages and time of the last change of leader, each with its formula.
 struct Prediction {
     messages: (u64, &'static str),
     elected: Option<(Span, &'static str)>,
-    /// No message of the election is sent or received later.
+    /// The time after which no message of the election is sent or received.
     end: Span,
 }
 
-/// A run at a constant latency, in which nodes crash and start only at 0 ms.
+/// A regular run: the latency is constant, and nodes crash or start elections only at 0 ms.
 struct Setup {
     settings: Settings,
     delay: Span,
@@ -33,6 +47,8 @@ struct Setup {
     starters: Vec<NodeId>,
 }
 
+/// Returns the prediction for a scenario, or `None` if no formula applies or the run ends too
+/// early.
 fn predict(scenario: &Scenario) -> Option<Prediction> {
     let setup = Setup::of(scenario)?;
     let prediction = match setup.settings.algorithm {
@@ -40,7 +56,7 @@ fn predict(scenario: &Scenario) -> Option<Prediction> {
         Algorithm::RingList => setup.ring_list(),
         Algorithm::Bully => setup.bully(),
     };
-    prediction.filter(|it| Time::ZERO + it.end <= scenario.until)
+    prediction.filter(|prediction| Time::ZERO + prediction.end <= scenario.until)
 }
 
 impl Setup {
@@ -82,9 +98,11 @@ impl Setup {
         self.live
             .iter()
             .copied()
-            .max_by_key(|it| self.settings.identifier(*it))
+            .max_by_key(|node| self.settings.identifier(*node))
     }
 
+    /// Predicts Chang-Roberts without crashes, either for a single starter, which is k hops before
+    /// the winner, or for all nodes starting with sorted identifiers.
     fn chang_roberts(&self) -> Option<Prediction> {
         let n = self.size();
         let ids = &self.settings.ids;
@@ -112,6 +130,8 @@ impl Setup {
         })
     }
 
+    /// Predicts the ring with a list, in which each starter causes two laps, and each crashed node
+    /// costs a timeout per lap.
     fn ring_list(&self) -> Option<Prediction> {
         let n = self.size();
         let live = self.live.len() as u64;
@@ -125,6 +145,8 @@ impl Setup {
         })
     }
 
+    /// Predicts the bully algorithm. The `a` live nodes from the lowest starter upwards all hold an
+    /// election, and each pair of them exchanges one `ok`.
     fn bully(&self) -> Option<Prediction> {
         let settings = &self.settings;
         let n = self.size();
@@ -137,9 +159,9 @@ impl Setup {
         let electing = self
             .live
             .iter()
-            .filter(|it| settings.identifier(**it) >= lowest);
+            .filter(|node| settings.identifier(**node) >= lowest);
         let a = electing.clone().count() as u64;
-        let elections: usize = electing.map(|it| settings.above(*it).count()).sum();
+        let elections: usize = electing.map(|node| settings.above(*node).count()).sum();
         let messages = (elections + settings.below(winner).count()) as u64 + a * (a - 1) / 2;
         let formula = match settings.above(winner).count() {
             0 if a == n => "n² − 1",

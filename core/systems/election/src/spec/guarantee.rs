@@ -1,4 +1,8 @@
 //! The assumptions under which each algorithm elects exactly one leader.
+//!
+//! A guarantee can fail for two reasons: the settings do not suit the network, or the run has a
+//! fault that the algorithm does not tolerate. The report names one reason, and prefers the setting
+//! unless messages may be lost.
 
 use super::properties::Agreement;
 use crate::spec::settings::{Algorithm, Settings};
@@ -13,14 +17,15 @@ use quorumscope_engine::world::World;
 pub(super) fn note_crash_during_election(world: &dyn World, faults: &mut FaultAssumptions) {
     faults.changed |= world
         .checker::<Agreement>()
-        .is_some_and(|it| it.has_crash_during_lap);
+        .is_some_and(|agreement| agreement.has_crash_during_lap);
 }
 
+/// Returns whether the election's properties are guaranteed, and otherwise why not.
 pub(super) fn guarantee(faults: &FaultAssumptions) -> Guarantee {
     let settings = Settings::read(&faults.settings, &faults.membership);
     let fault = untolerated_fault(settings.algorithm, faults);
     match (unsuitable_setting(&settings, faults), fault) {
-        // No setting makes up for lost messages.
+        // No setting makes up for lost messages, so name the loss as the reason.
         (Some(_), Some(why)) if faults.may_have(FaultEffect::Loss) => Guarantee::Never(why.into()),
         (Some(why), _) => Guarantee::Never(why.into()),
         (None, Some(why)) => Guarantee::NotNow(why.into()),
@@ -28,6 +33,7 @@ pub(super) fn guarantee(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Explains why the channels or the timeouts do not suit the algorithm, if they do not.
 fn unsuitable_setting(settings: &Settings, faults: &FaultAssumptions) -> Option<&'static str> {
     if settings.algorithm == Algorithm::ChangRoberts {
         return (!faults.is_fifo).then(|| t!("Chang-Roberts assumes FIFO channels."));
@@ -46,6 +52,7 @@ fn unsuitable_setting(settings: &Settings, faults: &FaultAssumptions) -> Option<
     )
 }
 
+/// Explains which assumption of the algorithm the run's faults break, if any.
 fn untolerated_fault(algorithm: Algorithm, faults: &FaultAssumptions) -> Option<&'static str> {
     if faults.may_have(FaultEffect::Loss) {
         Some(t!(

@@ -26,6 +26,7 @@ pub(crate) const ALL: &[&Metric] = &[
     .description("When a node last learned of a new leader."),
 ];
 
+/// Returns how many `election`, `ok` and `coordinator` messages have been sent.
 pub(crate) fn protocol_messages(world: &dyn World) -> u64 {
     let sent = |kind| world.stats().sent[usize::from(kind)];
     sent(ELECTION) + sent(COORDINATOR) + sent(OK)

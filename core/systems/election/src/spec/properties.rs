@@ -1,4 +1,9 @@
-//! The properties of elections: never two leaders, and in the end the highest live identifier.
+//! The properties of elections, and their checkers.
+//!
+//! `OneLeader` checks at every instant that at most one live node considers itself the leader.
+//! `Agreement` checks that all live nodes name the highest live identifier. Nodes disagree while an
+//! election is under way, so agreement is checked only at the end of the run, and only if the last
+//! election has had time to finish.
 
 use super::guarantee::guarantee;
 use crate::kinds::index::{COORDINATOR, ELECTION};
@@ -46,19 +51,21 @@ declare!(
         .violation(text!("Wrong or missing leader"));
 );
 
+// Checks that two live nodes never both consider themselves the leader.
 #[derive(Clone, Default)]
 pub(super) struct OneLeader {
-    /// The nodes that have named themselves last.
+    /// The nodes whose latest choice of leader is themselves.
     claimants: Vec<NodeId>,
     /// The nodes that are down or silent.
     absent: Vec<NodeId>,
-    /// When a leader first ended its silence beside another, and both of them.
+    /// The first time that a leader returned from silence while another node was leading, and those
+    /// two nodes.
     rivals: Option<(Time, [NodeId; 2])>,
     has_claim: bool,
 }
 
 impl OneLeader {
-    /// The live nodes that name themselves.
+    /// Returns the live nodes that consider themselves the leader.
     pub(super) fn leaders(&self) -> impl Iterator<Item = NodeId> {
         self.claimants
             .iter()
@@ -146,12 +153,14 @@ struct Observed {
     is_down: bool,
     leader: Option<Identifier>,
     has_started: bool,
-    /// In the ring with a list, how many of its elections have not finished.
+    /// How many of the node's elections have not finished. Only the ring with a list uses this
+    /// count.
     open: u32,
-    /// Since when `open` has been positive.
+    /// The time since which `open` has been positive.
     open_since: Time,
 }
 
+// Checks that, in the end, all live nodes name the highest live identifier as their leader.
 #[derive(Clone)]
 pub(super) struct Agreement {
     settings: Rc<Settings>,
@@ -180,10 +189,10 @@ impl Agreement {
         self.settings
             .nodes()
             .zip(&self.nodes)
-            .filter(|(_, it)| !it.is_down)
+            .filter(|(_, observed)| !observed.is_down)
     }
 
-    /// Whether the run is over, and the nodes have had enough time since the last fault.
+    /// Returns whether the run is over, and the nodes have had enough time since the last fault.
     fn is_due(&self, context: &EvaluationContext<'_>) -> bool {
         let settings = &self.settings;
         let status = &self.status;
@@ -199,18 +208,20 @@ impl Agreement {
             && (status.is_drained || context.now.since(context.last_change) >= bound)
     }
 
-    /// Why the property cannot be checked now, as an untranslated sentence.
+    /// Returns why the property cannot be checked now, as an untranslated sentence, or `None` if it
+    /// can be.
     fn obstacle(&self, context: &EvaluationContext<'_>) -> Option<&'static str> {
         let has_crashed = |id| {
             self.settings
                 .node_with(id)
-                .is_some_and(|it| self.nodes[it.index()].is_down)
+                .is_some_and(|node| self.nodes[node.index()].is_down)
         };
-        // A bully that crashes before it has reached a live node leaves no trace.
+        // In the bully algorithm, a starter that crashes before it has reached a live node leaves
+        // no trace.
         let has_begun = match self.settings.algorithm {
             Algorithm::Bully => self
                 .live()
-                .any(|(_, it)| it.has_started || it.leader.is_some()),
+                .any(|(_, observed)| observed.has_started || observed.leader.is_some()),
             _ => self.live().next().is_some() && self.nodes.iter().any(|node| node.has_started),
         };
         if !has_begun {
@@ -222,7 +233,7 @@ impl Agreement {
         } else if self.settings.probe.is_none()
             && self
                 .live()
-                .any(|(_, it)| it.leader.is_some_and(has_crashed))
+                .any(|(_, observed)| observed.leader.is_some_and(has_crashed))
         {
             Some(text!("The leader has crashed, and no node probes it."))
         } else {
@@ -230,7 +241,8 @@ impl Agreement {
         }
     }
 
-    /// The first live node with a wrong leader, and all that share its view.
+    /// Returns the evidence if a live node has a wrong leader or none. The evidence names the first
+    /// such node, and all nodes that share its view.
     fn violation(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
         let highest = self
             .live()
@@ -238,9 +250,9 @@ impl Agreement {
             .max()?;
         let named = self
             .live()
-            .map(|(_, it)| it.leader)
-            .find(|it| *it != Some(highest))?;
-        let mistaken = self.live().filter(|(_, it)| it.leader == named);
+            .map(|(_, observed)| observed.leader)
+            .find(|leader| *leader != Some(highest))?;
+        let mistaken = self.live().filter(|(_, observed)| observed.leader == named);
         let mistaken: Vec<NodeId> = mistaken.map(|(node, _)| node).collect();
         let fields = Fields::new(&context.membership)
             .nodes("who", &mistaken)

@@ -12,7 +12,7 @@ use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_NODES: u16 = 64;
 
-/// What nodes compare in an election. It need not equal the node's number.
+/// The value that nodes compare in an election. A node's identifier need not equal its number.
 pub(crate) type Identifier = u16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,9 +29,9 @@ pub struct Settings {
     /// The identifiers, by node number.
     pub(crate) ids: Vec<Identifier>,
     pub(crate) starters: u16,
-    /// T: how long a node waits for `ok`, `ack` or `pong`.
+    /// How long a node waits for `ok`, `ack` or `pong`, called T.
     pub(crate) timeout: Span,
-    /// W: how long a node waits for `coordinator` after an `ok`.
+    /// How long a node waits for `coordinator` after an `ok`, called W.
     pub(crate) wait: Span,
     pub(crate) probe: Option<Span>,
 }
@@ -113,7 +113,7 @@ impl Settings {
         let identifier = |node| {
             given
                 .get(usize::from(node))
-                .map_or(node, |it| *it as Identifier)
+                .map_or(node, |id| *id as Identifier)
         };
         Self {
             algorithm: match args.name(ALGORITHM.name) {
@@ -146,19 +146,21 @@ impl Settings {
         NodeId((node.0 + 1) % self.ids.len() as u16)
     }
 
-    /// The nodes whose identifiers are higher than that of `node`.
+    /// Returns the nodes whose identifiers are higher than that of `node`.
     pub(crate) fn above(&self, node: NodeId) -> impl Iterator<Item = NodeId> {
         self.nodes()
-            .filter(move |it| self.identifier(*it) > self.identifier(node))
+            .filter(move |other| self.identifier(*other) > self.identifier(node))
     }
 
-    /// The nodes whose identifiers are lower than that of `node`.
+    /// Returns the nodes whose identifiers are lower than that of `node`.
     pub(crate) fn below(&self, node: NodeId) -> impl Iterator<Item = NodeId> {
         self.nodes()
-            .filter(move |it| self.identifier(*it) < self.identifier(node))
+            .filter(move |other| self.identifier(*other) < self.identifier(node))
     }
 }
 
+/// Rejects identifiers that are not one distinct value per node, and positive timeouts or intervals
+/// below 1 ms.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let ids = args.numbers(IDS.name);
     let count = usize::from(membership.total());
@@ -166,7 +168,7 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         let message = t!("must have one identifier for each node: {count}", count);
         return Err(ValidationError::new(IDS.name, message));
     }
-    if let Some(index) = (0..ids.len()).find(|it| ids[..*it].contains(&ids[*it])) {
+    if let Some(index) = (0..ids.len()).find(|index| ids[..*index].contains(&ids[*index])) {
         let message = t!(
             "must be distinct, but {id} occurs twice",
             id = ids[index].unsigned_abs()

@@ -1,17 +1,19 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up an election for the caption that is shown when playback pauses at the outcome.
 
 use super::{Run, live};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// Who leads, and how many live nodes know it.
+/// Returns a sentence that says who leads, and how many live nodes know it.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let live = live(run);
-    let leaders = || live.iter().filter(|it| it.leads());
+    let leaders = || live.iter().filter(|node| node.leads());
     let who: Vec<NodeId> = leaders().map(|leader| leader.context.id()).collect();
     let leader = leaders().next().map(|leader| leader.identifier);
-    let informed = live.iter().filter(|it| it.leader_identifier() == leader);
+    let informed = live
+        .iter()
+        .filter(|node| node.leader_identifier() == leader);
     let template = match who.len() {
         0 => text!("No live node is the leader"),
         1 => text!("{Who} is the leader, and {count} of {all} live nodes {count:knows|know} it"),

@@ -1,4 +1,9 @@
-//! The textbook's picture of an election: the ring, or who waits for whom in the bully algorithm.
+//! Draws an election as textbooks do, with the nodes as discs in a circle and a crown on the
+//! leader.
+//!
+//! For the ring algorithms, arrows show each node's successor and any skip past a silent node. The
+//! bully algorithm has no ring, so its nodes are sorted by identifier, and arrows show who is
+//! waiting for whom. The picture also carries a text description.
 
 use super::{Run, live, named_leader, tone};
 use crate::node::{Node, Status};
@@ -12,9 +17,10 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-/// A dropped identifier fades during this many message delays.
+/// How many message delays a dropped identifier takes to fade out.
 const FADE_DELAYS: u64 = 4;
 
+/// Builds the picture of the election at the present instant.
 pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illustration {
     let Some(nodes @ [first, ..]) = world.node_states::<Node>() else {
         return Illustration::new(Placement::Ring(Vec::new()));
@@ -24,11 +30,11 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
     let is_bully = settings.algorithm == Algorithm::Bully;
     let mut order: Vec<NodeId> = settings.nodes().collect();
     if is_bully {
-        order.sort_unstable_by_key(|it| settings.identifier(*it));
+        order.sort_unstable_by_key(|node| settings.identifier(*node));
     }
     let mut picture = Illustration::new(Placement::Ring(order));
     let live = live(run);
-    let is_disputed = live.iter().filter(|it| it.leads()).count() > 1;
+    let is_disputed = live.iter().filter(|node| node.leads()).count() > 1;
     picture.discs = nodes
         .iter()
         .map(|node| disc(run, node, is_disputed))
@@ -37,7 +43,8 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
         picture
             .description
             .push(t!("The nodes are in a circle, in the order of their identifiers.").into());
-        live.iter().for_each(|it| draw_phase(run, it, &mut picture));
+        live.iter()
+            .for_each(|node| draw_phase(run, node, &mut picture));
     } else {
         picture
             .description
@@ -50,6 +57,8 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
     picture
 }
 
+/// Builds a node's disc. `is_disputed` says that several live nodes lead, which marks their crowns
+/// as an error.
 fn disc(run: &Run<'_>, node: &Node, is_disputed: bool) -> Disc {
     let id = node.context.id();
     let mut disc = Disc::new(id);
@@ -67,8 +76,9 @@ fn disc(run: &Run<'_>, node: &Node, is_disputed: bool) -> Disc {
     disc
 }
 
-/// Grey pointers to those that a node depends on: whose reply it awaits, the highest node that has
-/// replied, or its leader. Only messages have colour.
+/// Draws arrows from a node to the nodes that it depends on: those whose reply it awaits, the
+/// highest node that has replied, or its leader. The arrows are grey, since only messages have
+/// colour.
 fn draw_phase(run: &Run<'_>, node: &Node, picture: &mut Illustration) {
     let id = node.context.id();
     let mut draw = |to| picture.arrow(Arrow::new(id, to, Route::Direct));
@@ -81,11 +91,18 @@ fn draw_phase(run: &Run<'_>, node: &Node, picture: &mut Illustration) {
     };
     match node.status {
         Status::Electing => node.context.settings.above(id).for_each(draw),
-        // The announcement is on its way, which ends the phase of replies.
-        Status::Waiting if node.recent.replied.iter().any(|it| is_in_office(&it)) => {}
+        // A node that replied has already won and its announcement is on its way, so draw no arrow.
+        Status::Waiting
+            if node
+                .recent
+                .replied
+                .iter()
+                .any(|replier| is_in_office(&replier)) => {}
         Status::Waiting => {
             let replied = node.recent.replied.iter();
-            if let Some(highest) = replied.max_by_key(|it| node.context.settings.identifier(*it)) {
+            if let Some(highest) =
+                replied.max_by_key(|replier| node.context.settings.identifier(*replier))
+            {
                 draw(highest);
             }
         }
@@ -97,7 +114,8 @@ fn draw_phase(run: &Run<'_>, node: &Node, picture: &mut Illustration) {
     }
 }
 
-/// A node's link to its successor, its last skip, and the identifier that it has just dropped.
+/// Draws a node's link to its successor, its last skip, and any identifier that it has just
+/// dropped.
 fn draw_hop(run: &Run<'_>, node: &Node, picture: &mut Illustration) {
     let id = node.context.id();
     picture.arrow(Arrow::new(id, node.successor(), Route::Rim));
@@ -131,9 +149,13 @@ fn draw_hop(run: &Run<'_>, node: &Node, picture: &mut Illustration) {
     }
 }
 
+/// Adds sentences to the description that say which live nodes are leading, electing or waiting.
 fn describe_roles(run: &Run<'_>, live: &[&Node], picture: &mut Illustration) {
     let mut describe = |template, test: fn(&Node) -> bool| {
-        let nodes = live.iter().filter(|it| test(it)).map(|it| it.context.id());
+        let nodes = live
+            .iter()
+            .filter(|node| test(node))
+            .map(|node| node.context.id());
         let nodes: Vec<NodeId> = nodes.collect();
         if !nodes.is_empty() {
             let fields = Fields::new(run.membership()).nodes("who", &nodes);
@@ -146,10 +168,11 @@ fn describe_roles(run: &Run<'_>, live: &[&Node], picture: &mut Illustration) {
         text!("{Who} {who:considers itself|consider themselves} the leader."),
         Node::leads,
     );
-    describe(text!("{Who} {who:takes|take} part in an election."), |it| {
-        it.status == Status::Electing
-    });
-    describe(text!("{Who} {who:waits|wait} for the winner."), |it| {
-        it.status == Status::Waiting
+    describe(
+        text!("{Who} {who:takes|take} part in an election."),
+        |node| node.status == Status::Electing,
+    );
+    describe(text!("{Who} {who:waits|wait} for the winner."), |node| {
+        node.status == Status::Waiting
     });
 }

@@ -1,4 +1,4 @@
-//! The message counts and durations of the textbooks, and the formulas that sweeps draw.
+//! Tests the textbooks' message counts and durations, and the formulas that sweeps draw.
 
 use super::{ALGORITHMS, counts, run_with, scripted};
 use quorumscope_election::SYSTEM;
@@ -34,7 +34,7 @@ fn one_starter_causes_the_textbook_number_of_messages() {
     }
 }
 
-/// The permutation of `0..n` with this index.
+/// Returns the permutation of `0..n` with this index.
 pub(super) fn permutation(n: u64, mut index: u64) -> Vec<u64> {
     let mut ids = Vec::new();
     for id in 0..n {

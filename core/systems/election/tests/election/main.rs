@@ -1,4 +1,4 @@
-//! Elections: the presets, the rules and the properties of `docs/systems/election.md`.
+//! Tests the presets, rules and properties of elections that `docs/systems/election.md` describes.
 
 mod costs;
 mod random;
@@ -22,7 +22,7 @@ quorumscope_testkit::register!(quorumscope_election);
 
 const ALGORITHMS: [&str; 3] = ["chang-roberts", "ring-list", "bully"];
 
-/// Nodes that act only by script; messages take 10 ms.
+/// Returns a scenario whose nodes act only by script. Messages take 10 ms.
 fn scripted(algorithm: &str, nodes: u16, script: &[Value]) -> Value {
     json!({ "protocol": "election", "nodes": nodes, "latency": { "model": "constant", "ms": 10 },
         "settings": { "algorithm": algorithm, "starters": 0, "probe_ms": 0 }, "script": script })
@@ -170,7 +170,7 @@ fn an_ok_after_exactly_the_reply_timeout_is_in_time() {
     let document = scripted("bully", 4, &[act(0, "crash", 3), act(0, "elect", 0)]);
     let world = &*run_with(document, &json!({ "timeout_ms": 20 }));
     assert_eq!(
-        [0, 1, 2].map(|it| state(world, it)["leader"].take()),
+        [0, 1, 2].map(|node| state(world, node)["leader"].take()),
         [2; 3]
     );
     assert_eq!(metric(world, "elected_ms"), 40.0);
@@ -183,7 +183,7 @@ fn witnesses_name_nodes_by_their_identifiers() {
     let document = scripted("bully", 2, &[json!({ "do": "isolate", "node": "N9" })]);
     let world = run_with(document, &json!({ "ids": [9, 4], "starters": 2 }));
     assert_eq!(
-        [0, 1].map(|it| world.properties()[it].witnesses[0].says.as_str()),
+        [0, 1].map(|index| world.properties()[index].witnesses[0].says.as_str()),
         [
             "N4 became leader while N9 still considered itself the leader",
             "N4 names 4 as leader, but the highest live identifier is 9"

@@ -11,7 +11,8 @@ use quorumscope_testkit::short_runs::act;
 use quorumscope_testkit::{read, replicas, run};
 use serde_json::{Value, json};
 
-/// Overlapping elections and crashes with the shortest safe timeouts, and up to `faults` other faults.
+/// Returns a random scenario with overlapping elections and crashes, the shortest safe timeouts,
+/// and up to `faults` other faults.
 fn dense(seed: u64, faults: u64) -> Scenario {
     let mut rng = SimpleRng(seed);
     let n = 2 + rng.below(6);
@@ -55,19 +56,22 @@ fn the_checkers_agree_with_the_states() {
     for seed in 0..300 {
         let world = &*run(&dense(seed, 4));
         let live = replicas(world).filter(|replica| world.node_status(*replica).up);
-        let live: Vec<Value> = live.map(|it| world.visuals().state(it)).collect();
+        let live: Vec<Value> = live.map(|node| world.visuals().state(node)).collect();
         let leaders = live
             .iter()
-            .filter(|it| it["leader"] == it["identifier"])
+            .filter(|state| state["leader"] == state["identifier"])
             .count();
         assert_eq!(metric(world, "leaders"), leaders as f64, "{seed}");
         assert!(leaders < 2 || !world.properties()[0].holds(), "{seed}");
-        let highest = live.iter().filter_map(|it| it["identifier"].as_u64()).max();
-        let agree = live.iter().all(|it| it["leader"].as_u64() == highest);
+        let highest = live
+            .iter()
+            .filter_map(|state| state["identifier"].as_u64())
+            .max();
+        let agree = live.iter().all(|state| state["leader"].as_u64() == highest);
         if world.properties()[1].checked {
             assert_eq!(world.properties()[1].holds(), agree, "{seed}");
             outcomes[usize::from(agree)] += 1;
         }
     }
-    assert!(outcomes.iter().all(|it| *it > 10), "{outcomes:?}");
+    assert!(outcomes.iter().all(|count| *count > 10), "{outcomes:?}");
 }

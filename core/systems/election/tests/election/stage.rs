@@ -1,4 +1,4 @@
-//! What the picture, the labels and the headline of elections show.
+//! Tests what the picture, the labels and the headline of elections show.
 
 use super::{run_with, scripted};
 use quorumscope_election::SPEC;
@@ -14,14 +14,15 @@ fn picture(world: &dyn World) -> Illustration {
     illustrate.unwrap_or_else(|| panic!("no illustration"))(world, None)
 }
 
-/// The shapes of a preset at an instant; a coloured arrow has the letter of its message kind.
+/// Describes the shapes in a preset's picture at an instant. A coloured arrow is marked with the
+/// letter of its message kind.
 fn shapes(name: &str, ms: u64) -> String {
     let written = |shape: &Shape| match shape {
-        Shape::Arrow(it) => {
-            let letter = it
+        Shape::Arrow(arrow) => {
+            let letter = arrow
                 .hue
                 .map_or('>', |hue| SPEC.kinds[usize::from(hue.0)].letter);
-            format!("{}{letter}{}", it.from, it.to)
+            format!("{}{letter}{}", arrow.from, arrow.to)
         }
         Shape::Discarded(node, text, age) => format!("{node}:{text}:{age}"),
         other => panic!("{other:?}"),

@@ -1,4 +1,4 @@
-//! Which assumption a report names if several are not met.
+//! Tests which assumption a report names if several are not met.
 
 use quorumscope_testkit::report_on;
 use serde_json::json;
