@@ -49,7 +49,7 @@ const fn key(name: &'static str, style: Look) -> Key {
     Key { name, style }
 }
 
-/// A row header for each DataNode, grouped by rack.
+/// Returns a row header for each DataNode, grouped by rack.
 fn datanode_heads(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
     let scenario = world.scenario();
     let membership = &scenario.membership;
@@ -71,9 +71,12 @@ fn datanode_heads(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
     })
 }
 
+/// Builds the matrix of replicas, with a row for each DataNode and a column for each block.
 fn blocks(world: &dyn World) -> Plot {
     let replication =
         settings(&world.scenario().settings, &world.scenario().membership).replication as usize;
+    // Count the intact replicas of each block on live DataNodes. Lost blocks are on no disk, so
+    // they are entered first to get a column.
     let mut replicas: LiteMap<u64, usize> = LiteMap::new();
     for block in lost_blocks(world) {
         replicas.insert(block, 0);
@@ -143,8 +146,8 @@ fn blocks(world: &dyn World) -> Plot {
     }
 }
 
-/// The blocks that are no longer on any disk. The durability checker reports only the first few, so
-/// blocks that a NameNode lists without a replica are added.
+/// Returns the blocks that are no longer on any disk. The durability checker reports only the first
+/// few, so blocks that a NameNode lists without a replica are added.
 fn lost_blocks(world: &dyn World) -> Vec<u64> {
     let properties = world.properties().iter();
     let durable = properties.filter(|property| property.promise.name == properties::DURABLE.name);
@@ -162,7 +165,7 @@ fn lost_blocks(world: &dyn World) -> Vec<u64> {
     blocks
 }
 
-/// A sentence with the numbers of lost and under-replicated blocks.
+/// Returns a sentence with the numbers of lost and under-replicated blocks.
 fn replication_summary(all: usize, lost: usize, too_few: usize, replication: usize) -> String {
     match (all, too_few) {
         (all, 0) if lost > 0 => t!(
@@ -205,6 +208,7 @@ const TASK_LEGEND: &[Key] = &[
     key(text!("down"), Look::Bad),
 ];
 
+/// Builds a lane for each DataNode from the run's history, with its task attempts and its downtime.
 fn tasks(world: &dyn World) -> Plot {
     let now = world.now();
     let first = world.scenario().membership.nodes_of(DATANODES).start;
@@ -259,7 +263,9 @@ fn tasks(world: &dyn World) -> Plot {
         );
     }
     let intervals = rows.iter().flat_map(|(_, intervals)| intervals);
-    let dropped = intervals.filter(|it| it.state == DROPPED).count();
+    let dropped = intervals
+        .filter(|interval| interval.state == DROPPED)
+        .count();
     Plot {
         caption: t!(
             "{running:# task is|# tasks are} running. {dropped:# attempt was|# attempts were} killed or lost.",
@@ -274,7 +280,8 @@ fn tasks(world: &dyn World) -> Plot {
     }
 }
 
-/// One interval of a DataNode's lane: a task attempt, or downtime if `task` is `None`.
+/// Returns one interval of a DataNode's lane: a task attempt, or downtime if `task` is `None`.
+/// `is_useful` is false for an attempt that was killed or lost.
 fn interval(task: Option<Task>, from: Time, to: Time, is_useful: bool) -> Piece {
     let Some(task) = task else {
         let state = DOWN;
@@ -310,6 +317,8 @@ const SHUFFLE_LEGEND: &[Key] = &[
     key(text!("fetched"), Look::Main),
 ];
 
+/// Builds a matrix for the latest job, which shows for each reduce task the map outputs that exist
+/// and those that it has fetched.
 fn shuffle(world: &dyn World) -> Plot {
     let scenario = world.scenario();
     let settings = settings(&scenario.settings, &scenario.membership);
@@ -384,6 +393,7 @@ const WORD_COUNTS: Chart = Chart::new("words", ChartSource::Run(words))
     .title("Word counts")
     .question("Is the job's output correct?");
 
+/// Compares the word counts that a client read most recently with the true counts of its input.
 fn words(world: &dyn World) -> Plot {
     let scenario = world.scenario();
     let settings = settings(&scenario.settings, &scenario.membership);

@@ -1,4 +1,12 @@
-//! A client: writes the input file, submits the job and reads the word counts [1, 7, 8].
+//! A client, which writes the input file, submits the job and reads the word counts [1, 7, 8].
+//!
+//! Each operation is a `Workflow` that passes through the variants of `Step` in order. The client
+//! asks the NameNode only where blocks belong or are stored, and exchanges the data directly with
+//! the DataNodes.
+//!
+//! Every step has a timeout. When a DataNode does not answer, the client tries another. When the
+//! NameNode does not answer, the client repeats its request, and alternates between the NameNodes
+//! if there are two.
 
 use super::content::{Content, WORDS};
 use super::message::Nodes;
@@ -14,7 +22,7 @@ use quorumscope_engine::shared::deadlines::Deadlines;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
 
-/// Consecutive NameNode timeouts after which the input file is rewritten [31].
+/// The number of consecutive NameNode timeouts after which the input file is rewritten [31].
 const MAX_TIMEOUTS: u32 = 6;
 
 /// Each rewrite of a file has its own range of attempt numbers, of this size.
@@ -25,7 +33,7 @@ pub(super) const ATTEMPTS_PER_REWRITE: u32 = 1000;
 pub(super) enum Step {
     /// Waits for the NameNode to allocate a block.
     Allocating { excluded: Vec<NodeId> },
-    /// Waiting for the write pipeline to acknowledge a block.
+    /// Waits for the write pipeline to acknowledge a block.
     Writing {
         block: Block,
         nodes: Nodes,
@@ -33,7 +41,7 @@ pub(super) enum Step {
     },
     /// Waits for the NameNode to close the file.
     Closing,
-    /// Waits for the job.
+    /// Waits for the submitted job to finish.
     AwaitingJob,
     /// Waits for the output's block locations.
     Locating,
@@ -66,7 +74,7 @@ pub(super) struct Workflow {
     timeouts: u32,
     /// How often the input file was rewritten.
     rewrites: u32,
-    /// Whether a NameNode has confirmed that its file is closed.
+    /// Whether a NameNode has confirmed that the input file is closed.
     closed: bool,
 }
 
@@ -93,11 +101,12 @@ struct ClientStats {
     output_read: Latencies,
 }
 
-/// A client.
+/// The state of a client: its workflows in progress and its latest result.
 #[derive(Clone, Debug)]
 pub struct Client {
     pub(super) context: NodeContext,
-    /// The NameNode that it sends to; it switches to the other one only on a timeout [33].
+    /// The NameNode to which requests go. The client switches to the other NameNode only on a
+    /// timeout [33].
     namenode: NodeId,
     pub(super) workflows: Vec<Workflow>,
     /// The last job that was completed, and its word counts.
@@ -118,7 +127,7 @@ impl Client {
         }
     }
 
-    /// A client keeps its progress across a restart.
+    /// Returns the client's state after a restart. A client keeps its progress.
     pub(super) fn rebooted(&self) -> Self {
         Self {
             workflows: self.workflows.clone(),
@@ -128,12 +137,12 @@ impl Client {
         }
     }
 
-    /// The fraction that is left of its most urgent timeout.
+    /// Returns the fraction that is left of the client's most urgent timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         self.deadlines.left(now, |_| true)
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a message that the client still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines.awaited().is_some()
     }
@@ -186,6 +195,7 @@ impl Client {
         self.deadlines.arm(now, Timer::Deadline, out);
     }
 
+    /// Replaces the timeout of the workflow at `index` with one that fires after `span`.
     fn set_timeout(&mut self, index: usize, now: i64, span: Span) {
         let workflow = &mut self.workflows[index];
         self.deadlines.cancel(workflow.deadline, workflow.op.number);
@@ -262,8 +272,8 @@ impl Client {
         self.send_request(index, now, out);
     }
 
-    /// Rewrites the file after repeated timeouts: a new active NameNode that lacks edits cannot
-    /// extend it [31].
+    /// Counts a timeout, and starts to rewrite the file after too many. A newly active NameNode
+    /// that lacks some edits cannot extend the old file [31].
     fn maybe_rewrite(&mut self, index: usize, out: &mut Out<Hadoop>) {
         let workflow = &mut self.workflows[index];
         let may_be_lost = matches!(
@@ -293,6 +303,8 @@ impl Client {
         self.namenode = NodeId((self.namenode.0 + 1) % namenodes.max(1));
     }
 
+    /// Passes a reply to the workflow that awaits it. Replies to an earlier step or attempt are
+    /// ignored.
     fn on_message(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
         let client = self.context.id();
         let has_number = |number: u32| {
@@ -422,7 +434,8 @@ impl Client {
         self.advance(index, step, now, out);
     }
 
-    /// Reads each output block from its nearest replica; for an external client, the first [8].
+    /// Starts to read each output block from its nearest replica, which for an external client is
+    /// the first in the list [8].
     fn start_reading(
         &mut self,
         index: usize,
@@ -460,7 +473,8 @@ impl Client {
         self.set_timeout(index, now, self.context.settings.fetch);
     }
 
-    /// Handles an output block.
+    /// Adds an output block to the word counts of the workflow that awaits it. A corrupted replica
+    /// is reported to the NameNode, and the next replica is tried.
     fn on_data(
         &mut self,
         from: NodeId,

@@ -1,4 +1,8 @@
 //! The contents of blocks: words from a vocabulary small enough for one chart [9].
+//!
+//! A block holds only the count of each word, with a checksum. Generated words follow Zipf's law
+//! and depend only on the operation and their position, so the correct result of a job can be
+//! computed again at any time.
 
 use super::names::Attempt;
 use super::word_counts::{self, TextCounts, WordCounts};
@@ -49,7 +53,7 @@ impl Content {
         })
     }
 
-    /// The word counts.
+    /// Returns all word counts of this block.
     pub(super) fn tally(&self) -> WordCounts {
         WordCounts {
             generated: self.counts,
@@ -57,12 +61,13 @@ impl Content {
         }
     }
 
-    /// Whether the checksum matches.
+    /// Returns whether the checksum matches the data.
     pub(super) fn is_intact(&self) -> bool {
         word_counts::digest(&self.counts, &self.from_text) == self.checksum
     }
 
-    /// A copy with one bit flipped, as by corruption that the network does not detect.
+    /// Returns a copy with one bit flipped, as by corruption that the network does not detect. The
+    /// random `bits` choose the word.
     pub(super) fn corrupted(&self, bits: u64) -> Rc<Self> {
         let mut corrupted = self.clone();
         match self.from_text.len() as u64 {
@@ -73,7 +78,7 @@ impl Content {
     }
 }
 
-/// The word counts of an input block, generated with `op.ticket` as the random seed [9].
+/// Generates the word counts of an input block, with `op.random_bits` as the random seed [9].
 pub(super) fn generate_block(op: Op, block_index: u32, words: u32) -> Counts {
     let mut counts = [0; WORDS.len()];
     for index in 0..words {
@@ -82,7 +87,7 @@ pub(super) fn generate_block(op: Op, block_index: u32, words: u32) -> Counts {
     counts
 }
 
-/// One word of a generated block, as an index into [`WORDS`].
+/// Returns the word at position `index` of a generated block, as an index into [`WORDS`].
 #[inline]
 pub(super) fn word_at(op: Op, block_index: u32, index: u32) -> usize {
     let position = u64::from(block_index) << 32 | u64::from(index);
@@ -91,7 +96,7 @@ pub(super) fn word_at(op: Op, block_index: u32, index: u32) -> usize {
     CUMULATIVE_WEIGHTS.partition_point(|cumulative| *cumulative <= sample)
 }
 
-/// One partition of the counts, by the hash of each word [21].
+/// Returns the counts of the words that hash to `partition`, with all other counts zero [21].
 pub(super) fn partition(counts: &Counts, partition: u32, partitions: u32) -> Counts {
     let mut filtered = *counts;
     for (word, count) in (1..).zip(&mut filtered) {
@@ -109,7 +114,7 @@ pub(super) fn add(sums: &mut Counts, counts: &Counts) {
     }
 }
 
-/// The correct word counts of a client's file.
+/// Returns the correct word counts of a client's file.
 pub(super) fn expected_counts(op: Op, blocks: u32, words: u32) -> Counts {
     let mut all = [0; WORDS.len()];
     for block_index in 0..blocks {
@@ -118,7 +123,7 @@ pub(super) fn expected_counts(op: Op, blocks: u32, words: u32) -> Counts {
     all
 }
 
-/// A hash of the counts.
+/// Returns a hash of the counts.
 pub(super) fn digest(counts: &Counts) -> u64 {
     counts.iter().fold(1, |digest, count| {
         mix(digest ^ u64::from(*count).wrapping_add(1))

@@ -1,4 +1,13 @@
-//! A DataNode: stores blocks, sends heartbeats and runs map and reduce tasks [1, 2, 4, 21, 22].
+//! A DataNode, which stores blocks, sends heartbeats and runs map and reduce tasks [1, 2, 4, 21,
+//! 22].
+//!
+//! The NameNode tells a DataNode which tasks to run, and which blocks to copy or delete. Each
+//! heartbeat lists the DataNode's blocks and its running and completed task attempts, so the
+//! NameNode can recover from lost commands and reports. A DataNode can also act as a JournalNode,
+//! which stores the NameNode's edit log.
+//!
+//! This module holds the state and dispatches the inputs. `pipeline` writes blocks, and `map_task`
+//! and `reduce_task` run the tasks.
 
 mod map_task;
 mod pipeline;
@@ -40,7 +49,7 @@ enum DataNodeDeadline {
     Reduce(Attempt),
 }
 
-/// A DataNode.
+/// The state of a DataNode: its disk, its block writes in progress and its tasks.
 #[derive(Clone, Debug)]
 pub struct DataNode {
     pub(super) context: NodeContext,
@@ -50,7 +59,7 @@ pub struct DataNode {
     /// Blocks lost in a restart, to be reported to the checker at startup.
     lost: Vec<Block>,
     writes: LiteMap<Block, BlockWrite>,
-    /// The NameNode that last assigned it a task.
+    /// The NameNode that last assigned a task to this DataNode.
     scheduler: Option<NodeId>,
     pub(super) maps: Vec<MapTask>,
     pub(super) reduces: Vec<ReduceTask>,
@@ -60,14 +69,14 @@ pub struct DataNode {
     output_locations: Rc<LiteMap<(Job, u32), NodeId>>,
     /// The completed attempts, each with its output block if it is a reduce.
     done: Rc<Vec<(Attempt, Block)>>,
-    /// What its latest tasks have read, for the stage.
+    /// The data that the latest tasks have read, kept for the stage.
     pub(super) reads: Rc<Vec<Rc<reads::Read>>>,
-    /// The cached block list, until the disk changes [4].
+    /// The list of blocks on the disk, cached until the disk changes [4].
     block_report: Option<Rc<[Block]>>,
     /// The ID of the latest work item.
     work_id: u32,
     deadlines: Deadlines<DataNodeDeadline>,
-    /// Its edit log as a JournalNode [32].
+    /// The edit log that this DataNode keeps as a JournalNode [32].
     pub(super) journal: EditLog,
     tasks: u64,
     deduplicator: Deduplicator,
@@ -100,7 +109,8 @@ impl DataNode {
         }
     }
 
-    /// Blocks survive a restart; tasks and map outputs do not.
+    /// Returns the DataNode's state after a restart. Blocks survive unless `kept` says that they
+    /// were lost; tasks and map outputs never survive.
     pub(super) fn rebooted(&self, kept: DiskState) -> Self {
         let keeps = match kept {
             DiskState::Nothing => 0,
@@ -128,12 +138,12 @@ impl DataNode {
         }
     }
 
-    /// The fraction that is left of its most urgent timeout.
+    /// Returns the fraction that is left of the DataNode's most urgent timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         self.deadlines.left(now, |_| true)
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a message that the DataNode still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines.awaited().is_some()
     }
@@ -168,7 +178,8 @@ impl DataNode {
         self.deadlines.arm(now, Timer::Deadline, out);
     }
 
-    /// Sends a block report after a restart; initially all DataNodes are registered.
+    /// Starts the heartbeats, and sends a block report if this is a restart. The first start needs
+    /// no report, because all DataNodes begin registered.
     fn start(&mut self, out: &mut Out<Hadoop>) {
         for block in std::mem::take(&mut self.lost) {
             super::namenode::claim_stage(stages::DELETED, block_label(block), out);
@@ -179,7 +190,7 @@ impl DataNode {
         out.set_timer(Timer::Heartbeat, self.context.settings.heartbeat);
     }
 
-    /// The blocks on its disk.
+    /// Returns the blocks on the disk.
     fn blocks(&mut self) -> Rc<[Block]> {
         let disk = &self.disk;
         let block_report = self
@@ -188,6 +199,7 @@ impl DataNode {
         Rc::clone(block_report)
     }
 
+    /// Sends a block report to the NameNode `to`, or to every NameNode if `to` is `None`.
     fn register(&mut self, to: Option<NodeId>, out: &mut Out<Hadoop>) {
         let incarnation = self.incarnation;
         let blocks = self.blocks();
@@ -303,6 +315,8 @@ impl DataNode {
         }
     }
 
+    /// Starts an assigned task attempt, unless it is already running or done. `jobs` lists the jobs
+    /// that are still running, so that the data of all others can be deleted.
     fn on_assign(
         &mut self,
         namenode: NodeId,
@@ -372,7 +386,8 @@ impl DataNode {
         }
     }
 
-    /// Starts the next slice of a task on the CPU.
+    /// Starts the next step of a task on the CPU, and returns the ID of that work item. The whole
+    /// task takes `total`, and `tenths` of its steps are done.
     fn start_task_step(&mut self, total: Span, tenths: u8, out: &mut Out<Hadoop>) -> u32 {
         self.work_id += 1;
         let until = |steps: u8| total.0 * u64::from(steps) / u64::from(TASK_STEPS);
@@ -395,7 +410,7 @@ impl DataNode {
         }
     }
 
-    /// Sends a heartbeat [4].
+    /// Sends a heartbeat with this DataNode's tasks and blocks, and schedules the next [4].
     fn send_heartbeat(&mut self, out: &mut Out<Hadoop>) {
         out.set_timer(Timer::Heartbeat, self.context.settings.heartbeat);
         let busy = !self.maps.is_empty() || !self.reduces.is_empty();

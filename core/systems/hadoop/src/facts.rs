@@ -1,4 +1,4 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Describes a property violation as short facts, which the stage shows beside the nodes involved.
 
 use crate::names::{block_in, task_in};
 use crate::spec::properties;
@@ -8,7 +8,7 @@ use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts that explain a violation of any of Hadoop's properties.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let slot = violation.witness.sequence;
     match violation.property {
@@ -19,7 +19,7 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
         properties::name::COUNTED_ONCE => {
             let (node, label) = violation.cause_label()?;
             let mut earlier = violation.reached(COMMITTED);
-            let (first, _) = earlier.find(|it| task_in(&it.1) == task_in(&label))?;
+            let (first, _) = earlier.find(|commit| task_in(&commit.1) == task_in(&label))?;
             let text = t!("committed reduce task {round}", round = task_in(&label).1);
             let again = fact(node, t!("committed it again")).or(t!("again"));
             Some(fact(first.node, text).or(t!("committed")).and(again))
@@ -33,14 +33,19 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     }
 }
 
-/// The node that relies on a block, and the last DataNode that had a replica.
+/// Returns the facts of a lost or unreadable block, which name the node that relies on the block
+/// and the last DataNode that had a replica.
 fn missing_block(violation: &Violation<'_>) -> Option<Facts> {
     let slot = violation.witness.sequence;
     let reporter = |stage| {
         let cause = violation
             .cause()
             .filter(|cause| matches!(cause.1, Claim::Reached { stage: own, .. } if *own == stage));
-        let earlier = || violation.reached(stage).find(|it| block_in(&it.1) == slot);
+        let earlier = || {
+            violation
+                .reached(stage)
+                .find(|report| block_in(&report.1) == slot)
+        };
         (cause.map(|cause| cause.0)).or_else(|| Some(earlier()?.0.node))
     };
     let lost = match violation.node(0) {

@@ -8,7 +8,7 @@ use quorumscope_engine::{declare, text};
 pub(super) const PATH: &[&str] = &[BLOCK.name, ASSIGN.name, PARTITION.name, DATA.name];
 
 declare!(
-    /// All kinds.
+    /// All message kinds of Hadoop.
     pub(crate) const KINDS: &[Kind];
     type Index = u8;
 

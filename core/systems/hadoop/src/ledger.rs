@@ -13,13 +13,13 @@ use std::rc::Rc;
 pub enum Change {
     /// A block is allocated in a file.
     AddBlock {
-        /// The file.
+        /// The file that gains a block.
         file: File,
         /// The block's index in the file.
         block_index: u32,
         /// The number of the write attempt.
         attempt: u32,
-        /// The block.
+        /// The ID of the new block.
         block: Block,
     },
     /// A client's file is closed.
@@ -31,9 +31,9 @@ pub enum Change {
 /// An edit and the epoch of the NameNode that wrote it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The epoch.
+    /// The epoch in which the edit was written.
     pub epoch: u32,
-    /// The edit.
+    /// The change to the namespace.
     pub change: Change,
 }
 
@@ -48,7 +48,7 @@ pub(super) struct EditLog {
 }
 
 impl EditLog {
-    /// The empty log of the first epoch.
+    /// Returns the empty log of the first epoch.
     pub(super) fn first() -> Self {
         Self {
             epoch: 1,
@@ -68,7 +68,7 @@ impl EditLog {
         self.entry_count()
     }
 
-    /// Whether a block was allocated in the current epoch.
+    /// Returns whether a block was allocated in the current epoch.
     pub(super) fn allocated_in_epoch(&self, block: Block) -> bool {
         let is_allocation = |entry: &&Entry| matches!(entry.change, Change::AddBlock { block: id, .. } if id == block);
         // Search from the end, because most lookups are for recent blocks.
@@ -79,10 +79,13 @@ impl EditLog {
         allocation.is_some_and(|entry| entry.epoch == self.epoch)
     }
 
-    /// Appends edits unless their epoch is stale, and returns the acknowledgement.
+    /// Appends edits unless their epoch is stale, and returns the acknowledgement. `after` is the
+    /// number of edits that precede `entries` in the writer's log.
     pub(super) fn on_edits(&mut self, epoch: u32, after: u32, entries: &[Entry]) -> Msg {
         self.observe_epoch(epoch);
         if epoch == self.epoch {
+            // In a new epoch, the writer's complete log replaces this log. After that, edits
+            // already stored are skipped, and edits that would leave a gap are ignored.
             if !self.synced && after == 0 {
                 self.log = entries.iter().cloned().collect();
                 self.synced = true;
@@ -99,7 +102,8 @@ impl EditLog {
         }
     }
 
-    /// Handles newEpoch: if the epoch is new, promises to reject older ones.
+    /// Handles a newEpoch request. If the epoch is new, the reply carries this log and promises to
+    /// reject older epochs. Otherwise the reply reports the highest epoch seen.
     pub(super) fn on_new_epoch(&mut self, epoch: u32) -> Msg {
         if epoch <= self.epoch {
             let epoch = self.epoch;
@@ -119,7 +123,8 @@ impl EditLog {
         }
     }
 
-    /// Starts an epoch from the most up-to-date of these logs.
+    /// Starts an epoch from the most up-to-date of this log and `logs`. Logs are compared by the
+    /// epoch of their last entry, and then by length.
     pub(super) fn recover(&mut self, epoch: u32, logs: &[Rc<Vec<Entry>>]) {
         let recency = |last: Option<&Entry>, len| (last.map_or(0, |last| last.epoch), len);
         for log in logs {
@@ -131,7 +136,7 @@ impl EditLog {
         self.synced = true;
     }
 
-    /// The log without its last `lost` entries, as on a stale disk.
+    /// Returns the log without its last `lost` entries, as on a stale disk.
     pub(super) fn without_last(&self, lost: u32) -> Self {
         let kept = self.log.len().saturating_sub(lost as usize);
         let mut truncated = self.clone();

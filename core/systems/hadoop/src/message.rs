@@ -1,4 +1,8 @@
 //! The messages between clients, NameNodes and DataNodes.
+//!
+//! The messages fall into four groups: writing and reading blocks, monitoring DataNodes, running
+//! jobs, and replicating the edit log. A name in camel case, such as `addBlock`, is that of the
+//! corresponding call in HDFS.
 
 use super::content::{Content, Counts};
 use super::ledger::Entry;
@@ -20,12 +24,12 @@ pub type Nodes = Rc<[NodeId]>;
 /// safe because a NameNode never holds map output.
 pub(super) const PENDING: NodeId = NodeId(0);
 
-/// A message.
+/// A message between two nodes of a Hadoop cluster.
 #[derive(Clone, Debug)]
 pub enum Msg {
     /// `addBlock`: requests the next block of a file [1].
     AddBlock {
-        /// The file.
+        /// The file to extend.
         file: File,
         /// The block's index in the file.
         block_index: u32,
@@ -36,20 +40,20 @@ pub enum Msg {
     },
     /// The addBlock reply, with the write pipeline.
     AddBlockReply {
-        /// The file.
+        /// The file that is extended.
         file: File,
         /// The block's index in the file.
         block_index: u32,
         /// The write attempt of the request.
         attempt: u32,
-        /// The block.
+        /// The ID of the allocated block.
         block: Block,
         /// The DataNodes, in pipeline order.
         nodes: Nodes,
     },
     /// writeBlock: a block passes along its pipeline.
     Block {
-        /// The block.
+        /// The block to store.
         block: Block,
         /// The DataNodes, in pipeline order.
         nodes: Nodes,
@@ -62,59 +66,59 @@ pub enum Msg {
     },
     /// The sender and the DataNodes downstream have stored a block.
     Ack {
-        /// The block.
+        /// The block that was stored.
         block: Block,
     },
     /// blockReceived: a DataNode reports a new replica to the NameNode.
     BlockReceived {
-        /// The block.
+        /// The block of the new replica.
         block: Block,
         /// A sequence number, for deduplication.
         sequence: u32,
     },
-    /// Closes a file.
+    /// A client asks the NameNode to close its input file.
     Complete {
-        /// The file.
+        /// The operation that wrote the file.
         op_id: OperationId,
     },
     /// The NameNode confirms that the file is closed.
     Completed {
-        /// The file.
+        /// The operation that wrote the file.
         op_id: OperationId,
     },
     /// A DataNode registers with its block report.
     BlockReport {
-        /// The DataNode's incarnation: its start count.
+        /// The DataNode's incarnation, which is the number of times that it has started.
         incarnation: u32,
-        /// Its blocks.
+        /// The blocks on the DataNode's disk.
         blocks: Rc<[Block]>,
     },
     /// The NameNode asks an unknown or dead DataNode to register again [6].
     RegisterAgain,
-    /// A heartbeat, which also repairs lost reports [4].
+    /// A DataNode's heartbeat, which also makes up for lost reports [4].
     Heartbeat {
-        /// The DataNode's incarnation: its start count.
+        /// The DataNode's incarnation, which is the number of times that it has started.
         incarnation: u32,
-        /// Its status.
+        /// The DataNode's current tasks and blocks.
         beat: Rc<HeartbeatStatus>,
     },
     /// Tells a DataNode to copy a block to another [5].
     Replicate {
-        /// The block.
+        /// The block to copy.
         block: Block,
-        /// The target.
+        /// The DataNode that is to receive the copy.
         to: NodeId,
     },
     /// Tells a DataNode to delete a replica.
     Delete {
-        /// The block.
+        /// The block whose replica is to be deleted.
         block: Block,
         /// A sequence number, for deduplication.
         sequence: u32,
     },
     /// reportBadBlocks: a reader found a checksum mismatch [8].
     ReportBadBlocks {
-        /// The block.
+        /// The block that failed its checksum.
         block: Block,
         /// The DataNode with the corrupt replica.
         at: NodeId,
@@ -128,76 +132,76 @@ pub enum Msg {
     },
     /// Launches a task attempt on a DataNode [20].
     Assign {
-        /// The attempt.
+        /// The attempt to launch.
         attempt: Attempt,
         /// The task's input.
         input: Input,
-        /// The running jobs; the outputs of others can be deleted.
+        /// The jobs that are still running. The map outputs of all other jobs can be deleted.
         jobs: Rc<[Job]>,
     },
     /// A map has finished, and its partitions are on the DataNode's local disk [21].
     MapDone {
-        /// The attempt.
+        /// The map attempt that has finished.
         attempt: Attempt,
     },
     /// A map could not read any replica of its block.
     MapFailed {
-        /// The attempt.
+        /// The map attempt that has failed.
         attempt: Attempt,
     },
-    /// A reduce asks for its partition of a map [22].
+    /// A reduce asks for its partition of a map's output [22].
     Fetch {
-        /// The reduce.
+        /// The reduce attempt that asks.
         attempt: Attempt,
-        /// The map.
+        /// The index of the map task.
         map: u32,
     },
     /// The reply to a fetch. Words of a user's text do not fit [`Counts`], and travel in a
     /// [`Msg::Data`] that reports this message kind.
     Partition {
-        /// The reduce.
+        /// The reduce attempt that asked.
         attempt: Attempt,
-        /// The map.
+        /// The index of the map task.
         map: u32,
         /// The words of this partition.
         counts: Counts,
     },
     /// A reduce could not fetch a map output [24].
     FetchFailed {
-        /// The reduce.
+        /// The reduce attempt whose fetch failed.
         attempt: Attempt,
-        /// The map.
+        /// The index of the map task.
         map: u32,
         /// The DataNode that did not respond.
         asked: NodeId,
     },
     /// The new location of a map output [23].
     OutputLocation {
-        /// The job.
+        /// The job to which the map belongs.
         job: Job,
-        /// The map.
+        /// The index of the map task.
         map: u32,
-        /// The new location.
+        /// The DataNode that now holds the output.
         to: NodeId,
     },
-    /// A reduce is done, and its output is a block.
+    /// A reduce has finished, and has stored its output as a block.
     ReduceDone {
-        /// The attempt.
+        /// The reduce attempt that has finished.
         attempt: Attempt,
-        /// The block.
+        /// The block that holds the output.
         block: Block,
     },
     /// Kills an attempt that is no longer needed [25].
     Kill {
-        /// The attempt.
+        /// The attempt to stop.
         attempt: Attempt,
     },
-    /// The job is complete.
+    /// The NameNode tells a client that its job is complete.
     Finished {
         /// The client's operation.
         op_id: OperationId,
     },
-    /// `getBlockLocations`, for a job's output.
+    /// `getBlockLocations`: a client asks where its job's output is stored.
     GetBlockLocations {
         /// The client's operation.
         op_id: OperationId,
@@ -211,21 +215,21 @@ pub enum Msg {
     },
     /// readBlock: requests a block from a DataNode.
     Read {
-        /// The block.
+        /// The block to read.
         block: Block,
     },
     /// The reply to readBlock.
     Data {
-        /// The block.
+        /// The block that was read.
         block: Block,
         /// The block's data.
         content: Rc<Content>,
     },
-    /// Edits from the active NameNode [31, 32]; a heartbeat if empty.
+    /// Edits from the active NameNode [31, 32]. Without entries, the message is a heartbeat.
     Edit {
-        /// Its epoch.
+        /// The sender's epoch.
         epoch: u32,
-        /// The number of edits before these.
+        /// The number of edits that precede `entries` in the log.
         after: u32,
         /// The edits.
         entries: Rc<[Entry]>,
@@ -244,7 +248,7 @@ pub enum Msg {
     },
     /// A JournalNode promises to reject older epochs.
     NewEpochReply {
-        /// The epoch.
+        /// The epoch that the JournalNode has accepted.
         epoch: u32,
         /// The JournalNode's whole edit log.
         log: Rc<Vec<Entry>>,
@@ -256,14 +260,14 @@ pub enum Msg {
 pub enum Input {
     /// The input block of a map.
     Map {
-        /// The block.
+        /// The block whose words the map counts.
         block: Block,
-        /// Its replica locations.
+        /// The DataNodes that hold a replica of the block.
         holders: Nodes,
     },
     /// The input of a reduce: the location of each map's output.
     Reduce {
-        /// Indexed by map task.
+        /// The DataNode that holds each output, indexed by map task.
         sources: Nodes,
     },
 }
@@ -271,18 +275,19 @@ pub enum Input {
 /// The contents of a heartbeat.
 #[derive(Clone, Debug, Default)]
 pub struct HeartbeatStatus {
-    /// Its sequence number since the start, by which stale ones are ignored.
+    /// The heartbeat's sequence number since the DataNode started, which lets the NameNode ignore
+    /// stale heartbeats.
     pub number: u32,
     /// The running attempts, with their progress in tenths.
     pub running: Vec<(Attempt, u8)>,
     /// The completed attempts, each with its output block if it is a reduce.
     pub done: Rc<Vec<(Attempt, Block)>>,
-    /// The stored blocks; the allocation is shared until they change.
+    /// The stored blocks. Successive heartbeats share one list until the blocks change.
     pub blocks: Rc<[Block]>,
 }
 
 impl Msg {
-    /// The message that brings a reduce its partition of a map's output.
+    /// Builds the message that brings a reduce its partition of a map's output.
     pub(super) fn partition(attempt: Attempt, map: u32, words: WordCounts) -> Self {
         if words.from_text.is_empty() {
             let counts = words.generated;
@@ -297,7 +302,8 @@ impl Msg {
         Self::Data { block: 0, content }
     }
 
-    /// The reduce attempt, map index and counts, if this message carries a map output.
+    /// Returns the reduce attempt, the map index and the counts, if this message carries a map
+    /// output.
     pub(super) fn as_partition(&self) -> Option<(Attempt, u32, WordCounts)> {
         match self {
             Self::Partition {
@@ -476,7 +482,8 @@ impl Message for Msg {
         }
     }
 
-    /// A corrupted block still arrives, and only the block's own checksum reveals it [8, 11].
+    /// Corrupts the block that a message carries. The block still arrives, and only its own
+    /// checksum reveals the damage [8, 11].
     fn garbled(&self, bits: u64) -> Option<Self> {
         let mut corrupted = self.clone();
         match &mut corrupted {

@@ -1,4 +1,14 @@
-//! The NameNode: keeps file metadata, tracks replicas and schedules tasks [3-7, 20-26, 30-32].
+//! The NameNode, which keeps file metadata, tracks replicas and schedules tasks [3-7, 20-26,
+//! 30-32].
+//!
+//! Only the namespace, which lists each file's blocks, is durable: every change to it goes into the
+//! edit log. Replica locations are learnt from the DataNodes, so a restarted NameNode stays in safe
+//! mode until they have reported nearly all blocks. Running jobs are lost in a restart, and clients
+//! submit them again.
+//!
+//! A standby runs the same code, but only follows the edit log and the DataNodes' reports until it
+//! takes over. This module holds the state, dispatches the inputs and answers requests about files.
+//! The submodules handle heartbeats, replica placement, jobs and failover.
 
 pub(super) mod datanodes;
 mod early_shuffle;
@@ -39,7 +49,7 @@ enum NameNodeDeadline {
     HeartbeatTimeout(NodeId),
     /// The timeout of a re-replication.
     Replication(Block, NodeId),
-    /// Safe mode may end.
+    /// The end of safe mode, once enough blocks have been reported.
     SafeModeExit,
     /// The failover timeout.
     Failover,
@@ -62,12 +72,14 @@ pub struct NameNode {
     pub(super) replicas: ReplicaMap,
     pub(super) datanodes: DataNodes,
     pub(super) jobs: Vec<JobState>,
-    /// Counts new waiting tasks and new replicas; either may make a task data-local.
+    /// A counter that rises when tasks become pending or a replica appears. Either may make a task
+    /// data-local, so the scheduler must then search again.
     locality_version: u32,
     allocations: LiteMap<File, Allocation>,
     /// The highest block ID that a DataNode has reported, which the log may lack [31].
     highest_reported: Block,
-    /// In safe mode, nothing is written or re-replicated until block reports arrive [7].
+    /// Whether the NameNode is in safe mode, in which nothing is written or re-replicated until
+    /// block reports arrive [7].
     pub(super) safe_mode: bool,
     deadlines: Deadlines<NameNodeDeadline>,
     /// The failover deadline, at a standby.
@@ -76,7 +88,8 @@ pub struct NameNode {
     deduplicator: Deduplicator,
 }
 
-/// The block of a file for which an addBlock asks, and the writer's attempt.
+/// An addBlock request: the file, the index of the wanted block, and the number of the writer's
+/// attempt.
 #[derive(Clone, Copy)]
 struct BlockRequest {
     file: File,
@@ -122,7 +135,8 @@ impl NameNode {
         }
     }
 
-    /// The namespace survives a restart; replica locations and jobs do not [7].
+    /// Returns the NameNode's state after a restart. The namespace survives, but replica locations
+    /// and jobs do not [7].
     pub(super) fn rebooted(&self, kept: DiskState) -> Self {
         let settings = &self.context.settings;
         let journal = self.journal.rebooted(&self.context, kept);
@@ -154,22 +168,26 @@ impl NameNode {
         self.journal.active()
     }
 
-    /// The fraction that is left of its most urgent timeout.
+    /// Returns the fraction that is left of the failover timeout or, if there is none, of the most
+    /// urgent heartbeat timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         let timeout = self.context.settings.dead_after.0.max(1) as f32;
         let known = self
             .datanodes
             .all()
-            .filter_map(|it| self.datanodes.info(it));
-        let last_seen = known.filter(|it| it.live).map(|it| it.last_seen).min();
+            .filter_map(|datanode| self.datanodes.info(datanode));
+        let last_seen = known
+            .filter(|info| info.live)
+            .map(|info| info.last_seen)
+            .min();
         let heartbeat = last_seen.map(|at| 1.0 - now.saturating_sub(at).max(0) as f32 / timeout);
         let failover = self
             .deadlines
-            .left(now, |it| it == NameNodeDeadline::Failover);
+            .left(now, |deadline| deadline == NameNodeDeadline::Failover);
         failover.or(heartbeat)
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a message that the NameNode still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         match self.deadlines.awaited() {
             None | Some((_, NameNodeDeadline::SafeModeExit)) => false,
@@ -179,8 +197,8 @@ impl NameNode {
                 let mut known = self
                     .datanodes
                     .all()
-                    .filter_map(|it| self.datanodes.info(it));
-                known.any(|it| it.live && it.last_seen <= since)
+                    .filter_map(|datanode| self.datanodes.info(datanode));
+                known.any(|info| info.live && info.last_seen <= since)
             }
             Some(_) => true,
         }
@@ -222,7 +240,7 @@ impl NameNode {
         self.check_safe_mode(now, out);
     }
 
-    /// A newly active NameNode discards the outputs of the jobs that it lost [7].
+    /// Reports the output blocks of lost jobs as deleted, if this NameNode is active [7].
     fn abandon_outputs(&mut self, out: &mut Out<Hadoop>) {
         if self.is_active() {
             for block in std::mem::take(&mut self.namespace.orphans) {
@@ -262,6 +280,7 @@ impl NameNode {
         }
     }
 
+    /// Dispatches a message. Any message from a DataNode counts as a sign of life.
     fn on_message(&mut self, from: NodeId, msg: &Msg, moment: &Moment, out: &mut Out<Hadoop>) {
         let now = moment.local();
         if self.on_journal_message(from, msg, now, moment, out) {
@@ -290,6 +309,7 @@ impl NameNode {
                     self.on_blocks_received(from, &[*block], moment, out);
                 }
             }
+            // A standby tracks DataNodes and replicas, but answers no requests.
             _ if !self.is_active() => {}
             Msg::ReportBadBlocks { block, at } => {
                 self.on_bad_replica(*block, *at, now, moment, out);
@@ -313,7 +333,8 @@ impl NameNode {
         }
     }
 
-    /// Handles addBlock; a retry gets the same reply [1, 7].
+    /// Handles addBlock by allocating a block and choosing its write pipeline. A retry gets the
+    /// same reply [1, 7].
     fn allocate(
         &mut self,
         from: NodeId,
@@ -387,7 +408,7 @@ impl NameNode {
         self.respond(from, response, out);
     }
 
-    /// Closes a client's file.
+    /// Handles a client's request to close its file, and confirms it if the file is then closed.
     fn complete(
         &mut self,
         from: NodeId,
@@ -445,7 +466,8 @@ impl NameNode {
         self.re_replicate(moment.local(), moment, out);
     }
 
-    /// Leaves safe mode once nearly all blocks were reported [7].
+    /// Schedules the end of safe mode once 99.9 % of the complete blocks have been reported [7]. If
+    /// there are no such blocks, safe mode ends at once.
     fn check_safe_mode(&mut self, now: i64, out: &mut Out<Hadoop>) {
         if !self.safe_mode {
             return;

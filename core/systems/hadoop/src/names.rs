@@ -1,4 +1,5 @@
-//! The identifiers of blocks, files, jobs and task attempts.
+//! The identifiers of blocks, files, jobs and task attempts, and their encoding in the labels of
+//! the trace.
 
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::protocol::{Label, NodeId, Op};
@@ -9,25 +10,25 @@ pub type Block = u32;
 
 /// The kind of a map task in the annotations that charts read.
 pub(crate) const MAP_TASK: u8 = 0;
-/// The kind of a reduce task in those annotations.
+/// The kind of a reduce task in the annotations that charts read.
 pub(crate) const REDUCE_TASK: u8 = 1;
 
 /// Identifies a client's operation, and with it its files and job.
 pub type OperationId = (NodeId, u32);
 
-/// One submission of a job.
+/// Identifies one submission of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Job {
-    /// The client operation that it belongs to.
+    /// The client operation to which the job belongs.
     pub op_id: OperationId,
     /// The submission number, from 1; it rises with each resubmission [7].
     pub submission: u32,
 }
 
-/// One attempt at a task [25].
+/// Identifies one attempt at a task [25].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Attempt {
-    /// The job.
+    /// The job to which the task belongs.
     pub job: Job,
     /// True for a reduce task, false for a map task.
     pub reduce: bool,
@@ -38,7 +39,7 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// The attempt as the charts identify it.
+    /// Converts the attempt to the form by which the charts identify it.
     pub(super) const fn to_task(self) -> Task {
         let Job {
             op_id: (client, number),
@@ -53,7 +54,7 @@ impl Attempt {
     }
 }
 
-/// Whether a task from [`Attempt::to_task`] belongs to this operation.
+/// Returns whether a task from [`Attempt::to_task`] belongs to this operation.
 pub(super) const fn is_of(task: Task, op: Op) -> bool {
     task.job >> 8 == (op.client.0 as u32) << 8 | op.number & 0xff
 }
@@ -67,12 +68,12 @@ pub enum File {
     Output(Attempt),
 }
 
-/// An operation's identifier.
+/// Returns an operation's identifier.
 pub(super) const fn operation_id(op: Op) -> OperationId {
     (op.client, op.number)
 }
 
-/// An operation's label in traces.
+/// Returns an operation's trace label.
 pub(super) const fn operation_label(id: OperationId) -> Label {
     let (client, number) = id;
     Label {
@@ -82,12 +83,12 @@ pub(super) const fn operation_label(id: OperationId) -> Label {
     }
 }
 
-/// A hash that identifies a job submission.
+/// Returns a hash that identifies a job submission.
 pub(super) const fn job_digest(job: Job) -> u64 {
     mix(operation_label(job.op_id).digest ^ job.submission as u64)
 }
 
-/// A block's label in traces.
+/// Returns a block's trace label.
 pub(super) const fn block_label(block: Block) -> Label {
     Label {
         view: 0,
@@ -96,7 +97,7 @@ pub(super) const fn block_label(block: Block) -> Label {
     }
 }
 
-/// A task's label in traces; maps and reduces are each numbered from 1.
+/// Returns a task's trace label, in which maps and reduces are each numbered from 1.
 pub(super) const fn task_label(task: u32) -> Label {
     Label {
         view: task + 1,
@@ -105,7 +106,7 @@ pub(super) const fn task_label(task: u32) -> Label {
     }
 }
 
-/// An epoch's label in traces.
+/// Returns an epoch's trace label.
 pub(super) const fn epoch_label(epoch: u32) -> Label {
     Label {
         view: epoch,
@@ -114,7 +115,7 @@ pub(super) const fn epoch_label(epoch: u32) -> Label {
     }
 }
 
-/// The label of a block that a NameNode allocates in an epoch.
+/// Returns the label of a block that a NameNode allocates in an epoch.
 pub(super) const fn allocation_label(block: Block, epoch: u32) -> Label {
     Label {
         view: epoch,
@@ -122,7 +123,8 @@ pub(super) const fn allocation_label(block: Block, epoch: u32) -> Label {
     }
 }
 
-/// The label of the block that a reduce task, numbered from 1, commits for a [`job_digest`].
+/// Returns the label of the block that a reduce task commits. `task` is numbered from 1, and `job`
+/// is a [`job_digest`].
 pub(super) const fn output_label(block: Block, task: u32, job: u64) -> Label {
     Label {
         view: task,
@@ -131,17 +133,17 @@ pub(super) const fn output_label(block: Block, task: u32, job: u64) -> Label {
     }
 }
 
-/// The block in a [`block_label`], an [`allocation_label`] or an [`output_label`].
+/// Returns the block in a [`block_label`], an [`allocation_label`] or an [`output_label`].
 pub(super) const fn block_in(label: &Label) -> u64 {
     label.sequence
 }
 
-/// The epoch in an [`allocation_label`].
+/// Returns the epoch in an [`allocation_label`].
 pub(super) const fn epoch_in(label: &Label) -> u32 {
     label.view
 }
 
-/// The job and the task in an [`output_label`].
+/// Returns the job and the task in an [`output_label`].
 pub(super) const fn task_in(label: &Label) -> (u64, u32) {
     (label.digest, label.view)
 }

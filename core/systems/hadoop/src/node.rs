@@ -1,4 +1,7 @@
-//! The state machine of a node.
+//! The state machine of a node, which passes each input to the node's role: NameNode, DataNode or
+//! client.
+//!
+//! Each role's state is behind an `Rc`, so a cloned node shares the state until its next step.
 
 use crate::client::Client;
 use crate::datanode::DataNode;
@@ -44,7 +47,7 @@ pub enum Timer {
     Heartbeat,
     /// The disk write of a block.
     Store(u32),
-    /// One step of a task.
+    /// The CPU work for one step of a task, with the ID of that work item.
     TaskStep(u32),
 }
 

@@ -46,19 +46,21 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("answered < before.answered"),
 ];
 
-/// An action on a DataNode, unless a crash of the NameNode would hide its effect.
+/// Returns the script action `name` on a DataNode, or `None` if a scripted crash of the NameNode
+/// would hide its effect.
 fn on_datanode(scenario: &Scenario, name: &str) -> Option<Value> {
     on_spare(scenario, name, crate::DATANODES).filter(|_| !is_scripted(scenario, "crash", 0))
 }
 
-/// A DataNode that is running a task, and that the script leaves alone.
+/// Returns a DataNode that is running a task and that the script does not name.
 fn busy_datanode(world: &dyn World) -> Option<NodeId> {
     let scenario = world.scenario();
     let mut all = scenario.membership.nodes_of(crate::DATANODES).map(NodeId);
     all.rfind(|node| world.summary(*node).waiting > 0 && !is_named(scenario, *node))
 }
 
-/// Such a DataNode in a map task: late in a reduce task, a slowdown would not delay the job.
+/// Returns the busy DataNode if it is running a map task. A slowdown late in a reduce task would
+/// not delay the job.
 fn mapping_datanode(world: &dyn World) -> Option<NodeId> {
     busy_datanode(world).filter(|node| world.summary(*node).phase == "mapping")
 }

@@ -1,4 +1,4 @@
-//! What this system says of the events and inputs that all systems share.
+//! Adapts the engine's shared wording of events and inputs to Hadoop.
 
 use crate::node::NAMENODES;
 use crate::presets;

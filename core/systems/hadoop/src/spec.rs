@@ -62,7 +62,7 @@ pub const SPEC: &Spec = &Spec::bare::<Hadoop>("hadoop")
     .machine(machine)
     .with_garbled_messages()
     .schematic(Schematic::Job(schematic::build))
-    // Colours stand for words, or on cards for blocks.
+    // Values get no colour, because colours already stand for words or, on cards, for blocks.
     .value_hue(|_, _, _| None)
     .summary_rows(|card| {
         let is_shown = |row: &&Row| !matches!(row, Row::Meter { .. });
@@ -70,7 +70,7 @@ pub const SPEC: &Spec = &Spec::bare::<Hadoop>("hadoop")
     })
     .labels(LABELS);
 
-/// Whether a given text, and no generated one, is the input file.
+/// Returns whether the input file is a text from the settings, rather than generated words.
 pub(crate) fn has_input_text(scenario: &Scenario) -> bool {
     !settings::read(&scenario.settings, &scenario.membership)
         .lines
@@ -138,7 +138,8 @@ const SENTENCES: Sentences = Sentences {
     ..Sentences::PLAIN
 };
 
-/// Each DataNode has one core per task slot, and its configured speed [20].
+/// Returns a node's machine. Each DataNode has one core per task slot, and its configured speed
+/// [20].
 fn machine(scenario: &Scenario, node: NodeId) -> Machine {
     let settings = settings::read(&scenario.settings, &scenario.membership);
     let datanodes = scenario.membership.nodes_of(DATANODES);
@@ -153,7 +154,7 @@ fn machine(scenario: &Scenario, node: NodeId) -> Machine {
     }
 }
 
-/// The standard terms for the identifiers of timers, kinds of work and facts.
+/// Maps the identifiers of timers, kinds of work and facts to the standard terms that users see.
 const LABELS: &[(&str, &str)] = &[
     ("beat", text!("heartbeat")),
     ("store", text!("disk write")),

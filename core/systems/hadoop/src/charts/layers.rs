@@ -1,4 +1,5 @@
-//! Hadoop as middleware: one layer that spans the operating systems of all its machines.
+//! The chart that shows Hadoop as middleware: one layer that spans the operating systems of all its
+//! machines.
 
 use super::key;
 use quorumscope_engine::declarations::chart::{
@@ -34,6 +35,8 @@ const PARTS: &[Key] = &[
     key(text!("cut off"), Look::Bad),
 ];
 
+/// Builds a matrix with a row for each layer and a column for each machine, and marks the machines
+/// that are down or cut off.
 fn layers(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let network = Connectivity::of(world);
@@ -65,7 +68,7 @@ fn layers(world: &dyn World) -> Plot {
     });
     let columns = drawn
         .iter()
-        .map(|it| head(&membership.short(*it), Some(*it), 0));
+        .map(|node| head(&membership.short(*node), Some(*node), 0));
     let mut says = t!("Hadoop runs on top of each machine's own OS.").to_owned();
     if drawn.len() < machines.len() {
         let drawn = drawn.len();

@@ -1,4 +1,5 @@
-//! The effect of speculative execution: one job over many seeds, with and without it.
+//! The chart of the effect of speculative execution, which runs one scenario over many seeds, with
+//! and without speculation, and compares the completion times.
 
 use super::super::spec::METRICS;
 use quorumscope_engine::declarations::chart::sweep::{Sweep, valid};
@@ -28,7 +29,7 @@ pub(super) const BACKUPS: Chart = Chart::new(
 const SEEDS: u64 = 100;
 const PARAMETER: &str = "backups";
 
-/// Each seed without speculative execution, then with it.
+/// Returns two scenarios for each seed: first without speculative execution, then with it.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
     let configured = scenario
         .settings
@@ -51,7 +52,7 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
     .collect()
 }
 
-/// Whether every job of the workload has completed.
+/// Returns whether every job of the workload has completed.
 fn all_jobs_done(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let per_client = scenario.workload.number("requests").unwrap_or(0);
@@ -59,13 +60,14 @@ fn all_jobs_done(world: &dyn World) -> bool {
     answered.count() as i64 >= per_client * i64::from(scenario.clients())
 }
 
-/// The job's completion time in milliseconds, or the run's end if it never completes.
+/// Returns the job's completion time in milliseconds, or the run's end if the job never completes.
 fn measure(world: &dyn World) -> f64 {
     let finished = METRICS.iter().find(|metric| metric.name == "finished_ms");
     let finished = finished.and_then(|metric| (metric.measure)(world));
     finished.unwrap_or_else(|| world.now().ms())
 }
 
+/// Plots the two distributions. `samples` alternate between runs without and with speculation.
 fn plot(_: &Scenario, _: &[Scenario], samples: &[f64]) -> Plot {
     let times_of =
         |policy: usize| -> Vec<f64> { samples.iter().skip(policy).step_by(2).copied().collect() };
@@ -97,7 +99,7 @@ fn plot(_: &Scenario, _: &[Scenario], samples: &[f64]) -> Plot {
     }
 }
 
-/// The cumulative distribution of job completion times.
+/// Returns the points of the cumulative distribution of `times`.
 fn cdf(times: &[f64]) -> Vec<(f64, f64)> {
     let mut sorted = times.to_vec();
     sorted.sort_by(f64::total_cmp);
@@ -106,6 +108,7 @@ fn cdf(times: &[f64]) -> Vec<(f64, f64)> {
     sorted.into_iter().enumerate().map(share).collect()
 }
 
+/// Returns the caption, which compares the mean completion times without and with speculation.
 fn description(without: &[f64], with: &[f64]) -> String {
     if with.is_empty() {
         return t!("The first run is under way.").into();

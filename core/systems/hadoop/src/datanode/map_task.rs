@@ -1,4 +1,8 @@
-//! A map task: reads the nearest replica of its block and keeps its output locally [21].
+//! A map task, which reads the nearest replica of its block and keeps its output locally [21].
+//!
+//! The task prefers an intact replica on its own DataNode. Otherwise it asks the other holders one
+//! by one, starting in its own rack, and moves on after a timeout or a bad checksum. The attempt
+//! fails when no replica is left.
 
 use super::super::content::Content;
 use super::super::message::Nodes;
@@ -63,7 +67,8 @@ impl DataNode {
         }
     }
 
-    /// The other holders, in descending order of distance and then of node ID [8].
+    /// Returns the other holders of a block, in descending order of distance and then of node ID,
+    /// so that `pop` yields the nearest [8].
     fn by_distance(&self, holders: &Nodes) -> Vec<NodeId> {
         let datanodes = self.context.membership.nodes_of(super::super::DATANODES);
         let racks = self.context.settings.racks;
@@ -104,6 +109,7 @@ impl DataNode {
         out.send(next, Msg::Read { block });
     }
 
+    /// Tries the next replica if the map still has no input.
     pub(super) fn on_read_timeout(&mut self, attempt: Attempt, now: i64, out: &mut Out<Hadoop>) {
         let index = self.maps.iter().position(|map| map.attempt == attempt);
         if let Some(index) = index.filter(|index| self.maps[*index].content.is_none()) {
@@ -111,7 +117,8 @@ impl DataNode {
         }
     }
 
-    /// Handles an input block that maps wait for.
+    /// Hands a received input block to the maps that requested it from `from`. A corrupted replica
+    /// is reported, and the next replica is tried.
     pub(super) fn on_data(
         &mut self,
         from: NodeId,
@@ -139,6 +146,7 @@ impl DataNode {
         }
     }
 
+    /// Starts the computation of the map at `index` on the block that it has read from `from`.
     fn start_counting(
         &mut self,
         index: usize,

@@ -1,4 +1,9 @@
-//! The write pipeline: each DataNode forwards a block at once, stores it and acknowledges [1, 2].
+//! The write pipeline, in which each DataNode forwards a block at once, stores it and acknowledges
+//! it [1, 2].
+//!
+//! Acknowledgements travel back along the pipeline: a DataNode sends its own when the block is on
+//! its disk and the next DataNode has acknowledged. If the next DataNode stays silent, the write
+//! succeeds with fewer replicas, and the NameNode adds the missing ones later.
 
 use super::super::content::Content;
 use super::super::message::Nodes;
@@ -22,7 +27,7 @@ pub(super) enum Upstream {
     Node(NodeId),
     /// The local reduce that produced the block.
     LocalReduce(Attempt),
-    /// None, for re-replication.
+    /// No recipient, because a re-replicated block is not acknowledged.
     Nobody,
 }
 
@@ -37,12 +42,14 @@ pub(super) struct BlockWrite {
 }
 
 impl DataNode {
-    /// The blocks being written to disk.
+    /// Returns the blocks that are being written to disk.
     pub(in super::super) fn arriving(&self) -> impl Iterator<Item = Block> + '_ {
         let writes = self.writes.iter().filter(|(_, write)| !write.stored);
         writes.map(|(block, _)| *block)
     }
 
+    /// Handles a block that arrives for storage. `from` is the node that expects an
+    /// acknowledgement, if any. A duplicate is not stored again.
     pub(super) fn on_write_block(
         &mut self,
         block: Block,
@@ -71,6 +78,8 @@ impl DataNode {
         }
     }
 
+    /// Sends a block to the next DataNode of the pipeline, if there is one, and starts to write it
+    /// to the local disk.
     pub(super) fn forward_and_store(
         &mut self,
         block: Block,
@@ -91,6 +100,8 @@ impl DataNode {
                 needs_ack: true,
             };
             out.send(*next, msg);
+            // The timeout grows with the number of DataNodes downstream, so the node nearest to a
+            // failure times out first.
             let downstream = nodes.len() - usize::from(index) - 1;
             let timeout = self.context.settings.ack.times(downstream as u64);
             if self.context.flawed(flaw::PATIENT_PIPELINE) {
@@ -139,7 +150,8 @@ impl DataNode {
         }
     }
 
-    /// Acknowledges without the downstream nodes; the NameNode re-replicates later [2].
+    /// Stops waiting for the downstream nodes, and acknowledges without them. The NameNode
+    /// re-replicates the block later [2].
     pub(super) fn on_ack_timeout(&mut self, block: Block, out: &mut Out<Hadoop>) {
         if let Some(write) = self.writes.get_mut(&block) {
             write.ack_deadline = None;

@@ -1,5 +1,5 @@
-//! What a DataNode's tasks have read. The protocol never uses this record: it lets the stage draw
-//! the real data after the node has deleted it.
+//! A record of what a DataNode's tasks have read. The protocol never uses this record, which lets
+//! the stage draw the real data after the node has deleted it.
 
 use super::DataNode;
 use crate::names::Attempt;
@@ -8,7 +8,7 @@ use quorumscope_engine::drawing::schematic::Job;
 use quorumscope_engine::model::protocol::NodeId;
 use std::rc::Rc;
 
-/// The most reads that are kept: those of three jobs of the largest size that is drawn.
+/// The most reads that are kept, which is enough for three jobs of the largest size that is drawn.
 const MAX_KEPT: usize = 256;
 
 /// A block that a map attempt has read, or a partition that a reduce attempt has fetched.
@@ -19,7 +19,7 @@ pub(crate) struct Read {
     pub(crate) map: u32,
     pub(crate) from: NodeId,
     pub(crate) words: WordCounts,
-    /// What the attempt held afterwards.
+    /// The word counts that the attempt held after this read.
     pub(crate) sums: WordCounts,
 }
 

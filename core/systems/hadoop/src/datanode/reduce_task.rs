@@ -1,4 +1,12 @@
-//! A reduce task: fetches its partition of every map output, sums it and writes the result [22].
+//! A reduce task, which fetches its partition of every map output, sums the counts and writes the
+//! result [22].
+//!
+//! The fetching phase is called the shuffle. With early shuffle, a reduce task starts before all
+//! maps have finished, and fetches each output when it learns the location. Overdue fetches are
+//! retried, and repeated timeouts are reported to the NameNode.
+//!
+//! The computation starts only when every partition has arrived. The task then writes its output as
+//! an HDFS block, and is done when the write pipeline has acknowledged that block.
 
 use super::super::content::Content;
 use super::super::message::{Nodes, PENDING};
@@ -16,7 +24,7 @@ use quorumscope_engine::trace::annotation::Annotation;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Fetch timeouts per failure report to the NameNode [22].
+/// The number of fetch timeouts after which the failure is reported to the NameNode [22].
 const TIMEOUTS_PER_REPORT: u32 = 3;
 
 /// A running reduce attempt.
@@ -33,14 +41,14 @@ pub(in super::super) struct ReduceTask {
     timeouts: u32,
     pub(in super::super) tenths: u8,
     pub(super) work_id: u32,
-    /// Whether it is waiting for the addBlock reply.
+    /// Whether the task is waiting for the reply to its addBlock request.
     allocating: bool,
-    /// The deadline of its pending requests.
+    /// The deadline of the task's pending requests.
     deadline: Option<i64>,
 }
 
 impl ReduceTask {
-    /// The finished maps whose partitions are missing, except those just requested.
+    /// Returns the finished maps whose partitions are missing, except those just requested.
     fn maps_to_fetch(&self) -> Vec<u32> {
         let is_due = |map: &u32| {
             self.sources[*map as usize] != PENDING && !self.just_requested.contains(map)
@@ -51,6 +59,7 @@ impl ReduceTask {
 }
 
 impl DataNode {
+    /// Starts a reduce attempt and its shuffle. `sources` gives the location of each map's output.
     pub(super) fn start_reduce(
         &mut self,
         namenode: NodeId,
@@ -76,6 +85,7 @@ impl DataNode {
                 all = sources.len()
             ]
         );
+        // An output location may have arrived before this assignment.
         let source = |(map, source): (u32, &NodeId)| match *source {
             PENDING => *self
                 .output_locations
@@ -111,6 +121,8 @@ impl DataNode {
         }
     }
 
+    /// Requests one map's partition from its source, or reads the partition at once if the output
+    /// is local.
     fn fetch_one(&mut self, index: usize, map: u32, out: &mut Out<Hadoop>) {
         let reduce = &self.reduces[index];
         let attempt = reduce.attempt;
@@ -124,6 +136,7 @@ impl DataNode {
         }
     }
 
+    /// Adds a map's partition to the sums of the reduce at `index`.
     fn add_partition(
         &mut self,
         index: usize,
@@ -229,7 +242,8 @@ impl DataNode {
         }
     }
 
-    /// Retries overdue fetches, reporting every third timeout, or retries addBlock.
+    /// Handles a reduce's timeout by repeating its addBlock request or its overdue fetches. On
+    /// every third timeout, the overdue fetches are also reported to the NameNode.
     pub(super) fn on_reduce_timeout(&mut self, attempt: Attempt, now: i64, out: &mut Out<Hadoop>) {
         let Some(index) = self.reduce_index(attempt) else {
             return;
@@ -267,7 +281,8 @@ impl DataNode {
         self.maybe_start_reduce(index, now, out);
     }
 
-    /// Handles a new location of a map output.
+    /// Records a new location of a map output, and lets each reduce that lacks the output fetch it
+    /// from there.
     pub(super) fn on_output_location(
         &mut self,
         job: Job,

@@ -1,4 +1,9 @@
 //! The NameNode's view of the DataNodes: liveness, task slots and assigned attempts [4].
+//!
+//! Each record holds what the NameNode believes about one DataNode. Messages can be lost, so every
+//! heartbeat is compared with the record to find missing attempts and ignored deletions. The sets
+//! of live DataNodes and of free slots are updated along with the records, so placement and
+//! scheduling need not scan the cluster.
 
 use super::super::names::{Attempt, Block, Job};
 use super::node_set::NodeSet;
@@ -16,7 +21,7 @@ const MAX_MISSES: u8 = 2;
 pub(super) enum Omissions {
     #[default]
     None,
-    /// It has given up such an attempt.
+    /// The NameNode has given up an omitted attempt as lost.
     TakenAsLost,
     /// A heartbeat then listed an attempt that was given up, so omissions prove no loss.
     OnlyLate,
@@ -28,24 +33,24 @@ pub(in super::super) struct DataNodeInfo {
     pub(in super::super) live: bool,
     /// How many times the DataNode had started when it registered.
     pub(in super::super) incarnation: u32,
-    /// The time of its last message, on the NameNode's clock.
+    /// The time of the DataNode's last message, on the NameNode's clock.
     pub(in super::super) last_seen: i64,
-    /// The sequence number of its last heartbeat.
+    /// The sequence number of the DataNode's last heartbeat.
     last_heartbeat: u32,
-    /// Its running attempts, each with the number of consecutive heartbeats that omitted it.
+    /// The running attempts, each with the number of consecutive heartbeats that omitted it.
     attempts: Vec<(Attempt, u8)>,
-    /// The completed maps whose output it stores, each with the number of consecutive heartbeats
-    /// that omitted that map.
+    /// The completed maps whose output the DataNode stores, each with the number of consecutive
+    /// heartbeats that omitted that map.
     map_outputs: Rc<Vec<(Attempt, u8)>>,
     pub(super) omissions: Omissions,
-    /// Its last block report.
+    /// The DataNode's last block report.
     blocks: Option<Rc<[Block]>>,
     /// At a standby: the blocks that the DataNode has announced since its last block report. The
     /// active NameNode may have ordered their deletion meanwhile.
     pub(super) reported: Vec<Block>,
     /// Pending deletions, each with the number of heartbeats that still listed the block.
     pending_deletes: Vec<(Block, u8)>,
-    /// The `locality_version` at which no pending task was local to it.
+    /// The `locality_version` at which no pending task was local to this DataNode.
     pub(super) no_local_task_at: Option<u32>,
 }
 
@@ -54,12 +59,12 @@ impl DataNodeInfo {
         self.attempts.iter().any(|(run, _)| run == attempt)
     }
 
-    /// The number of running attempts.
+    /// Returns the number of running attempts.
     pub(in super::super) const fn running(&self) -> usize {
         self.attempts.len()
     }
 
-    /// Its running attempts and stored map outputs.
+    /// Returns the running attempts, and the completed maps whose output the DataNode stores.
     pub(in super::super) fn all_attempts(&self) -> impl Iterator<Item = Attempt> + '_ {
         let all = self.attempts.iter().chain(self.map_outputs.iter());
         all.map(|(attempt, _)| *attempt)
@@ -73,7 +78,7 @@ pub(in super::super) struct DataNodes {
     /// The rack of each DataNode [3].
     racks: Rc<[u32]>,
     slots: usize,
-    /// An injected bug: maps and reduces share their slots [20].
+    /// Whether maps and reduces share their slots, which is an injected bug [20].
     shared_slots: bool,
     infos: Vec<DataNodeInfo>,
     /// The live DataNodes.
@@ -83,7 +88,7 @@ pub(in super::super) struct DataNodes {
 }
 
 impl DataNodes {
-    /// With `registered`, all DataNodes start out live.
+    /// Creates a record for each DataNode. With `registered`, all DataNodes start out live.
     pub(in super::super) fn new(
         membership: &Membership,
         racks: u32,
@@ -137,12 +142,12 @@ impl DataNodes {
         self.infos.iter().filter(|info| info.live).count()
     }
 
-    /// A DataNode's rack [3]; any other node is treated as being in rack 0.
+    /// Returns a DataNode's rack [3]. Any other node is treated as being in rack 0.
     pub(in super::super) fn rack(&self, node: NodeId) -> u32 {
         self.racks[self.index_of(node).unwrap_or(0)]
     }
 
-    /// The contiguous indexes of a rack's DataNodes.
+    /// Returns the indexes of a rack's DataNodes, which are contiguous.
     pub(in super::super) fn rack_range(&self, rack: u32) -> Range<usize> {
         let before = |rack| self.racks.partition_point(|other| *other < rack);
         before(rack)..before(rack + 1)
@@ -216,7 +221,8 @@ impl DataNodes {
         }
     }
 
-    /// The deletions to resend, because heartbeats still list their blocks.
+    /// Returns the deletions to resend, because several heartbeats have still listed their blocks.
+    /// A deletion is forgotten once its block is missing from `blocks`.
     pub(in super::super) fn overdue_deletes(
         &mut self,
         node: NodeId,
@@ -347,9 +353,9 @@ impl DataNodes {
         missing
     }
 
-    /// The attempts that the NameNode believes to be running on a DataNode.
+    /// Returns the attempts that the NameNode believes to be running on a DataNode.
     pub(super) fn assigned(&self, node: NodeId) -> impl Iterator<Item = Attempt> {
-        let runs = self.info(node).into_iter().flat_map(|it| &it.attempts);
+        let runs = self.info(node).into_iter().flat_map(|info| &info.attempts);
         runs.map(|(attempt, _)| *attempt)
     }
 
@@ -373,7 +379,8 @@ impl DataNodes {
         info.attempts.iter().filter(uses_slot).count() < self.slots
     }
 
-    /// The first DataNode at or after `from` with a free slot of this type [20].
+    /// Returns the first DataNode at or after `from` that has a free reduce slot, or a free map
+    /// slot if `reduce` is false [20].
     pub(in super::super) fn next_free(&self, from: NodeId, reduce: bool) -> Option<NodeId> {
         let mut free = self.free[usize::from(reduce)].range(u64::from(from.0)..);
         free.next().map(|node| NodeId(*node as u16))
@@ -384,7 +391,8 @@ impl DataNodes {
     }
 }
 
-/// The rack of DataNode `index` out of `count` [3].
+/// Returns the rack of DataNode `index`, when `count` DataNodes are divided into `racks` contiguous
+/// ranges [3].
 pub(in super::super) fn rack(index: u16, count: u32, racks: u32) -> u32 {
     u32::from(index) * racks / count.max(1)
 }

@@ -1,4 +1,9 @@
-//! Early shuffle: reduces that begin, and fetch, before the last map has finished [22].
+//! Early shuffle, in which reduce tasks start and fetch map outputs before the last map has
+//! finished [22].
+//!
+//! Such a reduce learns the remaining output locations from separate messages. If one of those is
+//! lost, the reduce stalls, so the NameNode repeats the assignment when heartbeats show no
+//! progress.
 
 use super::super::Hadoop;
 use super::super::names::Attempt;
@@ -6,14 +11,16 @@ use super::NameNode;
 use super::jobs::Phase;
 use quorumscope_engine::model::protocol::{NodeId, Out};
 
-/// The share of maps that must be done: the default of `mapreduce.job.reduce.slowstart.completedmaps`.
+/// The share of maps that must be done before reduces start. This is the default of
+/// `mapreduce.job.reduce.slowstart.completedmaps`.
 const SLOWSTART_PERCENT: usize = 5;
 
-/// Heartbeats without progress after which an early reduce may have missed an output location.
+/// The number of heartbeats without progress after which an early reduce may have missed an output
+/// location.
 const IDLE_HEARTBEATS: u32 = 3;
 
 impl NameNode {
-    /// Whether reduces may begin although maps still run.
+    /// Returns whether reduces may begin although maps are still running.
     pub(super) fn shuffles_early(&self, maps: &Phase) -> bool {
         self.context.settings.early_shuffle
             && maps.done * 100 >= maps.tasks.len() * SLOWSTART_PERCENT

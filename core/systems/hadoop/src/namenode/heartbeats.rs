@@ -1,4 +1,11 @@
-//! Heartbeats at the NameNode: registration, dead DataNodes, recovery from lost messages [4, 6].
+//! Heartbeats at the NameNode: registration, dead DataNodes, and recovery from lost messages [4,
+//! 6].
+//!
+//! A DataNode that stays silent for too long is declared dead. The NameNode then re-replicates its
+//! blocks and reschedules its tasks, and the DataNode must register again if it returns.
+//!
+//! Each heartbeat lists the sender's blocks and task attempts. By comparing those lists with its
+//! own records, the NameNode notices lost commands and reports.
 
 use super::super::message::HeartbeatStatus;
 use super::super::names::{Attempt, Block};
@@ -28,7 +35,7 @@ impl NameNode {
                 flaw::MISSES_BLINKS,
                 self.datanodes
                     .info(from)
-                    .is_some_and(|it| it.incarnation != incarnation),
+                    .is_some_and(|info| info.incarnation != incarnation),
                 [from, count = self.datanodes.assigned(from).count()]
             )
         {
@@ -67,6 +74,7 @@ impl NameNode {
         };
         let timeout = self.context.settings.dead_after;
         let elapsed = now.saturating_sub(info.last_seen).max(0) as u64;
+        // Heartbeats do not move the deadline, so set a new one for the time that remains.
         if elapsed < timeout.0 {
             self.deadlines.set(
                 now,
@@ -95,7 +103,8 @@ impl NameNode {
         self.fail_attempts_on(datanode, out);
     }
 
-    /// Handles a heartbeat.
+    /// Handles a heartbeat: reconciles the sender's blocks and attempts with the NameNode's
+    /// records, kills unwanted attempts, and fills free slots.
     pub(super) fn on_heartbeat(
         &mut self,
         from: NodeId,
@@ -129,6 +138,7 @@ impl NameNode {
                 self.resend_sources(from, *attempt, out);
             }
         }
+        // A completed attempt that still counts as running means that its report has not arrived.
         for (attempt, block) in heartbeat.done.iter() {
             if self.is_running(from, attempt) {
                 self.on_attempt_done(from, *attempt, *block, moment, out);
@@ -141,9 +151,11 @@ impl NameNode {
         self.schedule(out);
     }
 
-    /// Whether the injected bug `WAITS_FOR_EVER` makes the NameNode ignore a heartbeat's task list.
+    /// Returns whether the injected bug `WAITS_FOR_EVER` makes the NameNode ignore a heartbeat's
+    /// task list.
     fn ignores_tasks(&self, from: NodeId, heartbeat: &HeartbeatStatus) -> bool {
-        let is_missing = |task: &Attempt| heartbeat.running.iter().all(|(it, _)| it != task);
+        let is_missing =
+            |task: &Attempt| heartbeat.running.iter().all(|(running, _)| running != task);
         let missing = || self.datanodes.assigned(from).filter(is_missing).count();
         skips!(
             self.context,
@@ -179,7 +191,8 @@ impl NameNode {
         }
     }
 
-    /// Notices that an attempt was given up too early: it runs, and its task is still open [4].
+    /// Records that an attempt was given up too early, if a heartbeat lists it as running while its
+    /// task is still open [4].
     fn note_unwanted(&mut self, from: NodeId, attempt: &Attempt) {
         let task = self.job_mut(attempt.job).and_then(|job| job.task(attempt));
         if task.is_some_and(|task| task.done.is_none())

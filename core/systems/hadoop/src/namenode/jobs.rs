@@ -1,4 +1,11 @@
-//! Jobs: task assignment, completion and re-execution [20-25].
+//! Jobs at the NameNode: task assignment, completion and re-execution [20-25].
+//!
+//! A job has one map task for each input block, followed by the reduce tasks. A task may have
+//! several attempts, after a failure or through speculation. The first attempt to finish is
+//! committed, and the others are killed.
+//!
+//! A map's output stays on its DataNode's local disk, so even a committed map runs again if that
+//! DataNode dies or cannot be reached. The submodule `scheduler` decides which task runs where.
 
 mod scheduler;
 
@@ -19,7 +26,7 @@ use quorumscope_engine::skips;
 use quorumscope_engine::t;
 use std::rc::Rc;
 
-/// Fetch failures after which a completed map is re-executed elsewhere [24].
+/// The number of fetch failures after which a completed map is re-executed elsewhere [24].
 const MAX_FETCH_FAILURES: u8 = 3;
 
 /// The scheduling state of a task.
@@ -32,21 +39,23 @@ pub(in super::super) struct Task {
     fetch_failures: u8,
     /// The DataNode to avoid for the next attempt.
     avoid_node: Option<NodeId>,
-    /// How often each DataNode failed to read its input [21].
+    /// How often each DataNode has failed to read the task's input [21].
     read_failures: LiteMap<NodeId, u32>,
 }
 
+/// An attempt that the NameNode believes to be running.
 #[derive(Clone, Copy, Debug)]
 pub(in super::super) struct RunningAttempt {
     pub(in super::super) number: u32,
     pub(in super::super) datanode: NodeId,
-    /// Its progress in tenths, and the number of heartbeats that reported it.
+    /// The attempt's progress in tenths, as last reported by a heartbeat.
     pub(super) tenths: u8,
+    /// The number of heartbeats that have reported the attempt.
     pub(super) heartbeats: u32,
-    /// Its position in the job's order of assignments.
+    /// The attempt's position in the job's order of assignments.
     pub(super) order: u32,
-    /// For a reduce launched before all maps finished: its heartbeats without progress since they
-    /// did.
+    /// The number of heartbeats without progress since the last map finished. This is `None` except
+    /// for a reduce that was launched before then.
     pub(super) idle: Option<u32>,
 }
 
@@ -97,7 +106,7 @@ pub(in super::super) struct JobState {
     pub(in super::super) input: Rc<[Block]>,
     /// The location of each map's output.
     pub(super) sources: Nodes,
-    /// Maps, then reduces.
+    /// The map phase and the reduce phase, in that order.
     pub(in super::super) phases: [Phase; 2],
     pub(super) assigned: u32,
 }
@@ -208,6 +217,7 @@ impl NameNode {
         self.schedule(out);
     }
 
+    /// Launches a new attempt of a task on a DataNode. `job` is an index into `jobs`.
     pub(super) fn assign(
         &mut self,
         job: usize,
@@ -249,7 +259,7 @@ impl NameNode {
         self.send_assignment(datanode, attempt, out);
     }
 
-    /// Tells a DataNode to run an attempt; a repetition does not start it twice.
+    /// Tells a DataNode to run an attempt. Repeating the message does not start the attempt twice.
     pub(super) fn send_assignment(
         &self,
         datanode: NodeId,
@@ -278,13 +288,13 @@ impl NameNode {
         );
     }
 
-    /// Whether the NameNode believes that the attempt runs on this DataNode.
+    /// Returns whether the NameNode believes that the attempt runs on this DataNode.
     pub(super) fn is_running(&self, datanode: NodeId, attempt: &Attempt) -> bool {
         let info = self.datanodes.info(datanode);
         info.is_some_and(|info| info.is_running(attempt))
     }
 
-    /// Records an attempt's progress; returns whether it is still needed.
+    /// Records an attempt's progress, and returns whether the attempt is still needed.
     pub(super) fn record_progress(
         &mut self,
         datanode: NodeId,
@@ -311,7 +321,8 @@ impl NameNode {
         runs || task.done.is_some_and(|done| done.number == attempt.number)
     }
 
-    /// Handles a completed attempt; the NameNode commits the first of each task [25].
+    /// Handles a completed attempt. The first attempt of a task to finish is committed, and all
+    /// others are killed or discarded [25]. `block` is the output of a reduce.
     pub(super) fn on_attempt_done(
         &mut self,
         from: NodeId,
@@ -395,7 +406,7 @@ impl NameNode {
         }
     }
 
-    /// Commits a reduce and enables re-replication of its output; the last one finishes the job.
+    /// Commits a reduce and enables re-replication of its output. The last reduce finishes the job.
     fn on_reduce_done(
         &mut self,
         attempt: Attempt,
@@ -490,7 +501,8 @@ impl NameNode {
         }
     }
 
-    /// Handles a reduce's report of a failed fetch [24].
+    /// Handles a reduce's report of a failed fetch. If the output has moved, the reduce is told its
+    /// new location. Otherwise the map runs again after several such reports [24].
     fn on_fetch_failed(
         &mut self,
         from: NodeId,

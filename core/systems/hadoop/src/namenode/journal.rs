@@ -1,4 +1,13 @@
 //! High availability: the active NameNode, its standby, JournalNodes and failover [30-32].
+//!
+//! The active NameNode sends its edits to the standby, and the same messages serve as heartbeats.
+//! When they stop, the standby takes over in a higher epoch. A NameNode steps down when it learns
+//! of a newer epoch.
+//!
+//! In a plain pair, an edit commits at once, so a failover can lose edits or leave both NameNodes
+//! active. With JournalNodes, responses wait until a quorum has stored the edit, and a new NameNode
+//! needs a quorum's promise to reject older epochs. The first three DataNodes act as the
+//! JournalNodes.
 
 use super::super::ledger::{Change, EditLog, Entry};
 use super::super::{
@@ -23,7 +32,7 @@ pub(in super::super) const QUORUM: usize = 2;
 struct Peer {
     node: NodeId,
     is_journal: bool,
-    /// The number of edits sent to it.
+    /// The number of edits sent to this peer.
     sent: u32,
     acked: u32,
 }
@@ -37,7 +46,8 @@ pub(in super::super) struct Journal {
     peers: Vec<Peer>,
     /// The number of committed edits.
     committed: u32,
-    /// Responses that wait for edits to commit.
+    /// The responses that wait for edits to commit, each with the number of edits that it needs and
+    /// its recipient.
     waiting: VecDeque<(u32, NodeId, Msg)>,
     /// The logs from newEpoch replies.
     promises: Vec<(NodeId, Rc<Vec<Entry>>)>,
@@ -68,7 +78,7 @@ impl Journal {
         .with_peers(context)
     }
 
-    /// Adds the recipients of its edits: the other NameNode, and any JournalNodes.
+    /// Adds the recipients of this NameNode's edits: the other NameNode, and any JournalNodes.
     fn with_peers(mut self, context: &NodeContext) -> Self {
         let namenodes = context
             .membership
@@ -93,6 +103,8 @@ impl Journal {
         self
     }
 
+    /// Returns the journal after a restart. A lone NameNode is active again at once, whereas one of
+    /// a pair restarts as the standby.
     pub(super) fn rebooted(&self, context: &NodeContext, kept: DiskState) -> Self {
         let edit_log = match kept {
             DiskState::Nothing => EditLog::default(),
@@ -125,7 +137,7 @@ impl Journal {
         &self.edit_log.log
     }
 
-    /// Whether responses wait for edits to reach a quorum of journals.
+    /// Returns whether any response waits for edits to reach a quorum of JournalNodes.
     pub(in super::super) fn has_pending_responses(&self) -> bool {
         !self.waiting.is_empty()
     }
@@ -237,6 +249,8 @@ impl Journal {
         self.promises.clear();
     }
 
+    /// Starts to write in `epoch`, from the most up-to-date of the own and the promised logs. Every
+    /// peer will be sent the whole log.
     fn become_active(&mut self, epoch: u32) {
         debug_assert!(epoch >= self.epoch(), "the epoch never decreases");
         let logs: Vec<_> = self.promises.drain(..).map(|(_, log)| log).collect();
@@ -250,7 +264,8 @@ impl Journal {
 }
 
 impl NameNode {
-    /// The active NameNode sends its standby a heartbeat and resends unacknowledged edits.
+    /// Sends the standby a heartbeat and resends unacknowledged edits, if this NameNode is active,
+    /// and schedules the next heartbeat.
     pub(super) fn send_heartbeat(&mut self, out: &mut Out<Hadoop>) {
         if self.context.settings.standby == Standby::None {
             return;
@@ -262,6 +277,7 @@ impl NameNode {
         out.set_timer(Timer::Heartbeat, Span(self.context.settings.failover.0 / 4));
     }
 
+    /// Restarts the timeout after which a standby takes over.
     pub(super) fn reset_failover_timer(&mut self, now: i64) {
         if self.is_active() || self.context.settings.standby == Standby::None {
             return;
@@ -330,6 +346,8 @@ impl NameNode {
         true
     }
 
+    /// Steps down if this NameNode is active, which drops its jobs, and restarts the failover
+    /// timeout.
     fn become_standby(&mut self, now: i64) {
         if self.is_active() {
             self.journal.step_down();
@@ -339,12 +357,13 @@ impl NameNode {
         self.reset_failover_timer(now);
     }
 
-    /// Starts a failover [31, 32].
+    /// Starts a failover in a new epoch. With JournalNodes, the NameNode first asks for their
+    /// promises; otherwise it becomes active at once [31, 32].
     pub(super) fn take_over(&mut self, now: i64, moment: &Moment, out: &mut Out<Hadoop>) {
         if self.is_active() {
             return;
         }
-        // The NameNodes use epochs of different parity, so theirs never collide.
+        // The two NameNodes use epochs of different parity, so their epochs never collide.
         let min_epoch = self.journal.highest_epoch.max(self.journal.epoch()) + 1;
         let epoch = min_epoch + (min_epoch + u32::from(self.context.id().0) + 1) % 2;
         self.journal.highest_epoch = epoch;
@@ -358,6 +377,8 @@ impl NameNode {
         self.become_active(epoch, moment, out);
     }
 
+    /// Completes a failover: rebuilds the namespace from the recovered log, and resumes
+    /// re-replication.
     fn become_active(&mut self, epoch: u32, moment: &Moment, out: &mut Out<Hadoop>) {
         let now = moment.local();
         self.journal.become_active(epoch);

@@ -1,4 +1,8 @@
 //! The namespace: files and their block lists, as the edit log defines them [7].
+//!
+//! The active NameNode applies each edit as it logs it, and a restarted or newly active NameNode
+//! replays the whole log. The namespace also tracks the state of each block, which decides whether
+//! its replicas are repaired, kept or deleted.
 
 use super::super::client::ATTEMPTS_PER_REWRITE;
 use super::super::ledger::{Change, Entry};
@@ -27,7 +31,7 @@ pub(in super::super) struct Namespace {
     inputs: LiteMap<OperationId, Rc<Vec<(Block, u32)>>>,
     /// The output blocks of each job.
     results: LiteMap<OperationId, Rc<[Block]>>,
-    /// Indexed by block ID minus 1.
+    /// The state of each block, indexed by block ID minus 1.
     states: Vec<BlockState>,
     /// The output blocks of unfinished jobs, discarded when the log was replayed.
     pub(super) orphans: Vec<Block>,
@@ -83,6 +87,8 @@ impl Namespace {
         }
     }
 
+    /// Adds a block to a file at `index`, and returns the existing blocks of an input file whose
+    /// state has changed, or the new block of an output file.
     fn add_block(&mut self, file: File, index: usize, block: Block, attempt: u32) -> Vec<Block> {
         self.set_state(block, BlockState::UnderConstruction);
         let File::Input(op_id) = file else {
@@ -97,7 +103,8 @@ impl Namespace {
         let Some(blocks) = self.inputs.get_mut(&op_id).map(Rc::make_mut) else {
             return Vec::new();
         };
-        // A writer requests a block only after the previous one is stored, so that one is complete.
+        // A writer requests a block only after the previous block is stored, so the previous block
+        // is complete.
         let previous = index
             .checked_sub(1)
             .and_then(|previous| blocks.get(previous));
@@ -124,7 +131,8 @@ impl Namespace {
             .collect()
     }
 
-    /// Whether the file is open and this is its next block or a retry, not a stale request.
+    /// Returns whether a block may be allocated: the file must be open, and the request must be for
+    /// its next block or a retry, not a stale request.
     pub(in super::super) fn may_allocate(
         &self,
         op_id: OperationId,
@@ -142,7 +150,7 @@ impl Namespace {
         }
     }
 
-    /// Whether a client's file is closed, with all of its `blocks` blocks.
+    /// Returns whether a client's file is closed, with all of its `blocks` blocks.
     pub(super) fn is_closed(&self, op_id: OperationId, blocks: u32) -> bool {
         self.inputs.get(&op_id).is_some_and(|file| {
             file.len() == blocks as usize
@@ -150,8 +158,9 @@ impl Namespace {
         })
     }
 
-    /// The block that an earlier NameNode allocated for this attempt. Its reply may still arrive,
-    /// so both must name the same block, as with a retried `addBlock` in HDFS.
+    /// Returns the block that an earlier NameNode allocated for this attempt. The earlier reply may
+    /// still arrive, so both replies must name the same block, as with a retried `addBlock` in
+    /// HDFS.
     pub(in super::super) fn allocated(
         &self,
         file: &File,
@@ -203,18 +212,18 @@ impl Namespace {
         }
     }
 
-    /// The blocks of an input file, in order.
+    /// Returns the blocks of an input file, in order.
     pub(in super::super) fn input(&self, op_id: OperationId) -> Option<Rc<[Block]>> {
         let blocks = self.inputs.get(&op_id)?;
         Some(blocks.iter().map(|(block, _)| *block).collect())
     }
 
-    /// The number of blocks allocated in an input file.
+    /// Returns the number of blocks allocated in an input file.
     pub(in super::super) fn input_len(&self, op_id: OperationId) -> usize {
         self.inputs.get(&op_id).map_or(0, |blocks| blocks.len())
     }
 
-    /// The number of blocks that belong to any file.
+    /// Returns the number of blocks that belong to any file.
     pub(in super::super) fn in_use(&self) -> usize {
         let used = |state: &&BlockState| {
             matches!(state, BlockState::UnderConstruction | BlockState::Complete)
@@ -222,23 +231,23 @@ impl Namespace {
         self.states.iter().filter(used).count()
     }
 
-    /// Whether a reduce task wrote this block.
+    /// Returns whether a reduce task wrote this block.
     pub(in super::super) fn is_output(&self, block: Block) -> bool {
         self.outputs.binary_search(&block).is_ok()
     }
 
-    /// How many of the blocks in use belong to output files.
+    /// Returns how many of the blocks in use belong to output files.
     pub(in super::super) fn outputs_in_use(&self) -> usize {
         let used = |block: &&Block| self.state(**block) != BlockState::Deleted;
         self.outputs.iter().filter(used).count()
     }
 
-    /// A job's output blocks.
+    /// Returns a job's output blocks, or `None` if the job has not finished.
     pub(in super::super) fn result(&self, op_id: OperationId) -> Option<&Rc<[Block]>> {
         self.results.get(&op_id)
     }
 
-    /// The fully written blocks, which must stay replicated.
+    /// Returns the fully written blocks, which must stay replicated.
     pub(in super::super) fn complete_blocks(&self) -> impl Iterator<Item = Block> + '_ {
         let states = (1..).zip(&self.states);
         states

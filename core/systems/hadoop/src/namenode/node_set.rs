@@ -20,7 +20,7 @@ impl NodeSet {
         }
     }
 
-    /// A node's word index and bit mask.
+    /// Returns the index of the word that holds a node's bit, and the mask of that bit.
     fn find(&self, node: NodeId) -> Option<(usize, u64)> {
         let index = usize::from(node.0.checked_sub(self.first)?);
         (index / 64 < self.words.len()).then_some((index / 64, 1 << (index % 64)))
@@ -42,14 +42,14 @@ impl NodeSet {
         }
     }
 
-    /// The set difference with `nodes`.
+    /// Returns this set without `nodes`.
     pub(super) fn without(&self, nodes: &[NodeId]) -> Self {
         let mut others = self.clone();
         nodes.iter().for_each(|node| others.set(*node, false));
         others
     }
 
-    /// The members inside or outside a range of indexes.
+    /// Returns the members whose indexes lie inside `range`, or outside it if `inside` is false.
     pub(super) fn filter_range(&self, range: &Range<usize>, inside: bool) -> Self {
         let ones = |index: usize, word: usize| match index.saturating_sub(word * 64) {
             64.. => u64::MAX,
@@ -65,12 +65,15 @@ impl NodeSet {
         }
     }
 
-    /// A uniformly random member, chosen by `bits`.
+    /// Returns a uniformly random member, chosen by the random `bits`, or `None` if the set is
+    /// empty.
     pub(super) fn choose(&self, bits: u64) -> Option<NodeId> {
         let all = self.words.iter().map(|word| word.count_ones());
         let mut rank = below(bits, all.sum::<u32>().max(1).into()) as u32;
         for (at, word) in (0..).step_by(64).zip(&self.words) {
             if rank < word.count_ones() {
+                // Clear the `rank` lowest set bits, so that the chosen member is the lowest that
+                // remains.
                 let rest = (0..rank).fold(*word, |rest, _| rest & (rest - 1));
                 return Some(NodeId(self.first + at + rest.trailing_zeros() as u16));
             }

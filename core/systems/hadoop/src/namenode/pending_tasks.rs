@@ -8,7 +8,7 @@ pub(in super::super) struct PendingTasks {
 }
 
 impl PendingTasks {
-    /// A set of all tasks.
+    /// Returns a set in which all `tasks` tasks are pending.
     pub(super) fn all(tasks: u32) -> Self {
         let mut pending = Self {
             words: vec![0; tasks.div_ceil(u64::BITS) as usize],
@@ -35,7 +35,7 @@ impl PendingTasks {
         self.count == 0
     }
 
-    /// The pending tasks, in ascending order.
+    /// Returns the pending tasks in ascending order.
     pub(in super::super) fn iter(&self) -> impl Iterator<Item = u32> + '_ {
         let words = (0..).step_by(64).zip(&self.words);
         words.flat_map(|(first, word)| {

@@ -1,4 +1,9 @@
-//! Replica placement: which DataNodes store a block [3].
+//! Replica placement, which decides the DataNodes that store a block [3].
+//!
+//! The NameNode chooses a write pipeline for each new block, by the policy in the settings.
+//! Afterwards it keeps every complete block at the replication factor: it orders copies when
+//! replicas are lost or corrupt, and deletes replicas in excess. Blocks with the fewest replicas
+//! are copied first, and each DataNode sends only a limited number of copies at a time.
 
 use super::super::names::Block;
 use super::super::spec::Placement;
@@ -10,7 +15,8 @@ use quorumscope_engine::model::protocol::{Moment, NodeId, Out};
 use std::rc::Rc;
 
 impl NameNode {
-    /// Chooses a block's pipeline, starting with the writer if that is a DataNode.
+    /// Chooses a block's pipeline, starting with the writer if that is a DataNode. `place` is the
+    /// block's index in its file, from which round-robin placement starts.
     pub(super) fn choose_targets(
         &self,
         place: u32,
@@ -50,7 +56,7 @@ impl NameNode {
         chosen.into()
     }
 
-    /// The first candidate at or after an index, wrapping around.
+    /// Returns the first candidate at or after the index `from`, wrapping around.
     fn round_robin(&self, from: u32, candidates: &NodeSet) -> Option<NodeId> {
         let all = self.datanodes.all().count() as u32;
         let first = self.first_datanode().0;
@@ -60,8 +66,8 @@ impl NameNode {
             .find(|node| candidates.contains(*node))
     }
 
-    /// A random target. If rack-aware, the second replica goes to another rack and the third joins
-    /// it.
+    /// Chooses a random DataNode for the next replica. With rack-aware placement, the second
+    /// replica goes to another rack, and the third joins the second.
     fn random_target(&self, holders: &[NodeId], candidates: &NodeSet, bits: u64) -> Option<NodeId> {
         let rack = |node: &NodeId| self.datanodes.rack(*node);
         // A reference node, and whether the target should share its rack.
@@ -110,6 +116,7 @@ impl NameNode {
         }
     }
 
+    /// Orders a DataNode to copy a block, and sets a timeout after which the copy counts as failed.
     fn start_replication(&mut self, pending: PendingReplication, now: i64, out: &mut Out<Hadoop>) {
         let PendingReplication { block, from, to } = pending;
         debug_assert!(
@@ -125,7 +132,7 @@ impl NameNode {
         }
     }
 
-    /// The targets of a block's pending replications.
+    /// Returns the targets of a block's pending replications.
     pub(super) fn pending_targets(&self, block: Block) -> impl Iterator<Item = NodeId> + '_ {
         let pending = self.replicas.pending.iter();
         pending
@@ -133,13 +140,14 @@ impl NameNode {
             .map(|replication| replication.to)
     }
 
-    /// The DataNodes whose replica is not known to be corrupt.
+    /// Returns the DataNodes whose replica of a block is not known to be corrupt.
     pub(super) fn intact_holders(&self, block: Block) -> impl Iterator<Item = NodeId> + '_ {
         let is_intact = move |node: &NodeId| !self.replicas.corrupt.contains(&(block, *node));
         self.replicas.holders(block).filter(is_intact)
     }
 
-    /// The least busy holder of an intact replica that is below its stream limit.
+    /// Returns the least busy holder of an intact replica, or `None` if no holder is below its
+    /// limit of concurrent copies.
     fn choose_source(&self, block: Block) -> Option<NodeId> {
         let streams = |node: NodeId| {
             let pending = self.replicas.pending.iter();
@@ -152,7 +160,8 @@ impl NameNode {
         free.min().map(|(_, node)| node)
     }
 
-    /// The source and target of a block's next re-replication, if there are any.
+    /// Chooses the source and the target of a block's next re-replication, or returns `None` if
+    /// either is unavailable.
     fn next_replication(&self, block: Block, bits: u64) -> Option<PendingReplication> {
         let from = self.choose_source(block)?;
         let holders: Vec<NodeId> = self
@@ -177,7 +186,8 @@ impl NameNode {
         })
     }
 
-    /// Records a DataNode's replicas, all of them before any re-replication is scheduled.
+    /// Records replicas that a DataNode has reported. All of them are recorded before any
+    /// re-replication is scheduled.
     pub(super) fn on_blocks_received(
         &mut self,
         node: NodeId,
@@ -241,7 +251,7 @@ impl NameNode {
         out.send(node, Msg::Delete { block, sequence });
     }
 
-    /// Handles a corrupt replica: it is replaced, and then deleted [8].
+    /// Handles the report of a corrupt replica, which is first replaced and then deleted [8].
     pub(super) fn on_bad_replica(
         &mut self,
         block: Block,
@@ -269,7 +279,8 @@ impl NameNode {
         };
     }
 
-    /// The number of replicas to aim for, with one extra per corrupt replica [8].
+    /// Returns the number of replicas to aim for, with one extra for each corrupt replica [8]. The
+    /// target is 0 unless the block is complete.
     fn target_replicas(&self, block: Block) -> usize {
         let bad = self.replicas.corrupt.iter().filter(|(id, _)| *id == block);
         match self.namespace.state(block) {

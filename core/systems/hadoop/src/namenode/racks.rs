@@ -7,8 +7,8 @@ use super::NameNode;
 use quorumscope_engine::model::protocol::NodeId;
 
 impl NameNode {
-    /// The rack of these DataNodes, if they all share one although the placement policy requires
-    /// two.
+    /// Returns the rack of these DataNodes, if they all share one although the placement policy
+    /// requires two racks.
     pub(super) fn only_rack(&self, nodes: impl Iterator<Item = NodeId>) -> Option<u32> {
         let settings = &self.context.settings;
         let spreads = settings.placement == Placement::RackAware
@@ -20,7 +20,8 @@ impl NameNode {
         racks.all(|rack| rack == first).then_some(first)
     }
 
-    /// The blocks confined to one rack; empty while no other rack has a live DataNode.
+    /// Returns the blocks that are confined to one rack, or nothing while no other rack has a live
+    /// DataNode.
     pub(super) fn single_rack_blocks(&self) -> Vec<Block> {
         let live = self
             .datanodes
@@ -33,7 +34,8 @@ impl NameNode {
         confined.map(|block| *block as Block).collect()
     }
 
-    /// A live DataNode in another rack, if all intact and pending replicas share one.
+    /// Chooses a live DataNode in another rack, if all intact and pending replicas of a block share
+    /// one rack.
     pub(super) fn in_another_rack(&self, block: Block, bits: u64) -> Option<NodeId> {
         let rack = self.only_rack(
             self.intact_holders(block)
@@ -46,7 +48,8 @@ impl NameNode {
             .choose(bits)
     }
 
-    /// The replica to delete: the highest node ID in the rack with the most replicas.
+    /// Chooses the replica to delete, which is on the DataNode with the highest ID in the rack with
+    /// the most replicas.
     pub(super) fn excess_replica(&self, block: Block) -> Option<NodeId> {
         let replicas_in_rack = |node: NodeId| {
             let same_rack =

@@ -1,4 +1,8 @@
-//! Replica locations as reported to the NameNode [7], and re-replication [5].
+//! The replica locations that DataNodes have reported to the NameNode [7], and the bookkeeping of
+//! re-replication [5].
+//!
+//! Under-replicated blocks wait in a queue that is ordered by replica count, so the blocks nearest
+//! to being lost are copied first.
 
 use super::super::names::Block;
 use quorumscope_engine::base::persistent_list::PersistentList;
@@ -13,7 +17,8 @@ const MAX_HOLDERS: usize = 12;
 struct Holders {
     nodes: [u16; MAX_HOLDERS],
     count: u8,
-    /// Its replica count in the under-replicated queue, if it is queued.
+    /// The replica count under which the block is in the queue of under-replicated blocks, if it is
+    /// queued.
     under_replicated: Option<u8>,
 }
 
@@ -57,7 +62,7 @@ pub(in super::super) struct PendingReplication {
 /// The locations of all replicas.
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct ReplicaMap {
-    /// Indexed by block ID minus 1.
+    /// The holders of each block, indexed by block ID minus 1.
     by_block: PersistentList<Holders>,
     /// The under-replicated blocks, each with its replica count in the high bits. All ordered sets
     /// here hold `u64`, so that their code is compiled once.
@@ -78,7 +83,7 @@ impl ReplicaMap {
         self.by_block.get_mut(index).map(update)
     }
 
-    /// The DataNodes that hold a block.
+    /// Returns the DataNodes that hold a block.
     pub(in super::super) fn holders(&self, block: Block) -> impl Iterator<Item = NodeId> + '_ {
         let found = self.by_block.get(block.wrapping_sub(1) as usize);
         let list = found.map_or(&[][..], Holders::list);
@@ -119,7 +124,8 @@ impl ReplicaMap {
         held
     }
 
-    /// Updates a block's entry in the under-replicated queue.
+    /// Updates a block's entry in the queue of under-replicated blocks. The block is queued while
+    /// it has fewer than `target` replicas.
     pub(in super::super) fn update_priority(&mut self, block: Block, target: usize) {
         let holders = self.by_block.get(block.saturating_sub(1) as usize);
         let holders = holders.copied().unwrap_or_default();
@@ -138,7 +144,7 @@ impl ReplicaMap {
         }
     }
 
-    /// The under-replicated blocks, ordered by replica count, then by ID [5].
+    /// Returns the under-replicated blocks, ordered by replica count and then by ID [5].
     pub(in super::super) fn under_replicated(&self) -> Vec<Block> {
         self.under_replicated
             .iter()

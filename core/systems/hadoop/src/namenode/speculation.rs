@@ -1,4 +1,8 @@
-//! Speculative execution: a second attempt of a straggler's task on another DataNode [26].
+//! Speculative execution, which runs a second attempt of a slow task on another DataNode [26].
+//!
+//! The NameNode considers speculation when a DataNode with a free slot sends a heartbeat and no
+//! task is pending. The policy chooses the task: the oldest running attempt, an attempt far behind
+//! the mean progress, or, with LATE, the attempt that is expected to finish last.
 
 use super::super::names::task_label;
 use super::super::spec::Backups;
@@ -36,8 +40,9 @@ impl NameNode {
         }
     }
 
-    /// The slow task with the longest estimated time left. Slow nodes get none, and speculative
-    /// attempts use at most a tenth of all slots [LATE 4].
+    /// Chooses, by the LATE policy, the slow task with the longest estimated time left. A slow
+    /// DataNode gets no such task, and speculative attempts use at most a tenth of all slots [LATE
+    /// 4].
     fn late_candidate<'a>(
         &self,
         job_state: &JobState,
@@ -55,6 +60,7 @@ impl NameNode {
         }
         let runs = phase.tasks.iter().flat_map(|task| &task.runs);
         let rates = ascending(runs.map(|run| progress_rate(run).into()));
+        // A task counts as slow if its progress rate is in the lowest quartile.
         let threshold = rates.get(rates.len() / 4).copied()?;
         let time_left = |run: &RunningAttempt| {
             (10 - u64::from(run.tenths.min(10))) * 1_000_000 / u64::from(progress_rate(run).max(1))
@@ -64,7 +70,7 @@ impl NameNode {
             .max_by_key(|(task, run)| (time_left(run), std::cmp::Reverse(*task)))
     }
 
-    /// Whether a DataNode is in the slowest quartile of those that run the job's tasks.
+    /// Returns whether a DataNode is in the slowest quartile of those that run the job's tasks.
     fn is_slow_node(&self, job_state: &JobState, datanode: NodeId) -> bool {
         let mut speeds: LiteMap<NodeId, u32> = LiteMap::new();
         let tasks = job_state.phases.iter().flat_map(|phase| phase.tasks.iter());
@@ -79,7 +85,7 @@ impl NameNode {
     }
 }
 
-/// Tasks with a single attempt, which runs on another DataNode.
+/// Returns the tasks that have a single attempt, provided that it does not run on `datanode`.
 fn single_attempts(
     phase: &Phase,
     datanode: NodeId,
@@ -91,7 +97,7 @@ fn single_attempts(
     })
 }
 
-/// Tenths of progress per heartbeat, times 1000.
+/// Returns an attempt's progress rate in tenths per heartbeat, multiplied by 1000.
 const fn progress_rate(run: &RunningAttempt) -> u32 {
     let heartbeats = if run.heartbeats == 0 {
         1
@@ -101,7 +107,8 @@ const fn progress_rate(run: &RunningAttempt) -> u32 {
     run.tenths as u32 * 1000 / heartbeats
 }
 
-/// The oldest attempt that is over 20 percentage points behind its phase's mean progress.
+/// Returns the oldest attempt that is more than 20 percentage points behind its phase's mean
+/// progress.
 fn gap_candidate(phase: &Phase, datanode: NodeId) -> Option<(u32, &RunningAttempt)> {
     let running = phase
         .tasks

@@ -1,4 +1,5 @@
-//! The account of a map task whose DataNode crashes.
+//! The account of a map task whose DataNode crashes. An account explains a run in a few captioned
+//! steps; here they are the assignment, the crash, the timeout and the second attempt.
 
 use crate::rules;
 use quorumscope_engine::base::time::Time;
@@ -37,7 +38,7 @@ const STEPS: &[WrittenStep] = &[
     }),
 ];
 
-/// The instant and the node of the run's only action, if that is a crash.
+/// Returns the time and the node of the script's only action, if that action is a crash.
 fn crash(world: &dyn World) -> Option<(Time, NodeId)> {
     match &world.scenario().script[..] {
         [action] if action.fault.name == names::CRASH => {
@@ -52,6 +53,7 @@ fn is_declared_dead(event: &Event, world: &dyn World) -> bool {
         if crash(world).is_some_and(|(_, crashed)| crashed == node))
 }
 
+/// Returns a step whose caption fills `template` with the event's node and the crashed node.
 fn about_crashed(
     StepContext {
         world, event, at, ..
@@ -64,7 +66,8 @@ fn about_crashed(
     Some(AccountStep::naming(at, say(template, &fields)))
 }
 
-/// The middle of the second attempt, if the crash costs one task, which its node had not finished.
+/// Returns the closing step, placed in the middle of the task's second attempt. Returns `None`
+/// unless the crash cost exactly one task, which the crashed node had not finished.
 fn runs_again(world: &dyn World) -> Option<AccountStep> {
     let (crashed_at, node) = crash(world)?;
     let events = &world.event_log().events;

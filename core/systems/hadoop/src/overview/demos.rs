@@ -1,4 +1,5 @@
-//! The demo of data parallelism: a job gets faster until each block has a DataNode of its own.
+//! The demo of data parallelism, which shows that a job gets faster until each block has a DataNode
+//! of its own.
 
 use crate::overview::EXPERIMENTS;
 use crate::spec::metrics::{AGAIN, BACKUPS, COPIES, FINISHED};
@@ -57,6 +58,7 @@ pub(crate) const ALL: &[Demo] = &[Demo {
     .concluding(),
 }];
 
+/// The captioned steps that follow the job through its phases.
 const PASSAGES: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Start, |StepContext { world, .. }| {
         Some(t!(
@@ -97,7 +99,7 @@ const PASSAGES: &[WrittenStep] = &[
     .passage(50),
 ];
 
-/// For how long the job occupies the DataNodes together, busy or not.
+/// The total time for which the job occupies all DataNodes, whether they are busy or not.
 const MACHINE_TIME: Metric = Metric::new("machine_ms", Unit::Ms, |world| {
     Some((FINISHED.measure)(world)? * f64::from(world.scenario().membership.count(DATANODES)))
 })
@@ -110,12 +112,14 @@ fn blocks(scenario: &Scenario) -> u64 {
         .into()
 }
 
-/// A single DataNode has no other to take over its tasks, or to be faster.
+/// Enlarges a cluster of one DataNode to four, because a single DataNode has no other to take over
+/// its tasks or to be faster. Returns `None` for any other size.
 fn four_datanodes(scenario: &Scenario) -> Option<Scenario> {
     let is_single = scenario.membership.count(DATANODES) == 1;
     is_single.then(|| resized(scenario, scenario.membership.with(DATANODES, 4), &[]).0)
 }
 
+/// Returns the demo's closing caption, or `None` if no sentence fits the run.
 fn conclusion(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let jobs = Requests::of(world);
@@ -127,7 +131,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
     if struck.has(DATANODES) || struck.has(NAMENODES) {
         return despite_fault(world, &struck, &time);
     } else if scenario.script.iter().any(FaultInjection::is_failure) {
-        // The time includes that before the repair.
+        // The job's time would include the period before the repair, so it is not reported.
         return None;
     }
     let n = scenario.membership.count(DATANODES);
@@ -153,7 +157,8 @@ fn conclusion(world: &dyn World) -> Option<String> {
     })
 }
 
-/// Why a job is left undone.
+/// Returns the reason why a job is left unfinished, if the cause is the loss of the NameNode or of
+/// every DataNode.
 fn stall(world: &dyn World, struck: &FailedNodes<'_>) -> Option<&'static str> {
     obstacle(world)?;
     if struck.has(NAMENODES) {
@@ -162,10 +167,10 @@ fn stall(world: &dyn World, struck: &FailedNodes<'_>) -> Option<&'static str> {
     (struck.healthy(DATANODES) == 0).then(|| t!("Without a DataNode, the job cannot finish"))
 }
 
-/// How a job was done in spite of a fault.
+/// Returns the caption that says how a job finished in spite of a fault.
 fn despite_fault(world: &dyn World, struck: &FailedNodes<'_>, time: &str) -> Option<String> {
     let backups = (BACKUPS.measure)(world)?;
-    // The time is that of the last job, so its reason must be too.
+    // The time is that of the last job, so only that job's events may explain it.
     let start = issued_requests(world).map(|job| job.at).max()?;
     let events = world.event_log().events.iter();
     let mut events = events.filter(|event| event.at >= start);
@@ -183,7 +188,7 @@ fn despite_fault(world: &dyn World, struck: &FailedNodes<'_>, time: &str) -> Opt
     if has_lost_task && !(is_straggler && ends_on_straggler) && (AGAIN.measure)(world)? > backups {
         Some(t!("Lost tasks run again, and the job takes {time}", time))
     } else if is_straggler {
-        // A speculative attempt may have overtaken it.
+        // With speculation, a second attempt may have overtaken the slow DataNode.
         (backups < 1.0).then(|| {
             t!(
                 "The job waits for its slowest DataNode, and takes {time}",
@@ -201,7 +206,7 @@ fn despite_fault(world: &dyn World, struck: &FailedNodes<'_>, time: &str) -> Opt
     }
 }
 
-/// Whether the fault that has struck a node is a slow CPU.
+/// Returns whether the fault that has struck a node is a slow CPU.
 fn is_weakened(scenario: &Scenario, struck: &FailedNodes<'_>, node: NodeId) -> bool {
     scenario.script.iter().any(|action| {
         action.fault.name == names::WEAKEN

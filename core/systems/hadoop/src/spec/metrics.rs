@@ -13,7 +13,8 @@ pub(crate) const ALL: &[&Metric] = &[
     &COPIES, &SHORT, &DROPPED,
 ];
 
-/// A metric of the mean time from a request to a milestone.
+/// Declares a metric for the mean time from a request to a milestone, which clients report as
+/// `$fact`.
 macro_rules! course {
     ($id:ident, $name:literal, $title:literal, $says:literal, $fact:literal) => {
         pub(crate) const $id: Metric = Metric::new($name, Unit::Ms, |world| mean_of(world, $fact))
@@ -44,7 +45,7 @@ course!(
     "shown after, µs"
 );
 
-/// A metric that sums a counter over the NameNodes.
+/// Declares a metric that sums the counter `$fact` over the NameNodes.
 macro_rules! counted {
     ($id:ident, $name:literal, $title:literal, $says:literal, $fact:literal) => {
         pub(crate) const $id: Metric = Metric::new($name, Unit::Count, |world| {
@@ -105,18 +106,18 @@ pub(crate) const COPIES: Metric = Metric::new("copies", Unit::Count, |world| {
 .title("Replicas on disk")
 .description("Block replicas on the disks of all DataNodes, including crashed ones.");
 
-/// The NameNode and its standby.
+/// Returns the IDs of the NameNode and its standby.
 fn namenodes(world: &dyn World) -> Range<u16> {
     0..world.scenario().membership.nodes_of(STANDBYS).end
 }
 
-/// The sum of a named counter over `nodes`.
+/// Returns the sum of a named counter over `nodes`.
 fn sum_of(world: &dyn World, nodes: Range<u16>, name: &str) -> f64 {
     let facts = nodes.map(|node| fact(world, NodeId(node), name));
     facts.flatten().sum()
 }
 
-/// The mean of a duration that clients report, in milliseconds.
+/// Returns the mean of a duration that clients report, in milliseconds.
 fn mean_of(world: &dyn World, name: &str) -> Option<f64> {
     let membership = world.scenario().membership;
     let clients = membership.servers()..membership.total();

@@ -12,7 +12,8 @@ use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::{declare, t};
 
-/// Guaranteed unless fencing is missing, a NameNode lost edits or a node is Byzantine.
+/// Returns the guarantee that the properties share: they are promised unless fencing is missing, a
+/// NameNode has lost edits or a node is Byzantine.
 fn base_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     if settings::read(&assumptions.settings, &assumptions.membership).standby
         == settings::Standby::Pair

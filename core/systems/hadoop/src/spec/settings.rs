@@ -24,7 +24,7 @@ pub enum Placement {
     RackAware,
     /// Uniformly random DataNodes.
     Random,
-    /// Round robin.
+    /// Consecutive DataNodes, in turn.
     RoundRobin,
 }
 
@@ -71,9 +71,9 @@ pub struct Settings {
     pub replication: u32,
     /// The replica placement policy.
     pub placement: Placement,
-    /// How many racks there are.
+    /// The number of racks.
     pub racks: u32,
-    /// The map slots per DataNode; it has equally many reduce slots.
+    /// The number of map slots per DataNode, which is also its number of reduce slots.
     pub slots: u32,
     speeds: Rc<[u32]>,
     /// The CPU time of a map task.
@@ -105,13 +105,13 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// A DataNode's speed by its index, in thousandths of normal.
+    /// Returns the speed of the DataNode with this index, in thousandths of normal speed.
     #[must_use]
     pub fn speed(&self, index: usize) -> u32 {
         self.speeds[index % self.speeds.len()]
     }
 
-    /// The word counts of one block of an operation's input file.
+    /// Returns the word counts of one block of an operation's input file.
     pub(in super::super) fn block(&self, op: Op, index: u32) -> WordCounts {
         match self.lines.get(index as usize) {
             Some(line) => WordCounts::of(line),
@@ -119,7 +119,7 @@ impl Settings {
         }
     }
 
-    /// The word counts of the whole input file.
+    /// Returns the word counts of an operation's whole input file.
     pub(in super::super) fn input(&self, op: Op) -> WordCounts {
         if self.lines.is_empty() {
             content::expected_counts(op, self.blocks, self.words).into()
@@ -128,7 +128,7 @@ impl Settings {
         }
     }
 
-    /// The word counts of the user's text; empty if there is none.
+    /// Returns the word counts of the user's text, which are empty if there is no text.
     pub(in super::super) fn text_counts(&self) -> WordCounts {
         let mut all = WordCounts::default();
         self.lines
@@ -142,7 +142,7 @@ const fn count(min: i64, max: i64) -> ParameterType {
     ParameterType::Number { min, max }
 }
 
-/// One job by default.
+/// The number of jobs per client, which is one by default.
 const REQUESTS: Parameter = workload::REQUESTS.default_value(DefaultValue::Number(1));
 
 /// The workload parameters.
@@ -400,7 +400,7 @@ const DEFAULT_BLOCKS: i64 = 8;
 const DEFAULT_WORDS: i64 = 100;
 const DEFAULT_REPLICATION: u32 = 3;
 
-/// The settings of a scenario, whose defaults are filled in.
+/// Reads the settings of a scenario from `args`, in which the defaults are filled in.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let datanodes = u32::from(membership.count(DATANODES));
     let span = |name| args.span(name).unwrap_or_default();
@@ -467,10 +467,10 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
 /// The limit on maps times reduces, which bounds the memory of the shuffle.
 const MAX_PARTITIONS: u64 = 2_000_000;
 
-/// A shorter period would flood the network.
+/// The shortest allowed heartbeat interval or timeout. A shorter period would flood the network.
 const MIN_PERIOD: Span = Span::from_ms(1);
 
-/// Refuses the settings that a given text would override.
+/// Rejects the settings that an input text would override.
 fn check_text(args: &Args, settings: &Settings) -> Result<(), ValidationError> {
     let lines = settings.blocks;
     let blocks = args.number(BLOCKS.name).unwrap_or(DEFAULT_BLOCKS);
@@ -488,7 +488,8 @@ fn check_text(args: &Args, settings: &Settings) -> Result<(), ValidationError> {
     Ok(())
 }
 
-/// The default replication factor, which depends on the cluster size.
+/// Returns the default replication factor, which depends on the cluster size, and `None` for any
+/// other setting.
 pub(super) fn implied_value(name: &str, _: &Args, membership: &Membership) -> Option<Value> {
     let replicas = DEFAULT_REPLICATION.min(membership.count(DATANODES).into());
     (name == REPLICATION.name).then_some(Value::Number(replicas.into()))

@@ -1,10 +1,11 @@
-//! The setting `standby` brings its NameNode with it, or takes it away.
+//! Keeps the number of standby NameNodes consistent with the setting `standby` when a scenario is
+//! edited.
 
 use crate::node::STANDBYS;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::resize::resized;
 
-/// Adapts the nodes to the field `edited`.
+/// Adds or removes the standby NameNode, if the field `edited` is the setting `standby`.
 pub(crate) fn reconcile(scenario: &mut Scenario, edited: &str) {
     if edited == "standby"
         && let Some(kind) = scenario.settings.name(edited)

@@ -1,4 +1,8 @@
-//! The task scheduler: it fills free slots with pending tasks, and prefers local input.
+//! The task scheduler, which fills free slots with pending tasks.
+//!
+//! For each free map slot, the scheduler prefers a task whose input block is on that DataNode, then
+//! a task whose block is in the same rack. A reduce task reads from every map, so it takes any free
+//! reduce slot.
 
 use super::{JobState, NameNode, Phase};
 use crate::names::Block;
@@ -29,7 +33,8 @@ impl NameNode {
         }
     }
 
-    /// Whether tasks of a phase may begin: reduces do when all maps are done, or early [22].
+    /// Returns whether the tasks of a phase may begin. Maps always may; reduces may when all maps
+    /// are done, or sooner with early shuffle [22].
     fn may_begin(&self, job_state: &JobState, reduce: bool) -> bool {
         let maps = &job_state.phases[0];
         let early = self.context.flawed(flaw::REDUCES_EARLY) && maps.done + 1 >= maps.tasks.len();
@@ -44,8 +49,8 @@ impl NameNode {
         })
     }
 
-    /// The locality, job and index of the best waiting task: node-local, else rack-local, else any
-    /// [20].
+    /// Returns the distance, job index and task index of the best pending task for a DataNode. A
+    /// node-local task is best, then a rack-local task, then any other [20].
     fn next_task(&self, datanode: NodeId, reduce: bool) -> Option<(u8, usize, u32)> {
         let info = self.datanodes.info(datanode);
         // No task is local unless a task or replica has appeared since the last search.
@@ -84,7 +89,8 @@ impl NameNode {
         best
     }
 
-    /// Whether the task should avoid this DataNode and another is live.
+    /// Returns whether the task should avoid this DataNode, because of earlier failures there,
+    /// while a better DataNode is live.
     fn avoids(&self, phase: &Phase, task: u32, datanode: NodeId) -> bool {
         let Some(task) = phase.tasks.get(task as usize) else {
             return false;
@@ -103,8 +109,8 @@ impl NameNode {
         })
     }
 
-    /// The distance to the nearest replica: 0 node-local, 1 rack-local, 2 remote; `None` if no
-    /// replica is known.
+    /// Returns the distance from a DataNode to the nearest replica of a block: 0 is node-local, 1
+    /// is rack-local and 2 is remote. Returns `None` if no replica is known.
     fn distance(&self, datanode: NodeId, block: Block) -> Option<u8> {
         let rack = self.datanodes.rack(datanode);
         let distance = |holder: NodeId| {

@@ -71,7 +71,7 @@ impl Checker for OutputChecker {
     }
 }
 
-/// The committed reduces, by job and task.
+/// Checks that each reduce is committed only once, by recording the job and task of every commit.
 #[derive(Clone, Debug, Default)]
 struct CommitOnceChecker {
     committed: PersistentMap<(u64, u32), ()>,

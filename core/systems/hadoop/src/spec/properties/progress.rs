@@ -1,4 +1,8 @@
 //! Liveness: once faults have ended, every job completes.
+//!
+//! A finite run cannot wait for ever, so the checker derives a generous time limit from the
+//! settings. The limit counts only while no fault is active, the required nodes are up and every
+//! block has a live replica. A job that is still unfinished after the limit violates the property.
 
 use super::super::super::{DATANODES, NAMENODES, STANDBYS};
 use super::super::settings::{self, Standby};
@@ -42,8 +46,8 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// The time limit after faults end: as if one DataNode did all work and every timeout expired for
-/// each block and task.
+/// Returns the time within which a job must finish after faults end. The estimate assumes that the
+/// slowest DataNode does all the work, and that every timeout expires for each block and task.
 fn completion_bound(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings, &scenario.membership);
     let hop = scenario.p999_delay();
@@ -73,7 +77,7 @@ struct LivenessChecker {
     standby: Standby,
     replicas: ReplicaChecker,
     bound: Span,
-    /// Since when no fault has been active and all required nodes have been up.
+    /// The time since which no fault has been active and all required nodes have been up.
     healthy_since: Option<Time>,
     down: Vec<NodeId>,
     /// Whether all faults have ended.
@@ -99,7 +103,8 @@ impl LivenessChecker {
         }
     }
 
-    /// Whether a NameNode, a DataNode and any journal quorum are up.
+    /// Returns whether a NameNode, a DataNode and, if there are JournalNodes, a quorum of them are
+    /// up.
     fn required_nodes_up(&self, down: &[NodeId]) -> bool {
         let up = |nodes: std::ops::Range<u16>| {
             let nodes = nodes.filter(|node| !down.contains(&NodeId(*node)));

@@ -1,4 +1,8 @@
 //! Durability and block availability: acknowledged blocks stay stored and readable.
+//!
+//! Both properties use `ReplicaChecker`, which follows the replicas that are really on the disks,
+//! not those that the NameNode knows of. Durability counts a replica on a crashed DataNode, and a
+//! loss is permanent. Availability needs a live DataNode, and holds again when one returns.
 
 use super::super::super::{DATANODES, stages};
 use super::super::settings;
@@ -48,8 +52,9 @@ pub(super) const READABLE: Declared<Property> = Property::builder(text!("readabl
     .checker(|scenario| Box::new(ReplicaChecker::new(scenario, true)))
     .violation(text!("Block unavailable"));
 
-/// Guaranteed only while fewer nodes have failed than a block has replicas. A failed write pipeline
-/// can leave a block with a single replica [2].
+/// Returns whether the properties are guaranteed, which requires that fewer nodes have failed than
+/// a block has replicas. Even then at most one may have failed, because a failed write pipeline can
+/// leave a block with a single replica [2].
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     let replication = settings.replication;
@@ -86,23 +91,24 @@ pub(super) struct ReplicaChecker {
     /// True to check availability, false to check durability.
     requires_live: bool,
     down: Vec<NodeId>,
-    /// Indexed by block ID.
+    /// The record of each block, indexed by block ID.
     blocks: PersistentList<BlockRecord>,
     /// Whether any block has been acknowledged.
     any_acknowledged: bool,
     /// Acknowledged or committed blocks without a replica.
     missing: BTreeSet<u64>,
-    /// The losses of blocks whose last replica a traitor held.
+    /// Witnesses for the lost blocks whose last replica was held by a Byzantine node.
     lost_at_traitors: Vec<Witness>,
 }
 
+/// The DataNodes that store a block, and the reasons why the block must be kept.
 #[derive(Clone, Debug, Default)]
 struct BlockRecord {
     nodes: Vec<NodeId>,
     acknowledged: bool,
-    /// Whether it was committed as the output of a reduce.
+    /// Whether the block was committed as the output of a reduce.
     committed: bool,
-    /// Whether a NameNode discarded it with its job, which then runs again [7].
+    /// Whether a NameNode discarded the block with its job, which then runs again [7].
     abandoned: bool,
 }
 
@@ -119,19 +125,20 @@ impl ReplicaChecker {
         }
     }
 
-    /// Whether an acknowledged block has no replica.
+    /// Returns whether a block that must be kept has no usable replica.
     fn is_missing(&self, holders: &BlockRecord) -> bool {
         let is_usable = |node: &NodeId| !self.requires_live || !self.down.contains(node);
         let needed = holders.acknowledged || holders.committed && !holders.abandoned;
         needed && !holders.nodes.iter().any(is_usable)
     }
 
-    /// Whether every acknowledged block has a replica.
+    /// Returns whether every acknowledged or committed block has a usable replica.
     pub(super) fn none_missing(&self) -> bool {
         self.missing.is_empty()
     }
 
-    /// Applies a claim, and returns the loss of a block that it causes.
+    /// Applies a claim by the node `by`. If durability is checked and the claim removes a block's
+    /// last replica, returns a witness of that loss.
     fn record(&mut self, by: NodeId, claim: &Claim, now: Time) -> Option<Witness> {
         let Claim::Reached { stage, label, .. } = claim else {
             return None;
@@ -206,7 +213,7 @@ impl Checker for ReplicaChecker {
             .extend(self.record(context.node, claim, context.now));
     }
 
-    /// A replica on a traitor's disk is a replica.
+    /// Records a Byzantine node's claims too, because a replica on its disk still counts.
     fn overheard(&mut self, traitor: AuthenticatedSender, event: ByzantineEvent<'_>) {
         if let ByzantineEvent::Claim(claim, now) = event
             && let Some(loss) = self.record(traitor.sender(), claim, now)
@@ -216,7 +223,8 @@ impl Checker for ReplicaChecker {
         }
     }
 
-    /// Availability is judged on the present state, because DataNodes can return.
+    /// Reports the blocks that are unavailable now. Availability is judged on the present state,
+    /// because DataNodes can return.
     fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         // The newest block comes first: it is the one that a stalled job waits for.
         let missing = self.missing.iter().rev().filter(|_| self.requires_live);

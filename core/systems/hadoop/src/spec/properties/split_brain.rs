@@ -22,7 +22,8 @@ pub(super) const ONE_MASTER: Declared<Property> = Property::builder(text!("one-m
     .checker(|_| Box::new(SplitBrainChecker::default()))
     .violation(text!("Split brain"));
 
-/// For each block, the NameNode and epoch that first allocated it.
+/// Checks that no block is allocated by two NameNodes, by recording the NameNode and epoch that
+/// first allocated each block.
 #[derive(Clone, Debug, Default)]
 struct SplitBrainChecker {
     allocated_by: PersistentList<Option<(NodeId, u32)>>,
