@@ -1,4 +1,9 @@
-//! Hadoop on the stage: clients and NameNodes above, and the DataNodes in their racks below.
+//! How Hadoop appears on the stage: clients and NameNodes above, and the DataNodes in their racks
+//! below.
+//!
+//! This module lays out the nodes, builds the headline and has the helpers that its submodules
+//! share. The submodules supply each role's card, the message labels, the alert for a stalled job
+//! and the schematic.
 
 mod client;
 pub(crate) mod conclusion;
@@ -55,9 +60,11 @@ pub(crate) const OPENING: Opening = Opening {
     ],
 };
 
-/// No row lists more cells than this, and no search looks at more tasks or clients.
+/// The most cells that a row lists, and the most tasks or clients that a search examines.
 const MAX_ITEMS: usize = 64;
 
+/// Lays out the nodes, with a frame around each rack and a link from each NameNode to every other
+/// node.
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let membership = run.membership();
     let namenodes = 0..membership.nodes_of(STANDBYS).end;
@@ -92,7 +99,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     }
 }
 
-/// Whether the script destroys a DataNode's disk or crashes several DataNodes, outside a demo.
+/// Returns whether the run is mainly about replicas: outside a demo, its script destroys a
+/// DataNode's disk or crashes several DataNodes.
 fn is_about_replicas(run: &Run<'_>) -> bool {
     let scenario = run.world.scenario();
     let at_datanodes = scenario.script.iter().filter(|action| {
@@ -105,6 +113,8 @@ fn is_about_replicas(run: &Run<'_>) -> bool {
         && (crashes.count() > 1 || kept.any(|keeps| keeps == Some("nothing")))
 }
 
+/// Builds the headline: the progress of both phases, the under-replicated blocks and, with a
+/// standby, the number of active NameNodes.
 fn headline(run: &Run<'_>) -> Headline {
     let Some((node, namenode)) = current_namenode(run) else {
         return run.world.default_headline();
@@ -121,7 +131,8 @@ fn headline(run: &Run<'_>) -> Headline {
     } else {
         "–".into()
     };
-    // Each of several NameNodes has a count of its own.
+    // With a standby, each NameNode has its own count, so the label says that this is only what one
+    // of them knows.
     let has_standby = run.membership().count(STANDBYS) > 0;
     let label = if has_standby {
         t!("known under-replicated")
@@ -133,7 +144,7 @@ fn headline(run: &Run<'_>) -> Headline {
         phase(t!("reduce tasks done"), true),
         HeadlineMetric::new(label, under_replicated),
     ];
-    // Where only one phase is shown, it is the current one.
+    // Where there is room for only one phase, show the current phase.
     let is_about_replicas = is_about_replicas(run);
     if (has_standby || is_about_replicas) && figures[0].value.tone == Tone::Good {
         figures.swap(0, 1);
@@ -170,7 +181,7 @@ fn is_up(run: &Run<'_>, node: NodeId) -> bool {
     run.world.node_status(node).up
 }
 
-/// The NameNode and its standby.
+/// Returns the NameNode and its standby.
 fn namenodes<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a NameNode)> + use<'a> {
     (0..).zip(run.nodes).map_while(|(node, state)| match state {
         Hadoop::NameNode(namenode) => Some((NodeId(node), &**namenode)),
@@ -178,7 +189,8 @@ fn namenodes<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a NameNode)> 
     })
 }
 
-/// The NameNode that supplies the headline statistics: the active one with the highest epoch.
+/// Returns the NameNode that supplies the headline statistics, preferring an active NameNode and
+/// then the highest epoch.
 fn current_namenode<'a>(run: &Run<'a>) -> Option<(NodeId, &'a NameNode)> {
     let rank =
         |(_, namenode): &(NodeId, &NameNode)| (namenode.is_active(), namenode.journal.epoch());
@@ -201,8 +213,8 @@ fn attempt_name(attempt: &Attempt) -> String {
     task_name(attempt.reduce, attempt.task)
 }
 
-/// The first words with their counts, and how many others there are: `the: 3, of: 2 (+4)`. The short
-/// form has one word.
+/// Formats the first words with their counts, and the number of other words, as in
+/// `the: 3, of: 2 (+4)`. The short form has one word.
 fn counts_text(counts: &WordCounts) -> Text {
     let all = counts.non_zero().count();
     let first = |limit: usize| {

@@ -7,7 +7,8 @@ use serde_json::{Map, Value};
 /// The words of a given text with their counts, sorted by word.
 pub(super) type TextCounts = Vec<(&'static str, u32)>;
 
-/// How often each word occurs. A run uses one of the two parts, and the other stays empty.
+/// The number of times that each word occurs. A run uses one of the two fields, and the other stays
+/// empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct WordCounts {
     /// The counts of generated words.
@@ -48,7 +49,7 @@ impl WordCounts {
         }
     }
 
-    /// The words that hash to one partition.
+    /// Returns the counts of the words that hash to `partition`.
     pub(super) fn partition(&self, partition: u32, partitions: u32) -> Self {
         let in_partition = |(word, _): &&(&str, u32)| hash(word) % partitions == partition;
         Self {
@@ -62,14 +63,14 @@ impl WordCounts {
         }
     }
 
-    /// The words that occur, with their counts.
+    /// Returns the words that occur, with their counts.
     pub(super) fn non_zero(&self) -> impl Iterator<Item = (&'static str, u32)> + '_ {
         let generated = WORDS.into_iter().zip(self.generated);
         let all = generated.chain(self.from_text.iter().copied());
         all.filter(|(_, count)| *count > 0)
     }
 
-    /// The non-zero counts as a JSON object.
+    /// Returns the non-zero counts as a JSON object.
     pub(super) fn to_value(&self) -> Value {
         let field = |(word, count): (&str, u32)| (word.to_owned(), Value::from(count));
         self.non_zero().map(field).collect::<Map<_, _>>().into()
@@ -80,7 +81,7 @@ impl WordCounts {
     }
 }
 
-/// The words of a text. Like Java's `StringTokenizer`, this splits at no space beyond ASCII.
+/// Splits a text into words. Like Java's `StringTokenizer`, this splits only at ASCII white space.
 pub(super) fn split(text: &str) -> impl Iterator<Item = &str> {
     text.split_ascii_whitespace()
 }
@@ -88,7 +89,7 @@ pub(super) fn split(text: &str) -> impl Iterator<Item = &str> {
 /// The most characters of a word that cards and labels show.
 pub(super) const SHOWN_LENGTH: usize = 11;
 
-/// A hash of the words and their counts.
+/// Returns a hash of the words and their counts.
 pub(super) fn digest(generated: &Counts, from_text: &TextCounts) -> u64 {
     from_text
         .iter()
@@ -98,7 +99,7 @@ pub(super) fn digest(generated: &Counts, from_text: &TextCounts) -> u64 {
         })
 }
 
-/// The hash that Hadoop's `HashPartitioner` takes of a `Text` key.
+/// Returns the hash that Hadoop's `HashPartitioner` takes of a `Text` key.
 pub(super) fn hash(word: &str) -> u32 {
     let step = |hash: i32, byte: u8| hash.wrapping_mul(31).wrapping_add((byte as i8).into());
     (word.bytes().fold(1, step) & i32::MAX).unsigned_abs()

@@ -12,9 +12,11 @@ use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::t;
 use quorumscope_engine::text::lines::elided;
 
-/// A file of at most this many blocks has a line for each; a longer one has one line.
+/// The most blocks that each get a line on the card. A longer file has only one line.
 const MAX_LINES: u32 = 3;
 
+/// Builds a client's card, with excerpts of its input blocks and the word counts that it has read
+/// so far.
 pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
     let blocks = settings(run).blocks;
     let mut card = run.card(node);
@@ -52,8 +54,8 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
     card
 }
 
-/// One card for several clients: the number of finished jobs, then the rows of the first busy
-/// client.
+/// Builds one card for several clients: the number of finished jobs, then the rows of the first
+/// busy client.
 pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     let mut shared = run.world.default_shared_card(nodes);
     let busy = |node: &&NodeId| run.world.summary(**node).waiting > 0;
@@ -70,7 +72,7 @@ pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     shared
 }
 
-/// The first words of a block, in quotation marks.
+/// Returns the first words of a block, in quotation marks.
 fn excerpt(op: Op, block_index: u32, settings: &Settings) -> Text {
     // No line has room for more words.
     const MAX_WORDS: usize = 16;
@@ -98,6 +100,8 @@ fn excerpt(op: Op, block_index: u32, settings: &Settings) -> Text {
     Text::from(truncate(26)).or(truncate(13))
 }
 
+/// Returns a row with a cell for each counted word. With `spare_line`, the row may take one more
+/// line.
 fn counts_row(counts: Option<(&WordCounts, Fill)>, spare_line: bool) -> Row {
     let mut cells = Vec::new();
     let mut more = 0;
@@ -131,7 +135,7 @@ fn counts_row(counts: Option<(&WordCounts, Fill)>, spare_line: bool) -> Row {
     })
 }
 
-/// The step of its job.
+/// Returns a client's main value, which names the current step of its job.
 pub(super) fn main_value(run: &Run<'_>, client: &Client) -> MainValue {
     let Some(workflow) = client.workflows.first() else {
         let done = |_| MainValue::plain(Text::from(t!("done")).toned(Tone::Good));

@@ -1,4 +1,4 @@
-//! The outcome of a run, for the caption at rest.
+//! The caption that sums up a run of Hadoop once playback has paused at its outcome.
 
 use super::Run;
 use crate::Hadoop;
@@ -6,7 +6,7 @@ use crate::client::Step;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::t;
 
-/// How many jobs have returned their output.
+/// Returns a sentence that says how many jobs have returned their output.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let jobs = Requests::of(run.world);
     let is_reading = |node: &Hadoop| match node {

@@ -9,6 +9,7 @@ use quorumscope_engine::drawing::stage::{
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
+/// Builds a DataNode's card: its blocks, the data that it works on, and up to two progress bars.
 pub(super) fn card(run: &Run<'_>, node: NodeId, datanode: &DataNode) -> Card {
     let up = is_up(run, node);
     let mut card = run.card(node);
@@ -48,7 +49,8 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, datanode: &DataNode) -> Card {
     card
 }
 
-/// The tag of a DataNode that the NameNode has given up; otherwise empty.
+/// Returns the tag of a DataNode that the NameNode has declared dead, or an empty text for any
+/// other DataNode.
 pub(super) fn declared_dead(run: &Run<'_>, node: NodeId) -> Text {
     match current_namenode(run) {
         Some((_, namenode)) if !namenode.safe_mode && !namenode.datanodes.is_live(node) => {
@@ -61,12 +63,13 @@ pub(super) fn declared_dead(run: &Run<'_>, node: NodeId) -> Text {
     }
 }
 
-/// The newest blocks on its disk, then those that it is writing.
+/// Returns a row with the newest blocks on a DataNode's disk, followed by the blocks that it is
+/// writing.
 fn blocks(run: &Run<'_>, datanode: &DataNode, up: bool) -> Row {
-    let namespace = current_namenode(run).map(|(_, it)| &it.namespace);
+    let namespace = current_namenode(run).map(|(_, namenode)| &namenode.namespace);
     let cell = |block: Block, fill, description| {
         let name = block_name(block);
-        let text = if namespace.is_some_and(|it| it.is_output(block)) {
+        let text = if namespace.is_some_and(|namespace| namespace.is_output(block)) {
             Text::from(t!("{block} out", block = &name)).or(name)
         } else {
             name.into()
@@ -89,6 +92,7 @@ fn blocks(run: &Run<'_>, datanode: &DataNode, up: bool) -> Row {
         cells.push(cell(block, Fill::Tentative, description));
     }
     let settings = &datanode.context.settings;
+    // Reserve a second line if the DataNode's share of all replicas will not fit in one.
     let replicas = (settings.blocks + settings.reduces) * settings.replication;
     let share = replicas.div_ceil(run.membership().count(super::DATANODES).into());
     Row::Cells(Cells {
@@ -106,7 +110,7 @@ fn blocks(run: &Run<'_>, datanode: &DataNode, up: bool) -> Row {
     })
 }
 
-/// A task's progress bar, with the number of further tasks that are not shown.
+/// Returns a task's progress bar. `others` is the number of further tasks that are not shown.
 fn progress(task: Option<(Attempt, u8)>, others: usize) -> Row {
     let Some((attempt, tenths)) = task else {
         return Row::meter("", None);
@@ -124,7 +128,8 @@ fn progress(task: Option<(Attempt, u8)>, others: usize) -> Row {
     }
 }
 
-/// Whether its first reduce task is still fetching map outputs, and how many it has.
+/// Returns the tag of a reducing DataNode, which shows the progress of the shuffle while its first
+/// reduce task is still fetching.
 fn reduce_phase(datanode: &DataNode) -> Text {
     match datanode
         .reduces
@@ -140,9 +145,9 @@ fn reduce_phase(datanode: &DataNode) -> Text {
     }
 }
 
-/// The data of its first task, and that task's progress.
+/// Returns a row with the data and the progress of a DataNode's first task.
 fn activity_row(run: &Run<'_>, datanode: &DataNode) -> Row {
-    let map = datanode.maps.first().map(|it| it.tenths);
+    let map = datanode.maps.first().map(|map| map.tenths);
     let tenths = map.or(datanode.reduces.first().map(|task| task.tenths));
     let percent = |done| format!("{} %", u32::from(done) * 100 / u32::from(TASK_STEPS));
     let note = tenths.filter(|done| *done > 0).map(percent);
@@ -178,9 +183,9 @@ fn data(run: &Run<'_>, datanode: &DataNode) -> Text {
     }
 }
 
-/// Its running tasks, each with its progress.
+/// Returns a DataNode's running attempts, each with its progress in tenths.
 pub(super) fn tasks(datanode: &DataNode) -> impl Iterator<Item = (Attempt, u8)> {
-    let maps = datanode.maps.iter().map(|it| (it.attempt, it.tenths));
+    let maps = datanode.maps.iter().map(|task| (task.attempt, task.tenths));
     maps.chain(
         datanode
             .reduces
@@ -189,7 +194,8 @@ pub(super) fn tasks(datanode: &DataNode) -> impl Iterator<Item = (Attempt, u8)> 
     )
 }
 
-/// Its first task, filled by its progress; or else its blocks, in the colour of the newest.
+/// Returns a DataNode's main value: its first task, filled by its progress, or else its latest
+/// blocks, in the colour of the newest.
 pub(super) fn main_value(datanode: &DataNode) -> MainValue {
     const LISTED: usize = 3;
     if let Some((attempt, tenths)) = tasks(datanode).next() {
@@ -209,7 +215,7 @@ pub(super) fn main_value(datanode: &DataNode) -> MainValue {
         .iter()
         .skip(more)
         .map(|(block, _)| (*block, 1.0));
-    let blocks = Vec::from_iter(stored.chain(datanode.arriving().map(|it| (it, 0.0))));
+    let blocks = Vec::from_iter(stored.chain(datanode.arriving().map(|block| (block, 0.0))));
     let Some(&(newest, level)) = blocks.last() else {
         return MainValue::default();
     };

@@ -7,6 +7,8 @@ use quorumscope_engine::drawing::stage::{Hue, MessageLabel, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 
+/// Returns the label of a message, which names its block or task, or shows the word counts that it
+/// carries. Routine messages are faint.
 pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let kind = run.world.default_label(transit).text;
     let with_short = |text: String, short: String| MessageLabel::new(Text::from(text).or(short));

@@ -14,6 +14,7 @@ use quorumscope_engine::t;
 /// Task cells show their task numbers only if the phase has at most this many tasks.
 const NUMBERED: usize = 5;
 
+/// Builds a NameNode's card: its role, the maps and reduces of its oldest job, and its blocks.
 pub(super) fn card(run: &Run<'_>, node: NodeId, namenode: &NameNode) -> Card {
     let up = is_up(run, node);
     let mut card = run.card(node);
@@ -39,7 +40,8 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, namenode: &NameNode) -> Card {
     card
 }
 
-/// How many maps or reduces of its oldest job are done, and how many there are.
+/// Returns how many maps or reduces of a NameNode's oldest job are done, and how many there are.
+/// Without a running job, all count as done if the latest job has just finished.
 pub(super) fn progress(run: &Run<'_>, namenode: &NameNode, reduce: bool) -> (usize, usize) {
     if let Some(job) = namenode.jobs.first() {
         let phase = &job.phases[usize::from(reduce)];
@@ -58,7 +60,8 @@ pub(super) fn progress(run: &Run<'_>, namenode: &NameNode, reduce: bool) -> (usi
     (if finished { all } else { 0 }, all)
 }
 
-/// Whether a job's client has begun another, of which a NameNode that is down hears nothing.
+/// Returns whether a job's client has begun another job. A NameNode that is down would not hear of
+/// the new job.
 fn is_superseded(run: &Run<'_>, job: OperationId) -> bool {
     let (client, number) = job;
     let Hadoop::Client(client) = run.node(client) else {
@@ -68,7 +71,8 @@ fn is_superseded(run: &Run<'_>, job: OperationId) -> bool {
     current.is_some_and(|workflow| workflow.op.number > number)
 }
 
-/// One cell per task; a long list starts near the first unfinished task.
+/// Returns a row with one cell for each map or reduce task. A long list starts near the first
+/// unfinished task.
 fn tasks(run: &Run<'_>, namenode: &NameNode, reduce: bool, up: bool) -> Row {
     let (done, all) = progress(run, namenode, reduce);
     let phase = namenode.jobs.first();
@@ -117,7 +121,8 @@ fn tasks(run: &Run<'_>, namenode: &NameNode, reduce: bool, up: bool) -> Row {
     Row::Cells(row)
 }
 
-/// Its blocks or the re-replication in progress, and the DataNodes that it has declared dead.
+/// Returns a row with the NameNode's blocks or the re-replication in progress, and the DataNodes
+/// that it has declared dead. A standby shows its edit log instead.
 fn storage(run: &Run<'_>, namenode: &NameNode, up: bool) -> Row {
     if !namenode.is_active() {
         let count = namenode.journal.log().len();
@@ -162,7 +167,7 @@ fn storage(run: &Run<'_>, namenode: &NameNode, up: bool) -> Row {
     Row::Line(text, dead(run, namenode))
 }
 
-/// The DataNodes that it has declared dead.
+/// Returns a text that names or counts the DataNodes that the NameNode has declared dead.
 pub(super) fn dead(run: &Run<'_>, namenode: &NameNode) -> Text {
     let mut dead = namenode
         .datanodes
@@ -176,7 +181,7 @@ pub(super) fn dead(run: &Run<'_>, namenode: &NameNode) -> Text {
     Text::from(text).toned(Tone::Bad)
 }
 
-/// The finished tasks of its job, or else its blocks.
+/// Returns a NameNode's main value: the finished tasks of its job, or else its blocks.
 pub(super) fn main_value(run: &Run<'_>, namenode: &NameNode) -> MainValue {
     let [maps, reduces] = [false, true].map(|reduce| progress(run, namenode, reduce));
     let done = maps.0 + reduces.0;

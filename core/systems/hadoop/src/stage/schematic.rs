@@ -1,4 +1,9 @@
-//! Hadoop's schematic: the way of each word from its block to its count.
+//! Hadoop's schematic, which traces each word from its input block through the map and reduce tasks
+//! to its count.
+//!
+//! This module reads the nodes' states into a `Job`, which is plain data for drawing. Words are
+//! identified by their index in the job's vocabulary. Only a small job with a single client has a
+//! schematic.
 
 mod tasks;
 
@@ -18,14 +23,17 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::{InFlight, World};
 
-/// The largest job that has a schematic.
+/// The most DataNodes in a run that has a schematic.
 const MAX_DATANODES: u16 = 12;
 const MAX_REDUCES: u32 = 6;
-/// The words of generated blocks are counted in each frame.
+/// The most words per generated block, limited because they are counted again in each frame.
 const MAX_GENERATED_WORDS: u32 = 200;
-/// A longer block shows only the shares of its words.
+/// The most words of a block that are spelled out. A longer block shows only the shares of its
+/// words.
 const MAX_SPELLED: usize = 8;
 
+/// Builds the schematic, or returns `None` if the job is too large or there is not exactly one
+/// client.
 pub(crate) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
     let run = &Run::of(world)?;
     let membership = run.membership();
@@ -82,7 +90,8 @@ pub(crate) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
     Some(job)
 }
 
-/// The distinct words in the order of their first occurrence, unless they are too many.
+/// Returns the distinct words of the input text in the order of their first occurrence, or the
+/// generated words if there is no text. Returns `None` if there are too many.
 fn vocabulary(settings: &Settings) -> Option<Vec<&'static str>> {
     let mut words = Vec::new();
     for word in settings.lines.iter().flat_map(|line| split(line)) {
@@ -100,7 +109,7 @@ fn vocabulary(settings: &Settings) -> Option<Vec<&'static str>> {
     })
 }
 
-/// The counts in the order of `words`.
+/// Converts counts to pairs of an index into `words` and a non-zero count, in the order of `words`.
 fn indexed(counts: &WordCounts, words: &[&str]) -> Counts {
     let mut all = Vec::from_iter((0..words.len()).map(|word| (word, 0)));
     for (word, count) in counts.non_zero() {
@@ -112,7 +121,8 @@ fn indexed(counts: &WordCounts, words: &[&str]) -> Counts {
     all
 }
 
-/// The words of a short block in order.
+/// Returns the words of a block in order, as indexes into `words`, or nothing if the block is too
+/// long to spell out.
 fn text(settings: &Settings, op: Op, block: usize, words: &[&str]) -> Vec<usize> {
     let position = |word: &str| words.iter().position(|known| *known == word);
     let text: Vec<usize> = match settings.lines.get(block) {
@@ -129,8 +139,8 @@ fn text(settings: &Settings, op: Op, block: usize, words: &[&str]) -> Vec<usize>
     }
 }
 
-/// Enters whether the client is storing, and returns its current or last operation with the sums
-/// that it has read.
+/// Records in `job` whether the client is storing its file. Returns the client's current or last
+/// operation, with the sums that it has read.
 fn read_client<'a>(client: &'a Client, job: &mut Job) -> Option<(Op, Option<&'a WordCounts>)> {
     let Some(workflow) = client.workflows.first() else {
         let (op, sums) = client.last_result.as_ref()?;
@@ -146,7 +156,8 @@ fn read_client<'a>(client: &'a Client, job: &mut Job) -> Option<(Op, Option<&'a 
     }
 }
 
-/// The ID of each input block. If the NameNode has lost the file, the disks still have its blocks.
+/// Returns the ID of each input block. If the NameNode has lost the file, the blocks are found on
+/// the disks by their contents.
 fn stored_blocks(run: &Run<'_>, op: Op, input: &[WordCounts]) -> Vec<Option<names::Block>> {
     let file =
         current_namenode(run).and_then(|(_, namenode)| namenode.namespace.input(operation_id(op)));
@@ -165,6 +176,7 @@ fn stored_blocks(run: &Run<'_>, op: Op, input: &[WordCounts]) -> Vec<Option<name
     input.iter().map(on_disk).collect()
 }
 
+/// Returns a NameNode's note: its role or mode, or else the DataNodes that it has declared dead.
 fn master(run: &Run<'_>, namenode: &NameNode) -> Text {
     if !namenode.is_active() {
         t!("standby").into()
@@ -177,6 +189,7 @@ fn master(run: &Run<'_>, namenode: &NameNode) -> Text {
     }
 }
 
+/// Describes a DataNode: the input blocks that it stores, and a note such as "slow" or its rack.
 fn worker(run: &Run<'_>, node: NodeId, stored: &[Option<names::Block>]) -> Worker {
     let mut worker = Worker::default();
     let settings = settings(run);
@@ -195,7 +208,7 @@ fn worker(run: &Run<'_>, node: NodeId, stored: &[Option<names::Block>]) -> Worke
         _ if run.world.cpu_per_mille(node) < 1000 || settings.speed(index.into()) < 1000 => {
             Text::from(t!("slow")).toned(Tone::Warn)
         }
-        // With a given text, the subject is the words.
+        // With an input text, the words are the subject, so racks are not mentioned.
         _ if settings.racks > 1 && settings.lines.is_empty() => t!(
             "rack {rack}",
             rack = rack(index, all.len() as u32, settings.racks) + 1
@@ -206,6 +219,8 @@ fn worker(run: &Run<'_>, node: NodeId, stored: &[Option<names::Block>]) -> Worke
     worker
 }
 
+/// Returns the word counts that a message carries and, in the shuffle, the two task attempts
+/// between which it travels.
 fn cargo(run: &Run<'_>, transit: &Transit, job: &Job) -> Option<Cargo> {
     let message = run.message(transit.message)?;
     let mut cargo = Cargo::default();

@@ -1,4 +1,8 @@
 //! The alert that explains why a job is stalled.
+//!
+//! The alert uses the true state of the run, which no single node knows. The possible causes are
+//! tried in turn: no usable NameNode, lost metadata, no reachable DataNode, no journal quorum, an
+//! unreadable block, and an unreachable DataNode that is not yet declared dead.
 
 use super::super::client::{Step, Workflow};
 use super::super::message::PENDING;
@@ -12,7 +16,7 @@ use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
-/// The cause of the first stalled job, if any.
+/// Returns the cause of the first stalled job among the first few waiting clients, if any.
 pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
     let membership = run.membership();
     let clients = (membership.servers()..membership.total()).map(NodeId);
@@ -29,7 +33,7 @@ fn stalled(cause: &str, short: &str) -> Text {
     Text::from(cause).or(t!("Stalled: {cause}", cause = short))
 }
 
-/// Whether a request from one node gets a response from another.
+/// Returns whether a request from one node would get a response from another.
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
     let world = run.world;
     let status = run.world.node_status(to);
@@ -37,8 +41,9 @@ fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
     status.up && !world.is_paused(to) && (from == to || !(status.silent || cut))
 }
 
+/// Returns the alert for a client's job, or `None` if nothing is known to block the job.
 fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
-    // Blocks are read from the DataNodes alone.
+    // Reading needs only the DataNodes, so no state of the NameNode can stall it.
     if matches!(job.step, Step::Reading { .. }) {
         return None;
     }
@@ -104,7 +109,7 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
     Some(stalled(&cause, &t!("waiting for {node}", node)))
 }
 
-/// The alert for a block that the job needs, and that no DataNode can supply.
+/// Returns the alert for a block that the job needs and that no DataNode can supply.
 fn unreadable_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option<Text> {
     let missing = missing_block(namenode, job);
     let block = missing.or_else(|| corrupted_block(run, namenode, job))?;
@@ -130,8 +135,8 @@ fn unreadable_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Optio
     })
 }
 
-/// A block without replicas that stalls the job: an output block, or an input block if no pending
-/// map can run.
+/// Returns a block without replicas that stalls the job: an output block, or an input block if no
+/// pending map can run.
 fn missing_block(namenode: &NameNode, job: &Workflow) -> Option<Block> {
     let missing = |block: &Block| namenode.replicas.count(*block) == 0;
     let op_id = operation_id(job.op);
@@ -149,7 +154,7 @@ fn missing_block(namenode: &NameNode, job: &Workflow) -> Option<Block> {
         .filter(|_| blocks().all(|block| missing(&block)))
 }
 
-/// An input block that a reader has reported, and that is corrupted wherever it is stored.
+/// Returns an input block that a reader has reported, and that is corrupted wherever it is stored.
 fn corrupted_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option<Block> {
     let input = namenode.namespace.input(operation_id(job.op))?;
     // A report proves nothing: the block may have been corrupted on its way to the reader.
@@ -168,7 +173,8 @@ fn corrupted_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option
         .find(|block| input.iter().any(|own| own == block) && !has_intact_replica(*block))
 }
 
-/// An unreachable DataNode that has tasks or map outputs, while no other task can advance.
+/// Returns an unreachable DataNode that has tasks or map outputs, provided that no other task can
+/// advance.
 fn awaited_datanode(run: &Run<'_>, namenode: NodeId, state: &NameNode) -> Option<NodeId> {
     let mut awaited = None;
     for node in state.datanodes.all() {
@@ -182,7 +188,7 @@ fn awaited_datanode(run: &Run<'_>, namenode: NodeId, state: &NameNode) -> Option
     awaited.filter(|_| !state.jobs.is_empty())
 }
 
-/// How many reduces of a DataNode miss only map outputs that they cannot fetch.
+/// Counts the reduces of a DataNode that lack only map outputs which they cannot fetch.
 fn blocked_reduces(run: &Run<'_>, node: NodeId) -> usize {
     let Hadoop::DataNode(datanode) = run.node(node) else {
         return 0;

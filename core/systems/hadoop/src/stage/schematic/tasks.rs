@@ -1,4 +1,8 @@
-//! The attempts at a job's tasks, from what the DataNodes have recorded and what they hold now.
+//! Describes the attempts at a job's tasks for the schematic.
+//!
+//! The annotations in the run's history say which attempts began and succeeded. The DataNodes'
+//! records of reads supply the counts, and their present state shows which attempts and outputs
+//! still exist.
 
 use super::indexed;
 use crate::Hadoop;
@@ -12,7 +16,7 @@ use quorumscope_engine::drawing::schematic::{TaskAttempt, TaskState};
 use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::trace::annotation::{self, Annotation};
 
-/// What the annotations say of an attempt.
+/// An attempt as the run's annotations record it.
 struct Record {
     id: annotation::Task,
     node: NodeId,
@@ -39,8 +43,8 @@ impl Record {
     }
 }
 
-/// The attempts of an operation's latest submission. The input only names the words that a task
-/// will count: every count is one that its DataNode has held.
+/// Returns the attempts of an operation's latest submission. `input` only names the words that a
+/// task will count; once a task has read data, its counts are those that its DataNode held.
 pub(super) fn attempts(
     run: &Run<'_>,
     op: Op,
@@ -79,6 +83,7 @@ pub(super) fn attempts(
             ))
         }));
         task.counts = held;
+        // List the partition's words that have not arrived yet, with a count of 0.
         for (word, _) in indexed(&whole.partition(number, reduces), words) {
             if let Err(place) = task.counts.binary_search_by_key(&word, |(word, _)| *word) {
                 task.counts.insert(place, (word, 0));
@@ -89,6 +94,7 @@ pub(super) fn attempts(
     records.iter().map(describe).collect()
 }
 
+/// Collects the attempts of an operation's latest submission from the run's history.
 fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
     let history = run.world.history();
     let mut all = Vec::<Record>::new();
@@ -103,7 +109,8 @@ fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
                 if all.first().is_some_and(|first| first.id.job != id.job) {
                     all.clear();
                 }
-                // Attempts that keep failing at one node would fill the picture.
+                // Keep only a task's latest attempt at each node, because repeated failures would
+                // fill the picture.
                 let record = Record {
                     id,
                     node: entry.node,
@@ -128,6 +135,7 @@ fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
     all
 }
 
+/// Returns whether an attempt is running, done or lost. `all` holds every attempt of the job.
 fn state(run: &Run<'_>, record: &Record, all: &[Record]) -> TaskState {
     if record.has_succeeded {
         // A map's output is on its local disk alone, so the task is repeated if that is lost.
