@@ -15,8 +15,8 @@ pub(super) fn state(world: &dyn World, node: u16) -> Value {
     world.visuals().state(NodeId(node))
 }
 
-/// Whether a reduce fetched map output before the last map ended, yet none finished its shuffle
-/// before then.
+/// Returns whether a reduce fetched map output before the last map ended, yet no reduce finished
+/// its shuffle before then.
 pub(super) fn shuffle_overlaps_maps(world: &dyn World) -> bool {
     let last_map = rule_times(world, "mapped").into_iter().fold(0.0, f64::max);
     let mut history = world.history().iter();
@@ -35,7 +35,7 @@ fn wipe(at: u32, node: u16) -> Value {
     json!({ "at_ms": at, "do": "restart", "node": node, "keeps": "nothing" })
 }
 
-/// For each stored block, the racks of the DataNodes that hold a replica.
+/// Returns, for each stored block, the racks of the DataNodes that hold a replica.
 fn racks(
     world: &dyn World,
     workers: std::ops::RangeInclusive<u16>,
@@ -108,7 +108,8 @@ fn a_standby_knows_which_replicas_were_deleted() {
     assert_eq!(state(&*world, 1)["blocks"], state(&*world, 0)["blocks"]);
 }
 
-/// The first reduce commits block 9 at 4157 ms with one replica, on DataNode 1.
+/// Runs a job with `fault`, in which the first reduce commits block 9 at 4157 ms with one replica,
+/// on DataNode 1.
 fn with_one_replica(fault: &Value) -> Box<dyn World> {
     recorded(
         &json!({ "latency": { "model": "constant", "ms": 1 }, "until_ms": 120_000,

@@ -34,7 +34,7 @@ fn a_lost_task_is_re_executed_and_its_output_fetched() {
     finish(&mut *world);
     let again = format!("{}, attempt 2", first[0].name);
     let mut intervals = tasks(&*world).rows.into_iter().flat_map(|row| row.1);
-    assert!(intervals.any(|it| it.name == again));
+    assert!(intervals.any(|interval| interval.name == again));
     assert_eq!(plot(&*world, "words").caption, "All counts are correct.");
     let shuffle = plot(&*world, "shuffle").caption;
     assert!(shuffle.starts_with("16 of 16 map output partitions"));

@@ -22,14 +22,14 @@ fn assert_violates(flaw: &'static str, property: &str, fields: &Value) {
     assert_flaw_detected(REMOVABLE, flaw, property, &scenario(fields));
 }
 
-/// A measurement without and with the flaw.
+/// Measures `count` in a run without the flaw, and in a run with it.
 fn measure_both(flaw: &'static str, fields: &Value, count: fn(&dyn World) -> f64) -> (f64, f64) {
     let rule = REMOVABLE.iter().find(|rule| rule.name == flaw);
     assert_eq!(rule, None, "a removable rule must violate a property");
     (count(&*run(fields, None)), count(&*run(fields, Some(flaw))))
 }
 
-/// Long enough for any job that is not stalled to finish.
+/// A run length that lets any job finish unless it is stalled.
 const LONG_MS: u32 = 600_000;
 
 fn reducing_before_the_last_map_gives_wrong_counts(flaw: &'static str) {

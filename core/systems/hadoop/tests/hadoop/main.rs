@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_hadoop);
 
-/// A scenario with these fields and a latency of 5 ms.
+/// Returns a scenario with these fields and a latency of 5 ms.
 fn scenario(fields: &Value) -> Scenario {
     let mut document = json!({ "protocol": "hadoop", "latency": { "model": "constant", "ms": 5 } });
     for (name, value) in fields.as_object().into_iter().flatten() {
@@ -30,7 +30,7 @@ fn scenario(fields: &Value) -> Scenario {
     read(&document)
 }
 
-/// Runs that scenario to its end, recording all events.
+/// Runs `scenario(fields)` to its end, recording all events.
 fn recorded(fields: &Value) -> Box<dyn World> {
     let mut world = open(&scenario(fields));
     world.record(true);
@@ -38,7 +38,7 @@ fn recorded(fields: &Value) -> Box<dyn World> {
     world
 }
 
-/// The times at which the named rule fired, in milliseconds.
+/// Returns the times at which the named rule fired, in milliseconds.
 fn rule_times(world: &dyn World, name: &str) -> Vec<f64> {
     let events = world.event_log().events.iter();
     let matching = events

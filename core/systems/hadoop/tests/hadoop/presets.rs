@@ -12,7 +12,7 @@ use quorumscope_testkit::sample;
 
 const ALL: &[&Preset] = hadoop::SYSTEM.presets;
 
-/// Whether a run shows the effect that its preset describes.
+/// Returns whether a run shows the effect that its preset describes.
 fn shows_expected_effect(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     let fired = |rule| !rule_times(world, rule).is_empty();

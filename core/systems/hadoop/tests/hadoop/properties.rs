@@ -66,7 +66,7 @@ fn small_jobs_check_every_guaranteed_property() {
     assert_guarantees_in(hadoop::SPEC, small, 100, &[]);
 }
 
-/// A fault that starts within the first 6 s and lasts less than 5 s.
+/// Generates a fault that starts within the first 6 s and lasts less than 5 s.
 fn transient_fault(machines: u16) -> impl Strategy<Value = Vec<Value>> {
     let parts = (0..6u8, 0..machines, 0..machines, 0..6000u32, 50..5000u32);
     parts.prop_map(|(kind, node, other, from, duration)| {
@@ -141,7 +141,7 @@ fn a_failover_during_block_allocation_loses_no_data() {
     assert_eq!(broken(world.as_ref()), [""; 0]);
 }
 
-/// A job is overdue only after minutes, which the other random runs do not last.
+/// A job is overdue only after minutes, and the other random runs do not last that long.
 #[test]
 fn a_job_without_other_faults_outlasts_corruption() {
     let jobs = (0..1000u32, 1..=3u32).prop_map(|(seed, replication)| {

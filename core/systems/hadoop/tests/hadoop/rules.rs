@@ -8,13 +8,13 @@ use quorumscope_testkit::short_runs::verdict;
 use quorumscope_testkit::{read, report_on, run};
 use serde_json::{Value, json};
 
-/// The blocks that a DataNode stores.
+/// Returns the blocks that a DataNode stores.
 fn blocks(world: &dyn World, node: u16) -> Vec<u64> {
     let details = world.details(NodeId(node));
     details.log.iter().map(|cell| cell.slot).collect()
 }
 
-/// The DataNodes that store a block.
+/// Returns the DataNodes that store a block.
 fn holders(world: &dyn World, block: u64) -> Vec<u16> {
     let workers = world.scenario().membership.nodes_of(2);
     workers
@@ -89,7 +89,7 @@ fn completed_maps_of_a_dead_datanode_are_rerun_but_not_reduces() {
     assert_eq!(tasks(15_000, 2), 10.0);
 }
 
-/// A job in which this node sends or receives corrupted blocks for two seconds.
+/// Returns a scenario in which this node sends or receives corrupted blocks for two seconds.
 fn with_corruption(node: u16, direction: &str) -> serde_json::Value {
     json!({ "protocol": "hadoop", "until_ms": 200_000, "settings": { "text": "a b" },
         "script": [{ "do": "omit", "node": node, "direction": direction, "cause": "corruption",
@@ -139,7 +139,7 @@ fn unverified_writes_guarantee_progress_while_nothing_is_corrupted() {
     assert_eq!(verdict(&report_on(&document), "progress"), ("holds", true));
 }
 
-/// The job's completion time with one straggler, under this speculation policy.
+/// Returns the job's completion time with one straggler, under this speculation policy.
 fn job_time_with_straggler(backups: &str) -> f64 {
     let world = recorded(&json!({ "settings": { "backups": backups },
         "script": [{ "do": "weaken", "node": 1, "per_mille": 200 }] }));

@@ -1,4 +1,4 @@
-//! The cards, labels and figures of `hadoop` equal the state of its run.
+//! Tests that the cards, labels and figures of `hadoop` match the state of its run.
 
 use quorumscope_engine::analysis::space_time::{Marker, MarkerKind};
 use quorumscope_engine::base::time::Time;
