@@ -1,7 +1,12 @@
-//! The statements of HotStuff and the offences among them, as `docs/reference/audit.md` lists them.
+//! Declares what an audit of HotStuff examines: the signed statements, and the offences that they
+//! can prove. `docs/reference/audit.md` lists both.
 //!
-//! A statement's value is the hash of a block, which covers the block's parent, and its body is that
-//! block. It has no sequence number: a replica may vote only once in a view, at whatever height.
+//! The offences are proposing two blocks in one view, voting for two, and voting against one's own
+//! lock.
+//!
+//! A statement's value is the hash of a block, which covers the block's parent, and its body is
+//! that block. A statement has no sequence number, because a replica may vote only once in a view,
+//! at whatever height.
 
 mod reading;
 mod wording;
@@ -76,7 +81,8 @@ const OFFENCES: &[Offence] = &[
     broken_lock([COMMIT_VOTE, GAP_PREPARE_VOTE]),
 ];
 
-/// The offence in one variant, whose votes have these kinds.
+/// Declares the offence of breaking a lock for one variant. `kinds` are the kinds of the vote that
+/// locks and of the later vote.
 const fn broken_lock(kinds: [u8; 2]) -> Offence {
     Offence {
         name: "broken-lock",
@@ -86,12 +92,12 @@ const fn broken_lock(kinds: [u8; 2]) -> Offence {
     }
 }
 
-/// The block that a statement is about; `None` if its digest is made up.
+/// Returns the block that a statement is about, or `None` if its digest is made up.
 pub(crate) fn block_of(statement: &Statement) -> Option<&Block> {
     statement.body()
 }
 
-/// The view of the lock that a correct replica has after this vote, or a higher one [6, 9].
+/// Returns the lowest view that a correct replica's lock can have after casting this vote [6, 9].
 fn implied_lock(vote: &Statement) -> Option<u32> {
     let block = block_of(vote)?;
     match vote.kind {
@@ -101,6 +107,8 @@ fn implied_lock(vote: &Statement) -> Option<u32> {
     }
 }
 
+/// Returns whether the `later` vote breaks the lock that the `locking` vote implies.
+///
 /// A lock only rises, and `safeNode` admits no block whose parent is older than the lock [3].
 fn breaks_lock(locking: &Statement, later: &Statement) -> bool {
     let views = implied_lock(locking).zip(block_of(later).map(Block::parent_view));

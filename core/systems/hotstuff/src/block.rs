@@ -1,4 +1,8 @@
 //! Blocks, which form a tree, and their quorum certificates (section 4.2).
+//!
+//! Each block carries the QC of its parent, and each QC points to the block that it certifies. A
+//! block therefore holds its whole branch down to genesis, the root. Blocks are immutable, and
+//! replicas share them through `Rc`.
 
 use quorumscope_bft::request::{Batch, NULL, digest};
 use quorumscope_engine::base::rng::mix;
@@ -22,23 +26,23 @@ pub enum Phase {
 
 /// A block of the tree. Whoever holds one holds its ancestors too.
 pub struct Block {
-    /// The view in which it was proposed; 0 for genesis.
+    /// The view in which the block was proposed, or 0 for genesis.
     pub(crate) view: u32,
-    /// The number of its ancestors, which is its position in the log.
+    /// The number of the block's ancestors, which is its position in the log.
     pub(crate) height: u64,
-    /// Its requests; none in a no-op.
+    /// The block's requests. A no-op block has none.
     pub(crate) batch: Batch,
-    /// The digest of its requests.
+    /// The digest of the block's requests.
     pub(crate) digest: u64,
-    /// The hash of its view, its requests and its parent.
+    /// The hash of the block's view, requests and parent.
     pub(crate) id: u64,
-    /// The QC of its parent; `None` for genesis.
+    /// The QC of the block's parent, or `None` for genesis.
     pub(crate) justify: Option<Qc>,
-    /// Its proposer, by number.
+    /// The number of the replica that proposed the block.
     pub(crate) proposer: u16,
     /// The number of phases, which genesis fixes for the whole tree.
     pub(crate) phases: u8,
-    /// Whether a forking leader proposed it. Only its colluders can tell.
+    /// Whether a forking leader proposed the block. Only that leader's colluders can tell.
     pub(crate) is_by_forker: bool,
 }
 
@@ -47,14 +51,14 @@ pub struct Block {
 pub struct Qc {
     /// The type of the votes.
     pub(crate) phase: Phase,
-    /// The block that it certifies.
+    /// The certified block.
     pub(crate) block: Rc<Block>,
     /// The voters. A threshold signature would hide them.
     pub(crate) voters: Voters,
 }
 
 impl Qc {
-    /// The QC of genesis, which needs no votes.
+    /// Creates genesis and returns its QC, which needs no votes.
     pub(crate) fn genesis(phases: u8) -> Self {
         let block = Rc::new(Block {
             view: 0,
@@ -74,26 +78,28 @@ impl Qc {
         }
     }
 
-    /// The view of its block.
+    /// Returns the view of the certified block.
     #[inline]
     pub(crate) fn view(&self) -> u32 {
         self.block.view
     }
 
-    /// The view that a quorum may be in: the next one after a block's last QC, or else the block's.
+    /// Returns the view that this QC proves to have begun: the next view if this is the block's
+    /// last QC, or else the block's own.
     #[inline]
     pub(crate) fn opens(&self) -> u32 {
         (self.view() + u32::from(self.phase >= Phase::Commit)).max(1)
     }
 
-    /// This QC, and then those of its block's ancestors, down to that of genesis.
+    /// Returns this QC, and then the QCs of its block's ancestors, down to genesis.
     pub(crate) fn chain(&self) -> impl Iterator<Item = &Self> + Clone {
         successors(Some(self), |qc| qc.block.justify.as_ref())
     }
 }
 
 impl Block {
-    /// `createLeaf`: a child of the block that `justify` certifies [4: 1-3].
+    /// Creates a child of the block that `justify` certifies. This is the paper's `createLeaf` [4:
+    /// 1-3].
     pub(crate) fn leaf(justify: Qc, view: u32, proposer: u16, batch: Batch) -> Rc<Self> {
         debug_assert!(view > justify.view(), "views rise along a branch");
         let parent = &justify.block;
@@ -111,29 +117,29 @@ impl Block {
         })
     }
 
-    /// Its parent; `None` for genesis.
+    /// Returns the block's parent, or `None` for genesis.
     #[inline]
     pub(crate) fn parent(&self) -> Option<&Rc<Self>> {
         self.justify.as_ref().map(|qc| &qc.block)
     }
 
-    /// The view of its parent.
+    /// Returns the view of the block's parent, or 0 for genesis.
     pub(crate) fn parent_view(&self) -> u32 {
         self.parent().map_or(0, |parent| parent.view)
     }
 
-    /// Whether a view between its parent's and its own has no block on this branch.
+    /// Returns whether the branch skips a view between the block's parent and the block.
     pub(crate) fn follows_gap(&self) -> bool {
         self.parent_view() + 1 < self.view
     }
 
-    /// This block and its ancestors, as far as they are above a height.
+    /// Returns this block and its ancestors, newest first, as long as they are above `height`.
     pub(crate) fn branch_above(self: &Rc<Self>, height: u64) -> impl Iterator<Item = &Rc<Self>> {
         successors(Some(self), |block| block.parent())
             .take_while(move |successor| successor.height > height)
     }
 
-    /// Its view, its height and the digest of its requests.
+    /// Returns the block's trace label: its view, its height and the digest of its requests.
     #[inline]
     pub(crate) const fn label(&self) -> Label {
         Label {

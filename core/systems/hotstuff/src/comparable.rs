@@ -1,4 +1,5 @@
-//! How HotStuff compares with other systems.
+//! Declares how HotStuff's attacks, overhead and failover map to the terms in which systems are
+//! compared.
 
 use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
@@ -19,7 +20,8 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
     ..Comparable::NONE
 };
 
-/// The replicas wait for one view timeout. The client's own timeout only adds messages.
+/// The timeouts that govern a failover. The replicas wait for one view timeout, while the client's
+/// own timeout only adds messages.
 pub(crate) const FAILOVER: Failover = Failover::new(&[
     settings::VIEW_TIMEOUT_MS.name,
     settings::CLIENT_TIMEOUT_MS.name,

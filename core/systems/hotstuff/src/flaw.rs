@@ -38,7 +38,7 @@ declare!(
     /// The bugs that users can choose, with their descriptions.
     pub const REMOVABLE: &[RemovableRule];
 
-    /// A replica votes whatever its lock.
+    /// A replica votes for a block regardless of its lock.
     pub const NO_LOCK: RemovableRule = RemovableRule::new("no-lock", properties::AGREEMENT)
         .term("Locking rule")
         .counterexample(include_str!("../counterexamples/no-lock.json"))

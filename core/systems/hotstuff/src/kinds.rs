@@ -6,7 +6,7 @@ use quorumscope_engine::model::protocol::About::{Number, Request, View};
 use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::{declare, t, text};
 
-/// The kind of the leader's message that asks for votes of this type.
+/// Returns the kind of the leader's message that asks for votes of this phase.
 #[inline]
 pub(crate) const fn asking_for(phase: Phase) -> usize {
     match phase {
@@ -17,7 +17,7 @@ pub(crate) const fn asking_for(phase: Phase) -> usize {
     }
 }
 
-/// The kind of a vote of this type.
+/// Returns the kind of a vote of this phase.
 #[inline]
 pub(crate) const fn vote(phase: Phase) -> usize {
     match phase {

@@ -1,5 +1,10 @@
 //! HotStuff, basic and chained (Yin, Malkhi, Reiter, Golan Gueta & Abraham, arXiv 1803.05069).
 //!
+//! HotStuff is a Byzantine fault-tolerant consensus protocol with a rotating leader. Replicas send
+//! their votes only to a leader, which combines a quorum of them into a certificate. Basic HotStuff
+//! takes a block through three rounds of votes in one view. Chained HotStuff has one round per
+//! view, which also serves as a later round for the block's ancestors.
+//!
 //! Start reading at `Replica::step`. Q is the quorum size, and a QC is a quorum certificate. The
 //! paper's *nodes* are called blocks here, since a node is a process. In comments, `[2: 7-10]` is
 //! Algorithm 2 of the paper, lines 7 to 10, and `[3]` is a rule in `docs/systems/hotstuff.md`.
@@ -39,7 +44,7 @@ pub use spec::settings::Settings;
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of the HotStuff system, with its presets, charts and explanations.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

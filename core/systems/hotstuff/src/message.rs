@@ -38,12 +38,13 @@ pub enum Msg {
 pub struct Timeout {
     /// The view that the sender asks for.
     pub(crate) view: u32,
-    /// The length of its log.
+    /// The length of the sender's log.
     pub(crate) executed: u64,
     pub(crate) high_qc: Qc,
-    /// What has opened the view of its pacemaker.
+    /// The certificate that opened the current view of the sender's pacemaker.
     pub(crate) certificate: Certificate,
-    /// Its oldest request, if any. One makes the recipients busy; a backlog would fill the uplink.
+    /// The sender's oldest pending request, if any. One request is enough to make the recipients
+    /// busy, and a whole backlog would fill the uplink.
     pub(crate) requests: Batch,
 }
 
@@ -57,7 +58,7 @@ pub(crate) enum Certificate {
 }
 
 impl Certificate {
-    /// That view.
+    /// Returns the view that the certificate proves to have begun.
     #[inline]
     pub(crate) fn opens(&self) -> u32 {
         match self {
@@ -68,7 +69,7 @@ impl Certificate {
 }
 
 impl Msg {
-    /// The QC that it carries, if any.
+    /// Returns the QC that the message carries, if any.
     pub(crate) fn qc(&self) -> Option<&Qc> {
         match self {
             Self::Propose(_, block) => block.justify.as_ref(),
@@ -79,7 +80,7 @@ impl Msg {
     }
 }
 
-/// The label of a message or a rule that is about a view only.
+/// Returns the label of a message or a rule that concerns only a view.
 pub(crate) const fn view_label(view: u32) -> Label {
     Label {
         view,
@@ -118,9 +119,9 @@ impl Message for Msg {
                 digest,
             },
             Self::NewView(view, _) => view_label(view),
-            Self::TimedOut(ref it) => Label {
-                sequence: it.executed,
-                ..view_label(it.view)
+            Self::TimedOut(ref timeout) => Label {
+                sequence: timeout.executed,
+                ..view_label(timeout.view)
             },
         }
     }
@@ -129,10 +130,10 @@ impl Message for Msg {
         let payload = match self {
             Self::Request(_) => sizes.requests(1),
             Self::Propose(_, block) => sizes.requests(block.batch.len()),
-            Self::TimedOut(it) => {
+            Self::TimedOut(timeout) => {
                 let (Certificate::Votes(Qc { voters, .. }) | Certificate::Timeouts(_, voters)) =
-                    &it.certificate;
-                sizes.requests(it.requests.len()) + sizes.certificate(voters)
+                    &timeout.certificate;
+                sizes.requests(timeout.requests.len()) + sizes.certificate(voters)
             }
             _ => 0,
         };
@@ -165,9 +166,11 @@ impl Message for Msg {
                 object!({ "operation": op.to_string(), "result": hex(*result) })
             }
             Self::NewView(view, _) => object!({ "view": view }),
-            Self::TimedOut(it) => object!({ "view": it.view, "executed": it.executed,
-                "pacemaker_view": it.certificate.opens(),
-                "requests": op_names(&mut it.requests.iter().copied()) }),
+            Self::TimedOut(timeout) => {
+                object!({ "view": timeout.view, "executed": timeout.executed,
+                "pacemaker_view": timeout.certificate.opens(),
+                "requests": op_names(&mut timeout.requests.iter().copied()) })
+            }
         };
         if let Some(qc) = self.qc() {
             all["qc"] = described(&qc.block);

@@ -1,4 +1,8 @@
-//! The state machine of a node.
+//! Connects HotStuff's replica to the node that all BFT systems share.
+//!
+//! `quorumscope_bft` provides the client, and the node that is either a client or a replica. The
+//! two traits implemented here give that code HotStuff's messages, timers and lies. The protocol
+//! itself is in `replica`.
 
 use crate::message::Msg;
 use crate::replica::{Replica, attacks};

@@ -12,10 +12,10 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
 
-/// The details show this many executed blocks, and at most as many above them.
+/// The details show this many executed blocks, and at most as many unexecuted blocks above them.
 const SHOWN: usize = 24;
 
-/// The state shown in overviews.
+/// Returns the summary of a replica's state that overviews show.
 pub(crate) fn summary(replica: &Replica) -> NodeSummary {
     let votes = collected(replica);
     let is_busy = replica.is_busy();
@@ -39,7 +39,8 @@ pub(crate) fn summary(replica: &Replica) -> NodeSummary {
     }
 }
 
-/// The messages that a replica is counting towards a quorum, if any.
+/// Returns the messages that a replica is counting towards a quorum, if any. Timeouts take
+/// precedence over `new-view` messages, and those over votes.
 fn collected(replica: &Replica) -> Option<Votes> {
     let needed = replica.context.quorums.quorum;
     let view = replica.view;
@@ -51,7 +52,7 @@ fn collected(replica: &Replica) -> Option<Votes> {
     if asked > replica.pacemaker.view() && replica.is_busy() {
         return votes(kinds::index::TIMEOUT, replica.pacemaker.askers.1.count());
     }
-    let senders = replica.new_views.iter().find(|it| it.0 == view);
+    let senders = replica.new_views.iter().find(|entry| entry.0 == view);
     let senders = senders.filter(|_| replica.proposed < view && !replica.knows_highest_qc());
     if let Some((_, senders)) = senders {
         return votes(kinds::index::NEW_VIEW, senders.count());
@@ -67,22 +68,23 @@ fn collected(replica: &Replica) -> Option<Votes> {
         .tallies
         .iter()
         .filter(|tally| is_current(&tally.block));
-    let tally = current.max_by_key(|it| (it.block.view, it.phase, it.voters.count()))?;
+    let tally =
+        current.max_by_key(|tally| (tally.block.view, tally.phase, tally.voters.count()))?;
     votes(kinds::vote(tally.phase), tally.voters.count())
 }
 
-/// The full state shown in the inspector.
+/// Returns the full state that the inspector shows.
 pub(crate) fn details(replica: &Replica) -> NodeDetails {
     let quorums = replica.context.quorums;
     let log = &replica.log;
     let mut cells = Vec::from_iter(
-        (log.since(log.len().saturating_sub(SHOWN))).map(|it| cell(replica, it, COMMITTED)),
+        (log.since(log.len().saturating_sub(SHOWN))).map(|block| cell(replica, block, COMMITTED)),
     );
     let open = Vec::from_iter(newest(replica).branch_above(replica.executed()).take(SHOWN));
     cells.extend(
         open.into_iter()
             .rev()
-            .map(|it| cell(replica, it, stage(replica, it))),
+            .map(|block| cell(replica, block, stage(replica, block))),
     );
     NodeDetails {
         summary: summary(replica),
@@ -107,19 +109,20 @@ pub(crate) fn details(replica: &Replica) -> NodeDetails {
     }
 }
 
-/// The tip of the branch that a replica works on: the block of its last vote, or else its high QC's.
+/// Returns the tip of the branch that a replica works on: the block of its last vote, or else the
+/// block of its high QC.
 pub(crate) fn newest(replica: &Replica) -> &Rc<Block> {
     let voted = replica.voted.0;
     let certified = &replica.high_qc.block;
-    let mut recent = replica.history.recent.iter().map(|it| &it.block);
-    let own = recent.find(|it| it.view == voted && voted > certified.view);
+    let mut recent = replica.history.recent.iter().map(|entry| &entry.block);
+    let own = recent.find(|block| block.view == voted && voted > certified.view);
     own.unwrap_or(certified)
 }
 
-/// The stage of an uncommitted block on the branch of [`newest`].
+/// Returns the stage of an uncommitted block on the branch of [`newest`].
 pub(crate) fn stage(replica: &Replica, block: &Rc<Block>) -> u8 {
     let mut locked = replica.lock.branch_above(block.height - 1).take(SHOWN);
-    if locked.any(|it| it.id == block.id) {
+    if locked.any(|ancestor| ancestor.id == block.id) {
         LOCKED
     } else if block.id == newest(replica).id && block.view > replica.high_qc.view() {
         PROPOSED
@@ -128,6 +131,7 @@ pub(crate) fn stage(replica: &Replica, block: &Rc<Block>) -> u8 {
     }
 }
 
+/// Returns the inspector's entry for a block, with the votes that the replica has collected for it.
 fn cell(replica: &Replica, block: &Block, stage: u8) -> LogSlot {
     let tallies = replica
         .tallies

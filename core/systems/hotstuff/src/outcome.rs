@@ -1,4 +1,8 @@
-//! Why a run of HotStuff ended as it did.
+//! Explains why a run of HotStuff ended as it did.
+//!
+//! The engine builds its report from [`EXPLAINER`]. `fork` explains a violation of safety, and
+//! `defences` explains why the properties held. This module says what stalled replicas are waiting
+//! for.
 
 mod defences;
 mod fork;
@@ -21,12 +25,13 @@ use quorumscope_engine::world::World;
 pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
     first_round: Some(1),
-    // Views pass without any fault, so only those that replicas have asked for tell of a change.
+    // Views advance even without a fault, so only a view that a replica has asked for shows a
+    // change of leader.
     slots: Some(Slots {
         of: |_| 0,
         highest_round: |world| {
             let correct = replicas(world).filter(|replica| world.node_status(replica.id()).honest);
-            correct.map(|it| it.pacemaker.asked).max()
+            correct.map(|replica| replica.pacemaker.asked).max()
         },
     }),
     leadership,
@@ -36,8 +41,8 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     ..Explainer::PLAIN
 };
 
-/// A request takes nine delays. So can a view of basic HotStuff, from the first `decide` of the
-/// view before.
+/// The timeouts, with the number of message delays that each must outlast. A request takes nine
+/// delays. So can a view of basic HotStuff, counted from the first `decide` of the view before.
 pub(crate) const TIMEOUTS: &[Timeout] = &[
     Timeout::new(settings::VIEW_TIMEOUT_MS.name, 9).after_first(),
     Timeout::new(settings::CLIENT_TIMEOUT_MS.name, 9),
@@ -52,7 +57,8 @@ fn replica(world: &dyn World, node: NodeId) -> Option<&Replica> {
     world.node_states::<Node>()?.get(node.index())?.replica()
 }
 
-/// Leaders take turns without a claim, so a timeout first tells whose turn it is.
+/// Returns the change of leader that an event shows, if any. Leaders take turns without claiming
+/// their role, so a timeout is the first event that tells whose turn it is.
 fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     match event.kind {
         EventKind::RuleApplied(rule, label) if rule.name == rules::TIME_OUT.name => {
@@ -63,23 +69,23 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     }
 }
 
-/// The rank among conflicting batches and the name that the stage gives to a digest. The run must
-/// have recorded its events.
+/// Returns a digest's rank among conflicting batches, and the name that the stage gives it. The run
+/// must have recorded its events.
 fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
     let (rank, name) = (VALUES.name)(recorded, digest);
     (rank, name.full)
 }
 
-/// What the busy replicas wait for, if a faulty leader or a doubled timeout explains it.
+/// Says what the busy replicas wait for, if a faulty leader or a doubled timeout explains the wait.
 fn awaited(world: &dyn World) -> Option<String> {
     let busy = replicas(world)
         .filter(|replica| NodeCondition::of(world, replica.id()).is_correct() && replica.is_busy());
-    let foremost = busy.max_by_key(|it| it.view)?;
+    let foremost = busy.max_by_key(|replica| replica.view)?;
     let leader = foremost.leader();
     let has_doubled = foremost.pacemaker.doublings() > 0;
     let is_interrupted = foremost.pacemaker.failures > 0
         && foremost.high_qc.block.height > foremost.executed()
-        && foremost.lacks_consecutive_views(&|it| NodeCondition::of(world, it).is_correct());
+        && foremost.lacks_consecutive_views(&|node| NodeCondition::of(world, node).is_correct());
     let template = match world.node_status(leader) {
         _ if is_interrupted && foremost.context.settings.phases == 3 => {
             "Blocks are certified, but none is committed: that takes four views in a row with \

@@ -1,4 +1,8 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! Supplies the page's first screen for HotStuff: the phases of a request, and the experiments on
+//! offer.
+//!
+//! The submodules hold the written account of a run, the set-up that each attack needs, and the
+//! steps in which votes are counted.
 
 mod accounts;
 mod attacks;
@@ -39,15 +43,15 @@ pub(super) const PHASES: &[Phase] = &[
 
 pub(crate) const EXPERIMENTS: &[Experiment] = &[
     crash_leader(text!("Crash the leader")),
-    Experiment::edit(text!("Let the leader lie"), |it| lying_leader(&ATTACKS, it))
+    Experiment::edit(text!("Let the leader lie"), |scenario| lying_leader(&ATTACKS, scenario))
         .promises("count(sent(kind = proposal, from = 0, sequence = 1)) + count(sent(kind = prepare, from = 0, sequence = 1)) > 1 and holds(agreement)"),
-    Experiment::edit(text!("Add too many traitors"), |it| {
-        too_many_traitors(&ATTACKS, it)
+    Experiment::edit(text!("Add too many traitors"), |scenario| {
+        too_many_traitors(&ATTACKS, scenario)
     })
     .when(|world| is_violated(world, "agreement"))
     .promises("violated(agreement)"),
-    Experiment::edit(text!("Add enough replicas"), |it| {
-        enough_servers(&ATTACKS, it)
+    Experiment::edit(text!("Add enough replicas"), |scenario| {
+        enough_servers(&ATTACKS, scenario)
     })
     .promises("byzantine == before.byzantine and holds and all_answered"),
     Experiment::edit(text!("Play a Byzantine node"), |scenario| {

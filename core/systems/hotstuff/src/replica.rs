@@ -1,4 +1,12 @@
-//! A replica: its state, the dispatch of its inputs, and the rules that both variants share.
+//! A HotStuff replica: its state, the dispatch of its inputs, and the rules that both variants
+//! share.
+//!
+//! A replica votes at most once in each phase of a view, and only for a block that its lock allows.
+//! Along the way it keeps the highest QC that it has seen, which is what it extends when it leads.
+//! The view, the high QC and the lock only ever rise.
+//!
+//! The submodules add the rest: `basic` and `chained` lock and commit blocks, `leader` proposes,
+//! `tally` collects votes, `pacemaker` replaces a failed leader, and `execution` answers clients.
 
 pub(crate) mod attacks;
 mod basic;
@@ -33,37 +41,38 @@ use tally::Tally;
 #[derive(Clone, Debug)]
 pub struct Replica {
     pub(crate) context: NodeContext<Settings>,
-    /// `curView`, from 1.
+    /// The current view, counted from 1. The paper calls it `curView`.
     pub(crate) view: u32,
-    /// The view and the type of its last vote; view 0 before the first.
+    /// The view and the phase of the replica's last vote. The view is 0 before the first vote.
     pub(crate) voted: (u32, Phase),
-    /// The last view in which it proposed.
+    /// The last view in which the replica proposed.
     pub(crate) proposed: u32,
-    /// `prepareQC`, or `qc_high`: the QC that it would extend as leader.
+    /// The QC that the replica would extend as leader: the paper's `prepareQC`, or `qc_high`.
     pub(crate) high_qc: Qc,
-    /// The block of `lockedQC`, or `b_lock`.
+    /// The block on which the replica is locked: the block of the paper's `lockedQC`, or `b_lock`.
     pub(crate) lock: Rc<Block>,
-    /// The executed blocks; that of height h has the index h - 1.
+    /// The executed blocks. The block of height h has the index h - 1.
     pub(crate) log: PersistentList<Rc<Block>>,
-    /// The QC that caused its last commit.
+    /// The QC that caused the last commit.
     pub(crate) commit_qc: Option<Qc>,
     pub(crate) service: Service,
     pub(crate) pacemaker: Pacemaker,
-    /// Its unexecuted requests, oldest first [1].
+    /// The unexecuted requests, oldest first [1].
     pub(crate) pending: Vec<Op>,
-    /// The votes that it collects, the latest collection last.
+    /// The votes that the replica is collecting, with the latest collection last.
     pub(crate) tallies: Vec<Tally>,
-    /// The senders of `new-view`, for the views that it is to lead.
+    /// The senders of `new-view` messages, for each view that the replica is to lead.
     pub(crate) new_views: Vec<(u32, Voters)>,
-    /// The last view for which it had Q of those.
+    /// The last view for which the replica received Q `new-view` messages.
     opened: u32,
     /// The proposals for later views, at most one of each leader [3].
     waiting: Vec<Rc<Block>>,
-    /// After a restart that lost executed blocks: the length of the log, for the checkers.
+    /// The length of the log after a restart that lost executed blocks, until it is reported to the
+    /// checkers.
     rolled_back_to: Option<u64>,
-    /// What it has seen, for observers only.
+    /// The blocks and QCs that the replica has seen, for observers only.
     pub(crate) history: History,
-    /// How it deviates, if it is Byzantine.
+    /// How the replica deviates from the protocol, if it is Byzantine.
     pub(crate) attack: Attack,
 }
 
@@ -92,6 +101,8 @@ impl Replica {
         }
     }
 
+    // Handles one input. Then takes up waiting proposals, proposes if that is due, and updates the
+    // view timer.
     #[inline(always)]
     pub(crate) fn step(&mut self, input: Input<'_, Node>, out: &mut Out<Node>) {
         let before = self.rising();
@@ -119,6 +130,7 @@ impl Replica {
         );
     }
 
+    /// Returns the views that must never decrease: the current view, the high QC's and the lock's.
     fn rising(&self) -> [u32; 3] {
         [self.view, self.high_qc.view(), self.lock.view]
     }
@@ -128,6 +140,7 @@ impl Replica {
         let sender = from.sender();
         match msg {
             Msg::Request(op) if sender == op.client => self.on_request(*op, out),
+            // Apart from requests, only messages from replicas count.
             _ if u32::from(sender.0) >= self.context.quorums.n => {}
             _ if !self.is_well_formed(sender, msg) => {}
             Msg::Vote(phase, block, _) => self.on_vote(from, *phase, block, out),
@@ -144,7 +157,8 @@ impl Replica {
         }
     }
 
-    /// Handles a proposal of the view's leader; one for a later view waits [3].
+    /// Handles a proposal from the leader of the block's view. A proposal for a later view waits
+    /// [3].
     fn on_proposal(&mut self, block: &Rc<Block>, out: &mut Out<Node>) {
         self.history.see(block, &self.log);
         for op in block.batch.iter() {
@@ -156,17 +170,22 @@ impl Replica {
         if block.view <= self.view {
             return self.consider(block, out);
         }
+        // Keep only the newest waiting proposal of each leader.
         let waiting = &mut self.waiting;
-        waiting.retain(|it| it.proposer != block.proposer || it.view >= block.view);
-        if waiting.iter().all(|it| it.proposer != block.proposer) {
+        waiting.retain(|other| other.proposer != block.proposer || other.view >= block.view);
+        if waiting.iter().all(|other| other.proposer != block.proposer) {
             waiting.push(block.clone());
         }
     }
 
-    /// Takes up a proposal whose view has come; returns whether there was one.
+    /// Takes up a waiting proposal whose view has come, and returns whether there was one.
     #[inline]
     fn resume_proposal(&mut self, out: &mut Out<Node>) -> bool {
-        let Some(index) = self.waiting.iter().position(|it| it.view <= self.view) else {
+        let Some(index) = self
+            .waiting
+            .iter()
+            .position(|block| block.view <= self.view)
+        else {
             return false;
         };
         let block = self.waiting.remove(index);
@@ -174,7 +193,11 @@ impl Replica {
         true
     }
 
-    /// Votes for a safe proposal of the current view, once [3] [2: 7-10] [4: 16-21].
+    /// Votes for a proposal if it is safe, belongs to the current view, and the replica has not
+    /// voted yet [3] [2: 7-10] [4: 16-21].
+    ///
+    /// In chained HotStuff, the QC that the block carries is processed even if the replica does not
+    /// vote.
     fn consider(&mut self, block: &Rc<Block>, out: &mut Out<Node>) {
         let phase = self.first_phase();
         if block.view != self.view || self.has_voted(block.view, phase) {
@@ -193,12 +216,16 @@ impl Replica {
         }
     }
 
-    /// `safeNode` [1: 25-27]. Views rise along a branch, so a block whose parent is no newer than
-    /// the lock extends the lock only if that is its parent.
+    /// Returns whether the lock allows a vote for `block`. This is the paper's `safeNode` [1:
+    /// 25-27].
+    ///
+    /// A block is safe if it extends the lock, or if its parent is newer than the lock. Views rise
+    /// along a branch, so a block whose parent is no newer than the lock extends the lock only if
+    /// the lock is that parent.
     fn is_safe(&self, block: &Rc<Block>) -> bool {
         if self.context.flawed(flaw::NEVER_UNLOCKS) {
             let mut branch = block.branch_above(self.lock.height.saturating_sub(1));
-            return self.lock.height == 0 || branch.any(|it| it.id == self.lock.id);
+            return self.lock.height == 0 || branch.any(|ancestor| ancestor.id == self.lock.id);
         }
         let parent = block.parent();
         parent.is_some_and(|parent| parent.id == self.lock.id || parent.view > self.lock.view)
@@ -214,7 +241,7 @@ impl Replica {
             )
     }
 
-    /// Whether it is past a phase of a view.
+    /// Returns whether the replica has already voted in this phase of the view, or later.
     fn has_voted(&self, view: u32, phase: Phase) -> bool {
         if self.context.flawed(flaw::VOTES_TWICE) {
             self.voted.0 > view
@@ -240,13 +267,13 @@ impl Replica {
         }
     }
 
-    /// Moves to a view, unless it is there or beyond.
+    /// Moves to `view`, unless the replica is already there or beyond.
     #[inline]
     fn enter(&mut self, view: u32) {
         self.view = self.view.max(view);
     }
 
-    /// `updateQCHigh` (Algorithm 5).
+    /// Adopts `qc` as the high QC if it is newer. This is the paper's `updateQCHigh` (Algorithm 5).
     #[inline]
     fn raise_high_qc(&mut self, qc: &Qc) {
         self.history.certify(qc, &self.log);
@@ -256,7 +283,7 @@ impl Replica {
         }
     }
 
-    /// Locks on a block, unless the lock is as new [2: 25] [4: 8-9].
+    /// Locks on a block if it is newer than the current lock [2: 25] [4: 8-9].
     #[inline]
     fn raise_lock(&mut self, block: &Rc<Block>, out: &mut Out<Node>) {
         if block.view > self.lock.view {
@@ -275,7 +302,7 @@ impl Replica {
         self.context.settings.is_chained
     }
 
-    /// The type of the votes for a proposal.
+    /// Returns the phase of the votes that answer a proposal.
     pub(crate) const fn first_phase(&self) -> Phase {
         if self.is_chained() {
             Phase::Generic
@@ -284,29 +311,30 @@ impl Replica {
         }
     }
 
-    /// The leader of a view.
+    /// Returns the leader of a view.
     #[inline]
     pub(crate) const fn leader_of(&self, view: u32) -> NodeId {
         self.context.settings.leader(view, self.context.quorums.n)
     }
 
-    /// The leader of its view.
+    /// Returns the leader of the replica's current view.
     #[inline]
     pub(crate) const fn leader(&self) -> NodeId {
         self.leader_of(self.view)
     }
 
-    /// Whether it holds an unexecuted request [1].
+    /// Returns whether the replica holds an unexecuted request [1].
     pub(crate) const fn is_busy(&self) -> bool {
         !self.pending.is_empty()
     }
 
-    /// The length of its log.
+    /// Returns the number of executed blocks.
     pub(crate) fn executed(&self) -> u64 {
         self.log.len() as u64
     }
 
-    /// The approximate memory that a copy takes. Copies share the blocks and most of the log.
+    /// Returns roughly how many bytes a copy of the replica takes. Copies share the blocks and most
+    /// of the log.
     pub(crate) fn bytes(&self) -> usize {
         const LISTS: usize = 1024;
         size_of::<Self>()

@@ -1,4 +1,5 @@
-//! The named rules of HotStuff, as traces and narration cite them, and why it has a collector.
+//! The named rules of HotStuff, which traces and narration cite. Each rule has a sentence for the
+//! viewer and its source in the literature.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::{Number, Request, View};

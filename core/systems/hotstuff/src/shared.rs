@@ -1,10 +1,16 @@
-//! What this system says of the events and inputs that all systems share.
+//! Adapts the engine's shared events and inputs to HotStuff.
+//!
+//! A client's retry and a change of leader occur in many systems, so the engine defines those
+//! events. This module gives them HotStuff's sentences, and notes that the size of a request
+//! matters only if bandwidth is limited.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::declarations::needs::LIMITED_BANDWIDTH;
 use quorumscope_engine::declarations::wording::{Wording, shared};
 use quorumscope_engine::text;
 
+/// HotStuff's wording of the shared events. A cue is the sentence that tells an event in the story
+/// of a failure.
 pub(crate) const WORDING: &[Wording] = &[
     shared::RETRY.cue(
         Cue::detection(

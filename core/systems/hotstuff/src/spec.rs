@@ -21,7 +21,7 @@ use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Words};
 use quorumscope_engine::primitives::membership::Role;
 use quorumscope_engine::{audit, text};
 
-/// HotStuff.
+/// The specification that the engine needs in order to run HotStuff.
 pub const SPEC: &Spec = &Spec::bare::<Node>("hotstuff")
     .title("HotStuff")
     .description(
@@ -116,7 +116,7 @@ const BEHAVIOURS: &[&Behaviour] = &[
     &PUPPET,
 ];
 
-/// How sentences word the arguments of its Byzantine behaviours.
+/// The phrases with which sentences describe the arguments of the Byzantine behaviours.
 pub(crate) const PHRASES: &[(&str, &str)] = &[
     (DEPTH, text!("to a depth of {value}")),
     phrases::RESULT,
@@ -152,6 +152,7 @@ const SENTENCES: Sentences = Sentences {
     ..Sentences::PLAIN
 };
 
+/// The messages that a Byzantine replica can be told to send in place of the genuine one.
 const CHOICES: &[Choice] = &[
     Choice::new("genuine", "the truth"),
     Choice::new("withhold", text!("nothing")),

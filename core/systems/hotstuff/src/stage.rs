@@ -1,4 +1,7 @@
-//! The visualization of HotStuff: a ring of replicas with their views, high QCs and locks.
+//! Describes HotStuff for the stage: a ring of replicas with their views, high QCs and locks.
+//!
+//! This module names blocks and labels messages. The submodules describe a replica as a card
+//! (`cards`) or as a round node (`rings`), and draw its block tree (`illustration`).
 
 mod cards;
 mod fork;
@@ -56,20 +59,20 @@ pub(crate) const OPENING: Opening = Opening {
 
 type Run<'a> = Observer<'a, Node>;
 
-/// The value of a block without requests in reports.
+/// The value that reports give to a block without requests.
 pub(crate) const EMPTY: &str = "no-op";
 
-/// What a sentence on the stage calls a block without requests.
+/// Returns what a sentence on the stage calls a block without requests.
 pub(crate) fn empty_name() -> &'static str {
     t!("an empty block")
 }
 
-/// A block's requests in a few characters: `m3`.
+/// Names a block's requests in a few characters, such as `m3`.
 fn contents(world: &dyn World, block: &Block) -> String {
     batch_name(world, &block.batch, empty_name())
 }
 
-/// The same name inside the drawing of a block, where one word says that it has no requests.
+/// Returns the name written inside the drawing of a block: its requests, "empty" or "genesis".
 fn inscription(world: &dyn World, block: &Block) -> String {
     match block.view {
         0 => t!("genesis").into(),
@@ -77,29 +80,33 @@ fn inscription(world: &dyn World, block: &Block) -> String {
     }
 }
 
-/// A block by its requests, or by its view if it has none: `m3`, `view 7`.
+/// Names a block by its requests, or by its view if it has none: `m3`, `view 7`.
 fn block_name(world: &dyn World, block: &Block) -> String {
     batch_name(world, &block.batch, &t!("view {view}", view = block.view))
 }
 
-/// The block's latest ancestor that holds requests, if one is near.
+/// Returns the block or its nearest ancestor that holds requests, searching only a few blocks back.
 fn last_with_requests(block: &Block) -> Option<&Block> {
     const DEPTH: usize = 8;
-    let ancestors = std::iter::successors(Some(block), |it| it.parent().map(|parent| &**parent));
+    let ancestors =
+        std::iter::successors(Some(block), |child| child.parent().map(|parent| &**parent));
     ancestors
         .take(DEPTH)
         .find(|ancestor| !ancestor.batch.is_empty())
 }
 
-/// A name that tells the empty blocks of two branches apart: `m3`, `empty block after m3`.
+/// Returns a name that tells the empty blocks of two branches apart: `m3`, `empty block after m3`.
 fn distinct_name(world: &dyn World, block: &Block) -> String {
     match last_with_requests(block).filter(|_| block.batch.is_empty()) {
-        Some(it) => t!("empty block after {request}", request = contents(world, it)),
+        Some(ancestor) => t!(
+            "empty block after {request}",
+            request = contents(world, ancestor)
+        ),
         None => batch_name(world, &block.batch, t!("empty block")),
     }
 }
 
-/// The message's type, what it is about, and the QC that it carries:
+/// Labels a message with its type, its subject and the QC that it carries, as in
 /// `PROPOSAL m3 + certificate for m2`. The label has the colour of its block, or else is grey.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let world = run.world;
@@ -141,7 +148,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     }
 }
 
-/// The state of a node in reports.
+/// Returns the state of a node for reports.
 fn state(run: &Run<'_>, node: NodeId) -> Value {
     match run.node(node).replica() {
         Some(replica) => object!({

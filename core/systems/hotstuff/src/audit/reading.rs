@@ -10,10 +10,13 @@ use quorumscope_engine::model::protocol::NodeId;
 use std::any::Any;
 use std::rc::Rc;
 
-/// How many QCs of a branch a message shows: as many as a commit rests on. Every older one has been
-/// shown to those who voted for its child, and one of them is correct unless Q are Byzantine.
+/// The number of QCs of a branch that are read from a message: as many as a commit rests on.
+///
+/// Every older QC has been shown to the replicas that voted for its child, and one of those is
+/// correct unless Q are Byzantine.
 const DEPTH: usize = 3;
 
+/// Adds to `out` every proposal and vote that a message contains or proves.
 pub(super) fn read(message: &dyn Any, out: &mut Statements<'_>) {
     let (Some(msg), sender) = (message.downcast_ref::<Msg>(), out.sender()) else {
         return;
@@ -40,6 +43,7 @@ pub(super) fn read(message: &dyn Any, out: &mut Statements<'_>) {
     }
 }
 
+/// Adds the proposals and votes that the newest QCs of a branch prove, apart from genesis.
 fn branch(newest: &Qc, out: &mut Statements<'_>) {
     for qc in newest.chain().take(DEPTH).filter(|qc| qc.view() > 0) {
         proposal(qc.phase, &qc.block, out);
@@ -49,7 +53,8 @@ fn branch(newest: &Qc, out: &mut Statements<'_>) {
     }
 }
 
-/// The kind of a vote, and the one under which it is also filed if its block follows a gap.
+/// Returns the statement kind of a vote, and the kind under which the vote is also filed if its
+/// block follows a gap.
 const fn kinds_of(phase: Phase) -> (u8, Option<u8>) {
     match phase {
         Phase::Generic => (VOTE, Some(GAP_VOTE)),

@@ -1,4 +1,4 @@
-//! Statements and proofs in words, and their fields in reports.
+//! Puts an audit's statements and proofs into words, and supplies their fields for reports.
 
 use super::{block_of, implied_lock};
 use crate::block::Block;
@@ -10,7 +10,7 @@ use quorumscope_engine::model::protocol;
 use quorumscope_engine::t;
 use serde_json::Value;
 
-/// The requests of a statement's block, or its digest if that is made up.
+/// Names a statement's block by its requests, or by its digest if the block is made up.
 fn name(statement: &Statement) -> String {
     match block_of(statement) {
         Some(block) if block.batch.is_empty() => EMPTY.into(),
@@ -23,7 +23,8 @@ pub(super) fn value_name(_: &Audit<'_>, statement: &Statement) -> Option<String>
     Some(name(statement))
 }
 
-/// A statement's block by its requests and its parent, since either may tell two blocks apart.
+/// Describes a statement's block by its requests and its parent, since either may tell two blocks
+/// apart.
 fn block_phrase(statement: &Statement) -> String {
     let value = name(statement);
     match block_of(statement).map(Block::parent_view) {
@@ -44,10 +45,11 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
 
 pub(super) fn details(_: &Audit<'_>, statement: &Statement) -> Value {
     let parent = block_of(statement).and_then(Block::parent);
-    object!({ "digest": hex(statement.value), "parent_view": parent.map(|it| it.view),
-        "grandparent_view": parent.map(|it| it.parent_view()) })
+    object!({ "digest": hex(statement.value), "parent_view": parent.map(|parent| parent.view),
+        "grandparent_view": parent.map(|parent| parent.parent_view()) })
 }
 
+/// Describes a proof that a replica signed two different blocks in one view.
 pub(super) fn two_blocks(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [first, second] = statements else {
         return String::new();
@@ -62,6 +64,7 @@ pub(super) fn two_blocks(audit: &Audit<'_>, statements: &[&Statement]) -> String
     )
 }
 
+/// Describes a proof that a replica voted against its own lock.
 pub(super) fn broken_lock(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [locking, later] = statements else {
         return String::new();

@@ -1,4 +1,8 @@
-//! What kept the properties: a quorum that a second block could not reach, a lock, or the pacemaker.
+//! Explains why the properties held although something went wrong.
+//!
+//! The run is replayed to find the mechanism that protected it. In order of preference, the
+//! explanation is: a quorum that a second block could not reach, a lock that stopped or limited a
+//! fork, a check that rejected a message, or the pacemaker that replaced a faulty leader.
 
 use super::{named, replica};
 use crate::overview::voting;
@@ -18,7 +22,8 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use std::collections::BTreeMap;
 
-// In these sentences, `who` is a leader, and `round` a view.
+// Each defence says what happened, why it did no harm, and on which premise that rests. In these
+// sentences, `who` is a leader, and `round` is a view.
 const LOCK: Defence = (
     "{Who} proposed a block in view {round} that abandoned a locked one, and it was never certified.",
     "A correct replica refuses such a block unless it carries a newer QC, so it fell short of the \
@@ -54,7 +59,7 @@ const WORDING: Wording = Wording {
     ..Wording::REPLICAS
 };
 
-/// What the replay has seen.
+/// The evidence collected while the run is replayed.
 #[derive(Default)]
 struct Reader {
     /// The votes for proposals.
@@ -63,16 +68,18 @@ struct Reader {
     refused: BTreeMap<u32, NodeId>,
     /// The last view in which a QC formed.
     certified: u32,
-    /// The last block that was built on an older QC, by its view and its proposer.
+    /// The view and the proposer of the last block that was built on an older QC.
     forked: Option<(u32, NodeId)>,
-    /// The first such block that was certified.
+    /// The view and the proposer of the first forking block that was certified.
     orphaning: Option<(u32, NodeId)>,
     /// The first faulty leader on which a correct replica has timed out since the last QC.
     suspected: Option<NodeId>,
-    /// The first such leader that was replaced, and the correct leader that took over.
+    /// The first suspected leader that was replaced, and the correct leader that took over.
     failover: Option<(NodeId, NodeId)>,
 }
 
+/// Returns the defence that kept the properties, or `None` if the script has no fault or no defence
+/// applies.
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let mut script = world.scenario().script.iter();
     script.find(|action| action.fault.family != Family::Control)?;
@@ -82,7 +89,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         until(false)
     })
     .await;
-    if let Some(((view, _), both)) = reader.contests.first(&|it| named(&*past, it)) {
+    if let Some(((view, _), both)) = reader.contests.first(&|digest| named(&*past, digest)) {
         let heading = t!("Votes in view {view}, from", view);
         return Some(contest::reason(&*past, heading, &both, &WORDING));
     }
@@ -94,7 +101,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
             Some((LOCK, (view, leader)))
         }
     });
-    let attack = refusal.or(reader.orphaning.map(|it| (ORPHANS, it)));
+    let attack = refusal.or(reader.orphaning.map(|block| (ORPHANS, block)));
     if let Some(guard) = guards::explain(world, &[]).filter(|_| attack.is_none()) {
         return Some(guard);
     }
@@ -109,6 +116,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
 }
 
 impl Reader {
+    /// Updates the evidence with one event of the replay.
     fn read(&mut self, past: &dyn World, event: &Event) {
         if let Some(vote) = voting::FIRST.cast(past, event) {
             self.contests.count(vote);
@@ -124,7 +132,7 @@ impl Reader {
             }) => {
                 self.refused.remove(&label.view);
                 (self.certified, self.suspected) = (label.view, None);
-                let forked = self.forked.filter(|it| it.0 == label.view);
+                let forked = self.forked.filter(|block| block.0 == label.view);
                 self.orphaning = self.orphaning.or(forked);
             }
             EventKind::Claimed(Claim::Entered { leader, .. })
@@ -139,6 +147,7 @@ impl Reader {
         }
     }
 
+    /// Notes a fork, a refusal or a timeout when `node` applies the rule for it.
     fn read_rule(&mut self, past: &dyn World, node: NodeId, rule: &str, label: Label) {
         let Some(replica) = replica(past, node) else {
             return;
@@ -147,14 +156,14 @@ impl Reader {
         if rule == rules::FORK.name {
             self.forked = Some((label.view, node));
         } else if rule == rules::REFUSE.name && is_correct() {
-            let refused = replica.history.refused.iter().map(|it| &it.0);
-            let open = refused.filter(|it| it.view != self.certified);
-            (self.refused).extend(open.map(|it| (it.view, NodeId(it.proposer))));
+            let refused = replica.history.refused.iter().map(|refusal| &refusal.0);
+            let open = refused.filter(|block| block.view != self.certified);
+            (self.refused).extend(open.map(|block| (block.view, NodeId(block.proposer))));
         } else if rule == rules::TIME_OUT.name && is_correct() {
             let leader = replica.leader_of(label.view);
             self.suspected = self
                 .suspected
-                .or(Some(leader).filter(|it| !NodeCondition::of(past, *it).is_correct()));
+                .or(Some(leader).filter(|node| !NodeCondition::of(past, *node).is_correct()));
         }
     }
 }

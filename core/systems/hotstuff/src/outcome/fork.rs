@@ -1,4 +1,8 @@
-//! The two QCs behind conflicting commits of two correct replicas, as in the proof of Theorem 2.
+//! Explains a fork: finds the two QCs behind the conflicting commits of two correct replicas, as in
+//! the proof of Theorem 2.
+//!
+//! No correct replica can have voted in both QCs. The explanation therefore shows their voters side
+//! by side.
 
 use super::{named, replica};
 use crate::block::Qc;
@@ -13,20 +17,21 @@ use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 
-/// A replica's execution at the height in question.
+/// What a replica executed at the height of the violation, and the QCs that it held then.
 struct Commit {
     holder: NodeId,
-    /// The digest of what it executed there.
+    /// The digest of the requests that the replica executed at that height.
     digest: u64,
-    /// The view of the newest block that it committed in that step.
+    /// The view of the newest block that the replica committed in that step.
     view: u32,
     /// The QC that caused the commit. Its voters are locked on that block.
     qc: Qc,
-    /// Its high QC after the commit.
+    /// The replica's high QC after the commit.
     high_qc: Qc,
 }
 
-/// Explains a violation of agreement.
+/// Explains a violation of agreement by replaying the run up to it. Returns `None` for any other
+/// property.
 pub(super) async fn explain(
     world: &dyn World,
     property: &Property,
@@ -48,7 +53,7 @@ pub(super) async fn explain(
             }
         }
         let mut properties = past.properties().iter();
-        until(properties.any(|it| it.promise.name == property.name && !it.holds()))
+        until(properties.any(|status| status.promise.name == property.name && !status.holds()))
     })
     .await;
     let second = commits.last()?;
@@ -101,13 +106,15 @@ fn commit(past: &dyn World, holder: NodeId, digest: u64) -> Option<Commit> {
     })
 }
 
-/// A QC of each branch, such that no correct replica votes in both: two of one view, or else the
-/// one that locked the earlier block and the first that abandoned it.
+/// Returns a QC from each branch, such that no correct replica votes in both.
+///
+/// These are either two QCs of one view, or the QC that locked the earlier block and the first QC
+/// that abandoned it.
 fn conflicting<'a>(early: &'a Commit, late: &'a Commit) -> Option<[&'a Qc; 2]> {
     let since = |qc: &&Qc| qc.view() >= early.view;
     let other = late.qc.chain().take_while(since).last()?;
     let mut own = early.qc.chain().take_while(since);
-    let same_view = own.find(|it| it.view() == other.view());
+    let same_view = own.find(|qc| qc.view() == other.view());
     // Only a block's first votes depend on the lock, so basic HotStuff needs its first QC.
     let first_qc = |commit: &'a Commit, qc: &'a Qc| {
         if commit.high_qc.block.id == qc.block.id {

@@ -1,4 +1,8 @@
-//! The account of basic HotStuff's first view: agreement through the leader alone.
+//! The written account of basic HotStuff's first view, which explains a run without faults in a few
+//! captioned steps.
+//!
+//! The steps follow one block through its three rounds of votes. The conclusion is that every
+//! message goes to or from the leader, so the cost grows only linearly with the number of replicas.
 
 use crate::kinds::index::{NEW_VIEW, REPLY, REQUEST, TIMEOUT};
 use crate::kinds::{self, KINDS};
@@ -58,7 +62,8 @@ const PHASES: &[WrittenStep] = &[
     }),
 ];
 
-/// Whether nothing fails, there is one client, and only the variant differs from the defaults.
+/// Returns whether the account applies: nothing fails, there is one client, and only the variant
+/// differs from the defaults.
 fn is_basic_without_faults(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let variant = Some(Value::Name("basic"));
@@ -66,7 +71,7 @@ fn is_basic_without_faults(world: &dyn World) -> bool {
     scenario.script.is_empty() && scenario.clients() == 1 && scenario.settings == basic
 }
 
-/// The fields that any sentence may use.
+/// Returns the template fields that every sentence of the account may use.
 fn fields(world: &dyn World) -> Option<Fields<'_>> {
     let scenario = world.scenario();
     let request = issued_requests(world).next()?;
@@ -76,7 +81,8 @@ fn fields(world: &dyn World) -> Option<Fields<'_>> {
     Some(fields)
 }
 
-/// A step about the first view's messages of some kinds, and about those who exchange them.
+/// Builds a step that points at the first view's messages of these `kinds`, and at the nodes that
+/// exchange them.
 fn phase(moment: StepContext<'_>, kinds: &[&str], template: &str) -> Option<AccountStep> {
     let fields = fields(moment.world)?.node("node", moment.event.node);
     let step = AccountStep::new(moment.at, say(template, &fields).text);
@@ -85,7 +91,10 @@ fn phase(moment: StepContext<'_>, kinds: &[&str], template: &str) -> Option<Acco
     }))
 }
 
-/// The first request is answered without a timeout, and its view has seven messages per follower.
+/// Builds the concluding step, which counts the messages of the first view.
+///
+/// Returns `None` unless the first request is answered without a timeout, and its view has seven
+/// messages per follower.
 fn linear_cost(world: &dyn World) -> Option<AccountStep> {
     let (at, _) = issued_requests(world).next()?.response?;
     let mut count = 0;
@@ -112,7 +121,7 @@ fn linear_cost(world: &dyn World) -> Option<AccountStep> {
     })
 }
 
-/// Whether a message is part of the agreement in the first view.
+/// Returns whether a message is part of the agreement in the first view.
 fn is_counted(kind: u8, view: u32) -> bool {
     view == FIRST_VIEW && ![REQUEST, REPLY, NEW_VIEW].contains(&usize::from(kind))
 }

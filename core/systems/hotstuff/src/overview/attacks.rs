@@ -1,4 +1,7 @@
-//! The occasion that each Byzantine behaviour needs in order to act.
+//! Declares what each Byzantine behaviour needs in order to have a visible effect.
+//!
+//! Many attacks are open only to a leader. An occasion therefore chooses the traitors and adjusts
+//! the scenario so that the behaviour can act, and `needs` tells the user what an attack requires.
 
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
@@ -23,7 +26,8 @@ pub(crate) const ATTACKS: Attacks = Attacks {
 
 const AS_LEADER: &str = text!("This attack is possible only for the leader of a view.");
 
-/// The first leader and the last replicas, so that a correct leader comes second.
+/// Chooses the first leader and the last replicas as traitors, so that the second leader is
+/// correct.
 const FIRST_AND_LAST: Traitors = Traitors::LedBy(|_| 0);
 
 const OCCASIONS: &[Occasion] = &[
@@ -45,7 +49,9 @@ const OCCASIONS: &[Occasion] = &[
         behaviours: &["withhold"],
         description: text!("The first leader is a traitor, and sends nothing to replica 1."),
         traitors: FIRST_AND_LAST,
-        argument: |it| (it.servers() > 1).then(|| ("to", Value::Nodes(vec![NodeId(1)]))),
+        argument: |scenario| {
+            (scenario.servers() > 1).then(|| ("to", Value::Nodes(vec![NodeId(1)])))
+        },
         ..Occasion::NONE
     },
     Occasion {

@@ -1,4 +1,8 @@
-//! How a Byzantine replica deviates: its strategies, and the false messages that it can sign.
+//! Implements the ways in which a Byzantine replica deviates from the protocol.
+//!
+//! There are two kinds. A strategy, held in `Attack`, changes what the replica itself proposes or
+//! votes for. The functions `lie` and `alternative` instead replace an outgoing message by another
+//! that the replica could sign.
 
 use super::Replica;
 use crate::Node;
@@ -16,20 +20,20 @@ use std::rc::Rc;
 /// request. Without a limit, a quorum of attackers could pass views forever in one instant.
 const MAX_EMPTY_BLOCKS: u32 = 32;
 
-/// A replica's strategy. The default is the protocol.
+/// A replica's Byzantine strategy. The default follows the protocol.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Attack {
-    /// For `fork`: how many blocks below its high QC it proposes.
+    /// For `fork`, how many blocks below its high QC the replica proposes.
     depth: Option<usize>,
     /// For `two-faced`: whether this is a further copy of the replica.
     pub(crate) is_second_twin: bool,
     /// Whether each copy serves other clients, so that their blocks conflict without being empty.
     splits_clients: bool,
-    /// The behaviour `invalid-block`.
+    /// Whether the replica alters the requests that it proposes: the behaviour `invalid-block`.
     pub(super) alters_requests: bool,
-    /// For `out-of-turn`: the last view in which it proposed without leading.
+    /// For `out-of-turn`, the last view in which the replica proposed without leading.
     pub(super) usurped: Option<u32>,
-    /// Whether its strategy has done something that the protocol would not.
+    /// Whether the strategy has done something that the protocol would not.
     pub(crate) has_deviated: bool,
     empty_blocks: u32,
 }
@@ -43,10 +47,10 @@ impl Attack {
             *batch = altered(batch);
         }
         if let Some(depth) = self.depth {
-            // It abandons no block of its own, or of a colluder.
+            // A forking leader abandons no block of its own, or of a colluder.
             let reach = || justify.chain().take(depth + 1);
             let older = reach()
-                .find(|it| it.block.is_by_forker)
+                .find(|qc| qc.block.is_by_forker)
                 .or_else(|| reach().last());
             let older = older.unwrap_or(justify).clone();
             self.has_deviated |= older.view() < justify.view() || !batch.is_empty();
@@ -58,7 +62,8 @@ impl Attack {
         self.empty_blocks += 1;
     }
 
-    /// A new block, with the mark by which forking leaders know each other's.
+    /// Marks a new block if this replica is a forking leader, so that such leaders recognise each
+    /// other's blocks.
     pub(super) fn marked(&self, mut block: Rc<Block>) -> Rc<Block> {
         if let Some(new) = Rc::get_mut(&mut block) {
             new.is_by_forker = self.depth.is_some();
@@ -66,7 +71,8 @@ impl Attack {
         block
     }
 
-    /// Whether it votes for a block that its lock forbids.
+    /// Returns whether the replica votes for a block that its lock forbids, and if so records the
+    /// deviation.
     pub(super) const fn breaks_lock(&mut self) -> bool {
         self.has_deviated |= self.depth.is_some();
         self.depth.is_some()
@@ -106,8 +112,8 @@ impl Replica {
     }
 }
 
-/// The messages that a Byzantine replica sends instead of `msg`: a false reply, or `msg` and one
-/// that conflicts with it.
+/// Returns the messages that a Byzantine replica sends instead of `msg`: a false reply, or `msg`
+/// and a message that conflicts with it.
 pub(crate) fn lie(name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
     if let ("corrupt-reply", Msg::Reply(op, _)) = (name, msg) {
         return vec![Msg::Reply(*op, false_result(*op))];
@@ -124,7 +130,8 @@ pub(crate) fn lie(name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
     both
 }
 
-/// Another message that this replica could sign in place of `msg`.
+/// Returns the message that this replica could sign in place of `msg` for the named `choice`, or
+/// `None` if the choice does not apply.
 pub(crate) fn alternative(replica: &Replica, choice: &str, msg: &Msg) -> Option<Msg> {
     match (choice, msg) {
         ("null-proposal", _) => with_batch(msg, Batch::from([])),
@@ -154,7 +161,8 @@ pub(crate) fn alternative(replica: &Replica, choice: &str, msg: &Msg) -> Option<
     }
 }
 
-/// The same proposal with other requests.
+/// Returns the same proposal with other requests, or `None` if `msg` is no proposal or has them
+/// already.
 fn with_batch(msg: &Msg, batch: Batch) -> Option<Msg> {
     match msg {
         Msg::Propose(phase, block) if block.batch != batch => {
@@ -165,7 +173,7 @@ fn with_batch(msg: &Msg, batch: Batch) -> Option<Msg> {
     }
 }
 
-/// The same vote for a made-up digest.
+/// Returns the same vote for a made-up digest, or `None` if `msg` is no vote.
 fn with_other_digest(msg: &Msg, bits: u64) -> Option<Msg> {
     match msg {
         Msg::Vote(phase, block, digest) => {

@@ -1,4 +1,8 @@
-//! Basic HotStuff: one block passes all phases in its own view (Algorithm 2).
+//! Basic HotStuff, in which one block passes all phases in its own view (Algorithm 2).
+//!
+//! The leader turns each round of votes into a QC and broadcasts it. The first QC becomes the
+//! replicas' high QC, the second locks them on the block, and the third commits it. With two
+//! phases, the first QC also locks.
 
 use super::Replica;
 use crate::block::{Phase, Qc};
@@ -7,7 +11,8 @@ use crate::{Node, rules};
 use quorumscope_engine::model::protocol::Out;
 
 impl Replica {
-    /// As leader: sends a new QC to all, to begin the next phase [5] [2: 11-14, 19-22, 27-30].
+    /// Broadcasts the QC that the leader has just formed, which begins the next phase or commits
+    /// the block [5] [2: 11-14, 19-22, 27-30].
     pub(super) fn announce(&mut self, qc: &Qc, out: &mut Out<Node>) {
         let Some(next) = self.phase_after(qc.phase) else {
             out.multicast(Msg::Decide(qc.clone()));
@@ -17,7 +22,8 @@ impl Replica {
         self.on_advance(next, qc, out);
     }
 
-    /// The type of the votes that follow a QC of this type, unless that is a block's last.
+    /// Returns the phase of the votes that follow a QC of `phase`, or `None` if that QC is a
+    /// block's last.
     pub(crate) const fn phase_after(&self, phase: Phase) -> Option<Phase> {
         match phase {
             Phase::Prepare if self.context.settings.phases == 3 => Some(Phase::PreCommit),
@@ -26,7 +32,8 @@ impl Replica {
         }
     }
 
-    /// Handles `pre-commit` and `commit` [6] [2: 15-18, 23-26].
+    /// Handles `pre-commit` and `commit`: raises the high QC or the lock, and votes in the next
+    /// phase [6] [2: 15-18, 23-26].
     pub(super) fn on_advance(&mut self, phase: Phase, qc: &Qc, out: &mut Out<Node>) {
         self.history.certify(qc, &self.log);
         self.advance(qc);

@@ -1,4 +1,8 @@
-//! Chained HotStuff: each QC is a phase for three blocks at once (Algorithms 4 and 6).
+//! Chained HotStuff, in which each QC serves as a phase for three blocks at once (Algorithms 4 and
+//! 6).
+//!
+//! A QC certifies its own block, locks that block's parent, and commits the grandparent. The commit
+//! happens only if the three blocks come from consecutive views.
 
 use super::Replica;
 use crate::block::Qc;
@@ -6,10 +10,14 @@ use crate::{Node, flaw, rules};
 use quorumscope_engine::model::protocol::Out;
 
 impl Replica {
-    /// `update` [9] [4: 4-12]. With two phases, it locks and commits one block later (Algorithm 6).
+    /// Raises the high QC, locks and commits, as far as `qc` allows. This is the paper's `update`
+    /// [9] [4: 4-12].
     ///
-    /// The paper compares parents, and fills the views without a block with blank ones. Here a
-    /// parent is always certified, so the views are compared.
+    /// With two phases, the lock and the commit each apply to the next newer block (Algorithm 6).
+    ///
+    /// The paper checks for a direct chain by comparing parents, and fills the views without a
+    /// block with blank blocks. Here a parent is always certified, so the views are compared
+    /// instead.
     pub(super) fn update(&mut self, qc: &Qc, out: &mut Out<Node>) {
         self.raise_high_qc(qc);
         self.commit_early(qc, out);

@@ -1,4 +1,5 @@
-//! What a replica finds on its disk after a restart.
+//! Restores a replica from its disk after a restart. The script decides whether the disk is intact,
+//! has lost its latest writes, or is empty.
 
 use super::Replica;
 use crate::block::{Phase, Qc};
@@ -6,7 +7,8 @@ use crate::flaw;
 use quorumscope_engine::model::protocol::DiskState;
 
 impl Replica {
-    /// The replica after a restart: without pending requests and collected messages.
+    /// Returns the replica as it is after a restart. Pending requests and collected messages are
+    /// always lost.
     pub(crate) fn rebooted(&self, kept: DiskState) -> Self {
         let mut new = Self::new(self.context.clone());
         (new.history, new.attack) = (self.history.clone(), self.attack);
@@ -32,7 +34,10 @@ impl Replica {
         self.pacemaker = old.pacemaker.stored();
     }
 
-    /// A block counts as one write: the high QC, the lock and the log each go back by `lost` blocks.
+    /// Restores the state from a disk that has lost its last `lost` writes.
+    ///
+    /// A block counts as one write, so the high QC, the lock and the log each go back by `lost`
+    /// blocks.
     fn restore_stale(&mut self, old: &Self, lost: usize) {
         if let Some(qc) = old.high_qc.chain().nth(lost) {
             self.high_qc = Qc::clone(qc);

@@ -1,4 +1,7 @@
-//! Clients' requests, and the execution of committed blocks.
+//! Holds clients' requests, executes committed blocks, and sends the replies.
+//!
+//! Clients send their requests to all replicas, since any of them may lead next. A replica keeps a
+//! request pending until it executes a block that contains it.
 
 use super::Replica;
 use crate::block::{Block, Qc};
@@ -29,7 +32,8 @@ impl Replica {
         }
     }
 
-    /// `onCommit`: executes a block's branch beyond the log, because of a QC [4] [4: 13-15].
+    /// Commits `block` because of `qc`, and executes it after its unexecuted ancestors. This is the
+    /// paper's `onCommit` [4] [4: 13-15].
     pub(super) fn commit(
         &mut self,
         block: &Rc<Block>,
@@ -53,7 +57,8 @@ impl Replica {
         self.pacemaker.reset_timeout();
     }
 
-    /// The deliberate bug that commits a block on its first QC.
+    /// Commits a block on its first QC if the deliberate bug `COMMITS_EARLY` is on, and otherwise
+    /// does nothing.
     #[inline]
     pub(super) fn commit_early(&mut self, qc: &Qc, out: &mut Out<Node>) {
         let view = qc.view();
@@ -63,6 +68,7 @@ impl Replica {
         }
     }
 
+    /// Appends a block to the log, executes its requests, and replies to their clients.
     fn execute(&mut self, block: &Rc<Block>, out: &mut Out<Node>) {
         debug_assert!(
             block.height == self.executed() + 1 || self.context.flawed(flaw::SKIPS_ANCESTORS),

@@ -1,4 +1,8 @@
-//! The checks of a message from another replica, which may be Byzantine [16].
+//! Checks a message from another replica, which may be Byzantine, before the protocol acts on it
+//! [16].
+//!
+//! A malformed message is dropped silently. A well-formed proposal may still be rejected, and then
+//! the trace records the rule that rejected it.
 
 #[cfg(test)]
 mod tests;
@@ -11,12 +15,13 @@ use quorumscope_bft::request::is_authentic;
 use quorumscope_engine::model::protocol::{NodeId, Rule};
 
 impl Replica {
-    /// Whether a replica may send this message, and its certificates prove what it states.
+    /// Returns whether `sender` may send this message, and whether its certificates prove what it
+    /// states.
     #[inline(always)]
     pub(super) fn is_well_formed(&self, sender: NodeId, msg: &Msg) -> bool {
         let first = self.first_phase();
         match msg {
-            // Nobody can show the block of a false digest.
+            // A vote for a false digest is for a block that nobody can show.
             Msg::Vote(_, block, digest) => *digest == block.digest,
             Msg::Propose(_, block) => {
                 let justify = block.justify.as_ref();
@@ -29,12 +34,14 @@ impl Replica {
             }
             Msg::Decide(qc) => qc.phase == first.max(Phase::Commit) && self.has_quorum(qc),
             Msg::NewView(_, qc) => self.is_high_qc(qc),
-            Msg::TimedOut(it) => self.is_high_qc(&it.high_qc) && self.is_proven(&it.certificate),
+            Msg::TimedOut(timeout) => {
+                self.is_high_qc(&timeout.high_qc) && self.is_proven(&timeout.certificate)
+            }
             _ => false,
         }
     }
 
-    /// The rule by which it ignores a well-formed proposal, if any.
+    /// Returns the rule by which the replica ignores a well-formed proposal, if any.
     #[inline]
     pub(super) fn objection(&self, block: &Block) -> Option<&'static Rule> {
         if block.proposer != self.leader_of(block.view).0 {
@@ -48,7 +55,8 @@ impl Replica {
         qc.voters.count() >= self.context.quorums.quorum
     }
 
-    /// Whether a QC is that of genesis, or the first one of its block.
+    /// Returns whether a QC can serve as a high QC: it must be the QC of genesis, or a valid first
+    /// QC of its block.
     #[inline]
     fn is_high_qc(&self, qc: &Qc) -> bool {
         qc.view() == 0 || qc.phase == self.first_phase() && self.has_quorum(qc)

@@ -1,4 +1,7 @@
-//! The blocks that a replica has seen, for pictures and metrics. No rule of HotStuff depends on it.
+//! Records the blocks and QCs that a replica has seen, for pictures and metrics.
+//!
+//! The protocol itself keeps only the branches that it needs, but observers also show refused and
+//! orphaned blocks. No rule of HotStuff depends on this history.
 
 use crate::block::{Block, Phase, Qc};
 use quorumscope_engine::base::persistent_list::PersistentList;
@@ -14,25 +17,30 @@ pub(crate) struct Seen {
     pub(crate) block: Rc<Block>,
     /// The highest type of QC that the replica has seen for it.
     pub(crate) certified: Option<Phase>,
-    /// The types of QC that it has seen since its last restart, with one bit for each [`Phase`].
+    /// The types of QC that the replica has seen for the block since its last restart, with one bit
+    /// for each [`Phase`].
     certificates: u8,
 }
 
 /// What a replica has seen of the block tree, beyond the branch of its high QC.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct History {
-    /// The latest blocks, also refused and orphaned ones, in the order in which it first saw them.
+    /// The latest blocks, including refused and orphaned ones, in the order in which the replica
+    /// first saw them.
     pub(crate) recent: VecDeque<Seen>,
-    /// The earlier blocks that were not in its log when they ceased to be recent.
+    /// The earlier blocks that were not in the log when they ceased to be recent.
     pub(crate) strays: PersistentList<Rc<Block>>,
-    /// The last proposal that it refused, and its lock at that time.
+    /// The last proposal that the replica refused, and its lock at that time.
     pub(crate) refused: Option<(Rc<Block>, Rc<Block>)>,
 }
 
-/// Whether a block is in a log.
+/// Returns whether a block is in a log. Genesis counts as part of every log.
 pub(crate) fn is_in(log: &PersistentList<Rc<Block>>, block: &Block) -> bool {
     let index = (block.height as usize).checked_sub(1);
-    index.is_none_or(|index| log.get(index).is_some_and(|it| it.id == block.id))
+    index.is_none_or(|index| {
+        log.get(index)
+            .is_some_and(|executed| executed.id == block.id)
+    })
 }
 
 impl History {
@@ -55,8 +63,13 @@ impl History {
         }
     }
 
+    /// Returns the entry for a block. A new block is added, and may push the oldest out of
+    /// `recent`.
     fn entry(&mut self, block: &Rc<Block>, log: &PersistentList<Rc<Block>>) -> &mut Seen {
-        let known = self.recent.iter().rposition(|it| it.block.id == block.id);
+        let known = self
+            .recent
+            .iter()
+            .rposition(|seen| seen.block.id == block.id);
         let index = known.unwrap_or_else(|| {
             if self.recent.len() == RECENT
                 && let Some(oldest) = self.recent.pop_front()
@@ -93,9 +106,12 @@ impl History {
         }
     }
 
-    /// Whether it saw another block of the same view before this one.
+    /// Returns whether the replica saw another block of the same view before this one.
     pub(super) fn has_rival(&self, block: &Block) -> bool {
-        let first = self.recent.iter().find(|it| it.block.view == block.view);
-        first.is_some_and(|it| it.block.id != block.id)
+        let first = self
+            .recent
+            .iter()
+            .find(|seen| seen.block.view == block.view);
+        first.is_some_and(|seen| seen.block.id != block.id)
     }
 }

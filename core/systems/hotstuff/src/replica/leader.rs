@@ -1,4 +1,8 @@
-//! The leader: it learns the highest QC, and proposes a block that extends it.
+//! The leader's part of the protocol: learning the highest QC, and proposing a block that extends
+//! it.
+//!
+//! A leader normally learns that QC from a quorum of `new-view` messages. It need not wait for them
+//! in the first view, or in chained HotStuff when it holds the QC of the view just before.
 
 use super::Replica;
 use super::tally::MAX_COLLECTIONS;
@@ -9,7 +13,7 @@ use quorumscope_bft::request::Batch;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Op, Out, Voters};
 
 impl Replica {
-    /// Gives the leader of a view its high QC [2: 36].
+    /// Sends the replica's high QC to the leader of `view` [2: 36].
     pub(super) fn send_new_view(&mut self, view: u32, out: &mut Out<Node>) {
         let qc = self.high_qc.clone();
         match self.leader_of(view) {
@@ -18,7 +22,8 @@ impl Replica {
         }
     }
 
-    /// Raises the high QC; Q of these messages open the view [2] [2: 3-4].
+    /// Handles a `new-view` message as the leader of `view`. Each message can raise the high QC,
+    /// and Q of them open the view [2] [2: 3-4].
     pub(super) fn on_new_view(&mut self, from: AuthenticatedSender, view: u32, qc: &Qc) {
         if self.leader_of(view) != self.id() {
             return;
@@ -29,12 +34,15 @@ impl Replica {
         }
         let all = &mut self.new_views;
         let current = self.view;
-        let index = all.iter().position(|it| it.0 == view).unwrap_or_else(|| {
-            all.retain(|it| it.0 >= current);
-            all.drain(..all.len().saturating_sub(MAX_COLLECTIONS - 1));
-            all.push((view, Voters::default()));
-            all.len() - 1
-        });
+        let index = all
+            .iter()
+            .position(|entry| entry.0 == view)
+            .unwrap_or_else(|| {
+                all.retain(|entry| entry.0 >= current);
+                all.drain(..all.len().saturating_sub(MAX_COLLECTIONS - 1));
+                all.push((view, Voters::default()));
+                all.len() - 1
+            });
         let senders = &mut all[index].1;
         senders.insert(from);
         if senders.count() >= self.context.quorums.quorum {
@@ -43,14 +51,15 @@ impl Replica {
         }
     }
 
-    /// Whether it knows a QC that is high enough to propose in its view [2].
+    /// Returns whether the replica knows a QC that is high enough to propose in its view [2].
     pub(crate) fn knows_highest_qc(&self) -> bool {
         let known = self.high_qc.view();
         let follows = known + 1 == self.view && (known == 0 || self.is_chained());
         follows || self.opened == self.view && known < self.view
     }
 
-    /// Proposes once in a view that it leads, if it is busy; returns whether it did [2] [2: 5-6].
+    /// Proposes a block if the replica leads its view, holds a request and has not proposed yet.
+    /// Returns whether it did [2] [2: 5-6].
     #[inline]
     pub(super) fn try_propose(&mut self, out: &mut Out<Node>) -> bool {
         let is_due = self.is_busy()
@@ -78,11 +87,13 @@ impl Replica {
         self.on_proposal(&block, out);
     }
 
-    /// Its oldest requests that are not on the branch of its high QC; perhaps none.
+    /// Returns the oldest pending requests that are not on the branch of the high QC. The batch may
+    /// be empty.
     fn next_batch(&self) -> Batch {
         let is_new = |op: &&Op| {
             let mut branch = self.high_qc.block.branch_above(self.executed());
-            !branch.any(|it| it.batch.contains(op)) || self.context.flawed(flaw::EXECUTES_TWICE)
+            !branch.any(|block| block.batch.contains(op))
+                || self.context.flawed(flaw::EXECUTES_TWICE)
         };
         let fresh = self.pending.iter().filter(is_new);
         let mut fresh = fresh.take(self.context.settings.batch as usize).copied();

@@ -1,7 +1,12 @@
-//! The pacemaker: it brings the replicas into one view under a new leader.
+//! The pacemaker, which brings the replicas into one view under a new leader.
 //!
-//! HotStuff's paper leaves it open (section 6). This is DiemBFT's: it advances only on a certificate,
-//! and every `timeout` carries that certificate. Safety does not depend on anything in this file.
+//! A replica runs a timer while it is busy, that is, while it holds an unexecuted request. When the
+//! timer expires, it broadcasts a `timeout` that asks for the next leader. Q such messages form a
+//! timeout certificate, which opens that leader's first view.
+//!
+//! HotStuff's paper leaves the pacemaker open (section 6), so this one follows DiemBFT: it advances
+//! only on a certificate, and every `timeout` carries that certificate. Safety does not depend on
+//! anything in this file.
 
 use super::Replica;
 use crate::block::{Phase, Qc};
@@ -18,17 +23,18 @@ pub(crate) const MAX_DOUBLINGS: u32 = 20;
 /// The state of a pacemaker. The first two fields are on the replica's disk.
 #[derive(Clone, Debug)]
 pub(crate) struct Pacemaker {
-    /// What has opened its view. A vote takes the replica further, but not its pacemaker.
+    /// The certificate that opened the pacemaker's view. A vote takes the replica to the next view,
+    /// but not its pacemaker.
     certificate: Certificate,
-    /// The highest view that it has asked for.
+    /// The highest view that the replica has asked for.
     pub(crate) asked: u32,
     /// The first view of a leader, and the replicas that ask for it.
     pub(crate) askers: (u32, Voters),
     /// How many leaders have failed since the last execution.
     pub(crate) failures: u32,
-    /// The first view after the turn of the last of them.
+    /// The first view after the turn of the last failed leader.
     after_failure: u32,
-    /// The view for which the timer runs, if it does.
+    /// The view for which the timer runs, or `None` if it is stopped.
     timed: Option<u32>,
 }
 
@@ -44,7 +50,8 @@ impl Pacemaker {
         }
     }
 
-    /// The part that is on the disk. With a stored backoff, restarts could prevent every expiry.
+    /// Returns the part of the state that survives a restart. The backoff is not stored, because
+    /// restarts could then prevent every expiry.
     pub(super) fn stored(&self) -> Self {
         Self {
             asked: self.asked,
@@ -52,14 +59,14 @@ impl Pacemaker {
         }
     }
 
-    /// The highest view that a certificate has opened.
+    /// Returns the highest view that a certificate has opened.
     #[inline]
     pub(crate) fn view(&self) -> u32 {
         self.certificate.opens()
     }
 
-    /// Returns its view, if a timeout certificate has opened that view since the last restart and
-    /// the last execution.
+    /// Returns the pacemaker's view, if a timeout certificate has opened that view since the last
+    /// restart and the last execution.
     pub(crate) const fn view_opened_by_timeouts(&self) -> Option<u32> {
         match self.certificate {
             Certificate::Timeouts(view, _) if self.failures > 0 => Some(view),
@@ -67,7 +74,8 @@ impl Pacemaker {
         }
     }
 
-    /// How often the timeout has doubled: once for each failed leader whose turn is over [11].
+    /// Returns how often the timeout has doubled: once for each failed leader whose turn is over
+    /// [11].
     pub(crate) fn doublings(&self) -> u32 {
         (self.failures - u32::from(self.view() < self.after_failure)).min(MAX_DOUBLINGS)
     }
@@ -78,13 +86,14 @@ impl Pacemaker {
 }
 
 impl Replica {
-    /// The current length of its timer.
+    /// Returns the current length of the view timer, including its doublings.
     pub(crate) fn view_timeout(&self) -> Span {
         let doublings = self.pacemaker.doublings();
         self.context.settings.view_timeout.times(1 << doublings)
     }
 
-    /// Runs the timer while the replica is busy, anew in each view of the pacemaker [10].
+    /// Keeps the timer running while the replica is busy, and restarts it in each new view of the
+    /// pacemaker [10].
     #[inline]
     pub(super) fn update_timer(&mut self, out: &mut Out<Node>) {
         let wanted = self.is_busy().then(|| self.pacemaker.view());
@@ -97,7 +106,7 @@ impl Replica {
         }
     }
 
-    /// `advance_round_qc`: enters the view that a QC opens [14].
+    /// Enters the view that a QC opens. This is DiemBFT's `advance_round_qc` [14].
     #[inline]
     pub(super) fn advance(&mut self, qc: &Qc) {
         if qc.opens() > self.pacemaker.view() {
@@ -106,7 +115,8 @@ impl Replica {
         }
     }
 
-    /// `local_timeout_round`: asks for the next leader's first view, and restarts the timer [10].
+    /// Handles the timer's expiry: asks for the next leader's first view, and restarts the timer.
+    /// This is DiemBFT's `local_timeout_round` [10].
     #[cold]
     pub(super) fn on_expiry(&mut self, out: &mut Out<Node>) {
         if !self.context.flawed(flaw::NEVER_REPEATS) {
@@ -121,12 +131,13 @@ impl Replica {
         self.synchronize(out);
     }
 
-    /// The first view of the leader after the pacemaker's.
+    /// Returns the first view of the next leader, counted from the pacemaker's view.
     fn next_turn(&self) -> u32 {
         self.context.settings.next_turn(self.pacemaker.view())
     }
 
-    /// The replicas that ask for that view.
+    /// Returns the replicas that ask for the next leader's first view. Requests for any other view
+    /// are discarded.
     fn askers(&mut self) -> &mut Voters {
         if self.pacemaker.askers.0 != self.next_turn() {
             self.pacemaker.askers = (self.next_turn(), Voters::default());
@@ -134,6 +145,8 @@ impl Replica {
         &mut self.pacemaker.askers.1
     }
 
+    /// Broadcasts a `timeout` that asks for the next leader. `alone` is true if the replica's own
+    /// timer expired, and false if it joins others.
     fn ask(&mut self, alone: bool, out: &mut Out<Node>) {
         let round = self.next_turn();
         let own = self.context.sender();
@@ -154,8 +167,10 @@ impl Replica {
         self.askers().insert(own);
     }
 
-    /// `process_remote_timeout`: helps a replica that lags [12], follows one that is ahead [15], and
-    /// joins f + 1 that ask for the next leader [11].
+    /// Handles another replica's `timeout`. This is DiemBFT's `process_remote_timeout`.
+    ///
+    /// The replica helps a sender that lags [12], and follows a sender that is ahead [15]. Once f +
+    /// 1 replicas ask for the next leader, it joins them [11].
     #[cold]
     pub(super) fn on_timeout(
         &mut self,
@@ -209,8 +224,11 @@ impl Replica {
         }
     }
 
-    /// `advance_round_tc` [11]. The failure is that of the leader for which it has waited: a dead one
-    /// first fails to collect votes and then to propose, which counts once.
+    /// Enters the view that a timeout certificate opens, and sends that view's leader the high QC.
+    /// This is DiemBFT's `advance_round_tc` [11].
+    ///
+    /// The failure is counted against the leader for which the replica has waited. A dead leader
+    /// first fails to collect votes and then fails to propose, which counts as one failure.
     fn change_leader(&mut self, certificate: Certificate, out: &mut Out<Node>) {
         let round = certificate.opens();
         let after_failure = self.context.settings.next_turn(self.view.min(round));

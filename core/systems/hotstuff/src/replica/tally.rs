@@ -1,4 +1,7 @@
-//! The collector of votes, which combines Q of them into a QC.
+//! Collects votes, and combines Q of them into a QC.
+//!
+//! The collector is the leader of the block's view in basic HotStuff, and the leader of the next
+//! view in chained HotStuff. It keeps a separate count, a `Tally`, for each block and phase.
 
 use super::Replica;
 use crate::Node;
@@ -15,7 +18,7 @@ pub(super) const MAX_COLLECTIONS: usize = 32;
 pub(crate) struct Tally {
     pub(crate) phase: Phase,
     pub(crate) block: Rc<Block>,
-    /// The voters so far, also those that came after the quorum.
+    /// The voters so far, including those that came after the quorum.
     pub(crate) voters: Voters,
 }
 
@@ -48,7 +51,8 @@ impl Replica {
         }
     }
 
-    /// Begins to collect votes for a block, unless they are another leader's or come too late.
+    /// Begins to collect votes for a block, and returns the index of the new tally. Returns `None`
+    /// if another leader collects these votes, or they come too late.
     fn open_tally(&mut self, phase: Phase, block: &Rc<Block>) -> Option<usize> {
         let (collects_in, oldest) = if self.is_chained() {
             (block.view + 1, self.high_qc.view() + 1)
@@ -69,6 +73,8 @@ impl Replica {
         Some(all.len() - 1)
     }
 
+    /// Acts on a newly formed QC. A chained leader keeps it for its next proposal, and a basic
+    /// leader broadcasts it.
     fn on_quorum(&mut self, qc: &Qc, out: &mut Out<Node>) {
         if !self.is_chained() && qc.view() != self.view {
             return;

@@ -1,4 +1,8 @@
-//! The closed forms for the messages and the latency of a request, at a constant delay d.
+//! Formulas that predict the messages and the latency of a request, at a constant message delay d.
+//!
+//! The formulas apply only to simple scenarios, which `Load::of` recognises. In them, n is the
+//! number of replicas, c the number of clients, j the number of dead leaders, and T the view
+//! timeout.
 
 use super::settings::{self, Settings};
 use quorumscope_engine::base::time::{Span, Time};
@@ -15,8 +19,10 @@ pub(crate) const ALL: &[ClosedForm] = &[
     ClosedForm::new(LATENCY_MEAN.name, latency).written(latency_formula),
 ];
 
-/// A scenario that the formulas cover: one client's requests one after the other, or one request
-/// of each of c clients at once. The first j leaders may be dead, if there is only one request.
+/// A scenario that the formulas cover.
+///
+/// Either one client sends its requests one after the other, or each of c clients sends one request
+/// at once. The first j leaders may be dead, if there is only one request.
 struct Load {
     settings: Settings,
     delay: Span,
@@ -25,6 +31,7 @@ struct Load {
 }
 
 impl Load {
+    /// Returns the load of a scenario, or `None` if the formulas do not cover it.
     fn of(scenario: &Scenario) -> Option<Self> {
         let (workload, Latency::Constant(delay)) = (&scenario.workload, &scenario.latency) else {
             return None;
@@ -59,18 +66,21 @@ impl Load {
             && (settings.batch == 1 || load.clients == 1)
             && (load.dead == 0 || survives);
         let longest = load.latency(load.clients.saturating_sub(1));
+        // No timer may expire unless a leader is dead, and all requests must finish before the run
+        // ends.
         let is_calm = delay.times(load.delays()) <= settings.view_timeout
             && (load.dead > 0 || longest <= settings.client_timeout)
             && Time::ZERO + (longest + workload.span("gap_ms")?).times(requests) < scenario.until;
         (is_covered && is_calm).then_some(load)
     }
 
-    /// The message delays of a lone request: two for each phase, and three more.
+    /// Returns the number of message delays that a lone request takes: two for each phase, and
+    /// three more.
     fn delays(&self) -> u64 {
         2 * u64::from(self.settings.phases) + 3
     }
 
-    /// The message delays from one block to the next.
+    /// Returns the number of message delays from one block to the next.
     fn pace(&self) -> u64 {
         if self.settings.is_chained {
             2
@@ -79,7 +89,7 @@ impl Load {
         }
     }
 
-    /// The latency of a request that has this many others ahead of it.
+    /// Returns the latency of a request that has `ahead` others before it.
     fn latency(&self, ahead: u64) -> Span {
         let changes = if self.dead > 0 { self.dead + 1 } else { 0 };
         let timeouts = self
@@ -93,8 +103,9 @@ impl Load {
     }
 }
 
+/// Predicts the messages per request, if no leader is dead.
 fn messages(scenario: &Scenario) -> Option<f64> {
-    let load = Load::of(scenario).filter(|it| it.dead == 0)?;
+    let load = Load::of(scenario).filter(|load| load.dead == 0)?;
     let n = f64::from(scenario.servers());
     let clients = load.clients as f64;
     let phases = f64::from(load.settings.phases);
@@ -107,6 +118,8 @@ fn messages(scenario: &Scenario) -> Option<f64> {
     Some(2.0 * n + 2.0 * (n - 1.0) * rounds)
 }
 
+/// Predicts the mean latency in milliseconds, which lies halfway between that of the first and the
+/// last request.
 fn latency(scenario: &Scenario) -> Option<f64> {
     let load = Load::of(scenario)?;
     Some((load.latency(0).ms() + load.latency(load.clients - 1).ms()) / 2.0)

@@ -39,10 +39,12 @@ const ORPHANED: Metric = Metric::new("orphaned", Unit::Count, orphaned)
          has committed.",
     );
 
+/// Counts the blocks that some replica has seen, and that conflict with the log of a correct
+/// replica.
 fn orphaned(world: &dyn World) -> Option<f64> {
     let nodes = world.node_states::<Node>()?;
     let replicas = || nodes.iter().filter_map(Node::replica);
-    // The logs that no other extends: one, unless there is a fork.
+    // Find the logs that no other log extends. There is only one, unless there is a fork.
     let mut logs: Vec<&Replica> = Vec::new();
     let extends =
         |one: &Replica, other: &Replica| other.log.last().is_none_or(|tip| is_in(&one.log, tip));
@@ -55,7 +57,7 @@ fn orphaned(world: &dyn World) -> Option<f64> {
     let mut known = BTreeSet::new();
     let mut count = 0;
     for history in replicas().map(|replica| &replica.history) {
-        let recent = history.recent.iter().map(|it| &it.block);
+        let recent = history.recent.iter().map(|seen| &seen.block);
         for block in recent.chain(history.strays.iter()) {
             let is_new = known.insert(block.id);
             count += u32::from(is_new && logs.iter().any(|log| conflicts(log, block)));
@@ -64,7 +66,7 @@ fn orphaned(world: &dyn World) -> Option<f64> {
     Some(count.into())
 }
 
-/// Whether a block is neither in a replica's log nor extends it. The log is not empty.
+/// Returns whether a block neither is in a replica's log nor extends it. The log must not be empty.
 fn conflicts(replica: &Replica, block: &Rc<Block>) -> bool {
     let lowest = block.branch_above(replica.executed() - 1).last();
     !is_in(&replica.log, lowest.unwrap_or(block))

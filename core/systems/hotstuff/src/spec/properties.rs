@@ -1,4 +1,8 @@
-//! The properties of HotStuff, and when its liveness is guaranteed.
+//! The properties of HotStuff, and the conditions under which its liveness is guaranteed.
+//!
+//! The properties themselves are shared with other systems. Progress needs more than a live quorum
+//! here: a commit in chained HotStuff takes several consecutive views, and all of their leaders
+//! must work.
 
 use super::settings::{self, Settings};
 use crate::Node;
@@ -44,6 +48,7 @@ declare!(
         .guarantee(progress);
 );
 
+/// Returns whether progress is guaranteed under these assumptions, and if not, why.
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings);
     let usual = assumptions.liveness_guarantee();
@@ -82,16 +87,19 @@ pub(crate) fn note_leaders(world: &dyn World, assumptions: &mut FaultAssumptions
     let first = world
         .node_states::<Node>()
         .and_then(|all| all.first()?.replica());
-    if first.is_some_and(|it| !it.lacks_consecutive_views(&works)) {
+    if first.is_some_and(|replica| !replica.lacks_consecutive_views(&works)) {
         assumptions.add_effect(FaultEffect::SparesProgress);
     }
 }
 
-/// Whether enough consecutive views have correct leaders (DiemBFT v4, Property 4, with one view more
-/// for the third phase): in this run, or wherever the faulty replicas stand.
+/// Returns whether enough consecutive views have correct leaders, either in this run or wherever
+/// the faulty replicas stand in the rotation.
+///
+/// This is Property 4 of DiemBFT v4, with one more view for the third phase.
 fn has_enough_views(settings: &Settings, assumptions: &FaultAssumptions) -> bool {
     let Quorums { n, quorum, .. } = assumptions.quorums;
-    let has_crashed = |node: &u32| assumptions.may_have_crashed(|it| u32::from(it.0) == *node);
+    let has_crashed =
+        |node: &u32| assumptions.may_have_crashed(|crashed| u32::from(crashed.0) == *node);
     let restarted = ((0..n).filter(has_crashed).count() as u32).saturating_sub(assumptions.down);
     let faulty = (n - assumptions.largest_connected + restarted).min(n.saturating_sub(quorum));
     assumptions.has_spared_progress()
@@ -99,11 +107,13 @@ fn has_enough_views(settings: &Settings, assumptions: &FaultAssumptions) -> bool
         || (n - faulty).div_ceil(faulty) * settings.views_per_leader >= settings.views_to_commit()
 }
 
-/// The liveness bound; `None` if a view can take longer than its timeout.
+/// Returns the time within which a request must be answered, or `None` if a view can take longer
+/// than its timeout.
 ///
-/// Each request that may wait ahead of another can meet f faulty leaders. Their timeouts double, and
-/// each can stay just within them in all its views. A Byzantine one can also get its successor
-/// blamed, which counts unless that one commits a block alone.
+/// Each request that may wait ahead of another can meet f faulty leaders. Their timeouts double,
+/// and each leader can stay just within the timeout in all its views. A Byzantine leader can also
+/// get its successor blamed, which counts unless the successor can commit a block within its own
+/// turn.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings);
     let blamed = if settings.views_per_leader < settings.views_to_commit() {

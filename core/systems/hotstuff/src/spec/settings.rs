@@ -16,13 +16,14 @@ use quorumscope_engine::{audit, declare, text};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Settings {
-    /// Whether it is chained HotStuff (Algorithm 4), and not basic HotStuff (Algorithm 2).
+    /// Whether the run uses chained HotStuff (Algorithm 4) rather than basic HotStuff (Algorithm
+    /// 2).
     pub is_chained: bool,
     /// How many QCs commit a block: 3 or 2.
     pub phases: u8,
     /// For how many views in a row a replica leads (k).
     pub views_per_leader: u32,
-    /// How long a busy replica stays in a view at first (T).
+    /// The initial view timeout (T): how long a replica with a pending request stays in a view.
     pub view_timeout: Span,
     /// How long a client waits for a result before it sends its request again.
     pub client_timeout: Span,
@@ -31,18 +32,18 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// The leader of a view among `n` replicas.
+    /// Returns the leader of a view among `n` replicas.
     #[inline]
     pub(crate) const fn leader(&self, view: u32, n: u32) -> NodeId {
         NodeId((view.saturating_sub(1) / self.views_per_leader % n) as u16)
     }
 
-    /// The first view of the leader after this view's.
+    /// Returns the first view of the leader that follows this view's leader.
     pub(crate) const fn next_turn(&self, view: u32) -> u32 {
         view + self.views_per_leader - (view - 1) % self.views_per_leader
     }
 
-    /// How many views in a row must succeed for a block to be committed.
+    /// Returns how many views in a row must succeed for a block to be committed.
     pub(crate) const fn views_to_commit(&self) -> u32 {
         if self.is_chained {
             self.phases as u32 + 1
@@ -153,7 +154,8 @@ pub(crate) fn read(args: &Args) -> Settings {
     }
 }
 
-/// The quorum sizes.
+/// Returns the quorum sizes: a supermajority of the replicas, unless the setting `quorum` overrides
+/// it.
 pub(super) fn quorums(args: &Args, membership: &Membership) -> Quorums {
     let set = args.number(QUORUM.name).map(|quorum| quorum as u32);
     Quorums::supermajority(membership.servers().into()).overridden(set)

@@ -1,4 +1,7 @@
-//! The status cards of replicas and clients.
+//! Builds the status cards of replicas and clients.
+//!
+//! A replica's card has four rows: the votes that it collects or else its status, its high QC and
+//! lock, its latest blocks, and its view timer.
 
 use super::{Run, block_name, contents, inscription};
 use crate::block::Block;
@@ -48,10 +51,11 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     }
 }
 
-/// What a replica did last, while it collects nothing.
+/// Says what a replica did last or is waiting for. The card shows this text while the replica
+/// collects no votes.
 pub(super) fn status(run: &Run<'_>, replica: &Replica) -> Text {
     let refused = replica.history.refused.as_ref();
-    if let Some((_, lock)) = refused.filter(|it| it.0.view == replica.view) {
+    if let Some((_, lock)) = refused.filter(|refusal| refusal.0.view == replica.view) {
         let lock = block_name(run.world, lock);
         let full = t!("refuses: locked on {lock}", lock);
         return (Text::from(full).or(t!("lock {lock}", lock))).toned(Tone::Warn);
@@ -80,7 +84,7 @@ pub(super) fn status(run: &Run<'_>, replica: &Replica) -> Text {
     }
 }
 
-/// The high QC and the lock, each with the name and the colour of its block.
+/// Returns the row with the high QC and the lock, each with the name and the colour of its block.
 fn certificates(run: &Run<'_>, replica: &Replica) -> Row {
     let cell = |key, heading: &str, description, block: &Block| {
         let fill = match block.view {
@@ -111,14 +115,15 @@ fn certificates(run: &Run<'_>, replica: &Replica) -> Row {
     })
 }
 
-/// The end of its log, solid, and the uncommitted blocks of its newest branch.
+/// Returns the row of blocks: the end of the replica's log in solid cells, and then the uncommitted
+/// blocks of its newest branch.
 pub(super) fn branch(run: &Run<'_>, replica: &Replica) -> Row {
     let log = &replica.log;
     let executed = replica.executed();
     let hidden = log.len().saturating_sub(SHOWN);
     let open = Vec::from_iter(newest(replica).branch_above(executed).take(SHOWN));
-    let committed = log.since(hidden).map(|it| (it, Fill::Solid));
-    let blocks = committed.chain(open.into_iter().rev().map(|it| (it, Fill::Tentative)));
+    let committed = log.since(hidden).map(|block| (block, Fill::Solid));
+    let blocks = committed.chain(open.into_iter().rev().map(|block| (block, Fill::Tentative)));
     let cells = Vec::from_iter(blocks.map(|(block, fill)| {
         let view = block.view;
         let request = contents(run.world, block);
@@ -146,25 +151,30 @@ pub(super) fn branch(run: &Run<'_>, replica: &Replica) -> Row {
     })
 }
 
-/// The last executed block, preferably one with requests.
+/// Returns the last executed block, preferring a recent block with requests to an empty one.
 fn last_executed(replica: &Replica) -> Option<&Block> {
     let log = &replica.log;
     let mut recent = (0..log.len())
         .rev()
         .take(SHOWN)
-        .filter_map(|it| log.get(it));
-    Some(recent.find(|it| !it.batch.is_empty()).or(log.last())?)
+        .filter_map(|index| log.get(index));
+    Some(
+        recent
+            .find(|block| !block.batch.is_empty())
+            .or(log.last())?,
+    )
 }
 
-/// The next requests that a replica will execute, or else its last. Certificate, lock and commit
-/// each fill a third.
+/// Returns the value that colours a node: the next requests that a replica will execute, or else
+/// the last that it executed. The certificate, the lock and the commit each fill a third of the
+/// node.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let Some(replica) = run.node(node).replica() else {
         return client_main_value(run.world, node);
     };
     let open = newest(replica).branch_above(replica.executed()).take(SHOWN);
     let (block, level) = match (
-        open.filter(|it| !it.batch.is_empty()).last(),
+        open.filter(|block| !block.batch.is_empty()).last(),
         last_executed(replica),
     ) {
         (Some(block), _) => {

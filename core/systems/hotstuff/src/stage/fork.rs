@@ -1,4 +1,4 @@
-//! The picture of a fork: what two replicas have committed after their last common block.
+//! Draws a fork: the blocks that two replicas have committed after their last common block.
 
 use super::inscription;
 use crate::Node;
@@ -12,19 +12,21 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// The most blocks of each branch.
+/// The most blocks shown of each branch.
 const LENGTH: usize = 2;
 
-/// Both branches from their common parent, if two of these replicas have violated agreement.
+/// Draws both branches from their common parent. Returns `None` unless the two replicas that
+/// violated agreement are among the `candidates`.
 pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<ChainDiagram>> {
-    let agreement = (world.properties().iter()).find(|it| it.promise.name == AGREEMENT.name)?;
+    let agreement =
+        (world.properties().iter()).find(|status| status.promise.name == AGREEMENT.name)?;
     let witness = agreement.witnesses.first()?;
     let nodes = world.node_states::<Node>()?;
     let replica = |index: usize| {
         let node = witness
             .nodes
             .get(index)
-            .filter(|it| candidates.contains(it))?;
+            .filter(|node| candidates.contains(node))?;
         nodes[node.index()].replica()
     };
     let both = [replica(1)?, replica(0)?];
@@ -34,7 +36,7 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
         both[1]
             .log
             .get(*index)
-            .is_some_and(|it| !is_in(&both[0].log, it))
+            .is_some_and(|block| !is_in(&both[0].log, block))
     };
     let first = (0..witness.sequence as usize)
         .rev()
@@ -44,8 +46,10 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
         let mut shown = ChainBlock::default();
         let name = inscription(world, block);
         shown.value = NamedValue::new(name, batch_hue(world, &block.batch));
-        (shown.view, shown.parent_view) =
-            (block.view.into(), block.parent().map(|it| it.view.into()));
+        (shown.view, shown.parent_view) = (
+            block.view.into(),
+            block.parent().map(|parent| parent.view.into()),
+        );
         (shown.state, shown.caption) = (BlockState::Committed, caption.into());
         shown
     };
@@ -57,18 +61,22 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
                 t!("at {node}", node = membership.short(replica.id())),
             );
             block.is_aside = is_aside;
-            blocks.insert(blocks.partition_point(|it| it.view <= block.view), block);
+            blocks.insert(
+                blocks.partition_point(|other| other.view <= block.view),
+                block,
+            );
         }
     }
+    // Link each block to the previous block of its branch, or else to the common parent.
     for index in 1..blocks.len() {
         let is_aside = blocks[index].is_aside;
         let earlier = blocks[..index]
             .iter()
-            .rposition(|it| it.is_aside == is_aside);
+            .rposition(|other| other.is_aside == is_aside);
         blocks[index].parent = earlier.or(Some(0));
     }
     let mut chain = ChainDiagram::default();
-    let [node, other] = both.map(|it| membership.short(it.id()));
+    let [node, other] = both.map(|replica| membership.short(replica.id()));
     chain.title = Text::from(t!(
         "Fork: {node} committed the upper branch, and {other} the lower one",
         node,

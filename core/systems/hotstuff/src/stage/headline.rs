@@ -1,4 +1,5 @@
-//! The headline: view, committed blocks and quorum, and the cause of a stall.
+//! Builds the headline above the stage: the view, the number of committed blocks, the quorum, and
+//! the cause of a stall.
 
 use super::Run;
 use crate::Node;
@@ -13,7 +14,7 @@ use quorumscope_engine::t;
 pub(super) fn headline(run: &Run<'_>) -> Headline {
     let is_followed = followed(run.world);
     let all = run.nodes.iter().filter_map(Node::replica);
-    let replicas = || all.clone().filter(|it| is_followed(it.id()));
+    let replicas = || all.clone().filter(|replica| is_followed(replica.id()));
     let rank = |replica: &&Replica| (run.world.node_status(replica.id()).up, replica.view);
     let Some(foremost) = replicas().max_by_key(rank) else {
         return run.world.default_headline();
@@ -41,7 +42,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// The cause of a stall despite a quorum, given the correct replica that is in the highest view.
+/// Returns why a waiting client is not served although a quorum exists, if a leader is the cause.
+/// `foremost` is the correct replica in the highest view.
 fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
     let world = run.world;
     let membership = run.membership();
@@ -71,14 +73,16 @@ fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
 }
 
 impl Replica {
-    /// Whether no rotation has enough consecutive views for a commit, if only these replicas work.
+    /// Returns whether the rotation never has enough consecutive views for a commit, if only the
+    /// replicas for which `works` is true can lead.
     pub(crate) fn lacks_consecutive_views(&self, works: &dyn Fn(NodeId) -> bool) -> bool {
         let settings = self.context.settings;
         let n = self.context.quorums.n;
         let needed = settings
             .views_to_commit()
             .div_ceil(settings.views_per_leader);
-        let works_from = |first| (first..first + needed).all(|it| works(NodeId((it % n) as u16)));
+        let works_from =
+            |first| (first..first + needed).all(|turn| works(NodeId((turn % n) as u16)));
         !(0..n).any(works_from)
     }
 }

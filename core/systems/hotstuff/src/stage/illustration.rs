@@ -1,4 +1,8 @@
-//! The block tree of one replica: its QCs, its lock, and the rule that commits.
+//! Draws the block tree of one replica, with its QCs, its lock, and the rule that commits.
+//!
+//! The diagram shows the newest blocks that the replica knows, each marked as committed, open,
+//! refused or orphaned. One annotation explains the latest decision: an arrow from a refused block
+//! to the lock, or a bracket over the blocks that the commit rule compares.
 
 use super::inscription;
 use crate::Node;
@@ -14,7 +18,8 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// The tree of the first of these replicas that has recently refused a block, or else of the first.
+/// Draws the tree of the first candidate that has recently refused a block, or else of the first
+/// candidate.
 pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<ChainDiagram> {
     let nodes = world.node_states::<Node>()?;
     let mut all = candidates
@@ -51,11 +56,11 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<ChainDia
 /// A block, and the highest type of QC that the replica has seen for it.
 type Known<'a> = (&'a Block, Option<Phase>);
 
-/// The newest blocks that a replica holds, by view.
+/// Returns the newest blocks that a replica holds, sorted by view.
 fn known_blocks(replica: &Replica) -> Vec<Known<'_>> {
     let recent = replica.history.recent.iter();
-    let seen = recent.clone().map(|it| (&*it.block, it.certified));
-    let justifications = recent.filter_map(|it| it.block.justify.as_ref());
+    let seen = recent.clone().map(|seen| (&*seen.block, seen.certified));
+    let justifications = recent.filter_map(|seen| seen.block.justify.as_ref());
     let certificates = replica
         .high_qc
         .chain()
@@ -64,10 +69,10 @@ fn known_blocks(replica: &Replica) -> Vec<Known<'_>> {
     let certified = certificates.map(|qc| (&*qc.block, Some(qc.phase)));
     let mut all: Vec<Known<'_>> = Vec::new();
     for (block, phase) in seen.chain(certified).chain([(&*replica.lock, None)]) {
-        match all.iter_mut().find(|it| it.0.id == block.id) {
+        match all.iter_mut().find(|known| known.0.id == block.id) {
             Some(known) => known.1 = known.1.max(phase),
             None => all.insert(
-                all.partition_point(|it| it.0.view <= block.view),
+                all.partition_point(|known| known.0.view <= block.view),
                 (block, phase),
             ),
         }
@@ -86,9 +91,10 @@ struct Tree<'a> {
 
 impl Tree<'_> {
     fn index(&self, block: &Block) -> Option<usize> {
-        self.known.iter().position(|it| it.0.id == block.id)
+        self.known.iter().position(|known| known.0.id == block.id)
     }
 
+    /// Describes each known block for the diagram. Blocks off the main branch are set aside.
     fn blocks(&self) -> Vec<ChainBlock> {
         let mut blocks: Vec<ChainBlock> = Vec::new();
         for &(block, certified) in &self.known {
@@ -104,29 +110,31 @@ impl Tree<'_> {
             shown.is_aside = shown.state != BlockState::Committed;
             blocks.push(shown);
         }
-        // The main branch ends in the newest open block, and of two in one view in a certified one.
+        // The main branch ends in the newest open block. Of two blocks in one view, it prefers a
+        // certified one.
         let open = (0..blocks.len())
             .rev()
-            .filter(|it| blocks[*it].state == BlockState::Open);
-        let mut next = open.max_by_key(|it| (blocks[*it].view, self.known[*it].1));
+            .filter(|index| blocks[*index].state == BlockState::Open);
+        let mut next = open.max_by_key(|index| (blocks[*index].view, self.known[*index].1));
         while let Some(index) = next {
             (blocks[index].is_aside, next) = (false, blocks[index].parent);
         }
         blocks
     }
 
-    /// What has become of a block, given the `older` ones.
+    /// Returns what has become of a block. `older` holds the earlier blocks of the diagram, whose
+    /// states are known.
     fn state(&self, block: &Block, certified: Option<Phase>, older: &[ChainBlock]) -> BlockState {
         let replica = self.replica;
-        let is_lost = |it: &Block| {
-            let listed = self.index(it).and_then(|index| older.get(index));
-            listed.is_some_and(|it| it.state == BlockState::Orphaned)
-                || it.height <= replica.executed() && !is_in(&replica.log, it)
+        let is_lost = |candidate: &Block| {
+            let listed = self.index(candidate).and_then(|index| older.get(index));
+            listed.is_some_and(|shown| shown.state == BlockState::Orphaned)
+                || candidate.height <= replica.executed() && !is_in(&replica.log, candidate)
         };
         let refused = replica.history.refused.as_ref();
         if is_in(&replica.log, block) {
             BlockState::Committed
-        } else if certified.is_none() && refused.is_some_and(|it| it.0.id == block.id) {
+        } else if certified.is_none() && refused.is_some_and(|refusal| refusal.0.id == block.id) {
             BlockState::Refused
         } else if is_lost(block) || block.parent().is_some_and(|parent| is_lost(parent)) {
             BlockState::Orphaned
@@ -135,7 +143,8 @@ impl Tree<'_> {
         }
     }
 
-    /// One QC for each phase of a block; genesis needs none, and a lost block gets no more.
+    /// Returns a certificate for each phase of a block, with the collector's progress on those
+    /// still missing. Genesis needs none, and a block that is no longer open gets no more.
     fn certificates(
         &self,
         block: &Block,
@@ -158,7 +167,7 @@ impl Tree<'_> {
         let certificate = |phase: &Phase| {
             let mut shown = Certificate::default();
             let needed = replica.context.quorums.quorum;
-            let mut tallies = collecting.iter().flat_map(|it| &it.tallies);
+            let mut tallies = collecting.iter().flat_map(|collector| &collector.tallies);
             let tally = tallies.find(|tally| tally.block.id == block.id && tally.phase == *phase);
             shown.title = match phase {
                 Phase::Prepare => "prepare".into(),
@@ -177,10 +186,11 @@ impl Tree<'_> {
         };
         let is_settled = state != BlockState::Open;
         let all = phases.iter().map(certificate);
-        all.filter(|it| it.is_known || !is_settled).collect()
+        all.filter(|certificate| certificate.is_known || !is_settled)
+            .collect()
     }
 
-    /// An arrow from a refused block to the lock, until a later block comes.
+    /// Returns an arrow from a refused block to the lock, until a later block arrives.
     fn refusal(&self) -> Option<BlockRemark> {
         let (block, lock) = self.replica.history.refused.as_ref()?;
         let is_latest = self.known.last()?.0.view == block.view && lock.id == self.replica.lock.id;
@@ -190,16 +200,17 @@ impl Tree<'_> {
         is_latest.then(|| BlockRemark::Arrow(ends, text.toned(Tone::Bad)))
     }
 
-    /// Chained HotStuff: a bracket over the blocks that the commit rule compares for the high QC.
+    /// Returns, in chained HotStuff, a bracket over the blocks that the commit rule compares for
+    /// the high QC.
     fn bracket(&self) -> Option<BlockRemark> {
-        let replica = Some(self.replica).filter(|it| it.is_chained())?;
+        let replica = Some(self.replica).filter(|replica| replica.is_chained())?;
         let newest = &replica.high_qc.block;
         let needed = usize::from(replica.lock.phases);
         let chain = replica
             .high_qc
             .chain()
             .take(needed)
-            .filter(|it| it.view() > 0);
+            .filter(|qc| qc.view() > 0);
         let count = chain.clone().count();
         let Qc { block: oldest, .. } = chain.last()?;
         let is_committed = is_in(&replica.log, oldest);
@@ -225,7 +236,7 @@ impl Tree<'_> {
         ))
     }
 
-    /// Who collects which votes, or else who leads.
+    /// Says who is collecting which votes, or else who leads.
     fn note(&self, blocks: &[ChainBlock]) -> Text {
         let replica = self.replica;
         let membership = &self.world.scenario().membership;
@@ -267,7 +278,7 @@ impl Tree<'_> {
     }
 }
 
-/// The state of a block in a word.
+/// Returns the state of a block in one word.
 fn caption(block: &ChainBlock, is_certified: bool) -> &'static str {
     match block.state {
         _ if block.view == 0 => "",
@@ -280,7 +291,7 @@ fn caption(block: &ChainBlock, is_certified: bool) -> &'static str {
     }
 }
 
-/// The newest blocks and the annotation in sentences.
+/// Describes the newest blocks and the annotation in sentences.
 fn describe(chain: &ChainDiagram, node: &str) -> Vec<String> {
     const SPOKEN: usize = 5;
     let view = chain.view;

@@ -1,4 +1,4 @@
-//! The replicas' transcripts as tables.
+//! Lays out the replicas' transcripts of signed statements as tables.
 
 use super::{distinct_name, empty_name, last_with_requests};
 use crate::audit::{COMMIT_VOTE, GAP_PREPARE_VOTE, GAP_VOTE, VOTE, block_of};
@@ -9,7 +9,7 @@ use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// A table for each view and kind of statement.
+/// The layout of transcripts, with a table for each view and kind of statement.
 pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
     heading,
     value,
@@ -17,8 +17,10 @@ pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
     ..LogFormat::PLAIN
 };
 
-/// The height of a block that commit votes decide. In the pipeline, blocks of different views may be
-/// certified at one height without harm, so the votes of one view are compared.
+/// Returns the position that a vote helps to settle, or `None` for other statements.
+///
+/// For a commit vote, the position is the block's height. For a vote in chained HotStuff it is the
+/// view, because blocks of different views may be certified at one height without harm.
 fn settles(statement: &Statement) -> Option<u64> {
     let block = block_of(statement)?;
     match statement.kind {
@@ -38,6 +40,7 @@ fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
     }
 }
 
+/// Returns the rank and the name of the block that a statement is about.
 fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, Text) {
     let block = block_of(statement);
     let Some(block) = block.filter(|block| block.batch.is_empty()) else {
@@ -53,7 +56,7 @@ fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, T
     let (rank, _) = ranked(
         world,
         audit,
-        last_with_requests(block).map_or(block.digest, |it| it.digest),
+        last_with_requests(block).map_or(block.digest, |ancestor| ancestor.digest),
         empty_name(),
     );
     (rank, distinct_name(world, block).into())

@@ -31,6 +31,8 @@ pub(crate) const RINGS: RingSource<Node> = RingSource {
     of_node,
 };
 
+/// Builds the rings of a node. `slot` asks for the block at that height, instead of the replica's
+/// current block.
 fn of_node(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Rings {
     match run.node(node) {
         Node::Replica(replica) => {
@@ -66,6 +68,8 @@ fn block_at(replica: &Replica, height: u64) -> Option<&Rc<Block>> {
     executed.or_else(|| open.find(|block| block.height == height))
 }
 
+/// Builds the rings for what a replica is doing now: changing the leader, working on a block, or
+/// idling after its last block.
 fn of_replica(run: &Run<'_>, replica: &Replica) -> Rings {
     if let Some(ring) = timeouts(replica) {
         return Rings {
@@ -107,6 +111,7 @@ fn timeouts(replica: &Replica) -> Option<Ring> {
     (replica.voted.0 < view).then(|| ring(view).with_votes(0, true))
 }
 
+/// Builds the rings and the note that show a replica's progress on one block.
 fn of_block(run: &Run<'_>, replica: &Replica, block: &Rc<Block>) -> Rings {
     let rounds = if replica.is_chained() {
         chained_rounds(replica, block)
@@ -125,7 +130,7 @@ fn of_block(run: &Run<'_>, replica: &Replica, block: &Rc<Block>) -> Rings {
     Rings { rounds, ..rings }
 }
 
-/// Returns the line of a replica that collects no votes.
+/// Returns the status line of a replica that collects no votes.
 fn progress(run: &Run<'_>, replica: &Replica, rounds: &[Ring]) -> Text {
     let held = rounds.iter().filter(|ring| ring.is_closed).count();
     let needed = rounds.len();
@@ -137,6 +142,7 @@ fn progress(run: &Run<'_>, replica: &Replica, rounds: &[Ring]) -> Text {
     Text::from(text).or(t!("{held} of {needed}", held, needed))
 }
 
+/// Returns a ring for each phase of a block in basic HotStuff.
 fn basic_rounds(replica: &Replica, block: &Block) -> Vec<Ring> {
     let phases = std::iter::successors(Some(Phase::Prepare), |phase| replica.phase_after(*phase));
     let rounds = phases.map(|phase| {
@@ -146,6 +152,8 @@ fn basic_rounds(replica: &Replica, block: &Block) -> Vec<Ring> {
     rounds.collect()
 }
 
+/// Returns the rings of a block in chained HotStuff: one for its own QC, and one for each
+/// descendant's QC that its commit needs.
 fn chained_rounds(replica: &Replica, block: &Rc<Block>) -> Vec<Ring> {
     // A QC stands for those of its block's ancestors too, since each block holds its parent's.
     let descends = |tip: &Rc<Block>| {

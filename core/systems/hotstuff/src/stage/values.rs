@@ -1,4 +1,5 @@
-//! The requests that proposals, votes and QCs are for, so that the stage can show conflicting ones.
+//! Tells the stage which requests each proposal, vote and QC is for, so that it can show
+//! conflicting ones.
 
 use super::empty_name;
 use crate::kinds::KINDS;
@@ -9,7 +10,7 @@ use quorumscope_engine::model::protocol::About;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// A value is the digest of a block's requests.
+/// HotStuff's values. A value is the digest of a block's requests.
 pub(crate) const VALUES: Values = Values {
     stated: |log, kind, label| {
         let is_block = KINDS.get(usize::from(kind))?.about == About::Number;
@@ -20,7 +21,7 @@ pub(crate) const VALUES: Values = Values {
     decision,
 };
 
-/// The rank and the name of a value. An empty block's short name is the one in its drawing.
+/// Returns the rank and the name of a value. An empty block's short name is the one in its drawing.
 fn name(world: &dyn World, digest: u64) -> (u64, Text) {
     let (rank, name) = ranked_name(world, digest, empty_name());
     if name.full == empty_name() {
@@ -30,7 +31,8 @@ fn name(world: &dyn World, digest: u64) -> (u64, Text) {
     }
 }
 
-/// What one of two replicas executed at the height of a violation.
+/// Describes what one of two replicas executed at the height of a violation. `index` selects the
+/// replica in the witness.
 fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDecision> {
     let executed = execution(world.event_log(), witness, index)?;
     let slot = witness.sequence;

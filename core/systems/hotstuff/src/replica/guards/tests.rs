@@ -1,4 +1,5 @@
-//! One replica of four gets each message that a traitor could send, and then its genuine counterpart.
+//! Tests the checks of incoming messages. A single replica of four gets each message that a traitor
+//! could send, and then its genuine counterpart.
 
 use crate::block::Phase::{self, Commit, Generic, PreCommit, Prepare};
 use crate::block::{Block, Qc};
@@ -15,12 +16,13 @@ use std::rc::Rc;
 const CLIENT: u16 = 4;
 const OP: Op = Op::plain(NodeId(CLIENT), 1, false);
 
-/// Replica 0 leads views 1 to 4, and replica 1 the next four.
+/// Returns a replica of chained HotStuff. Replica 0 leads views 1 to 4, and replica 1 the next
+/// four.
 fn chained(id: u16) -> Driver<Node> {
     Driver::new(Scenario::of(SPEC), id)
 }
 
-/// Replica v - 1 leads view v.
+/// Returns a replica of basic HotStuff, in which replica v - 1 leads view v.
 fn basic(id: u16) -> Driver<Node> {
     let mut scenario = Scenario::of(SPEC);
     scenario.settings = SPEC.with(&scenario.settings, "variant", Some(Value::Name("basic")));
@@ -43,7 +45,7 @@ fn qc(phase: Phase, block: Rc<Block>) -> Qc {
     }
 }
 
-/// The same QC with one vote too few.
+/// Returns the same QC with one vote too few.
 fn short(qc: Qc) -> Qc {
     Qc {
         voters: voters(&[0, 1]),
@@ -51,7 +53,7 @@ fn short(qc: Qc) -> Qc {
     }
 }
 
-/// The QC of the last of this many consecutive blocks.
+/// Builds `length` consecutive blocks, and returns the QC of the last.
 fn chain(length: u32) -> Qc {
     let extend = |parent, view| qc(Generic, Block::leaf(parent, view, 0, [].into()));
     (2..=length).fold(qc(Generic, first_block()), extend)
@@ -65,7 +67,7 @@ fn vote(phase: Phase, block: &Rc<Block>) -> Msg {
     Msg::Vote(phase, block.clone(), block.digest)
 }
 
-/// The `timeout` of a new replica for a view, after an edit.
+/// Returns the `timeout` that a new replica would send for a view, changed by `edit`.
 fn timeout(view: u32, edit: impl FnOnce(&mut Timeout)) -> Msg {
     let mut body = Timeout {
         view,
@@ -113,8 +115,12 @@ fn a_request_needs_the_signature_of_its_client() {
         "invalid"
     );
     ignored(&mut replica, &[1], &Msg::Request(OP));
-    ignored(&mut replica, &[1], &timeout(1, |it| it.requests = forged));
-    replica.receive(1, &timeout(1, |it| it.requests = [OP].into()));
+    ignored(
+        &mut replica,
+        &[1],
+        &timeout(1, |body| body.requests = forged),
+    );
+    replica.receive(1, &timeout(1, |body| body.requests = [OP].into()));
     assert_eq!(state(&replica).pending, [OP]);
 }
 
@@ -124,7 +130,7 @@ fn a_qc_needs_a_quorum_of_the_right_votes_in_every_message() {
         |qc| proposal(qc, 4, 0),
         Msg::Decide,
         |qc| Msg::NewView(5, qc),
-        |qc| timeout(5, |it| it.high_qc = qc),
+        |qc| timeout(5, |body| body.high_qc = qc),
     ];
     for message in messages {
         let mut replica = chained(1);
@@ -224,7 +230,7 @@ fn only_the_latest_early_proposal_of_each_leader_waits() {
         );
     }
     assert_eq!(
-        Vec::from_iter(state(&replica).waiting.iter().map(|it| it.view)),
+        Vec::from_iter(state(&replica).waiting.iter().map(|block| block.view)),
         [9, 21]
     );
 }
@@ -299,8 +305,8 @@ fn a_timeout_moves_the_pacemaker_only_with_a_full_certificate() {
     ] {
         let mut replica = basic(3);
         let message = |certificate| {
-            timeout(view + 1, |it| {
-                (it.certificate, it.executed) = (certificate, 1);
+            timeout(view + 1, |body| {
+                (body.certificate, body.executed) = (certificate, 1);
             })
         };
         ignored(&mut replica, &[0], &message(forged));
@@ -315,6 +321,6 @@ fn a_proposal_alone_does_not_end_a_turn_and_the_timeout_tells_the_high_qc() {
     replica.receive(0, &proposal(chain(3), 4, 0));
     let reaction = replica.expire(Timer::View);
     assert!(
-        matches!(reaction.messages().next(), Some(Msg::TimedOut(it)) if it.view == 5 && it.high_qc.view() == 3)
+        matches!(reaction.messages().next(), Some(Msg::TimedOut(body)) if body.view == 5 && body.high_qc.view() == 3)
     );
 }
