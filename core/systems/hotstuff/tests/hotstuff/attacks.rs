@@ -1,4 +1,4 @@
-//! What forking leaders gain.
+//! Tests what forking leaders and lying replicas can achieve.
 
 use crate::{applications, assert_outcome, document, recorded};
 use quorumscope_engine::model::protocol::NodeId;
@@ -22,7 +22,13 @@ fn forking_leaders_orphan_only_the_blocks_of_correct_ones() {
         (4, 4, &[1], [1, 2, 5, 6, 7, 8]),
     ] {
         let world = forked(n, k, traitors);
-        let views = Vec::from_iter(world.executed(NodeId(0)).iter().map(|it| it.view).take(6));
+        let views = Vec::from_iter(
+            world
+                .executed(NodeId(0))
+                .iter()
+                .map(|entry| entry.view)
+                .take(6),
+        );
         assert_eq!(views, committed);
         assert_eq!(applications(&*world, "refuse"), []);
     }
@@ -32,7 +38,7 @@ fn forking_leaders_orphan_only_the_blocks_of_correct_ones() {
 fn replies_of_two_traitors_are_a_violation_only_if_they_are_false() {
     for (behaviour, is_false) in [("replay", false), ("corrupt-reply", true)] {
         let script =
-            [0, 1].map(|it| json!({ "do": "corrupt", "node": it, "behaviour": behaviour }));
+            [0, 1].map(|node| json!({ "do": "corrupt", "node": node, "behaviour": behaviour }));
         let world = recorded(&document(
             &json!({ "script": script, "workload": { "requests": 5 },
             "latency": { "model": "uniform", "min_ms": 1, "max_ms": 60 } }),

@@ -1,4 +1,4 @@
-//! The offences that the audit finds.
+//! Tests which offences the audit finds in runs of HotStuff.
 
 use crate::{document, preset};
 use quorumscope_testkit::report_on;
@@ -12,11 +12,11 @@ fn findings(mut document: Value) -> Value {
 /// The culprit and the offence of each proof.
 fn proofs(findings: &Value) -> Vec<String> {
     let all = findings["proofs"].as_array().expect("a list").iter();
-    all.map(|it| {
+    all.map(|proof| {
         format!(
             "{} {}",
-            it["culprit"],
-            it["offence"].as_str().unwrap_or_default()
+            proof["culprit"],
+            proof["offence"].as_str().unwrap_or_default()
         )
     })
     .collect()
@@ -26,7 +26,7 @@ fn proofs(findings: &Value) -> Vec<String> {
 fn broken_locks_expose_1_and_2() {
     let found = findings(preset("broken-locks", &json!({})));
     assert_eq!(proofs(&found), ["1 broken-lock", "2 broken-lock"]);
-    let [locking, later] = [0, 1].map(|it| &found["proofs"][0]["statements"][it]);
+    let [locking, later] = [0, 1].map(|index| &found["proofs"][0]["statements"][index]);
     assert_eq!(
         (&locking["kind"], &locking["view"]),
         (&json!("commit-vote"), &json!(1))

@@ -1,4 +1,4 @@
-//! The closed forms, against runs.
+//! Compares the formulas for messages and latency with real runs.
 
 use crate::{document, recorded};
 use quorumscope_hotstuff::SYSTEM;
@@ -45,7 +45,7 @@ fn c_chained_blocks_need_c_plus_3_views() {
             [sent(&*world, "proposal"), sent(&*world, "vote")],
             [6 * (clients + 3); 2]
         );
-        let expected = Vec::from_iter((0..clients).map(|it| (90 + 20 * it) as f64));
+        let expected = Vec::from_iter((0..clients).map(|client| (90 + 20 * client) as f64));
         assert_eq!(latencies(&*world), expected);
     }
 }
@@ -121,7 +121,7 @@ fn sweeps_predict_nothing_outside_their_assumptions() {
         let scenario = read(&document(&fields));
         let mut forms = SYSTEM.closed_forms.iter();
         assert!(
-            forms.all(|it| (it.predict)(&scenario).is_none()),
+            forms.all(|form| (form.predict)(&scenario).is_none()),
             "{fields}"
         );
     }

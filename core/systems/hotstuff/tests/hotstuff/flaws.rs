@@ -1,4 +1,4 @@
-//! A property catches each planted bug.
+//! Tests that a property catches each planted bug.
 
 use crate::{document, preset};
 use quorumscope_engine::scenario::Scenario;
@@ -71,22 +71,22 @@ fn never_repeats(flaw: &'static str) {
 }
 
 const CASES: &[FlawCase] = &[
-    (flaw::NO_LOCK, |it| {
-        detect(it, "agreement", &preset("stale-leader", &json!({})));
+    (flaw::NO_LOCK, |bug| {
+        detect(bug, "agreement", &preset("stale-leader", &json!({})));
     }),
-    (flaw::COMMITS_EARLY, |it| {
-        detect(it, "agreement", &preset("lone-qc", &json!({})));
+    (flaw::COMMITS_EARLY, |bug| {
+        detect(bug, "agreement", &preset("lone-qc", &json!({})));
     }),
     (flaw::IGNORES_GAPS, ignores_gaps),
     (flaw::VOTES_TWICE, votes_twice),
     (flaw::FORGETS_LOCK, forgets_lock),
     (flaw::NEVER_UNLOCKS, never_unlocks),
     (flaw::NEVER_REPEATS, never_repeats),
-    (flaw::SKIPS_ANCESTORS, |it| {
-        detect(it, "order", &preset("stale-leader", &json!({})));
+    (flaw::SKIPS_ANCESTORS, |bug| {
+        detect(bug, "order", &preset("stale-leader", &json!({})));
     }),
-    (flaw::EXECUTES_TWICE, |it| {
-        detect(it, "exactly-once", &preset("chained", &json!({})));
+    (flaw::EXECUTES_TWICE, |bug| {
+        detect(bug, "exactly-once", &preset("chained", &json!({})));
     }),
 ];
 

@@ -1,4 +1,4 @@
-//! The guarantees in random scenarios.
+//! Tests that HotStuff's guarantees hold in random scenarios.
 
 use crate::document;
 use proptest::collection::vec;
@@ -51,7 +51,7 @@ fn attacked(
         (faults, settings, 1..=3, 0..1000).prop_map(move |(faults, settings, clients, seed)| {
             let (nodes, behaviours, mut script) = faults;
             let (variant, phases, k, batch) = settings;
-            script.extend(nodes.iter().zip(behaviours).map(|(node, it)| match it {
+            script.extend(nodes.iter().zip(behaviours).map(|(node, behaviour)| match behaviour {
                 ("", turn) => json!({ "at_ms": 40 * turn, "do": "crash", "node": node }),
                 ("fork", depth) => {
                     json!({ "do": "corrupt", "node": node, "behaviour": "fork", "depth": depth })
@@ -69,7 +69,7 @@ fn attacked(
     })
 }
 
-/// Runs a check that returns whether a case was relevant, and counts those.
+/// Runs a check that returns whether a case was relevant, and counts the relevant cases.
 fn count(
     cases: u32,
     documents: &impl Strategy<Value = Value>,

@@ -1,4 +1,4 @@
-//! The block tree, compared with the run.
+//! Tests that the diagram of the block tree agrees with the run.
 
 use quorumscope_engine::drawing::illustration::{BlockRemark, BlockState, ChainDiagram, NodePanel};
 use quorumscope_engine::model::protocol::NodeId;
@@ -48,7 +48,10 @@ fn three_qcs_in_a_row_commit_and_a_gap_does_not() {
         Some(([1, 3], "3 consecutive views: commit"))
     );
     let stuck = chain(&*at("hotstuff-never-four", 9_000), &[2]);
-    assert_eq!(annotation(&stuck).map(|it| it.1), Some("gap: no commit"));
+    assert_eq!(
+        annotation(&stuck).map(|remark| remark.1),
+        Some("gap: no commit")
+    );
 }
 
 #[test]
@@ -105,7 +108,7 @@ fn a_refusal_points_at_the_lock_and_a_fork_orphans_blocks() {
         .iter()
         .filter(|block| block.state == BlockState::Orphaned);
     assert_eq!(
-        Vec::from_iter(orphans.map(|it| (it.view, it.is_aside))),
+        Vec::from_iter(orphans.map(|block| (block.view, block.is_aside))),
         [(2, true), (3, true)]
     );
 }
@@ -124,7 +127,7 @@ fn every_tree_agrees_with_the_state_and_the_log_of_its_replica() {
                 assert_eq!(state["leader"], chain.hub.unwrap().0, "{case}");
                 let locked = Vec::from_iter(chain.blocks.iter().filter(|block| block.is_locked));
                 assert!(
-                    matches!(locked[..], [it] if state["locked_view"] == it.view),
+                    matches!(locked[..], [locked_block] if state["locked_view"] == locked_block.view),
                     "{case}"
                 );
                 assert!(chain.blocks.len() <= ChainDiagram::BLOCKS, "{case}");
@@ -139,12 +142,12 @@ fn every_tree_agrees_with_the_state_and_the_log_of_its_replica() {
                     .blocks
                     .iter()
                     .filter(|block| block.state == BlockState::Committed);
-                let solid = Vec::from_iter(solid.map(|it| it.view).filter(|it| *it > 0));
+                let solid = Vec::from_iter(solid.map(|block| block.view).filter(|view| *view > 0));
                 let executed = world
                     .executed(node)
                     .into_iter()
-                    .map(|it| u64::from(it.view));
-                let executed = executed.filter(|it| *it >= chain.blocks[0].view);
+                    .map(|entry| u64::from(entry.view));
+                let executed = executed.filter(|view| *view >= chain.blocks[0].view);
                 assert_eq!(solid, Vec::from_iter(executed), "{case}");
                 committed += solid.len();
             }

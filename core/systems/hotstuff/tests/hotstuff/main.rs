@@ -1,4 +1,5 @@
-//! HotStuff: the figures of its presets and closed forms, its rules, planted bugs, audit and stage.
+//! Integration tests of HotStuff: the figures of its presets and formulas, its rules, planted bugs,
+//! audit and stage.
 
 mod attacks;
 mod audit;
@@ -40,7 +41,7 @@ fn merged(mut document: Value, fields: &Value) -> Value {
         match value.as_object().filter(|_| name != "latency") {
             Some(inner) => inner
                 .iter()
-                .for_each(|(key, it)| document[name][key] = it.clone()),
+                .for_each(|(key, field)| document[name][key] = field.clone()),
             None => document[name] = value.clone(),
         }
     }
@@ -57,9 +58,9 @@ fn recorded(document: &Value) -> Box<dyn World> {
 
 /// The view and the requests of each block that a replica has executed: `1:c4#1`, or `2:` if empty.
 fn log(world: &dyn World, node: u16) -> Vec<String> {
-    let entries = world.executed(NodeId(node)).into_iter().map(|it| {
-        let ops = Vec::from_iter(it.ops.iter().map(ToString::to_string));
-        format!("{}:{}", it.view, ops.join(","))
+    let entries = world.executed(NodeId(node)).into_iter().map(|entry| {
+        let ops = Vec::from_iter(entry.ops.iter().map(ToString::to_string));
+        format!("{}:{}", entry.view, ops.join(","))
     });
     entries.collect()
 }

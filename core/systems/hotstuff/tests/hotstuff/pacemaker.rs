@@ -1,4 +1,4 @@
-//! The pacemaker in whole runs, and the liveness that it gives.
+//! Tests the pacemaker in whole runs, and the liveness that it gives.
 
 use crate::{applications, assert_outcome, document, log, recorded};
 use quorumscope_engine::trace::EventKind;
@@ -29,8 +29,8 @@ fn longest_timeout(world: &dyn World) -> Option<u64> {
 
 #[test]
 fn rolling_restarts_do_not_keep_every_timer_from_expiring() {
-    let restarts =
-        (0..26).map(|it| json!({ "at_ms": 3500 + 1000 * it, "do": "restart", "node": it % 4 }));
+    let restarts = (0..26)
+        .map(|turn| json!({ "at_ms": 3500 + 1000 * turn, "do": "restart", "node": turn % 4 }));
     let loss = json!({ "do": "cut", "kinds": ["vote"], "until_ms": 3200 });
     let world =
         run(&json!({ "script": Vec::from_iter(restarts.chain([loss])), "until_ms": 30_000 }));
@@ -55,7 +55,10 @@ fn a_leader_that_crashes_while_sending_costs_one_doubling_and_no_other_turn() {
         { "do": "cut", "from": 0, "kinds": ["vote"], "at_ms": 65, "until_ms": 75 },
         { "do": "crash", "node": 0, "at_ms": 71 }] }));
     let entered = applications(&*world, "next-view");
-    assert_eq!(Vec::from_iter(entered.iter().map(|it| it.2)), [5; 3]);
+    assert_eq!(
+        Vec::from_iter(entered.iter().map(|application| application.2)),
+        [5; 3]
+    );
     assert!(longest_timeout(&*world) <= Some(2000));
     assert_eq!(latencies(&*world).len(), 2);
     assert_outcome(&*world, "tolerated", "gave up on the leader, replica 0,");

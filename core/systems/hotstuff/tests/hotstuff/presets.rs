@@ -1,4 +1,4 @@
-//! Every figure that a preset states, and its outcome.
+//! Tests the outcome of each preset, and every figure that the preset states.
 
 use crate::{applications, assert_outcome, log, preset, recorded};
 use quorumscope_engine::model::protocol::NodeId;
@@ -19,14 +19,14 @@ fn run(name: &str) -> Box<dyn World> {
 fn every_preset_meets_its_expectations() {
     assert_presets(SYSTEM.presets, |_, _| true);
     assert_counterparts(SYSTEM.presets);
-    for it in SYSTEM.presets {
-        let world = quorumscope_testkit::run(&it.scenario());
+    for preset in SYSTEM.presets {
+        let world = quorumscope_testkit::run(&preset.scenario());
         let correct = (0..4)
             .map(NodeId)
             .filter(|node| world.node_status(*node).honest);
         let view = correct.map(|node| world.summary(node).round).max().unwrap();
-        let (least, most) = it.expects.view;
-        assert!((least..=most).contains(&view), "{}: {view}", it.name);
+        let (least, most) = preset.expects.view;
+        assert!((least..=most).contains(&view), "{}: {view}", preset.name);
     }
 }
 
@@ -70,7 +70,7 @@ fn broken_locks_let_0_and_3_disagree() {
     let world = run("broken-locks");
     assert_eq!([&log(&*world, 0)[0], &log(&*world, 3)[0]], ["1:c4#1", "2:"]);
     assert_outcome(&*world, "violated", "only traitors are in both");
-    let quorums = [[0, 1, 2], [1, 2, 3]].map(|it| it.map(NodeId).to_vec());
+    let quorums = [[0, 1, 2], [1, 2, 3]].map(|voters| voters.map(NodeId).to_vec());
     assert_eq!(
         outcome::explain_blocking(&*world).unwrap().quorums(),
         Some(&quorums)
@@ -139,7 +139,7 @@ fn the_forking_attack_orphans_blocks_2_and_3() {
     assert_eq!(applications(&*world, "fork")[0], (70, 3, 4));
     assert_eq!(log(&*world, 0)[..3], ["1:c4#1", "4:", "5:c5#1"]);
     assert_eq!(applications(&*world, "refuse"), []);
-    // It orphans two blocks in each of its three turns.
+    // The forking leader orphans two blocks in each of its three turns.
     assert_eq!(metric(&*world, "orphaned"), 6.0);
     assert_outcome(
         &*world,
@@ -154,7 +154,7 @@ fn two_equivocators_let_2_and_3_disagree() {
     assert_eq!([&log(&*world, 2)[0], &log(&*world, 3)[0]], ["1:c4#1", "1:"]);
     assert_eq!(world.properties()[0].witnesses[0].at.ms(), 80.0);
     assert_outcome(&*world, "violated", "Replica 2 executed m1 at height 1");
-    let quorums = [[0, 1, 2], [0, 1, 3]].map(|it| it.map(NodeId).to_vec());
+    let quorums = [[0, 1, 2], [0, 1, 3]].map(|voters| voters.map(NodeId).to_vec());
     assert_eq!(
         outcome::explain_blocking(&*world).unwrap().quorums(),
         Some(&quorums)

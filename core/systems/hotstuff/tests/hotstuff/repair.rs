@@ -1,4 +1,4 @@
-//! What timeouts do not repair.
+//! Tests how a stall that timeouts do not repair is explained.
 
 use quorumscope_explain::outcome;
 use quorumscope_testkit::{read, run};

@@ -1,4 +1,4 @@
-//! Single rules, the disk, bad input, and runs of extreme size.
+//! Tests single rules, the disk, bad input, and runs of extreme size.
 
 use crate::{applications, document, log, recorded};
 use quorumscope_engine::replay::ignored;
@@ -82,8 +82,8 @@ fn a_restart_keeps_what_is_on_the_disk() {
         let world = run(&read(&document(&fields)));
         let found = ["view", "high_qc_view", "locked_view", "voted_view"];
         assert_eq!(
-            found.map(|it| state(&*world, 1)[it].clone()),
-            views.map(|it| json!(it))
+            found.map(|name| state(&*world, 1)[name].clone()),
+            views.map(|view| json!(view))
         );
         assert_eq!(log(&*world, 1).len(), executed);
         fields["until_ms"] = 5000.into();

@@ -1,4 +1,4 @@
-//! Cards, message labels and the headline.
+//! Tests HotStuff's cards, message labels and headline.
 
 use quorumscope_engine::drawing::stage::Row;
 use quorumscope_engine::world::World;
@@ -67,7 +67,7 @@ fn labels_show_the_qc_that_a_message_carries() {
         ("hotstuff-basic", 85, "NEW-VIEW view 2 + certificate for m1"),
     ] {
         let all = labels(&*at(preset, ms));
-        assert!(all.iter().any(|it| it == label), "{all:?}");
+        assert!(all.iter().any(|shown| shown == label), "{all:?}");
     }
 }
 
