@@ -1,11 +1,12 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violated property into short facts, which the stage shows beside the nodes involved.
 
 use crate::node::Node;
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts that contradict each other in a violation, such as the values of two diverged
+/// replicas. Returns `None` if the violation lacks the details.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let has = |node, value: &str| fact(node, t!("has {value}", value)).or(value);
@@ -14,13 +15,14 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
             has(node, violation.value(0)?).but(has(violation.node(1)?, violation.value(1)?))
         }
         properties::name::EVENTUAL_DELIVERY => {
-            // It is checked on the present state.
+            // Eventual delivery is checked at the end of the run, so the nodes' current states
+            // still show the missed update.
             let world = violation.world;
             let nodes = violation.world.node_states::<Node>()?;
             let live = nodes
                 .iter()
                 .filter(|node| world.node_status(node.context.id()).up);
-            let fullest = live.max_by_key(|it| it.state.seen.len())?;
+            let fullest = live.max_by_key(|replica| replica.state.seen.len())?;
             let id = nodes[node.index()]
                 .state
                 .missing_from(&fullest.state)?

@@ -6,6 +6,7 @@ use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::{Map, Value};
 use std::rc::Rc;
 
+/// A message between two replicas. The `kinds` module describes each variant.
 #[derive(Clone, Debug)]
 pub enum Msg {
     Push(Rc<State>),
@@ -16,10 +17,11 @@ pub enum Msg {
     Known,
 }
 
-/// The kinds of message that carry a state.
+/// The indices of the message kinds that carry a replica's state.
 pub(crate) const WITH_STATE: [u8; 4] = [index::PUSH, index::PUSH_PULL, index::REPLY, index::RUMOUR];
 
 impl Msg {
+    /// Returns the replica state that this message carries, if any.
     pub(crate) const fn state(&self) -> Option<&Rc<State>> {
         match self {
             Self::Push(state)

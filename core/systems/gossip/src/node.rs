@@ -1,4 +1,11 @@
-//! The state machine of a node: rounds, calls, and the status of rumour mongering.
+//! The state machine of a replica that spreads its state by gossip.
+//!
+//! Time is divided into rounds, and in each round a node calls one random peer. In anti-entropy,
+//! every node calls, to push its state, pull the peer's state, or both. In rumour mongering, a node
+//! calls only while it is infective, which means that it has news and has not yet lost interest.
+//!
+//! This module decides when states are exchanged. The `state` module defines how each data type is
+//! updated and merged.
 
 use crate::message::Msg;
 use crate::spec::settings::{Settings, Spread};
@@ -20,14 +27,15 @@ use std::rc::Rc;
 
 pub(crate) type Context = NodeContext<Settings>;
 
-/// A node keeps as many earlier states as have about this many updates in total.
+/// Limits the size of the undo log: the earlier states in it hold about this many updates in total.
 pub(crate) const UNDO_BUDGET: usize = 1024;
 
 /// The timer for the start of the next round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NextRound;
 
-/// Only rumour mongering acts on the status [4].
+/// A node's part in the epidemic: susceptible until it gets news, infective while it spreads the
+/// news, and removed once it has lost interest. Only rumour mongering acts on the status [4].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Status {
     Susceptible,
@@ -53,7 +61,8 @@ pub(crate) enum Cause {
     Restart,
 }
 
-/// What the checkers learn of each new state, just before its `Claim`.
+/// A node's new state and its cause. The checkers receive this just before the node's `Claim` about
+/// the state.
 pub(crate) struct Change {
     pub(crate) state: Rc<State>,
     pub(crate) cause: Cause,
@@ -65,9 +74,11 @@ pub struct Node {
     pub(crate) context: Context,
     pub(crate) state: Rc<State>,
     pub(crate) status: Status,
-    /// What its latest writes to the disk replaced, oldest first.
+    /// The states that the latest disk writes replaced, oldest first. A restart that loses writes
+    /// rolls back to one of them.
     undo_log: Vec<(Rc<State>, Status)>,
-    /// How many updates it has made. It survives the loss of the disk, in place of a random nonce.
+    /// The number of updates that this node has made. The count survives the loss of the disk, and
+    /// so stands in for a random nonce that keeps update IDs unique.
     serial: u32,
     has_restarted: bool,
 }
@@ -162,6 +173,8 @@ impl Node {
         self.context.settings.spread == Spread::Rumour
     }
 
+    /// Returns whether this node calls peers: always in anti-entropy, but only while infective in
+    /// rumour mongering.
     fn makes_calls(&self) -> bool {
         !self.spreads_rumours() || self.status == Status::Infective
     }
@@ -176,7 +189,10 @@ impl Node {
         self.make_initial_update(moment, out);
     }
 
-    /// Runs in the node's first step, which may be that of a script action at 0 ms.
+    /// Makes the node's initial update, if the setting `updates` gives it one and it has not made
+    /// it yet.
+    ///
+    /// The update belongs in the node's first step, which may be a script action at 0 ms.
     fn make_initial_update(&mut self, moment: &Moment, out: &mut Out<Self>) {
         if self.serial == 0
             && !self.has_restarted
@@ -186,7 +202,8 @@ impl Node {
         }
     }
 
-    /// Waits for the next multiple of the period, which may be now only if `may_be_now` [1].
+    /// Sets the round timer for the next multiple of the period [1]. The current instant counts
+    /// only if `may_be_now` is true.
     fn await_round(&self, may_be_now: bool, moment: &Moment, out: &mut Out<Self>) {
         if let Some(period) = self.context.settings.period {
             let now = moment.monotonic().unsigned_abs();
@@ -195,7 +212,7 @@ impl Node {
         }
     }
 
-    /// Calls another node, chosen uniformly [1].
+    /// Starts a round by calling another node, chosen uniformly at random [1].
     fn begin_round(&self, moment: &Moment, out: &mut Out<Self>) {
         let Settings { nodes, period, .. } = self.context.settings;
         let offset = 1 + below(moment.bits(0), u64::from(nodes - 1)) as u16;
@@ -206,6 +223,7 @@ impl Node {
         self.call(NodeId((self.context.id().0 + offset) % nodes), out);
     }
 
+    /// Sends `peer` the message that opens an exchange in the configured way of spreading.
     fn call(&self, peer: NodeId, out: &mut Out<Self>) {
         debug_assert!(self.makes_calls(), "only an infective node sends rumours");
         let state = Rc::clone(&self.state);
@@ -245,6 +263,7 @@ impl Node {
         }
     }
 
+    /// Applies the operation that `args` describes to the local replica, under a fresh update ID.
     fn update(&mut self, args: &Args, moment: &Moment, out: &mut Out<Self>) {
         self.serial += 1;
         let id = UpdateId {
@@ -256,7 +275,8 @@ impl Node {
         self.adopt(state, Cause::Update(id, operation), moment, out);
     }
 
-    /// Takes a new state. An unseen update in it makes the node infective [4].
+    /// Stores and reports a new state. If the state contains an unseen update, the node becomes
+    /// infective [4].
     fn adopt(&mut self, state: State, cause: Cause, moment: &Moment, out: &mut Out<Self>) {
         debug_assert_eq!(
             state.missing_from(&self.state),
@@ -277,6 +297,7 @@ impl Node {
         self.report(cause, out);
     }
 
+    /// Replaces the state and status on disk, and saves the old ones in the undo log.
     fn write(&mut self, state: Rc<State>, status: Status) {
         let retained = UNDO_BUDGET / (state.seen.len() + 1);
         self.undo_log
@@ -285,6 +306,7 @@ impl Node {
         (self.state, self.status) = (state, status);
     }
 
+    /// Tells the checkers about the current state, and records the change in the trace.
     fn report(&self, cause: Cause, out: &mut Out<Self>) {
         let state = Rc::clone(&self.state);
         out.inform(&Change { state, cause });

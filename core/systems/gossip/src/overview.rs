@@ -62,6 +62,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("rule(name = random-call) and residue == 0"),
 ];
 
+/// Returns whether nodes gossip periodically, and not only when the script tells them to.
 fn has_rounds(scenario: &Scenario) -> bool {
     scenario
         .settings

@@ -1,9 +1,10 @@
-//! What this system says of the events and inputs that all systems share.
+//! Adapts the inputs that all systems share to gossip. A restart can lose only as many writes as a
+//! node's undo log holds.
 
 use crate::node::UNDO_BUDGET;
 use quorumscope_engine::declarations::needs::Condition::Within;
 use quorumscope_engine::declarations::wording::{Wording, shared};
 
 pub(crate) const WORDING: &[Wording] = &[shared::inputs(&["restart.lost_writes"]).needs(&[
-    Within(|it| (UNDO_BUDGET / (usize::from(it.servers()) + 1) + 1) as i64),
+    Within(|scenario| (UNDO_BUDGET / (usize::from(scenario.servers()) + 1) + 1) as i64),
 ])];

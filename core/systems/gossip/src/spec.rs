@@ -1,4 +1,5 @@
-//! The specification of gossip: its node role and optional features.
+//! The specification of gossip, which tells the engine how to run it: its one node role, messages,
+//! settings, script actions and properties.
 
 mod actions;
 pub(crate) mod closed_forms;

@@ -1,4 +1,8 @@
-//! The visualization of gossip: the headline, each node's state, and message labels.
+//! Describes how gossip appears on the stage: the headline, each node's state and the labels of
+//! messages.
+//!
+//! A small cluster is drawn as a ring of cards, which show the data type at work. A larger cluster
+//! is drawn as dots, which show the spread of the epidemic.
 
 mod cards;
 pub(crate) mod conclusion;
@@ -28,7 +32,7 @@ pub(super) const STAGING: Staging<Node> = Staging {
     ..Staging::DEFAULT
 };
 
-/// More nodes than this are drawn as dots.
+/// The largest cluster that is drawn as cards. Larger clusters are drawn as dots.
 const MAX_CARDS: usize = 6;
 
 fn state(run: &Run<'_>, node: NodeId) -> Value {
@@ -47,6 +51,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     arrangement
 }
 
+/// Builds the headline, which shows how far the updates have spread. The title names the data type
+/// in a small cluster, and the way of spreading in a large one.
 fn headline(run: &Run<'_>) -> Headline {
     let Some(delivery) = run.world.checker::<Delivery>() else {
         return Headline::default();
@@ -93,19 +99,21 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// Whether an update cannot spread: only failed nodes have it, and none of their calls is under way.
+/// Returns whether an update cannot spread, because only failed nodes have it and none of their
+/// messages is in flight.
 fn is_stalled(run: &Run<'_>, delivery: &Delivery) -> bool {
     let world = run.world;
     let mut is_stalled = delivery.has_stranded_update();
     if is_stalled {
-        world.in_flight(&mut |it| is_stalled &= world.node_status(it.transit.from).up);
+        world.in_flight(&mut |message| is_stalled &= world.node_status(message.transit.from).up);
     }
     is_stalled
 }
 
-/// A message is faint unless its call brings news to one of the two nodes.
+/// Labels a message in flight. The label is faint unless the call brings news to one of the two
+/// nodes.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
-    let [sender, recipient] = [transit.from, transit.to].map(|it| &run.node(it).state);
+    let [sender, recipient] = [transit.from, transit.to].map(|node| &run.node(node).state);
     let brings_news = msg
         .state()
         .is_some_and(|state| recipient.missing_from(state).is_some());

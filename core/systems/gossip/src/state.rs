@@ -1,4 +1,11 @@
-//! The state of a replica: the six data types, with their updates and merges.
+//! The state of a replica, and the update and merge rules of the six data types.
+//!
+//! A `State` has two parts: the payload of its data type, and the sorted list of the updates that
+//! it reflects. The value that a read returns is derived from the payload. The list tells nodes
+//! whether a message brought news, and tells the checkers which replicas ought to agree.
+//!
+//! States are immutable. An update or a merge creates a new state, so nodes, messages and checkers
+//! can share one copy.
 
 use crate::flaw;
 use crate::node::Context;
@@ -11,10 +18,11 @@ use quorumscope_engine::skips;
 use serde_json::Value as Json;
 use std::fmt;
 
-/// Where entries saturate under `sum-merge`, so that their sum remains exact in JSON.
+/// The cap on a counter's entries. Entries keep growing under the bug `sum-merge`, and the cap
+/// keeps their sum exact in JSON.
 const MAX_ENTRY: i64 = 999_999_999_999;
 
-/// Identifies an update: `i.j` is the j-th of node i.
+/// Identifies an update. `i.j` is the j-th update that node i made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct UpdateId {
     pub(crate) node: NodeId,
@@ -22,7 +30,7 @@ pub(crate) struct UpdateId {
 }
 
 impl UpdateId {
-    /// A number that is distinct for each update.
+    /// Returns a number that is unique to this update.
     pub(crate) fn key(self) -> u64 {
         u64::from(self.node.0) << 32 | u64::from(self.serial)
     }
@@ -38,7 +46,8 @@ impl fmt::Display for UpdateId {
 pub(crate) enum Operation {
     Increment(u32),
     Decrement(u32),
-    /// With the counter of its timestamp, if the script gives one.
+    /// Assigns an element to a register. The number is the timestamp's counter, if the script gives
+    /// one.
     Assign(Element, Option<u32>),
     Add(Element),
     Remove(Element),
@@ -47,7 +56,7 @@ pub(crate) enum Operation {
 /// The positive entries of a counter, in the order of their nodes.
 pub(crate) type Entries = Vec<(NodeId, i64)>;
 
-/// The value of a register with its timestamp, `counter` and `node`.
+/// The value of a last-writer-wins register, with its timestamp `(counter, node)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Assignment {
     pub(crate) counter: u32,
@@ -62,20 +71,21 @@ pub(crate) struct Tagged {
     pub(crate) element: Element,
 }
 
+/// The part of a replica's state that is specific to its data type.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Payload {
-    /// Increments and decrements.
+    /// A counter's increments and decrements, each by node.
     Counter(Entries, Entries),
     Register(Option<Assignment>),
     /// The assignments that no other has replaced, in the order of their identifiers.
     MvRegister(Vec<(UpdateId, Element)>),
-    /// In the order of the tags.
+    /// The tags of an observed-remove set, sorted by ID.
     OrSet(Vec<(UpdateId, Tagged)>),
-    /// In the order of application.
+    /// The operations of a naive set, in the order in which this replica applied them.
     NaiveSet(Vec<(UpdateId, Operation)>),
 }
 
-/// All that a replica stores and sends. An update or a merge makes a new state.
+/// Everything that a replica stores and sends. An update or a merge creates a new state.
 #[derive(Debug, PartialEq, Eq)]
 pub struct State {
     /// A hash of `seen`.
@@ -83,7 +93,7 @@ pub struct State {
     pub(crate) value: Value,
     /// The digest of `value`.
     pub(crate) digest: u64,
-    /// The updates that it reflects, sorted [3].
+    /// The IDs of the updates that this state reflects, sorted [3].
     pub(crate) seen: Vec<UpdateId>,
     pub(crate) payload: Payload,
 }
@@ -113,7 +123,7 @@ impl State {
         }
     }
 
-    /// The label of messages and claims about this state.
+    /// Returns the label that messages and claims about this state carry in the trace.
     pub(crate) fn label(&self) -> Label {
         Label {
             digest: self.digest,
@@ -125,7 +135,7 @@ impl State {
         self.seen.binary_search(&id).is_ok()
     }
 
-    /// An update that `other` has seen, and this state has not.
+    /// Returns an update that `other` has seen and this state has not, if there is one.
     pub(crate) fn missing_from(&self, other: &Self) -> Option<UpdateId> {
         if self.fingerprint == other.fingerprint {
             return None;
@@ -133,7 +143,7 @@ impl State {
         other.seen.iter().copied().find(|id| !self.has_seen(*id))
     }
 
-    /// The state after a local update [3].
+    /// Returns the state that results from a local update [3].
     pub(crate) fn updated(&self, id: UpdateId, operation: Operation, context: &Context) -> Self {
         debug_assert!(!self.has_seen(id), "update identifiers are unique");
         let mut payload = self.payload.clone();
@@ -146,7 +156,7 @@ impl State {
             }
             (Payload::Register(held), Operation::Assign(element, counter)) => {
                 let new = Assignment {
-                    counter: counter.unwrap_or(1 + held.map_or(0, |it| it.counter)),
+                    counter: counter.unwrap_or(1 + held.map_or(0, |assignment| assignment.counter)),
                     node: id.node,
                     element,
                 };
@@ -178,7 +188,7 @@ impl State {
         Self::new(union(&self.seen, &[id]), payload)
     }
 
-    /// The merge with a received state, unless that changes nothing [5 to 9].
+    /// Merges a received state with this one [5 to 9]. Returns `None` if the merge changes nothing.
     pub(crate) fn merged(&self, other: &Self, context: &Context) -> Option<Self> {
         if self == other && !context.flawed(flaw::SUM_MERGE) {
             return None;
@@ -221,16 +231,17 @@ impl State {
             }
             _ => return None,
         };
-        Some(Self::new(union(&self.seen, &other.seen), payload)).filter(|it| it != self)
+        Some(Self::new(union(&self.seen, &other.seen), payload)).filter(|merged| merged != self)
     }
 
-    /// Whether a multi-value register has seen an assignment, and holds it no longer [9].
+    /// Returns whether a multi-value register has seen the assignment `id` but no longer holds it
+    /// [9].
     fn has_replaced(&self, id: UpdateId) -> bool {
         matches!(&self.payload, Payload::MvRegister(versions)
-            if self.has_seen(id) && versions.binary_search_by_key(&id, |it| it.0).is_err())
+            if self.has_seen(id) && versions.binary_search_by_key(&id, |version| version.0).is_err())
     }
 
-    /// The state as reports and the inspector show it.
+    /// Returns the state as reports and the inspector show it.
     pub(crate) fn to_json(&self) -> Json {
         let mut json = object!({ "value": self.value.to_json(), "seen": self.seen.len() });
         match &self.payload {
@@ -243,7 +254,9 @@ impl State {
                 }
             }
             Payload::Register(held) => {
-                json["timestamp"] = held.map(|it| vec![it.counter, it.node.0.into()]).into();
+                json["timestamp"] = held
+                    .map(|assignment| vec![assignment.counter, assignment.node.0.into()])
+                    .into();
             }
             Payload::MvRegister(versions) => {
                 json["tags"] = versions.iter().map(|(id, _)| id.to_string()).collect();
@@ -252,7 +265,7 @@ impl State {
                 for (name, has_tombstone) in [("tags", false), ("tombstones", true)] {
                     let chosen = tags
                         .iter()
-                        .filter(|(_, it)| it.has_tombstone == has_tombstone);
+                        .filter(|(_, tagged)| tagged.has_tombstone == has_tombstone);
                     json[name] = chosen.map(|(id, _)| id.to_string()).collect();
                 }
             }
@@ -263,22 +276,23 @@ impl State {
 }
 
 impl Payload {
+    /// Computes the value that a read of this payload returns.
     fn value(&self) -> Value {
         let sum = |entries: &Entries| entries.iter().map(|entry| entry.1).sum::<i64>();
         match self {
             Self::Counter(up, down) => Value::Count(sum(up) - sum(down)),
-            Self::Register(held) => Value::Register(held.map(|it| it.element)),
+            Self::Register(held) => Value::Register(held.map(|assignment| assignment.element)),
             Self::MvRegister(versions) => Value::set(versions.iter().map(|version| version.1)),
             Self::OrSet(tags) => {
-                let present = tags.iter().filter(|(_, it)| !it.has_tombstone);
-                Value::set(present.map(|(_, it)| it.element))
+                let present = tags.iter().filter(|(_, tagged)| !tagged.has_tombstone);
+                Value::set(present.map(|(_, tagged)| tagged.element))
             }
             Self::NaiveSet(applied) => {
                 let mut present = Vec::new();
                 for (_, operation) in applied {
                     match *operation {
                         Operation::Add(element) => present.push(element),
-                        Operation::Remove(element) => present.retain(|it| *it != element),
+                        Operation::Remove(element) => present.retain(|member| *member != element),
                         _ => {}
                     }
                 }
@@ -292,7 +306,8 @@ fn add(entry: i64, amount: i64) -> i64 {
     (entry + amount).min(MAX_ENTRY)
 }
 
-/// The assignment with the higher timestamp [6].
+/// Returns the assignment with the higher timestamp. If the counters are equal, the higher node
+/// wins [6].
 fn later(own: Assignment, received: Assignment, context: &Context) -> Assignment {
     let wins_tie = received.counter == own.counter
         && received.node > own.node
@@ -312,16 +327,17 @@ fn later(own: Assignment, received: Assignment, context: &Context) -> Assignment
     }
 }
 
-/// Gives a tombstone to each tag of an element that this replica has [7].
+/// Removes an element from an observed-remove set, by giving a tombstone to each of its tags that
+/// this replica holds [7].
 fn remove_observed(tags: &mut Vec<(UpdateId, Tagged)>, element: Element, context: &Context) {
-    let is_present = tags.iter().any(|(_, it)| it.element == element);
+    let is_present = tags.iter().any(|(_, tagged)| tagged.element == element);
     if skips!(
         context,
         flaw::NO_TOMBSTONES,
         is_present,
         [element = element.name()]
     ) {
-        tags.retain(|(_, it)| it.element != element);
+        tags.retain(|(_, tagged)| tagged.element != element);
     }
     for (_, tagged) in tags {
         tagged.has_tombstone |= tagged.element == element;
@@ -332,12 +348,18 @@ fn union(left: &[UpdateId], right: &[UpdateId]) -> Vec<UpdateId> {
     merge_sorted(left, right, |id| id, |id, _| id)
 }
 
+/// Merges two sorted lists of key-value pairs, and combines the values of equal keys.
 fn merge_maps<K: Copy + Ord, V: Copy>(
     left: &[(K, V)],
     right: &[(K, V)],
     combine: impl Fn(V, V) -> V,
 ) -> Vec<(K, V)> {
-    merge_sorted(left, right, |it| it.0, |a, b| (a.0, combine(a.1, b.1)))
+    merge_sorted(
+        left,
+        right,
+        |entry| entry.0,
+        |a, b| (a.0, combine(a.1, b.1)),
+    )
 }
 
 /// Merges two lists that are sorted by `key`, and combines items with equal keys.
@@ -350,11 +372,11 @@ fn merge_sorted<T: Copy, K: Ord>(
     let mut merged = Vec::with_capacity(left.len().max(right.len()));
     let mut right = right.iter().copied().peekable();
     for &item in left {
-        while let Some(lower) = right.next_if(|it| key(*it) < key(item)) {
+        while let Some(lower) = right.next_if(|next| key(*next) < key(item)) {
             merged.push(lower);
         }
-        let equal = right.next_if(|it| key(*it) == key(item));
-        merged.push(equal.map_or(item, |it| combine(item, it)));
+        let equal = right.next_if(|next| key(*next) == key(item));
+        merged.push(equal.map_or(item, |matching| combine(item, matching)));
     }
     merged.extend(right);
     merged

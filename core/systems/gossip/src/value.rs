@@ -1,4 +1,8 @@
 //! The value that a replica returns to a read, and its encoding in `Label::digest`.
+//!
+//! The trace has only a 64-bit digest for a value, but captions must name the value. Counts and
+//! single letters are therefore packed into the digest reversibly. Any other value is hashed, and
+//! its name is kept in a global table for display.
 
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::parameter::{self, Args};
@@ -8,9 +12,9 @@ use std::fmt;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 const LETTERS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
-/// Sentences and diagrams show about this many characters of a set.
+/// The approximate number of characters of a set that sentences and diagrams show.
 const MAX_NAME: usize = 60;
-/// The same for a place with little room.
+/// The approximate number of characters of a set that are shown where space is tight.
 const MAX_BRIEF: usize = 10;
 
 /// The content of a register or an element of a set: a whole number or a short text, as written.
@@ -18,9 +22,10 @@ const MAX_BRIEF: usize = 10;
 pub(crate) struct Element(&'static str);
 
 impl Element {
-    /// The value of an `update` action, by default A. A single letter counts as its capital.
+    /// Reads the element of an `update` action, which defaults to A. A single letter is converted
+    /// to upper case.
     pub(crate) fn of(args: &Args) -> Self {
-        let name = WrittenValue::of(args).map_or("A".into(), |it| it.to_string());
+        let name = WrittenValue::of(args).map_or("A".into(), |written| written.to_string());
         let name = if name.len() == 1 {
             name.to_ascii_uppercase()
         } else {
@@ -40,7 +45,7 @@ impl Element {
         Self(LETTERS.get(index..=index).unwrap_or("?"))
     }
 
-    /// Its position in the alphabet, from 0, if it is a letter.
+    /// Returns the element's zero-based position in the alphabet, if it is a single letter.
     fn letter_index(self) -> Option<u64> {
         match self.0.as_bytes() {
             [letter @ b'A'..=b'Z'] => Some((letter - b'A').into()),
@@ -48,7 +53,8 @@ impl Element {
         }
     }
 
-    /// The number that it is. Digits that JSON would change, such as 007, are a text.
+    /// Returns the element as a number, if it is one. Digits that JSON would change, such as 007,
+    /// count as text.
     fn number(self) -> Option<i64> {
         let is_exact =
             |number: &i64| number.to_string() == self.0 && number.unsigned_abs() <= 1 << 53;
@@ -60,22 +66,24 @@ impl Element {
     }
 }
 
+/// The result of reading a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Value {
     Count(i64),
     Register(Option<Element>),
-    /// Distinct elements: texts in the order of their characters, and then ascending numbers.
+    /// Distinct elements: first the texts in character order, then the numbers in ascending order.
     Set(Vec<Element>),
 }
 
-/// The names of hashed values, by digest. They serve only to display a digest.
+/// Locks the table that maps the digests of hashed values to their names. The table is used only
+/// for display.
 fn names() -> MutexGuard<'static, BTreeMap<u64, String>> {
     static NAMES: Mutex<BTreeMap<u64, String>> = Mutex::new(BTreeMap::new());
     NAMES.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Value {
-    /// The set of these elements.
+    /// Builds a set from these elements, sorted and without duplicates.
     pub(crate) fn set(elements: impl Iterator<Item = Element>) -> Self {
         let mut set = Vec::new();
         for element in elements {
@@ -83,12 +91,15 @@ impl Value {
                 set.insert(index, element);
             }
         }
-        set.sort_by_key(|it| it.number());
+        set.sort_by_key(|element| element.number());
         Self::Set(set)
     }
 
-    /// For a count or letters, the two lowest bits give the variant. They are 0 in the hash of any
-    /// other value. A digest of 0 means no value.
+    /// Encodes the value in 64 bits.
+    ///
+    /// For a count or for letters, the two lowest bits give the variant, and the other bits hold
+    /// the content. Any other value is hashed, and its two lowest bits are 0. A digest of 0 means
+    /// no value.
     pub(crate) fn digest(&self) -> u64 {
         match self {
             Self::Count(count) => count.unsigned_abs() << 3 | u64::from(*count < 0) << 2 | 1,
@@ -98,13 +109,14 @@ impl Value {
                 None => self.hashed(2, &[*element]),
             },
             Self::Set(elements) => {
-                let add = |bits: u64, it: &Element| Some(bits | 4 << it.letter_index()?);
+                let add = |bits: u64, element: &Element| Some(bits | 4 << element.letter_index()?);
                 let letters = elements.iter().try_fold(3, add);
                 letters.unwrap_or_else(|| self.hashed(3, elements))
             }
         }
     }
 
+    /// Hashes a value that cannot be packed, and remembers its name for `name_in`.
     fn hashed(&self, variant: u64, elements: &[Element]) -> u64 {
         let bytes = elements
             .iter()
@@ -116,7 +128,7 @@ impl Value {
         digest
     }
 
-    /// The name of the value with this digest.
+    /// Returns the name of the value with this digest, or `None` if the digest is an unknown hash.
     pub(crate) fn name_in(digest: u64) -> Option<String> {
         let content = digest >> 2;
         let value = match digest & 3 {
@@ -124,7 +136,7 @@ impl Value {
             1 => Self::Count(-((content >> 1) as i64)),
             2 => Self::Register((content as usize).checked_sub(1).map(Element::letter)),
             3 => {
-                let indices = (0..LETTERS.len()).filter(|it| content >> it & 1 == 1);
+                let indices = (0..LETTERS.len()).filter(|index| content >> index & 1 == 1);
                 Self::Set(indices.map(Element::letter).collect())
             }
             _ => return names().get(&digest).cloned(),
@@ -140,12 +152,13 @@ impl Value {
         }
     }
 
-    /// Its short form: a long set shows only its first elements.
+    /// Returns a short form of the value, in which a long set shows only its first elements.
     pub(crate) fn brief(&self) -> String {
         self.abridged(MAX_BRIEF)
     }
 
-    /// Its name, in which an ellipsis replaces the elements of a set beyond `width` characters.
+    /// Formats the value. An ellipsis replaces the elements of a set beyond about `width`
+    /// characters.
     fn abridged(&self, width: usize) -> String {
         let elements = match *self {
             Self::Count(count @ ..0) => return format!("−{}", count.unsigned_abs()),

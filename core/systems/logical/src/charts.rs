@@ -1,4 +1,8 @@
-//! The charts of logical clocks: each event's timestamps, and how many pairs are causally ordered.
+//! The chart of logical clocks: a matrix that compares the latest events pair by pair.
+//!
+//! Each cell says whether the row's event happened before the column's event, after it, or
+//! concurrently. The relation is read from the vector clocks, while the headings show Lamport
+//! timestamps. A reader can thus see that different Lamport timestamps do not imply an order.
 
 use super::spec::pairs;
 use quorumscope_engine::declarations::chart::{
@@ -30,10 +34,10 @@ const STATES: &[Key] = &[
     key(text!("concurrent"), Look::Faint),
 ];
 
-/// The size of the matrix, which shows the events with the highest Lamport timestamps.
+/// The most events that the matrix shows. Those with the highest Lamport timestamps are kept.
 const MAX_EVENTS: usize = 40;
 
-/// The events that are shown, node by node.
+/// Returns the events that the matrix shows, grouped by node.
 fn latest(world: &dyn World) -> Vec<(NodeId, LogSlot)> {
     let mut all = Vec::new();
     for node in (0..world.scenario().membership.total()).map(NodeId) {
@@ -46,7 +50,8 @@ fn latest(world: &dyn World) -> Vec<(NodeId, LogSlot)> {
     latest
 }
 
-/// A label suffix for each event: a space and its name, or empty if it is unnamed.
+/// Returns a label suffix for each event: a space and its name, or an empty string if it is
+/// unnamed.
 fn names(world: &dyn World, events: &[(NodeId, LogSlot)]) -> Vec<String> {
     let mut names = Vec::new();
     for own in events.chunk_by(|one, other| one.0 == other.0) {
@@ -61,7 +66,7 @@ fn names(world: &dyn World, events: &[(NodeId, LogSlot)]) -> Vec<String> {
     names
 }
 
-/// A matrix of whether the row's event happened before the column's.
+/// Builds the matrix that shows whether each row's event happened before each column's event.
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let all = latest(world);
@@ -73,6 +78,8 @@ fn plot(world: &dyn World) -> Plot {
         note: cell.value.clone().unwrap_or_default(),
         is_lost: false,
     };
+    // `votes[0]` holds an event's vector clock, which counts the events of each node in its causal
+    // past.
     let in_causal_past =
         |of: &LogSlot, (node, cell): &(NodeId, LogSlot)| of.votes[0].1[node.index()].1 >= cell.slot;
     let rows = all.iter().enumerate().map(|(row, one)| {

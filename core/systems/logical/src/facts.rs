@@ -1,4 +1,4 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violated property into short facts, which the stage shows beside the nodes involved.
 
 use crate::labels::StampedEvent;
 use crate::message::format_vector;
@@ -7,7 +7,8 @@ use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts of a violation: two timestamps that fail to increase, or the causal history
+/// that a vector clock gets wrong.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let (node, claim) = violation.cause()?;
     let event = StampedEvent::in_claim(claim)?;
@@ -17,7 +18,7 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     }
 }
 
-/// The events before a violation, with their nodes, the latest first.
+/// Returns the events before a violation with their nodes, latest first.
 fn earlier<'a>(
     violation: &Violation<'a>,
 ) -> impl Iterator<Item = (NodeId, StampedEvent)> + use<'a> {
@@ -25,14 +26,17 @@ fn earlier<'a>(
     all.filter_map(|(event, claim)| Some((event.node, StampedEvent::in_claim(claim)?)))
 }
 
-/// An event, and its direct predecessor with the highest timestamp.
+/// Explains a violation of the clock condition, by showing `event` beside its direct predecessor
+/// with the highest timestamp.
 fn not_rising(violation: &Violation<'_>, node: NodeId, event: &StampedEvent) -> Option<Facts> {
-    let is_send =
-        |(from, it): &(NodeId, StampedEvent)| event.send == Some((*from, it.number as u32));
-    let previous = earlier(violation).find(|it| it.0 == node);
+    let is_send = |(from, candidate): &(NodeId, StampedEvent)| {
+        event.send == Some((*from, candidate.number as u32))
+    };
+    let previous = earlier(violation).find(|candidate| candidate.0 == node);
     let direct = previous.into_iter().chain(earlier(violation).find(is_send));
-    let (other, before) = direct.max_by_key(|it| it.1.lamport)?;
-    let [first, second] = [before.lamport, event.lamport].map(|it| format!("L = {it}"));
+    let (other, before) = direct.max_by_key(|predecessor| predecessor.1.lamport)?;
+    let [first, second] =
+        [before.lamport, event.lamport].map(|timestamp| format!("L = {timestamp}"));
     let later = fact(node, t!("later event: {value}", value = second)).or(second);
     Some(
         fact(other, t!("earlier event: {value}", value = first))
@@ -41,7 +45,10 @@ fn not_rising(violation: &Violation<'_>, node: NodeId, event: &StampedEvent) -> 
     )
 }
 
-/// An event's causal history, which its vector clock should equal.
+/// Explains a wrong vector clock, by showing the causal history that the clock should equal.
+///
+/// The history is rebuilt by following messages backwards from `event`. It is omitted if some
+/// earlier events are unavailable.
 fn wrong_vector(violation: &Violation<'_>, node: NodeId, event: &StampedEvent) -> Option<Facts> {
     let wrong = fact(node, t!("a different vector clock")).or(t!("other clock"));
     if !violation.has_all_events() {

@@ -1,12 +1,13 @@
-//! How steps and messages are encoded in the labels of the trace.
+//! Packs an event's timestamps into the engine's generic `Claim`, and unpacks them again for
+//! checkers and captions.
 
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 
-/// An event, as traces and checkers see it.
+/// An event with its timestamps, as the trace and the checkers see it.
 pub(crate) struct StampedEvent {
     pub(crate) lamport: u32,
-    /// Its number among the events of its node, from 1.
+    /// The event's position among the events of its node, counted from 1.
     pub(crate) number: u64,
     /// For a receive event: the sender, and the number of its send event.
     pub(crate) send: Option<(NodeId, u32)>,
@@ -14,8 +15,9 @@ pub(crate) struct StampedEvent {
 }
 
 impl StampedEvent {
-    /// Packs it for traces and checkers.
+    /// Packs the event into a claim that its node has reached `stage`.
     pub(crate) fn claim(self, stage: u8) -> Claim {
+        // The sender is stored plus 1, so that a digest of 0 can mean that no message was received.
         let packed =
             |(from, number): (NodeId, u32)| u64::from(from.0 + 1) << 32 | u64::from(number);
         Claim::Reached {
@@ -29,7 +31,7 @@ impl StampedEvent {
         }
     }
 
-    /// The inverse of [`Self::claim`].
+    /// Unpacks an event from a claim. This is the inverse of [`Self::claim`].
     pub(crate) fn in_claim(claim: &Claim) -> Option<Self> {
         let Claim::Reached { label, votes, .. } = *claim else {
             return None;
@@ -44,7 +46,7 @@ impl StampedEvent {
     }
 }
 
-/// A hash by which the checker compares vector clocks.
+/// Hashes a vector clock, so that the checker can compare it with the true causal history.
 pub(crate) fn hash_vector(vector: &[u32]) -> u32 {
     vector
         .iter()

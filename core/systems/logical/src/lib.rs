@@ -34,7 +34,8 @@ pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of the logical clocks system: its `Spec`, plus the presets, charts and wording
+/// that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

@@ -1,4 +1,9 @@
-//! The state machine of a node.
+//! The state machine of a node that keeps a Lamport clock and a vector clock.
+//!
+//! Nodes have no task beyond producing events, either at random or as the script tells them. Each
+//! local, send or receive event increments the Lamport clock and the node's own entry of the
+//! vector. A message carries both timestamps, and the receiver merges them into its clocks before
+//! it counts the receipt.
 
 use crate::labels::{StampedEvent, hash_vector};
 use crate::message::{Msg, Vector, format_vector};
@@ -29,7 +34,7 @@ pub(crate) enum EventType {
 }
 
 impl EventType {
-    /// The stage with which a node reports such an event.
+    /// Returns the stage with which a node reports an event of this kind.
     const fn stage(self) -> u8 {
         match self {
             Self::Local => OWN_EVENT,
@@ -47,12 +52,14 @@ pub struct Process {
     pub(crate) vector: Vector,
     /// This node's events so far, with their timestamps.
     pub(crate) events: Rc<Vec<Event>>,
-    /// The sum of the sizes of this node's events' causal pasts; for display only.
+    /// The number of causally ordered pairs whose later event is at this node. Used only for
+    /// display.
     pub(crate) ordered_pairs: u64,
     /// How many random events remain to be generated.
     events_left: u32,
 }
 
+/// A past event of this node, with the timestamps that it was given.
 #[derive(Clone, Debug)]
 pub(crate) struct Event {
     pub(crate) kind: EventType,
@@ -64,7 +71,7 @@ pub(crate) struct Event {
 /// What caused an event. Used only to look up its display name, never by the algorithm.
 #[derive(Clone, Debug)]
 pub(crate) enum Origin {
-    /// The node generated it.
+    /// The node generated the event itself.
     Node,
     Script(Rc<ScriptedEvent>),
     /// The receipt of a message: its sender, and the 1-based number of its send event.
@@ -174,7 +181,8 @@ impl Process {
         }
     }
 
-    /// A local event, or one send event however many recipients it has [10]. A node sends nothing to itself.
+    /// Records a local event if `to` is empty, and otherwise one send event, however many
+    /// recipients it has [10]. A message addressed only to the node itself becomes a local event.
     fn local_or_send_event(&mut self, to: &[NodeId], origin: Origin, out: &mut Out<Self>) {
         let to = match to {
             [] => None,
@@ -237,6 +245,8 @@ impl Process {
         );
     }
 
+    /// Advances both clocks for a new event, stores the event, and reports it to the trace and the
+    /// checkers.
     fn record_event(&mut self, kind: EventType, origin: Origin, out: &mut Out<Self>) {
         let send = match origin {
             Origin::Message(from, count) => Some((from, count)),
@@ -256,6 +266,7 @@ impl Process {
             self.vector[own] as usize == self.events.len() + 1,
             "a node's own vector entry counts its events"
         );
+        // The vector's entries count this event and every event that happened before it.
         self.ordered_pairs += u64::from(self.vector.iter().sum::<u32>() - 1);
         Rc::make_mut(&mut self.events).push(Event {
             kind,

@@ -12,7 +12,8 @@ use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 use serde_json::json;
 
-/// The traitors are the first nodes, because a script gives the last ones nothing to send.
+/// The Byzantine attacks that the page offers. The traitors are the first nodes, because a script
+/// gives the last ones nothing to send.
 pub(super) const ATTACKS: Attacks = Attacks {
     occasions: &[Occasion {
         behaviours: &["silent", "withhold", "delay"],
@@ -43,12 +44,14 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("lost(reason = partition) and events < before.events"),
 ];
 
-/// A silenced node sends nothing, so there may be no message to add or to lose.
+/// Returns whether the script silences node 0. A silenced node sends nothing, so there may be no
+/// message to add or to lose.
 fn has_silent_node(scenario: &Scenario) -> bool {
     is_scripted(scenario, "silence", 0)
 }
 
-/// Whether node 0 is still to send or receive a message, or the nodes send at random.
+/// Returns whether node 0 has yet to send or receive a scripted message, or the nodes send at
+/// random.
 fn has_message_left(world: &dyn World) -> bool {
     let script = &world.scenario().script;
     let is_left = |action: &FaultInjection| {

@@ -61,5 +61,5 @@ const ROLES: &[Role] = &[Role {
     ..Role::SERVES
 }];
 
-/// The standard terms for the identifiers of timers, kinds of work and facts.
+/// The display names of internal identifiers, here only the timer.
 const LABELS: &[(&str, &str)] = &[("next", text!("next event"))];

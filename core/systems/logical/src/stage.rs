@@ -1,4 +1,8 @@
-//! How logical time appears on the stage: each node's two clocks, above the space-time diagram.
+//! Describes how logical time appears on the stage.
+//!
+//! Each node is a card with its Lamport clock, its vector clock and its last event, above the
+//! space-time diagram. Messages are labelled with the timestamps that they carry, and the headline
+//! counts ordered and concurrent pairs of events.
 
 pub(crate) mod conclusion;
 
@@ -37,7 +41,7 @@ pub(crate) const OPENING: Opening = Opening {
     ],
 };
 
-/// A longer vector does not fit on a message, or on one line of a card.
+/// The most entries of a vector clock that fit on a message, or on one line of a card.
 pub(crate) const SHORT_VECTOR: u16 = 6;
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
@@ -62,11 +66,12 @@ fn headline(run: &Run<'_>) -> Headline {
             HeadlineMetric::new(t!("concurrent pairs"), concurrent.to_string()),
             HeadlineMetric::new(t!("ordered pairs"), ordered.to_string()),
         ],
-        // No node ever waits for another.
+        // No node ever waits for another, so there is no stall to report.
         alert: None,
     }
 }
 
+/// Builds a node's card, with both clocks and the node's last event.
 fn card(run: &Run<'_>, node: NodeId) -> Card {
     let process = run.node(node);
     let mut card = run.card(node);
@@ -101,7 +106,7 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
     card
 }
 
-/// What an event was, with its name if it has one.
+/// Describes an event by its kind, and by its name if it has one.
 fn event(run: &Run<'_>, node: NodeId, stamp: &Event) -> Text {
     let (full, short) = match stamp.kind {
         EventType::Local => (t!("local event"), t!("local")),
@@ -114,6 +119,7 @@ fn event(run: &Run<'_>, node: NodeId, stamp: &Event) -> Text {
     }
 }
 
+/// Labels a message with its timestamps and its scripted name, if any. A long vector is left out.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let lamport = msg.lamport.to_string();
     let scripted = state::scripted(run, transit.from, msg.count);
@@ -139,7 +145,8 @@ fn lamport(process: &Process) -> Text {
     Text::from(format!("Lamport {time}")).or(format!("L {time}"))
 }
 
-/// A process's clocks, filled by the share of the processes whose events it knows of.
+/// Returns a node's clocks as its main value. The fill shows the share of nodes from which it knows
+/// at least one event.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let process = run.node(node);
     let all = run.membership().total();
@@ -149,6 +156,6 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     } else {
         text.short.clone()
     };
-    let known = process.vector.iter().filter(|it| **it > 0).count();
+    let known = process.vector.iter().filter(|count| **count > 0).count();
     MainValue::new(text, Hue::SKY, known as f32 / f32::from(all))
 }

@@ -1,4 +1,5 @@
-//! A node's clocks and events for reports, and the names that the script gives events.
+//! Writes a node's clocks and events as JSON for reports, and looks up the names that the script
+//! gives to events.
 
 use super::{Event, EventType, Origin, Process};
 use quorumscope_engine::base::json::object::object;
@@ -11,6 +12,7 @@ type Run<'a> = Observer<'a, Process>;
 /// Only this many of a node's latest events are listed.
 const MAX_EVENTS: usize = 200;
 
+/// Returns a node's clocks and its latest events as JSON.
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     let process = run.node(node);
     let event = |(index, stamp): (usize, &Event)| {
@@ -38,7 +40,8 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     })
 }
 
-/// The name of an event of a node.
+/// Returns the name that the script gives to an event of `node`. A receive event is named by the
+/// action that sent its message.
 pub(super) fn name(run: &Run<'_>, node: NodeId, stamp: &Event) -> Option<&'static str> {
     match &stamp.origin {
         Origin::Node => None,
@@ -47,7 +50,7 @@ pub(super) fn name(run: &Run<'_>, node: NodeId, stamp: &Event) -> Option<&'stati
     }
 }
 
-/// The script action, if any, that caused the node's event with this 1-based `number`.
+/// Returns the script action, if any, that caused the node's event with this 1-based `number`.
 pub(super) fn scripted<'a>(run: &Run<'a>, node: NodeId, number: u32) -> Option<&'a ScriptedEvent> {
     let stamp = run.node(node).events.get(number.checked_sub(1)? as usize)?;
     match &stamp.origin {

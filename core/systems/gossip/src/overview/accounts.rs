@@ -1,4 +1,8 @@
-//! The account of one update that anti-entropy spreads to all nodes.
+//! The account (a few captioned steps that explain a run) of how anti-entropy spreads one update to
+//! all nodes.
+//!
+//! The steps follow the phases of an epidemic: the update, the first calls, exponential growth, and
+//! the last few nodes.
 
 use crate::rules;
 use crate::spec::delivery::Delivery;
@@ -12,7 +16,8 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
-/// With fewer nodes, an epidemic has no distinct phases.
+/// The smallest cluster that gets this account. With fewer nodes, an epidemic has no distinct
+/// phases.
 const MIN_NODES: u16 = 16;
 
 pub(crate) const ACCOUNTS: &[WrittenAccount] =
@@ -49,6 +54,8 @@ const EPIDEMIC: &[WrittenStep] = &[
     ),
 ];
 
+/// Returns whether the account fits the run: anti-entropy spreads a single update through a large
+/// enough cluster, with no scripted actions.
 fn spreads_one_update(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let settings = Settings::read(&scenario.settings, &scenario.membership);
@@ -58,18 +65,19 @@ fn spreads_one_update(world: &dyn World) -> bool {
         && settings.nodes >= MIN_NODES
 }
 
-/// Whether a node's state changes.
+/// Returns whether the event changes a node's state.
 const fn is_news(event: &Event) -> bool {
     matches!(event.kind, EventKind::Claimed(_))
 }
 
-/// When each node got the update, if it did.
+/// Returns the times at which nodes received the update, leaving out the nodes that never did.
 fn infections(delivery: &Delivery) -> impl Iterator<Item = Time> {
     let infected = delivery.infections.iter().flatten();
     infected.map(|infection| infection.at)
 }
 
-/// Whether so many eighths of the nodes have the update after this event.
+/// Returns whether this event changes a state, and at least `eighths`/8 of the nodes have the
+/// update by then.
 fn has_reached(event: &Event, world: &dyn World, eighths: usize) -> bool {
     is_news(event)
         && world.checker::<Delivery>().is_some_and(|delivery| {
@@ -78,7 +86,7 @@ fn has_reached(event: &Event, world: &dyn World, eighths: usize) -> bool {
         })
 }
 
-/// How the update gets to the last nodes.
+/// Returns the step that explains how the update reaches the last nodes.
 fn last_phase(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sentence = match world.checker::<Delivery>()?.settings.spread {
         Spread::Push => t!(
@@ -89,7 +97,7 @@ fn last_phase(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountS
     Some(AccountStep::new(at, sentence))
 }
 
-/// All nodes have the update, and so the same state.
+/// Returns the closing step, if all nodes have the update and hence the same state.
 fn all_converge(world: &dyn World) -> Option<AccountStep> {
     let delivery = world.checker::<Delivery>()?;
     let mut states = delivery.live_states();

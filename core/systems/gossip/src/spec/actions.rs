@@ -1,4 +1,5 @@
-//! The actions `update` and `gossip`.
+//! The script actions of gossip: `update` applies an operation at one replica, and `gossip` makes a
+//! node call a chosen peer.
 
 use crate::spec::settings::{DataType, Settings};
 use quorumscope_engine::fault::Fault;
@@ -91,7 +92,8 @@ pub(super) const GOSSIP: Fault = UPDATE
         _ => Ok(()),
     });
 
-/// Rejects arguments that the data type has no use for.
+/// Rejects the arguments of an action that do not apply to the scenario's data type, such as an
+/// amount for a set.
 pub(super) fn check(
     args: &Args,
     settings: &Args,

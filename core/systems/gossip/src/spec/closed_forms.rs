@@ -1,4 +1,8 @@
-//! What theory predicts for the spread of one update: for sweeps, and for the curve on the stage.
+//! Theoretical predictions of how one update spreads.
+//!
+//! Sweeps compare their measurements with these closed forms, and the stage draws the predicted
+//! curve beside the measured one. The number of rounds comes from a Markov chain on the number of
+//! infected nodes. The residue and the curve come from approximations for large populations.
 
 use crate::spec::settings::{self, Settings, Spread};
 use libm::{exp, log, log2};
@@ -16,10 +20,12 @@ pub(crate) const ALL: &[ClosedForm] = &[
     ClosedForm::new("traffic", |scenario| Some(-log(residue(scenario)?))).written(|_| "−ln s"),
 ];
 
-/// Solving the Markov chain takes cubic time, so larger populations are extrapolated.
+/// The largest population for which the Markov chain is solved. Solving takes cubic time, so larger
+/// populations are extrapolated.
 const MAX_EXACT: u16 = 256;
 
-/// The settings, if there is one update and no fault, and every call ends within its round.
+/// Returns the settings if the scenario meets the theory's assumptions: one update, no faults, and
+/// calls that end within their round.
 fn regular(scenario: &Scenario) -> Option<Settings> {
     let settings = Settings::read(&scenario.settings, &scenario.membership);
     let round_trip = scenario.latency.upper_bound()?.times(2);
@@ -27,12 +33,15 @@ fn regular(scenario: &Scenario) -> Option<Settings> {
         .then_some(settings)
 }
 
-/// The fraction of a large population that a rumour never reaches.
+/// Returns the fraction of a large population that a rumour never reaches, by iterating s = exp(−(k +
+/// 1)(1 − s)) towards its fixed point.
 fn residue(scenario: &Scenario) -> Option<f64> {
-    let settings = regular(scenario).filter(|it| it.spread == Spread::Rumour)?;
+    let settings = regular(scenario).filter(|settings| settings.spread == Spread::Rumour)?;
     Some((0..50).fold(0.0, |s, _| exp(-f64::from(settings.k + 1) * (1.0 - s))))
 }
 
+/// Returns the expected number of rounds until push or pull gossip reaches every node. Beyond
+/// `MAX_EXACT` nodes, the exact result is extended by the asymptotic formula.
 fn rounds(scenario: &Scenario) -> Option<f64> {
     let Settings { spread, nodes, .. } = regular(scenario)?;
     let growth: fn(f64) -> f64 = match spread {
@@ -44,8 +53,10 @@ fn rounds(scenario: &Scenario) -> Option<f64> {
     Some(mean_rounds(spread, solved.into()) + growth(nodes.into()) - growth(solved.into()))
 }
 
-/// The mean time to absorption of the Markov chain on the number of infected nodes.
+/// Returns the mean number of rounds from one infected node to all. This is the time to absorption
+/// of the Markov chain on the number of infected nodes.
 fn mean_rounds(spread: Spread, nodes: usize) -> f64 {
+    // `remaining[i]` is the expected number of further rounds when `i` nodes are infected.
     let mut remaining = vec![0.0; nodes + 1];
     for infected in (1..nodes).rev() {
         let gains = new_infections(spread, infected, nodes - infected);
@@ -59,7 +70,7 @@ fn mean_rounds(spread: Spread, nodes: usize) -> f64 {
     remaining[1]
 }
 
-/// The distribution of the number of nodes that one round of push or pull infects.
+/// Returns the probability that one round of push or pull infects 0, 1, 2, … more nodes.
 fn new_infections(spread: Spread, infected: usize, susceptible: usize) -> Vec<f64> {
     let is_push = spread == Spread::Push;
     let peers = (infected + susceptible - 1) as f64;
@@ -80,8 +91,8 @@ fn new_infections(spread: Spread, infected: usize, susceptible: usize) -> Vec<f6
     gains
 }
 
-/// The mean-field prediction of how many nodes have an update after each round, from round 0 until
-/// the number stops growing.
+/// Returns the mean-field prediction of how many nodes have an update after each round, from round
+/// 0 until the number stops growing.
 pub(crate) fn predicted_curve(settings: Settings) -> Vec<f32> {
     let n = f64::from(settings.nodes);
     let mut susceptible = n - 1.0;

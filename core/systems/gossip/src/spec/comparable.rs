@@ -1,4 +1,5 @@
-//! How gossip compares with Raft.
+//! Sets gossip beside Raft: translates a gossip scenario into a Raft scenario, and provides the
+//! preset that compares the two under a partition.
 
 use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
@@ -18,8 +19,8 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
 pub(crate) const COUNTERPARTS: &[Counterpart] =
     &[Counterpart::new("raft", raft, &[("update", "write")])];
 
-/// The equivalent Raft scenario: a server and a client for each node, a write for each update, and
-/// a heartbeat for each round.
+/// Builds the equivalent Raft scenario: a server and a client for each node, a write for each
+/// update, and a heartbeat for each round.
 fn raft(scenario: &Scenario) -> Value {
     let nodes = i64::from(scenario.servers());
     let settings = &scenario.settings;

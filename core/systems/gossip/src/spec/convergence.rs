@@ -1,4 +1,8 @@
-//! The checker of `strong-convergence`.
+//! The checker of `strong-convergence`: nodes that have seen the same updates must have the same
+//! value.
+//!
+//! The checker runs whenever a node's state changes. To avoid comparing that node with every other,
+//! it keeps the nodes sorted by a hash of the updates that they have seen.
 
 use crate::node::Change;
 use crate::state::State;
@@ -12,10 +16,11 @@ use std::any::Any;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+/// Tracks the latest state of each node, and reports two nodes that have diverged.
 #[derive(Clone)]
 pub(crate) struct Convergence {
     states: Vec<Option<Rc<State>>>,
-    /// The nodes by the fingerprint of their updates, and then by their value.
+    /// The nodes, sorted by the fingerprint of their updates and then by the digest of their value.
     index: BTreeSet<(u64, u64, NodeId)>,
     /// Whether the property has been violated.
     pub(crate) has_diverged: bool,
@@ -30,10 +35,12 @@ impl Convergence {
         }
     }
 
-    /// A node that has seen the same updates as `state`, with its state, whose value differs.
+    /// Finds a node that has seen the same updates as `state` but has a different value, and
+    /// returns it with its state.
     pub(crate) fn diverged_from(&self, state: &State) -> Option<(NodeId, &State)> {
         let key = |digest| (state.fingerprint, digest, NodeId(0));
         let mut peers = self.index.range(key(0)..key(u64::MAX));
+        // The range is sorted by digest, so if any value differs, the first or the last one does.
         [peers.next(), peers.next_back()]
             .into_iter()
             .flatten()
@@ -70,7 +77,7 @@ impl Checker for Convergence {
         {
             let nodes = [other, context.node];
             let [by, node] = nodes.map(|node| context.membership.name(node));
-            let [some, last] = [theirs, state].map(|it| it.value.to_string());
+            let [some, last] = [theirs, state].map(|state| state.value.to_string());
             self.has_diverged = true;
             let says = t!(
                 "{by} and {node} have seen the same updates, but have the values {some} and {last}",

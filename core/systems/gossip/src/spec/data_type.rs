@@ -8,8 +8,11 @@ use quorumscope_engine::scenario::Scenario;
 
 const SETTING: &str = "data_type";
 
-/// Adapts the rest of a scenario to the field `edited`. Removing a rule selects its data type;
-/// selecting another data type restores the rule.
+/// Adapts the rest of a scenario after the user has changed the field `edited`.
+///
+/// Each removable rule belongs to a data type. Removing a rule therefore selects its data type, and
+/// selecting another data type restores the rule. Scripted updates are converted to the resulting
+/// type.
 pub(crate) fn reconcile(scenario: &mut Scenario, edited: &str) {
     let spec = scenario.spec;
     let settings = &mut scenario.settings;
@@ -35,7 +38,7 @@ pub(crate) fn reconcile(scenario: &mut Scenario, edited: &str) {
     }
 }
 
-/// Turns an update into the closest operation of a data type.
+/// Rewrites the arguments of an `update` action as the closest operation of `data_type`.
 fn convert(update: &mut Args, data_type: Option<&str>) {
     let (grow, shrink, unused) = match data_type {
         Some("pn-counter") => ("increment", "decrement", "value"),

@@ -1,4 +1,11 @@
-//! The checker of `eventual-delivery`. Metrics and the stage read from it how updates have spread.
+//! The checker of `eventual-delivery`: at the end of the run, all live nodes must have seen the
+//! same updates.
+//!
+//! Gossip needs time, so a missing update counts as a violation only after enough rounds have
+//! passed since the last update or fault, or after the rumour has died out.
+//!
+//! The checker also records when and from whom each node received the newest update. The metrics
+//! and the stage read these records.
 
 use crate::node::{Cause, Change};
 use crate::spec::settings::{Settings, Spread};
@@ -16,13 +23,15 @@ use quorumscope_engine::text::template::{Fields, say};
 use std::any::Any;
 use std::rc::Rc;
 
-/// When a node got the newest update, and from whom; the origin got it from itself.
+/// When a node received the newest update, and from whom. The node that made the update counts as
+/// its own source.
 #[derive(Clone, Copy)]
 pub(crate) struct Infection {
     pub(crate) at: Time,
     pub(crate) by: NodeId,
 }
 
+/// Tracks which updates each node has seen.
 #[derive(Clone)]
 pub(crate) struct Delivery {
     pub(crate) settings: Settings,
@@ -30,17 +39,20 @@ pub(crate) struct Delivery {
     /// How many updates have been made.
     pub(crate) updates: usize,
     pub(crate) newest: Option<(UpdateId, Time)>,
-    /// By node, for the newest update.
+    /// How the newest update reached each node, indexed by node. `None` means that the node lacks
+    /// the update.
     pub(crate) infections: Vec<Option<Infection>>,
-    /// When a node last saw an update that it lacked.
+    /// The last time at which any node learnt of a new update.
     last_news: Time,
-    /// The time for delivery, extended if messages take longer than rounds.
+    /// The time allowed for delivery, which is extended if a call can take longer than a round.
     deadline: Deadline,
     has_active_fault: bool,
     is_drained: bool,
-    /// Whether the run ended with an update that no live node has, so that their agreement is vacuous.
+    /// Whether the run ended with an update that no live node has. The agreement of the live nodes
+    /// then proves nothing.
     has_lost_update: bool,
-    /// The updates of nodes that were silent then. Crashed ones would not have made them.
+    /// The updates that nodes made while they were silenced. A crashed node would not have made
+    /// these updates at all.
     unheard: Vec<UpdateId>,
 }
 
@@ -49,7 +61,9 @@ impl Delivery {
         let settings = Settings::read(&scenario.settings, &scenario.membership);
         let period = settings.period.unwrap_or(Span::ZERO);
         let rounds = settings.rounds_to_deliver();
-        let is_slow = scenario.max_delay().is_none_or(|it| it.times(2) > period);
+        let is_slow = scenario
+            .max_delay()
+            .is_none_or(|delay| delay.times(2) > period);
         let initial = Rc::new(State::initial(settings.data_type));
         Self {
             settings,
@@ -70,12 +84,12 @@ impl Delivery {
         }
     }
 
-    /// The round in progress at a time, if there are rounds.
+    /// Returns the round in progress at `time`, or `None` if periodic gossip is off.
     pub(crate) fn round_at(&self, time: Time) -> Option<u64> {
         Some(time.0 / self.settings.period?.0)
     }
 
-    /// How many nodes, live or not, lack an update.
+    /// Counts the nodes, live or not, that lack at least one update.
     pub(crate) fn lacking(&self) -> usize {
         self.states
             .iter()
@@ -83,20 +97,21 @@ impl Delivery {
             .count()
     }
 
-    /// The round in which the last node came to have seen every update.
+    /// Returns the round in which the last node caught up with every update. Returns `None` if some
+    /// node is still behind, or if there are no updates or no rounds.
     pub(crate) fn rounds(&self) -> Option<u64> {
         self.round_at(self.last_news)
             .filter(|_| self.updates > 0 && self.lacking() == 0)
     }
 
-    /// The states of the nodes that are up.
+    /// Returns the states of the nodes that are up.
     pub(crate) fn live_states(&self) -> impl Iterator<Item = &State> {
         let all = (0..self.settings.nodes).map(NodeId);
         let live = all.filter(|node| !self.deadline.down.contains(node));
-        live.map(|it| &*self.states[it.index()])
+        live.map(|node| &*self.states[node.index()])
     }
 
-    /// Whether a crashed or silent node has an update that no live node has.
+    /// Returns whether a crashed or silent node holds an update that no live node has.
     pub(crate) fn has_stranded_update(&self) -> bool {
         // Without this shortcut, a large cluster would compare all pairs in every frame.
         if self
@@ -106,22 +121,31 @@ impl Delivery {
             return false;
         }
         let down = self.deadline.down.iter();
-        let mut held = down.flat_map(|it| &self.states[it.index()].seen);
+        let mut held = down.flat_map(|node| &self.states[node.index()].seen);
         held.any(|id| {
             !self.unheard.contains(id) && !self.live_states().any(|state| state.has_seen(*id))
         })
     }
 
-    /// An update that only some live nodes have seen.
+    /// Returns the evidence of a violation, if some live nodes have seen an update and others have
+    /// not.
     fn undelivered(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
         let all = (0..self.settings.nodes).map(NodeId);
         let live: Vec<NodeId> = all
             .filter(|node| !self.deadline.down.contains(node))
             .collect();
         let state = |node: &NodeId| &*self.states[node.index()];
-        let fullest = live.iter().map(state).max_by_key(|it| it.seen.len())?;
-        let id = live.iter().find_map(|it| state(it).missing_from(fullest))?;
-        let lacking = live.iter().copied().filter(|it| !state(it).has_seen(id));
+        let fullest = live
+            .iter()
+            .map(state)
+            .max_by_key(|state| state.seen.len())?;
+        let id = live
+            .iter()
+            .find_map(|node| state(node).missing_from(fullest))?;
+        let lacking = live
+            .iter()
+            .copied()
+            .filter(|node| !state(node).has_seen(id));
         let named: Vec<NodeId> = lacking.clone().take(1).collect();
         let fields = Fields::new(&context.membership)
             .nodes("who", &named)
@@ -188,7 +212,8 @@ impl Checker for Delivery {
         let Some(period) = self.settings.period.filter(|_| self.deadline.is_over) else {
             return Some(Evaluation::default());
         };
-        // Only infective nodes have a timer.
+        // Only infective nodes have a timer, so an empty event queue means that the rumour has died
+        // out.
         let has_died_out = self.settings.spread == Spread::Rumour && self.is_drained;
         let is_due = context.now.since(context.last_change)
             >= period.times(self.settings.rounds_to_deliver());

@@ -23,6 +23,7 @@ pub(crate) const ALL: &[&Metric] = &[
     .description("The messages that carry a state, divided by the number of nodes."),
 ];
 
+/// Counts the messages sent so far that carried a replica's state.
 pub(crate) fn states_sent(world: &dyn World) -> u64 {
     WITH_STATE
         .iter()

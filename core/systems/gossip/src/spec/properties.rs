@@ -62,6 +62,7 @@ declare!(
         .violation(text!("Wrong value"));
 );
 
+/// Promises a property unless a node has lost state from its disk.
 fn with_intact_disks(faults: &FaultAssumptions) -> Guarantee {
     if faults.lost {
         Guarantee::NotNow(
@@ -72,6 +73,8 @@ fn with_intact_disks(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Promises eventual delivery only for periodic anti-entropy, when no fault persists and most nodes
+/// are up.
 fn delivery_guarantee(faults: &FaultAssumptions) -> Guarantee {
     let settings = Settings::read(&faults.settings, &faults.membership);
     if settings.spread == Spread::Rumour {

@@ -1,5 +1,9 @@
-//! The checkers of `right-count` and `right-value`: they derive a node's value from the updates that
-//! it has seen, and read none of its entries, tags or timestamps.
+//! The checkers of `right-count` and `right-value`, which compare each replica's value with the
+//! specification of its data type.
+//!
+//! Replicas can agree with each other and still be wrong. These checkers therefore work out the
+//! correct value independently, from the updates that a node has seen. They read none of the node's
+//! entries, tags or timestamps.
 
 use crate::node::{Cause, Change};
 use crate::spec::settings::{DataType, Settings};
@@ -21,21 +25,21 @@ pub(crate) type RightCount = Conformance<Counter>;
 /// The checker of `right-value`.
 pub(crate) type RightValue = Conformance<RegisterOrSet>;
 
-/// The value that some data types specify for a set of updates.
+/// Defines the correct value of a family of data types, given a set of updates.
 pub(crate) trait Specification: Clone + 'static {
-    /// The specification before any update.
+    /// Creates the specification with no updates recorded.
     fn new(data_type: DataType) -> Self;
 
-    /// Why it does not apply to a data type, if it does not.
+    /// Returns the reason why this specification does not cover `data_type`, or `None` if it does.
     fn objection(data_type: DataType) -> Option<&'static str>;
 
-    /// Records a new update, whose node has seen `seen`.
+    /// Records a new update. `seen` lists the updates known to the node that made it.
     fn record(&mut self, id: UpdateId, operation: Operation, seen: &[UpdateId]);
 
-    /// The value of a node that has seen these updates.
+    /// Returns the correct value for a node that has seen exactly these updates.
     fn value_after(&self, seen: &[UpdateId]) -> Value;
 
-    /// The sentence for a node whose value is not the right one.
+    /// Returns the sentence that reports a node with `value` instead of `right`.
     fn describe(node: &str, value: &str, right: &str) -> String;
 }
 
@@ -43,9 +47,9 @@ pub(crate) trait Specification: Clone + 'static {
 #[derive(Clone)]
 pub(crate) struct Conformance<S> {
     data_type: DataType,
-    /// `None` if it does not apply to the data type.
+    /// The specification, or `None` if it does not cover the run's data type.
     specification: Option<S>,
-    /// By node, its value and the one that its updates give, if they differ.
+    /// For each node whose value is wrong, its actual value and the correct one.
     pub(crate) errors: Vec<Option<[Value; 2]>>,
 }
 
@@ -104,7 +108,7 @@ impl<S: Specification> Checker for Conformance<S> {
     }
 }
 
-/// A counter is the sum of its updates' amounts.
+/// The specification of counters: the value is the sum of the updates' signed amounts.
 #[derive(Clone)]
 pub(crate) struct Counter(PersistentMap<UpdateId, i64>);
 
@@ -139,18 +143,20 @@ impl Specification for Counter {
     }
 }
 
-/// What an update means, given what its node had seen.
+/// The effect of an update, given the updates that its node had seen at the time.
 #[derive(Clone)]
 struct Update {
-    /// The element that it adds or assigns.
+    /// The element that the update adds or assigns.
     element: Option<Element>,
-    /// The counter of its timestamp in a last-writer-wins register.
+    /// The counter of the update's timestamp, in a last-writer-wins register.
     counter: u32,
-    /// The adds that it removes, or the assignments that it replaces in a multi-value register.
+    /// The adds that the update removes, or the assignments that it replaces in a multi-value
+    /// register.
     cancels: Rc<[UpdateId]>,
 }
 
-/// A register or a set has the elements that no update cancels, or else that of the last write.
+/// The specification of registers and sets. A last-writer-wins register holds the element of the
+/// last write. The other types hold the elements that no update has cancelled.
 #[derive(Clone)]
 pub(crate) struct RegisterOrSet {
     data_type: DataType,
@@ -158,40 +164,46 @@ pub(crate) struct RegisterOrSet {
 }
 
 impl RegisterOrSet {
+    /// Returns the recorded updates whose IDs are in `seen`.
     fn among<'a>(&'a self, seen: &'a [UpdateId]) -> impl Iterator<Item = (UpdateId, &'a Update)> {
         seen.iter()
             .filter_map(|id| Some((*id, self.updates.get(*id)?)))
     }
 
-    /// The assignment with the highest timestamp; of equal ones, the first.
+    /// Returns the assignment in `seen` with the highest timestamp. If timestamps are equal, the
+    /// earliest assignment wins.
     fn last_write<'a>(&'a self, seen: &'a [UpdateId]) -> Option<&'a Update> {
         let all = self.among(seen);
         Some(
-            all.max_by_key(|(id, it)| (it.counter, id.node, Reverse(id.serial)))?
+            all.max_by_key(|(id, update)| (update.counter, id.node, Reverse(id.serial)))?
                 .1,
         )
     }
 
-    /// The adds or assignments among `seen` that none of these updates cancels.
+    /// Returns the adds or assignments in `seen` that no other update in `seen` cancels.
     fn survivors(&self, seen: &[UpdateId]) -> Vec<(UpdateId, Element)> {
         let mut is_cancelled = vec![false; seen.len()];
-        for id in self.among(seen).flat_map(|(_, it)| it.cancels.iter()) {
+        for id in self
+            .among(seen)
+            .flat_map(|(_, update)| update.cancels.iter())
+        {
             if let Ok(index) = seen.binary_search(id) {
                 is_cancelled[index] = true;
             }
         }
-        let kept = seen.iter().zip(is_cancelled).filter(|it| !it.1);
+        let kept = seen.iter().zip(is_cancelled).filter(|flagged| !flagged.1);
         kept.filter_map(|(id, _)| Some((*id, self.updates.get(*id)?.element?)))
             .collect()
     }
 
-    /// The meaning of a new update, whose node has seen `seen`.
+    /// Works out the effect of a new operation at a node that has seen the updates in `seen`.
     fn interpret(&self, operation: Operation, seen: &[UpdateId]) -> Update {
         let mut counter = 0;
         let mut cancelled = Vec::new();
         let element = match operation {
             Operation::Assign(element, given) if self.data_type == DataType::LwwRegister => {
-                counter = given.unwrap_or(1 + self.last_write(seen).map_or(0, |it| it.counter));
+                counter =
+                    given.unwrap_or(1 + self.last_write(seen).map_or(0, |write| write.counter));
                 Some(element)
             }
             Operation::Assign(element, _) => {
@@ -201,7 +213,7 @@ impl RegisterOrSet {
             Operation::Add(element) => Some(element),
             Operation::Remove(element) => {
                 cancelled = self.survivors(seen);
-                cancelled.retain(|it| it.1 == element);
+                cancelled.retain(|survivor| survivor.1 == element);
                 None
             }
             Operation::Increment(_) | Operation::Decrement(_) => None,
@@ -209,7 +221,7 @@ impl RegisterOrSet {
         Update {
             element,
             counter,
-            cancels: cancelled.iter().map(|it| it.0).collect(),
+            cancels: cancelled.iter().map(|survivor| survivor.0).collect(),
         }
     }
 }
@@ -248,7 +260,7 @@ impl Specification for RegisterOrSet {
     fn value_after(&self, seen: &[UpdateId]) -> Value {
         match self.data_type {
             DataType::LwwRegister => {
-                Value::Register(self.last_write(seen).and_then(|it| it.element))
+                Value::Register(self.last_write(seen).and_then(|write| write.element))
             }
             _ => Value::set(self.survivors(seen).into_iter().map(|survivor| survivor.1)),
         }

@@ -12,6 +12,7 @@ use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_NODES: u16 = 1024;
 
+/// How nodes spread updates: by one of three forms of anti-entropy, or by rumour mongering.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Spread {
     Push,
@@ -20,6 +21,7 @@ pub(crate) enum Spread {
     Rumour,
 }
 
+/// The type of the replicated object. All but `NaiveSet` are CRDTs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DataType {
     GCounter,
@@ -35,7 +37,7 @@ impl DataType {
         matches!(self, Self::GCounter | Self::PnCounter)
     }
 
-    /// The names of its operations; the first is the default.
+    /// Returns the names of this type's operations. The first is the default.
     pub(crate) const fn operations(self) -> &'static [&'static str] {
         match self {
             Self::GCounter => &["increment"],
@@ -45,7 +47,7 @@ impl DataType {
         }
     }
 
-    /// The operation that the arguments of an `update` action describe.
+    /// Returns the operation that the arguments of an `update` action describe.
     pub(crate) fn operation(self, args: &Args) -> Operation {
         let amount = args.number("amount").unwrap_or(1) as u32;
         let element = Element::of(args);
@@ -69,8 +71,10 @@ pub struct Settings {
     pub(crate) spread: Spread,
     /// The length of a round; `None` if only the script makes calls.
     pub(crate) period: Option<Span>,
+    /// In rumour mongering, a node whose call brought no news stops with probability 1/k.
     pub(crate) k: u8,
     pub(crate) data_type: DataType,
+    /// The number of nodes that make an update at 0 ms.
     pub(crate) updates: u16,
 }
 
@@ -178,12 +182,13 @@ impl Settings {
         }
     }
 
-    /// The rounds that an update gets to reach all nodes: 20 + 4 log₂ n, rounded up.
+    /// Returns how many rounds an update is given to reach all nodes: 20 + 4 log₂ n, rounded up.
     pub(crate) const fn rounds_to_deliver(self) -> u64 {
         20 + (self.nodes as u64).pow(4).next_power_of_two().ilog2() as u64
     }
 }
 
+/// Rejects a positive round length of less than 1 ms.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     match Settings::read(args, membership).period {
         Some(period) if period < Span::from_ms(1) => Err(ValidationError::new(

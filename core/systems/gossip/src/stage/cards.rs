@@ -1,4 +1,5 @@
-//! A replica's card: its value, and the cells of the state behind it.
+//! Builds a replica's card on the stage. The card shows the replica's value, and below it the
+//! entries, timestamps or tags from which the value is derived.
 
 use super::{MAX_CARDS, Run};
 use crate::spec::right_value::{RightCount, RightValue};
@@ -9,9 +10,12 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
 const MAX_CELLS: usize = 12;
-/// All cells of a row are as wide as the widest, so longer elements are shortened.
+/// The longest element name that a cell shows in full. All cells of a row are as wide as the
+/// widest, so longer names are shortened.
 const MAX_CHARACTERS: usize = 6;
 
+/// Builds the card of node `id`. If a checker has found the node's value wrong, the card also shows
+/// the correct value.
 pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
@@ -19,11 +23,17 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
         card.tag = t(node.status.name()).into();
     }
     let count = node.state.seen.len();
-    let counts = run.world.checker::<RightCount>().map(|it| &it.errors);
-    let values = run.world.checker::<RightValue>().map(|it| &it.errors);
+    let counts = run
+        .world
+        .checker::<RightCount>()
+        .map(|checker| &checker.errors);
+    let values = run
+        .world
+        .checker::<RightValue>()
+        .map(|checker| &checker.errors);
     let error = [counts, values]
         .into_iter()
-        .find_map(|it| it?[id.index()].as_ref());
+        .find_map(|errors| errors?[id.index()].as_ref());
     let note = match error {
         Some([_, right]) => Text::from(t!("should be {sum}", sum = right.to_string()))
             .or(format!("≠ {}", right.brief()))
@@ -40,8 +50,8 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
             vec![vector(run, up, "+"), vector(run, down, "−")]
         }
         Payload::Counter(up, _) => vec![vector(run, up, "")],
-        Payload::Register(held) => vec![row(t!("timestamp"), held.as_slice(), |it| {
-            timestamp(run, it)
+        Payload::Register(held) => vec![row(t!("timestamp"), held.as_slice(), |assignment| {
+            timestamp(run, assignment)
         })],
         Payload::MvRegister(versions) => vec![row(t!("tags"), versions, |(id, element)| {
             let has_tombstone = false;
@@ -62,6 +72,7 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
+/// Builds a row of cells from the last `MAX_CELLS` items, and counts the items left out.
 fn row<T: Copy>(label: &str, items: &[T], cell: impl Fn(T) -> Cell) -> Cells {
     let more = items.len().saturating_sub(MAX_CELLS);
     Cells {
@@ -74,7 +85,8 @@ fn row<T: Copy>(label: &str, items: &[T], cell: impl Fn(T) -> Cell) -> Cells {
     }
 }
 
-/// A cell in the colour of the node that wrote it. Its key makes it light up when it changes.
+/// Builds a cell in the colour of the node that wrote it. The key lets the cell light up when it
+/// changes.
 fn cell(key: u64, writer: NodeId, text: String, description: String) -> Cell {
     Cell {
         key: Some(key),
@@ -87,7 +99,7 @@ fn cell(key: u64, writer: NodeId, text: String, description: String) -> Cell {
     }
 }
 
-/// The entries of a counter; with many nodes, only the positive ones.
+/// Builds the row of a counter's entries. A large cluster shows only the positive entries.
 fn vector(run: &Run<'_>, entries: &Entries, sign: &str) -> Cells {
     let entry = |(node, count): (NodeId, i64)| {
         let value = if count == 0 {
@@ -108,7 +120,7 @@ fn vector(run: &Run<'_>, entries: &Entries, sign: &str) -> Cells {
     };
     let cells = if run.nodes.len() <= MAX_CARDS {
         let mut all: Entries = (0..run.nodes.len() as u16)
-            .map(|it| (NodeId(it), 0))
+            .map(|index| (NodeId(index), 0))
             .collect();
         entries
             .iter()
@@ -136,7 +148,7 @@ fn timestamp(run: &Run<'_>, Assignment { counter, node, .. }: Assignment) -> Cel
     )
 }
 
-/// An element's name in a cell; the cell's description has all of it.
+/// Shortens an element's name to fit a cell. The cell's description still has the full name.
 fn shortened(name: &str) -> String {
     if name.chars().count() > MAX_CHARACTERS {
         name.chars().take(MAX_CHARACTERS - 1).chain(['…']).collect()
@@ -145,6 +157,7 @@ fn shortened(name: &str) -> String {
     }
 }
 
+/// Builds the cell of a tagged element, which is struck out if the tag has a tombstone.
 fn tag(id: UpdateId, tagged: Tagged) -> Cell {
     let value = tagged.element.name();
     let text = format!("{} {id}", shortened(value));
@@ -156,17 +169,18 @@ fn tag(id: UpdateId, tagged: Tagged) -> Cell {
     }
 }
 
+/// Builds the cell of an add or remove that a naive set has applied.
 fn operation(id: UpdateId, operation: Operation) -> Cell {
     let (sign, element, description) = match operation {
-        Operation::Add(it) => (
+        Operation::Add(element) => (
             '+',
-            it,
-            t!("update {id} adds {value}", id, value = it.name()),
+            element,
+            t!("update {id} adds {value}", id, value = element.name()),
         ),
-        Operation::Remove(it) => (
+        Operation::Remove(element) => (
             '−',
-            it,
-            t!("update {id} removes {value}", id, value = it.name()),
+            element,
+            t!("update {id} removes {value}", id, value = element.name()),
         ),
         _ => return Cell::default(),
     };

@@ -1,11 +1,11 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a gossip run for the caption that appears when playback pauses at the outcome.
 
 use super::Run;
 use crate::spec::delivery::Delivery;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// How many live nodes are up to date.
+/// Returns a sentence that says how many live nodes have seen every update.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let delivery = run.world.checker::<Delivery>()?;
     let all = delivery.live_states().count();

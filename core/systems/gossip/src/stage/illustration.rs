@@ -1,4 +1,8 @@
-//! The picture of an epidemic: who has the newest update, its infection tree, and its curve.
+//! Draws the spread of the newest update as an epidemic.
+//!
+//! Each node is a disc, which is filled once the node has the update. A large cluster also gets the
+//! tree of who infected whom, a colour key, and a plot of infected nodes per round beside the
+//! theoretical prediction. Replicas that have diverged are joined by a line.
 
 use super::MAX_CARDS;
 use crate::node::{Node, Status};
@@ -15,12 +19,13 @@ use quorumscope_engine::world::World;
 
 const INFECTED: Hue = Hue::ORANGE;
 const REMOVED: Hue = Hue::SLATE;
-/// With more nodes than this, dots have no room for their values.
+/// The largest cluster in which dots have room to show their values.
 const MAX_CAPTIONS: usize = 24;
 const MAX_CONFLICTS: usize = 3;
-/// A longer epidemic shows only its last rounds.
+/// The most rounds that the plot spans. A longer epidemic shows only its last rounds.
 const MAX_PLOTTED_ROUNDS: u64 = 200;
 
+/// Builds the picture of the current instant, together with its description in words.
 pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illustration {
     let mut picture = Illustration::new(Placement::Field);
     let (Some(nodes), Some(delivery)) = (world.node_states::<Node>(), world.checker::<Delivery>())
@@ -73,15 +78,17 @@ fn disc(node: &Node, delivery: &Delivery) -> Disc {
     disc
 }
 
+/// Returns an edge to each infected node from the node that gave it the newest update.
 fn infection_tree(delivery: &Delivery) -> Shape {
     let all = (0..).map(NodeId).zip(&delivery.infections);
-    let edges = all.filter_map(|(node, it)| Some((it.as_ref()?.by, node)));
+    let edges = all.filter_map(|(node, infection)| Some((infection.as_ref()?.by, node)));
     Shape::Edges(
         edges.filter(|(parent, child)| parent != child).collect(),
         INFECTED,
     )
 }
 
+/// Builds the colour key, with the number of nodes in each status.
 fn key(discs: &[Disc], has_rumours: bool) -> Shape {
     let entry = |fill, name: &str| {
         let count = discs.iter().filter(|disc| disc.fill == fill).count();
@@ -99,7 +106,8 @@ fn key(discs: &[Disc], has_rumours: bool) -> Shape {
     })
 }
 
-/// The infected nodes by round, from the newest update until all have it. `None` without rounds.
+/// Plots the number of infected nodes per round, from the newest update until all nodes have it.
+/// Returns `None` if periodic gossip is off.
 fn plot(world: &dyn World, delivery: &Delivery) -> Option<PredictionPlot> {
     let settings = delivery.settings;
     let current = delivery.round_at(world.now())?;
@@ -111,10 +119,10 @@ fn plot(world: &dyn World, delivery: &Delivery) -> Option<PredictionPlot> {
         .infections
         .iter()
         .flatten()
-        .filter_map(|it| delivery.round_at(it.at));
+        .filter_map(|infection| delivery.round_at(infection.at));
     let origin = delivery
         .newest
-        .map_or(Some(current), |it| delivery.round_at(it.1))?;
+        .map_or(Some(current), |newest| delivery.round_at(newest.1))?;
     let latest = rounds.clone().max().unwrap_or(origin);
     let last = if rounds.clone().count() == delivery.infections.len() {
         latest
@@ -136,6 +144,7 @@ fn plot(world: &dyn World, delivery: &Delivery) -> Option<PredictionPlot> {
     Some(plot)
 }
 
+/// Returns a sentence with the predicted number of infected nodes in the last plotted round.
 fn describe_prediction(plot: &PredictionPlot) -> Option<Text> {
     let elapsed = plot.measured.len() - 1;
     let count = plot
@@ -154,9 +163,12 @@ fn describe_prediction(plot: &PredictionPlot) -> Option<Text> {
     )
 }
 
-/// Joins nodes that have seen the same updates, and have different values.
+/// Joins nodes that have seen the same updates but have different values, up to `MAX_CONFLICTS`
+/// pairs.
 fn draw_conflicts(world: &dyn World, nodes: &[Node], picture: &mut Illustration) {
-    let checker = world.checker::<Convergence>().filter(|it| it.has_diverged);
+    let checker = world
+        .checker::<Convergence>()
+        .filter(|convergence| convergence.has_diverged);
     let pairs = nodes.iter().filter_map(|node| {
         let (other, theirs) = checker?.diverged_from(&node.state)?;
         (theirs.digest < node.state.digest).then_some([other, node.context.id()])

@@ -1,4 +1,4 @@
-//! The worked examples of the data types, their removable rules, and restarts.
+//! Tests the worked examples of the data types, their removable rules, and restarts.
 
 use super::{call, states, varied, witness};
 use quorumscope_engine::model::protocol::NodeId;

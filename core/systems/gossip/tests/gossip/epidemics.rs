@@ -1,4 +1,5 @@
-//! Rounds, rumours, eventual delivery, and the numbers of Demers et al. from sweeps.
+//! Tests rounds, rumours and eventual delivery, and compares sweeps with the numbers of Demers et
+//! al.
 
 use super::{call, states, varied, witness};
 use quorumscope_exploration::sweep::Sweep;
@@ -172,7 +173,7 @@ fn delivery_is_checked_after_its_rounds_and_only_among_live_nodes() {
 fn the_presets_show_typical_runs() {
     let measured = |name, of| metric(&*varied(name, &json!({})), of);
     assert_eq!(
-        ["push", "pull", "thousand"].map(|it| measured(it, "rounds")),
+        ["push", "pull", "thousand"].map(|preset| measured(preset, "rounds")),
         [11.0, 9.0, 8.0]
     );
     assert!((0.18..0.23).contains(&measured("rumour", "residue")));

@@ -1,4 +1,4 @@
-//! Gossip: the presets, the rules, the closed forms and the properties of `docs/systems/gossip.md`.
+//! Tests gossip against `docs/systems/gossip.md`: its presets, rules, closed forms and properties.
 
 mod data_types;
 mod epidemics;
@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_gossip);
 
-/// The finished run of a preset, named without its prefix, with some fields replaced.
+/// Runs a preset to its end, with some fields replaced. `name` omits the prefix `gossip-`.
 fn varied(name: &str, fields: &Value) -> Box<dyn World> {
     run(&read(&with(
         preset(&format!("gossip-{name}")).to_value(),
@@ -25,7 +25,7 @@ fn varied(name: &str, fields: &Value) -> Box<dyn World> {
     )))
 }
 
-/// One field of the state of each node.
+/// Returns the given field of each node's state.
 fn states(world: &dyn World, field: &str) -> Value {
     replicas(world)
         .map(|node| world.visuals().state(node)[field].take())

@@ -18,7 +18,7 @@ const DATA_TYPES: [(&str, &[&str]); 6] = [
     ("naive-set", &["add", "remove"]),
 ];
 
-/// Concurrent updates and faults, all in the first few rounds.
+/// Generates a scenario with concurrent updates and faults, all in the first few rounds.
 fn dense(seed: u64) -> Scenario {
     let mut rng = SimpleRng(seed);
     let n = 2 + rng.below(5);

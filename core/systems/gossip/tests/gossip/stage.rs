@@ -1,4 +1,4 @@
-//! What the picture, the cards and the labels of gossip show.
+//! Tests what the picture, the cards and the labels of gossip show.
 
 use super::varied;
 use quorumscope_engine::drawing::illustration::{Illustration, Panel, PredictionPlot, Shape};
@@ -28,7 +28,7 @@ fn the_dots_the_tree_and_the_curve_agree_with_the_residue() {
     let reached = 100 - (100.0 * metric(world, "residue")).round() as usize;
     let picture = picture(world);
     assert_eq!(
-        Vec::from_iter(picture.discs.iter().filter_map(|it| it.fill)),
+        Vec::from_iter(picture.discs.iter().filter_map(|disc| disc.fill)),
         vec![Hue::SLATE; reached]
     );
     let Shape::Edges(edges, _) = &picture.shapes[0] else {
@@ -87,8 +87,10 @@ fn a_new_update_starts_a_new_curve() {
 fn only_a_call_with_news_is_bold() {
     let world = at("gossip-push", 210);
     let mut bold = Vec::new();
-    world.in_flight(&mut |it| {
-        bold.extend((!world.visuals().label(&it.transit).faint).then_some(it.transit.from));
+    world.in_flight(&mut |message| {
+        bold.extend(
+            (!world.visuals().label(&message.transit).faint).then_some(message.transit.from),
+        );
     });
     assert_eq!((bold, world.in_flight_count()), (vec![NodeId(0)], 64));
     assert_eq!(labels(&*at("gossip-overdraft", 350)), ["reply −6"]);
@@ -135,7 +137,7 @@ fn an_update_stalls_while_only_a_crashed_node_has_it() {
         [50, 150, 3100].map(|ms| stalls(100, ms)),
         [false, true, false]
     );
-    // Its first call has left by then.
+    // A node that crashes at 201 ms has already sent its first call, so the update still spreads.
     assert_eq!([202, 1000].map(|ms| stalls(201, ms)), [false; 2]);
 }
 

@@ -1,4 +1,5 @@
-//! Numbers and texts as values, given timestamps, the multi-value register, and `right-value`.
+//! Tests numbers and texts as values, scripted timestamps, the multi-value register, and
+//! `right-value`.
 
 use super::{call, states, witness};
 use quorumscope_engine::drawing::stage::Row;
@@ -9,7 +10,7 @@ use quorumscope_testkit::channels::{verdict_letters, with};
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 
-/// The finished run of two nodes that do nothing by themselves.
+/// Runs a script to its end, on two nodes that do nothing by themselves.
 fn scripted(data_type: &str, broken: &str, script: &[Value]) -> Box<dyn World> {
     run(&read(
         &json!({ "protocol": "gossip", "nodes": 2, "script": script,
@@ -30,7 +31,7 @@ fn assign_at(ms: u64, node: u64, value: u64, timestamp: u64) -> Value {
     )
 }
 
-/// The symptom of basho/riak_dt, pull request 78.
+/// Reproduces the symptom of basho/riak_dt, pull request 78.
 #[test]
 fn nodes_that_agree_on_a_removed_element_violate_right_value() {
     let script = [
@@ -142,7 +143,7 @@ fn a_set_holds_words_and_numbers_and_sentences_name_them() {
 
 #[test]
 fn a_card_has_short_forms_of_long_values() {
-    let script = ["eggs", "wholemeal bread"].map(|it| update(0, 0, "add", it));
+    let script = ["eggs", "wholemeal bread"].map(|element| update(0, 0, "add", element));
     let card = scripted("or-set", "none", &script)
         .visuals()
         .card(NodeId(0));

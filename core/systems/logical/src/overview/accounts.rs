@@ -1,4 +1,8 @@
-//! The account of how vector clocks order the events of a run without faults.
+//! The account (a few captioned steps that explain a run) of how vector clocks order events when
+//! there are no faults.
+//!
+//! The steps show two concurrent events, a send, its receipt and a chain of messages. The closing
+//! step compares the nodes' final vectors.
 
 use crate::kinds;
 use crate::labels::StampedEvent;
@@ -34,6 +38,7 @@ const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::MESSAGE.name), chain).optional(),
 ];
 
+/// Returns the timestamps that a trace event reports, if it is an event of a node's clocks.
 fn stamp(event: &Event) -> Option<StampedEvent> {
     match &event.kind {
         EventKind::Claimed(claim) => StampedEvent::in_claim(claim),
@@ -45,23 +50,25 @@ fn is_receipt(event: &Event) -> bool {
     stamp(event).is_some_and(|stamp| stamp.send.is_some())
 }
 
+/// Reads the vector clock from an entry of a node's log.
 fn entries(cell: &LogSlot) -> Vec<u32> {
     let (_, vector) = &cell.votes[0];
     Vec::from_iter(vector.iter().map(|(_, count)| *count as u32))
 }
 
-/// The vector clock of a node's event with this number, from 1.
+/// Returns the vector clock of the node's event with this `number`, counted from 1.
 fn vector(world: &dyn World, node: NodeId, number: u64) -> Option<Vec<u32>> {
     let log = world.details(node).log;
     log.iter().find(|cell| cell.slot == number).map(entries)
 }
 
-/// The fields `node` and `vector` of a node's event with this number.
+/// Returns the template fields `node` and `vector` for the node's event with this `number`.
 fn fields(world: &dyn World, node: NodeId, number: u64) -> Option<Fields<'_>> {
     let fields = Fields::new(&world.scenario().membership).node("node", node);
     Some(fields.text("vector", format_vector(&vector(world, node, number)?)))
 }
 
+/// Returns the caption of the run's first event.
 fn first(StepContext { world, event, .. }: StepContext<'_>) -> Option<String> {
     let template = text!(
         "{Node} has an event, and counts it in its vector clock: {vector}, with one entry for each node."
@@ -69,7 +76,8 @@ fn first(StepContext { world, event, .. }: StepContext<'_>) -> Option<String> {
     Some(say(template, &fields(world, event.node, 1)?).text)
 }
 
-/// Claims that the run's second event is at another node, and no receipt.
+/// Returns the step that shows the first two events to be concurrent. Returns `None` if the second
+/// event is at the same node as the first, or is a receipt.
 fn second(
     StepContext {
         world, event, at, ..
@@ -85,6 +93,7 @@ fn second(
     (first.node != event.node && !is_receipt(event)).then_some(step)
 }
 
+/// Returns the step in which a message carries its sender's vector clock.
 fn send(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let EventKind::Sent { label, .. } = event.kind else {
         return None;
@@ -94,6 +103,7 @@ fn send(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep
     Some(AccountStep::about(event, world.scenario(), sentence.text))
 }
 
+/// Returns the step in which a receiver merges a message's vector into its own.
 fn receipt(
     StepContext {
         world, event, at, ..
@@ -111,7 +121,7 @@ fn receipt(
     Some(step)
 }
 
-/// A message, and those that were sent in its causal past.
+/// Returns the step that highlights a message together with the messages sent in its causal past.
 fn chain(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let EventKind::Sent { label, .. } = event.kind else {
         return None;
@@ -126,8 +136,10 @@ fn chain(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountSte
     }))
 }
 
-/// One node's last event, which precedes a second node's and is concurrent with a third's. The
-/// cards show these three vectors at the end.
+/// Returns the closing step, which compares the last events of three nodes.
+///
+/// The first event must precede the second and be concurrent with the third. The cards show these
+/// three vectors at the end of the run.
 fn last_events(world: &dyn World) -> Option<AccountStep> {
     let nodes = (0..world.scenario().membership.total()).map(NodeId);
     let last_of = |node| world.details(node).log.last().map(entries);
@@ -146,7 +158,8 @@ fn last_events(world: &dyn World) -> Option<AccountStep> {
             later = format_vector(later),
             concurrent = format_vector(concurrent)
         );
-        // A last event precedes another node's only by the message that it sends.
+        // A node's last event can precede another node's event only by sending a message, so
+        // highlight that message.
         let sender = nodes.clone().find(|node| last_of(*node).as_ref() == Some(one))?;
         let mut point = AccountStep::new(world.now(), sentence).with_messages(world, &|transit| {
             transit.from == sender && transit.label.sequence == u64::from(one[sender.index()])

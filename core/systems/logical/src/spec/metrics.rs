@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 /// All metrics, in the order in which reports list them.
 pub(crate) const ALL: &[&Metric] = &[&EVENTS, &ORDERED, &CONCURRENT, &MISLED];
 
-/// How many events there are, how many pairs of them are ordered, how many are concurrent, and how many
-/// of those have different Lamport timestamps.
+/// Returns four counts: events, causally ordered pairs, concurrent pairs, and concurrent pairs with
+/// different Lamport timestamps.
 ///
-/// The entries of a vector add up to the event and its causal past, and events with equal Lamport
-/// timestamps are concurrent, so no pair has to be compared.
+/// No pair has to be compared. The entries of a vector add up to the size of the event's causal
+/// past plus one, and events with equal Lamport timestamps are always concurrent.
 pub(crate) fn pairs(world: &dyn World) -> [u64; 4] {
     let mut events = 0_u64;
     let mut ordered = 0;

@@ -1,4 +1,9 @@
-//! The properties of logical clocks: the clock condition and exact causal history.
+//! The properties of logical clocks, the clock condition and exact causal history, and their
+//! checker.
+//!
+//! The checker does not trust the nodes' clocks. It rebuilds the happened-before relation from the
+//! order of events at each node and from the messages, and then compares each reported timestamp
+//! with that relation.
 
 use super::super::{format_vector, hash_vector};
 use crate::labels::StampedEvent;
@@ -37,6 +42,7 @@ declare!(
         .checker(|scenario| Box::new(CausalityChecker::new(scenario.membership.total(), true)));
 );
 
+/// Promises a property only if no node is Byzantine.
 fn honest(assumptions: &FaultAssumptions) -> Guarantee {
     match assumptions.byzantine {
         0 => Guarantee::Promised,
@@ -47,16 +53,18 @@ fn honest(assumptions: &FaultAssumptions) -> Guarantee {
 /// An event as the checker knows it.
 #[derive(Clone, Debug)]
 struct ObservedEvent {
-    /// The Lamport timestamp that its node gave it.
+    /// The Lamport timestamp that the node gave the event.
     lamport: u32,
-    /// Its true causal history; `None` if that includes an unobserved event of a Byzantine node.
+    /// The event's true causal history, as a count of events per node. `None` if the history
+    /// includes an unobserved event of a Byzantine node.
     history: Option<Vec<u32>>,
 }
 
-/// The true causal history of each event, from node order and messages alone.
+/// Checks timestamps against the true causal history of each event, which it derives from node
+/// order and messages alone.
 #[derive(Clone, Debug)]
 struct CausalityChecker {
-    /// Whether vectors are checked; else Lamport timestamps.
+    /// Whether this checker tests vector clocks. Otherwise it tests Lamport timestamps.
     vectors: bool,
     /// The events of each node.
     events: Vec<Vec<ObservedEvent>>,
@@ -73,7 +81,7 @@ impl CausalityChecker {
         }
     }
 
-    /// The send event that a receive event refers to, if it was observed.
+    /// Returns the send event that a receive event refers to, if the checker observed it.
     fn sent(&self, event: &StampedEvent) -> Option<&ObservedEvent> {
         let (from, number) = event.send?;
         self.events
@@ -81,8 +89,8 @@ impl CausalityChecker {
             .get(number.checked_sub(1)? as usize)
     }
 
-    /// For a node's next event: the highest Lamport timestamp among its direct predecessors, and
-    /// its causal history.
+    /// Returns the highest Lamport timestamp among the direct predecessors of a node's next event,
+    /// and that event's causal history.
     fn next(&self, node: usize, event: &StampedEvent) -> (u32, Option<Vec<u32>>) {
         let sent = self.sent(event);
         let observed = event.send.is_none() || sent.is_some();

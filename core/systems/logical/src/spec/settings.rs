@@ -12,7 +12,7 @@ use quorumscope_engine::primitives::membership::Membership;
 pub struct Settings {
     /// The number of random events that each node generates.
     pub events: u32,
-    /// The mean time between them.
+    /// The mean time between a node's random events.
     pub gap: Span,
 }
 
@@ -35,7 +35,7 @@ declare!(
     pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
 );
 
-/// The settings of a scenario, whose defaults are filled in.
+/// Reads the settings from a scenario's arguments, in which the defaults are already filled in.
 pub(crate) fn read(args: &Args) -> Settings {
     Settings {
         events: args.number(EVENTS.name).unwrap_or(0).unsigned_abs() as u32,
@@ -43,7 +43,7 @@ pub(crate) fn read(args: &Args) -> Settings {
     }
 }
 
-/// Every combination of settings is valid.
+/// Accepts the settings, because every combination is valid.
 pub(super) const fn check(_: &Args, _: &Membership) -> Result<(), ValidationError> {
     Ok(())
 }

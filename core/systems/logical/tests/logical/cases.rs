@@ -1,4 +1,4 @@
-//! Exam diagrams with known timestamps, named events, multicast, arrival times and verdicts.
+//! Tests exam diagrams with known timestamps, named events, multicast, arrival times and verdicts.
 
 use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::model::protocol::NodeId;
@@ -12,7 +12,7 @@ use quorumscope_testkit::read;
 use quorumscope_testkit::scripted_events::{document, eleven_events, events, scripted};
 use serde_json::{Value, json};
 
-/// Name and timestamps of each event, node by node.
+/// Lists the name and timestamps of each event, node by node.
 pub(super) fn named(world: &dyn World) -> String {
     let words = |event: &Value| {
         let name = event["name"].as_str().unwrap_or("?");
@@ -22,7 +22,7 @@ pub(super) fn named(world: &dyn World) -> String {
     all.join("; ")
 }
 
-/// Recipient and time of each delivery.
+/// Returns the recipient and time of each delivery.
 fn arrivals(world: &dyn World) -> Vec<(u16, f64)> {
     let events = world.event_log().events.iter();
     let delivered = events.filter(|event| matches!(event.kind, EventKind::Delivered(_)));

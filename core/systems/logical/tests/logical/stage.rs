@@ -1,4 +1,4 @@
-//! The cards of logical time show each node's clocks, and the figures count pairs of events.
+//! Tests that the cards show each node's clocks, and that the headline counts pairs of events.
 
 use quorumscope_engine::analysis::logical_time::LogicalTime;
 use quorumscope_engine::base::time::Time;
@@ -20,7 +20,7 @@ fn at(scenario: &Scenario, ms: u64) -> Box<dyn World> {
     world
 }
 
-/// The Lamport timestamp and the vector on a card.
+/// Returns the Lamport timestamp and the vector on a node's card.
 fn clocks(world: &dyn World, node: NodeId) -> (String, Vec<u32>) {
     let card = world.visuals().card(node);
     let Row::Cells(vector) = &card.rows[0] else {
