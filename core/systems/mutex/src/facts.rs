@@ -1,4 +1,4 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violated property into short facts, which the stage shows beside the nodes involved.
 
 use crate::spec::properties;
 use quorumscope_engine::base::time::Time;
@@ -6,13 +6,15 @@ use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::drawing::stage::duration;
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts of a violation, such as two nodes that were in the critical section together.
+/// Returns `None` if the violation lacks the details.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let first = violation.node(0)?;
     let last = violation.last_node()?;
     Some(match violation.property {
         properties::name::MUTUAL_EXCLUSION => {
-            // The facts stay on the stage after both have left, so each names its instant.
+            // The facts stay on the stage after both nodes have left the critical section, so each
+            // fact gives the time.
             let time = duration(violation.witness.at.since(Time::ZERO));
             let inside = fact(first, t!("still inside at {time}", time));
             let entered = fact(last, t!("entered at {time}", time));

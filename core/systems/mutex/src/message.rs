@@ -14,7 +14,7 @@ pub(crate) struct Request {
 }
 
 impl Request {
-    /// Its timestamp and its node, as in `(8, N0)`.
+    /// Formats the request as its timestamp and node, as in `(8, N0)`.
     pub(crate) fn name(self, membership: &Membership) -> String {
         format!("({}, {})", self.timestamp, membership.short(self.node))
     }
@@ -27,12 +27,14 @@ pub struct Msg {
     pub(crate) body: Body,
 }
 
+/// The content of a message. Each algorithm uses only some variants, which the `kinds` module
+/// describes.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Body {
     Request,
-    /// Has a fencing token if it grants a lease.
+    /// Grants the lock, a vote or a lease. Only a lease has a fencing token.
     Grant(Option<u32>),
-    /// Repeats the fencing token of the grant.
+    /// Gives back what was granted, and repeats the grant's fencing token, if any.
     Release(Option<u32>),
     Token {
         hop: u64,
@@ -42,7 +44,7 @@ pub(crate) enum Body {
     Failed,
     Inquire,
     Relinquish,
-    /// Has the fencing token of the writer's lease.
+    /// Writes to the storage, with the fencing token of the writer's lease.
     Write(u32),
 }
 
@@ -56,7 +58,7 @@ impl Body {
     }
 }
 
-/// A `Label` with a timestamp or a fencing token, which sentences show as `{round}`.
+/// Builds a `Label` that holds a timestamp or a fencing token, which sentences show as `{round}`.
 pub(crate) const fn label(number: u32) -> Label {
     Label {
         view: number,
@@ -65,7 +67,7 @@ pub(crate) const fn label(number: u32) -> Label {
     }
 }
 
-/// The timestamp or fencing token in a [`label`].
+/// Returns the timestamp or fencing token in a [`label`].
 pub(crate) const fn number_in(label: Label) -> u32 {
     label.view
 }

@@ -1,4 +1,12 @@
-//! What all algorithms share: the Lamport clock, and a node's cycle of request, entry and exit.
+//! The state machine of a node, and the parts that all six algorithms share.
+//!
+//! A node cycles through three states: it requests the critical section, enters once it has
+//! permission, and exits after a hold time. It also keeps a Lamport clock, which stamps every
+//! message.
+//!
+//! The algorithms differ only in how permission is obtained and returned. `request`, `receive` and
+//! `exit` therefore dispatch to a submodule for the configured algorithm. All algorithms use the
+//! same `Node` struct, and each leaves some of its fields unused.
 
 mod lamport;
 mod maekawa;
@@ -36,6 +44,7 @@ pub enum Timer {
     Lease,
 }
 
+/// Whether a node is outside the critical section, waiting for it, or inside it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Status {
     Released,
@@ -53,39 +62,43 @@ impl Status {
     }
 }
 
-/// A node's bit in a set of at most 64 nodes.
+/// Returns the node's bit in a bit set of at most 64 nodes.
 const fn bit(node: NodeId) -> u64 {
     1 << node.0
 }
 
-/// A node of any of the algorithms.
+/// A node that runs any of the six algorithms, as a requester, the lock server or the storage.
 #[derive(Clone, Debug)]
 pub struct Node {
     pub(crate) context: NodeContext<Rc<Settings>>,
     pub(crate) clock: u32,
     pub(crate) status: Status,
-    /// The timestamp of its latest request.
+    /// The timestamp of this node's latest request.
     pub(crate) timestamp: u32,
-    /// How long that request stays in the critical section.
+    /// How long the node stays in the critical section once its latest request succeeds.
     stay: Span,
-    /// The nodes that have answered that request with a reply, a vote or a later message.
+    /// A bit set of the nodes that have answered the latest request with a reply, a vote or a later
+    /// message.
     pub(crate) permissions: u64,
-    /// The requests that wait at a server or voter, are queued [4], or are deferred [5].
+    /// The pending requests that this node knows of: those waiting at a server or voter, Lamport's
+    /// queue [4], or Ricart-Agrawala's deferred requests [5].
     pub(crate) queue: VecDeque<Request>,
-    /// The request that has this server's lock or this voter's vote.
+    /// The request that holds this server's lock or this voter's vote.
     pub(crate) granted: Option<Request>,
-    /// The latest fencing token that it has issued, been granted, or accepted.
+    /// The latest fencing token that this node has issued (server), been granted (requester) or
+    /// accepted (storage).
     pub(crate) fencing_token: Option<u32>,
     /// The token of the lease that the server has granted to itself.
     own_token: Option<u32>,
-    /// When the server's lease expires, by its monotonic clock.
+    /// The time at which the current lease expires, on the server's monotonic clock.
     expiry: i64,
     pub(crate) ring: token_ring::Ring,
     voting: maekawa::Voting,
     pub(crate) writes: storage::Writes,
+    /// The number of automatic requests still to be made.
     automatic_requests: u32,
     entries: u64,
-    /// What the disk kept, between a restart and the step that follows it.
+    /// What the disk kept in a restart. Set only between the restart and the node's next step.
     recovered: Option<DiskState>,
 }
 
@@ -208,7 +221,7 @@ impl Node {
             .role(self.context.id(), self.context.membership.total())
     }
 
-    /// Its latest request.
+    /// Returns this node's latest request.
     pub(crate) const fn own(&self) -> Request {
         Request {
             timestamp: self.timestamp,
@@ -216,7 +229,7 @@ impl Node {
         }
     }
 
-    /// How many permissions an entry needs [4, 5, 6].
+    /// Returns how many permissions the node needs before it may enter [4, 5, 6].
     pub(crate) fn permissions_needed(&self) -> u32 {
         match self.algorithm() {
             Algorithm::Maekawa => self.other_voters().len() as u32 + 1,
@@ -228,6 +241,7 @@ impl Node {
         self.permissions.count_ones() == self.permissions_needed()
     }
 
+    /// Wraps `body` in a message that carries the current Lamport clock.
     const fn stamp(&self, body: Body) -> Msg {
         Msg {
             clock: self.clock,
@@ -235,13 +249,16 @@ impl Node {
         }
     }
 
-    /// Queues a request by precedence, and returns its position; `None` for a duplicate.
+    /// Inserts a request into the queue in order of precedence, and returns its position. Returns
+    /// `None` for a duplicate.
     fn enqueue(&mut self, request: Request) -> Option<usize> {
         let position = self.queue.binary_search(&request).err()?;
         self.queue.insert(position, request);
         Some(position)
     }
 
+    /// Starts the node, at the beginning of the run or after a restart. A node that crashed inside
+    /// the critical section exits at once.
     fn start(&mut self, moment: &Moment, out: &mut Out<Self>) {
         match self.recovered.take() {
             Some(DiskState::Nothing) => out.claim(reached(FORGOT, label(0))),
@@ -257,6 +274,8 @@ impl Node {
         self.use_token(out);
     }
 
+    /// Sets the timer for the next automatic request, if this node is an idle requester with
+    /// requests left.
     fn schedule_request(&self, moment: &Moment, out: &mut Out<Self>) {
         if self.automatic_requests > 0
             && self.status == Status::Released
@@ -267,6 +286,8 @@ impl Node {
         }
     }
 
+    /// Requests the critical section for the duration `stay`. The request's timestamp is at least
+    /// `least_timestamp`.
     fn request(&mut self, stay: Span, least_timestamp: u32, moment: &Moment, out: &mut Out<Self>) {
         debug_assert!(
             self.status == Status::Released,
@@ -286,6 +307,7 @@ impl Node {
         }
     }
 
+    /// Advances the Lamport clock, and passes the message to the algorithm.
     fn receive(&mut self, from: NodeId, msg: Msg, moment: &Moment, out: &mut Out<Self>) {
         self.clock = self.clock.max(msg.clock).saturating_add(1);
         let stamp = Request {
@@ -311,6 +333,7 @@ impl Node {
         out.set_timer(Timer::Exit, self.stay);
     }
 
+    /// Leaves the critical section, and lets the algorithm pass the permission on.
     fn exit(&mut self, moment: &Moment, out: &mut Out<Self>) {
         debug_assert!(self.status == Status::Held, "only a holder exits");
         (self.status, self.permissions) = (Status::Released, 0);

@@ -1,4 +1,5 @@
-//! The named rules of the algorithms, as traces and narration cite them, and why nodes request.
+//! The named rules of the algorithms, which traces and narration cite, and the publications that
+//! they come from.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::{Number, View};

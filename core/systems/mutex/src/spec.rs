@@ -1,4 +1,5 @@
-//! The specification of mutual exclusion: its node role and optional features.
+//! The specification of mutual exclusion, which tells the engine how to run it: its one node role,
+//! messages, settings, script action and properties.
 
 pub(crate) mod action;
 mod guarantees;
@@ -72,7 +73,8 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("mutex")
         _ => None,
     });
 
-/// Scripts can use these names, so they are not translated.
+/// Names the server and the storage, and leaves the other names empty. Scripts can use these names,
+/// so they are not translated.
 fn node_names(args: &Args, nodes: u16, _seed: u64) -> Vec<String> {
     let name = |node| match Algorithm::of(args).role(NodeId(node), nodes) {
         settings::Role::Requester => "",

@@ -1,4 +1,8 @@
-//! Mutual exclusion on the stage and in reports: the headline, message labels and node states.
+//! Describes how mutual exclusion appears on the stage and in reports: the headline, message labels
+//! and node states.
+//!
+//! The submodules build the nodes' cards, the picture of the critical section, and the alert for
+//! nodes that wait for ever.
 
 mod cards;
 pub(crate) mod conclusion;
@@ -53,17 +57,19 @@ fn algorithm(run: &Run<'_>) -> Algorithm {
     run.node(NodeId(0)).algorithm()
 }
 
+/// Returns a node's state as JSON for reports: its status, entry times and queue, and the storage's
+/// writes.
 fn state(run: &Run<'_>, id: NodeId) -> Value {
     let node = run.node(id);
     let entries = record(run.world)
         .into_iter()
-        .flat_map(|it| it.entries.iter());
+        .flat_map(|record| record.entries.iter());
     let entered: Vec<Value> = entries
         .filter(|(by, _)| *by == id)
         .map(|(_, at)| ms(at.since(Time::ZERO)))
         .collect();
-    let queue: Vec<NodeId> = node.queue.iter().map(|it| it.node).collect();
-    let mut state = object!({ "status": node.status.name(), "entered_ms": entered, "queue": queue, "granted_to": node.granted.map(|it| it.node) });
+    let queue: Vec<NodeId> = node.queue.iter().map(|request| request.node).collect();
+    let mut state = object!({ "status": node.status.name(), "entered_ms": entered, "queue": queue, "granted_to": node.granted.map(|request| request.node) });
     if node.role() == Role::Storage {
         for (field, is_accepted) in [("accepted", true), ("rejected", false)] {
             let writes = node
@@ -89,11 +95,14 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     }
 }
 
+/// Builds the headline: the most nodes inside at once, the messages per entry and the number of
+/// entries.
 fn headline(run: &Run<'_>) -> Headline {
     let (entries, most) =
         record(run.world).map_or((0, 0), |record| (record.entries.len(), record.most_inside));
-    let cost = messages_per_entry(run.world).map_or("–".into(), |it| Unit::Count.shown(it));
-    // Until the end, it includes the messages of requests that are still waiting.
+    let cost =
+        messages_per_entry(run.world).map_or("–".into(), |messages| Unit::Count.shown(messages));
+    // Until the run ends, the cost includes the messages of requests that are still waiting.
     let cost_label = if run.world.ended() {
         t!("messages per entry")
     } else {
@@ -114,13 +123,14 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
+/// Labels a message with its kind, and with its timestamp or fencing token where that matters.
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     let kind = t(KINDS[msg.kind()].title);
     let number = match msg.body {
         Body::Request | Body::Ack if algorithm(run).uses_timestamps() => Some(msg.clock),
         body => body.fencing_token(),
     };
-    MessageLabel::new(number.map_or(kind.into(), |it| {
-        Text::from(format!("{kind}({it})")).or(it.to_string())
+    MessageLabel::new(number.map_or(kind.into(), |number| {
+        Text::from(format!("{kind}({number})")).or(number.to_string())
     }))
 }

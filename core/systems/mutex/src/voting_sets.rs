@@ -1,4 +1,7 @@
-//! The voting sets of Maekawa's algorithm: a grid, or the lists in the setting `voting_sets`.
+//! The voting sets of Maekawa's algorithm.
+//!
+//! Mutual exclusion requires any two sets to share a node. By default the nodes form a grid, and a
+//! node's set is its row and its column. The setting `voting_sets` can list other sets instead.
 
 use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::protocol::NodeId;
@@ -8,12 +11,12 @@ use std::rc::Rc;
 
 pub(crate) const SETTING: &str = "voting_sets";
 
-/// The width of the default grid: ⌈√n⌉.
+/// Returns the width of the default grid: ⌈√n⌉.
 pub(crate) const fn columns(nodes: u16) -> u16 {
     nodes.saturating_sub(1).isqrt() + 1
 }
 
-/// The row and the column of a node in the default grid.
+/// Returns the nodes in the row and in the column of `node` in the default grid.
 pub(crate) fn lines(node: NodeId, nodes: u16) -> [Vec<NodeId>; 2] {
     let width = columns(nodes);
     let first = node.0 - node.0 % width;
@@ -24,16 +27,18 @@ pub(crate) fn lines(node: NodeId, nodes: u16) -> [Vec<NodeId>; 2] {
     ]
 }
 
-/// A node's voting set without itself, in ascending order.
+/// Returns the other members of a node's voting set, in ascending order.
 pub(crate) fn others(args: &Args, node: NodeId, nodes: u16) -> Rc<[NodeId]> {
     let listed = args.groups(SETTING).get(node.index()).cloned();
     let set = listed.unwrap_or_else(|| lines(node, nodes).concat());
     (0..nodes)
         .map(NodeId)
-        .filter(|it| *it != node && set.contains(it))
+        .filter(|voter| *voter != node && set.contains(voter))
         .collect()
 }
 
+/// Checks the sets that the user has listed. Each node needs a set that includes the node itself,
+/// and any two sets must intersect.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let refuse = |message: String| Err(ValidationError::new(SETTING, message));
     let sets = args.groups(SETTING);
@@ -48,9 +53,9 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     }
     for (owner, set) in owned() {
         if let Some((other, _)) =
-            owned().find(|(_, other)| !other.iter().any(|it| set.contains(it)))
+            owned().find(|(_, other)| !other.iter().any(|voter| set.contains(voter)))
         {
-            let [some, last] = [owner, other].map(|it| membership.name(it));
+            let [some, last] = [owner, other].map(|node| membership.name(node));
             return refuse(t!(
                 "must all intersect, but the sets of {some} and {last} share no node",
                 some,

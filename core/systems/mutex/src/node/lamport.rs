@@ -1,4 +1,8 @@
-//! Lamport's algorithm: every node keeps a copy of the request queue [4].
+//! Lamport's algorithm, in which every node keeps a copy of the request queue [4].
+//!
+//! A node multicasts each request and release, and the others acknowledge the request. The node
+//! enters when its request is first in its own queue and it has a later message from every other
+//! node. Over FIFO channels, those messages prove that no earlier request is still on its way.
 
 use super::{Node, Status, bit};
 use crate::flaw;
@@ -22,6 +26,8 @@ impl Node {
         out.multicast(self.stamp(Body::Release(None)));
     }
 
+    /// Handles a message, whose sender and timestamp are in `from`. Any message later than this
+    /// node's request counts as its sender's permission.
     pub(super) fn receive_lamport(&mut self, from: Request, body: Body, out: &mut Out<Self>) {
         match body {
             Body::Request => {
@@ -42,9 +48,10 @@ impl Node {
     /// Removes a node's requests up to the timestamp of its release.
     fn dequeue(&mut self, release: Request) {
         self.queue
-            .retain(|it| it.node != release.node || *it > release);
+            .retain(|queued| queued.node != release.node || *queued > release);
     }
 
+    /// Enters if this node's request heads the queue and every other node has sent a later message.
     fn enter_if_first(&mut self, out: &mut Out<Self>) {
         if self.queue.front() == Some(&self.own())
             && (self.has_all_permissions()

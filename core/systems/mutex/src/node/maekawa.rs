@@ -1,5 +1,12 @@
-//! Maekawa's algorithm: a node needs every vote of its voting set, and returns votes to avoid a
-//! deadlock [6, 7, 8].
+//! Maekawa's algorithm, in which a node needs every vote of its voting set [6, 7, 8].
+//!
+//! Any two voting sets share a node, and each node votes for one request at a time, so two requests
+//! cannot both succeed. Every node plays two roles, requester and voter.
+//!
+//! Requesters that each hold some of the votes could deadlock. To prevent this, a voter sends
+//! `inquire` to its grantee when an earlier request arrives, and `failed` to a request that must
+//! wait behind an earlier one. A requester that has received `failed` returns the inquired votes
+//! with `relinquish`.
 
 use super::{Node, Status, bit};
 use crate::message::{Body, Request, label};
@@ -9,27 +16,28 @@ use quorumscope_engine::skips;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+/// The state that a node needs to resolve deadlocks.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Voting {
-    /// As a requester: whether its request has had a `failed`.
+    /// As a requester: whether any voter has answered the current request with `failed`.
     has_failed: bool,
-    /// As a requester: the voters whose inquiries it has not answered.
+    /// As a requester: the voters whose inquiries are still unanswered.
     inquirers: Vec<NodeId>,
-    /// As a voter: whether it has inquired about its current grant.
+    /// As a voter: whether the node has sent `inquire` for its current grant.
     has_inquired: bool,
-    /// As a voter: the one queued request that has had no `failed`.
+    /// As a voter: the only queued request that has not been sent `failed`.
     challenger: Option<Request>,
-    /// What its two roles have told each other in this step.
+    /// Messages between the node's own two roles, which are handled within the current step.
     local: VecDeque<Body>,
 }
 
 impl Node {
-    /// Its voting set without itself.
+    /// Returns the other members of this node's voting set.
     pub(crate) fn other_voters(&self) -> &Rc<[NodeId]> {
         &self.context.settings.other_voters[self.context.id().index()]
     }
 
-    /// Sends a request or a release to its voting set.
+    /// Sends a request or a release to the whole voting set, including this node.
     pub(super) fn tell_voters(&mut self, body: Body, out: &mut Out<Self>) {
         self.voting.has_failed = false;
         self.voting.inquirers.clear();
@@ -39,6 +47,7 @@ impl Node {
         self.receive_maekawa(self.own(), body, out);
     }
 
+    /// Handles a message, and then any messages that this causes between the node's own two roles.
     pub(super) fn receive_maekawa(&mut self, from: Request, body: Body, out: &mut Out<Self>) {
         self.handle(from, body, out);
         while let Some(body) = self.voting.local.pop_front() {
@@ -50,7 +59,8 @@ impl Node {
         );
     }
 
-    /// A node's own vote needs no messages [6].
+    /// Sends a message, or queues it locally if it is for this node, whose own vote needs no
+    /// network messages [6].
     fn tell(&mut self, to: NodeId, body: Body, out: &mut Out<Self>) {
         if to == self.context.id() {
             self.voting.local.push_back(body)
@@ -59,8 +69,13 @@ impl Node {
         }
     }
 
+    /// Handles one message. Requests, releases and returned votes go to the voter. The rest go to
+    /// the requester, and matter only while it waits.
     fn handle(&mut self, from: Request, body: Body, out: &mut Out<Self>) {
-        match (body, self.granted.filter(|it| it.node == from.node)) {
+        match (
+            body,
+            self.granted.filter(|granted| granted.node == from.node),
+        ) {
             (Body::Request, _) => self.consider(from, out),
             (Body::Release(_), Some(_)) => self.grant_vote(out),
             (Body::Relinquish, Some(returned)) => {
@@ -86,7 +101,8 @@ impl Node {
         }
     }
 
-    /// Grants a new request or queues it [6, 7].
+    /// Handles a new request as a voter. Grants the vote if it is free, and otherwise queues the
+    /// request and sends `failed` or `inquire` [6, 7].
     fn consider(&mut self, request: Request, out: &mut Out<Self>) {
         let Some(position) = self.enqueue(request) else {
             return;
@@ -105,6 +121,8 @@ impl Node {
         if position > 0 || granted <= request {
             return self.tell(request.node, Body::Failed, out);
         }
+        // The new request precedes all others here, so ask for the vote back, but only once per
+        // grant.
         if !std::mem::replace(&mut self.voting.has_inquired, true) {
             self.tell(granted.node, Body::Inquire, out);
         }
@@ -113,7 +131,7 @@ impl Node {
         }
     }
 
-    /// Gives its vote to the first request in the queue, or else frees it.
+    /// Gives the vote to the first request in the queue, or frees the vote if the queue is empty.
     fn grant_vote(&mut self, out: &mut Out<Self>) {
         debug_assert!(
             self.queue.iter().is_sorted(),
@@ -126,7 +144,8 @@ impl Node {
         }
     }
 
-    /// Returns the inquired votes, if its request has had a `failed` [8].
+    /// Gives back the votes that voters have inquired about, if this node's request has received
+    /// `failed` [8].
     fn relinquish(&mut self, out: &mut Out<Self>) {
         debug_assert!(self.status == Status::Wanted, "a holder keeps its votes");
         if self.voting.has_failed {

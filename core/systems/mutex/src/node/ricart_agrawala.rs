@@ -1,4 +1,8 @@
-//! The Ricart-Agrawala algorithm: a node withholds its reply while it has priority [5].
+//! The Ricart-Agrawala algorithm, in which a node withholds its reply while it has priority [5].
+//!
+//! A requester multicasts a timestamped request, and enters when all other nodes have replied. A
+//! node defers its reply while it is inside, or while its own request comes first. It sends the
+//! deferred replies when it exits, so no release message is needed.
 
 use super::{Node, Status, bit};
 use crate::message::{Body, Request, label};
@@ -7,6 +11,7 @@ use quorumscope_engine::model::protocol::Out;
 use quorumscope_engine::skips;
 
 impl Node {
+    /// Handles a request or a reply, whose sender and timestamp are in `from`.
     pub(super) fn receive_ricart_agrawala(
         &mut self,
         from: Request,
@@ -37,6 +42,8 @@ impl Node {
         );
     }
 
+    /// Returns whether this node must defer its reply to `other`, because it is inside or its own
+    /// request comes first.
     fn has_priority_over(&self, other: Request) -> bool {
         let ignores_tie = || {
             self.timestamp == other.timestamp

@@ -1,4 +1,11 @@
 //! A central lock server and its clients, with or without leases [2, 9].
+//!
+//! The last node is the server. It grants the lock to one client at a time, and queues the other
+//! requests in order of arrival.
+//!
+//! With leases, the server also frees the lock after a timeout, so a crashed holder cannot block
+//! the others. A slow holder may then still be inside. Each lease therefore has a higher fencing
+//! token than the last, and the holder sends this token with its write to the storage.
 
 use super::{Node, Status, Timer};
 use crate::message::{Body, Request, label};
@@ -12,7 +19,7 @@ impl Node {
         NodeId(self.context.membership.total() - 1)
     }
 
-    /// The token of the lease that this node has been granted and has not released.
+    /// Returns the fencing token of the lease that this node has been granted and has not released.
     pub(crate) fn held_token(&self) -> Option<u32> {
         match self.role() {
             Role::Server => self.own_token,
@@ -27,7 +34,8 @@ impl Node {
         }
     }
 
-    /// Sends a message. What the server tells itself takes none, and is handled at once [2].
+    /// Sends a message between a client and the server. The server's messages to itself skip the
+    /// network, and are handled at once [2].
     pub(super) fn tell_central(
         &mut self,
         to: NodeId,
@@ -42,6 +50,7 @@ impl Node {
         }
     }
 
+    /// Releases the lock. A lease holder first sends its write to the storage.
     pub(super) fn release_lock(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let token = self.held_token_mut().take();
         if let Some(token) = token {
@@ -51,6 +60,7 @@ impl Node {
         self.tell_central(self.server(), Body::Release(token), moment, out);
     }
 
+    /// Handles a message at the server, a client or the storage.
     pub(super) fn receive_central(
         &mut self,
         from: Request,
@@ -58,7 +68,9 @@ impl Node {
         moment: &Moment,
         out: &mut Out<Self>,
     ) {
-        let is_from_holder = self.granted.is_some_and(|it| it.node == from.node);
+        let is_from_holder = self
+            .granted
+            .is_some_and(|granted| granted.node == from.node);
         match body {
             Body::Request => {
                 self.queue.push_back(from);
@@ -85,7 +97,7 @@ impl Node {
         );
     }
 
-    /// Gives the lock to the first request in the queue, or else frees it.
+    /// Gives the lock to the first request in the queue, or frees the lock if the queue is empty.
     fn grant_lock(&mut self, moment: &Moment, out: &mut Out<Self>) {
         self.granted = self.queue.pop_front();
         let Some(next) = self.granted else {
@@ -106,7 +118,8 @@ impl Node {
         self.grant_lock(moment, out);
     }
 
-    /// After a restart, the server waits for the rest of the lease.
+    /// Sets the lease timer again after a restart, so that the server waits for the rest of a
+    /// granted lease.
     pub(super) fn resume_lease(&self, moment: &Moment, out: &mut Out<Self>) {
         if self.algorithm() == Algorithm::Lease && self.granted.is_some() {
             let rest = (self.expiry - moment.monotonic()).max(0);

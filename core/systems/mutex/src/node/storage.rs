@@ -1,4 +1,7 @@
-//! The storage, which checks the fencing token of each write [10].
+//! The storage that lease holders write to, which checks the fencing token of each write [10].
+//!
+//! A lease can expire without its holder noticing. The storage protects itself by rejecting any
+//! write whose token is lower than one that it has already accepted.
 
 use super::Node;
 use crate::flaw;
@@ -19,6 +22,7 @@ pub(crate) struct Write {
 }
 
 impl Node {
+    /// Accepts or rejects a write according to its fencing token, and records the result.
     pub(super) fn write(&mut self, from: NodeId, token: u32, out: &mut Out<Self>) {
         let highest = self.fencing_token.unwrap_or(0);
         let is_accepted =

@@ -1,19 +1,24 @@
-//! The token ring: only the node with the token may enter [3].
+//! The token ring, in which only the node with the token may enter [3].
+//!
+//! The token circulates for ever. A node that wants the critical section keeps the token until it
+//! exits, and any other node passes it on at once. The token counts its hops, so that a node can
+//! recognise copies that the network has duplicated.
 
 use super::{Node, Status};
 use crate::message::Body;
 use quorumscope_engine::model::protocol::{NodeId, Out};
 
-/// How many copies of a duplicated token a node takes in one lap. Two can violate mutual exclusion;
-/// without a limit, their number would grow exponentially.
+/// The most copies of a duplicated token that a node accepts in one lap. Two are enough to violate
+/// mutual exclusion, and without a limit their number would grow exponentially.
 const MAX_COPIES: u8 = 2;
 
+/// A node's state in the token ring.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Ring {
     pub(crate) has_token: bool,
-    /// How often the newest token had been passed when it arrived here.
+    /// The hop count of the newest token that has arrived here.
     hop: u64,
-    /// How many copies of that token have arrived.
+    /// The number of copies that have arrived with this hop count.
     copies: u8,
 }
 
@@ -32,6 +37,8 @@ impl Node {
         NodeId((self.context.id().0 + 1) % self.context.membership.total())
     }
 
+    /// Handles an arriving token. Outdated and surplus copies are dropped, and a node that already
+    /// has a token passes the second one on.
     pub(super) fn receive_token(&mut self, body: Body, out: &mut Out<Self>) {
         let ring = &mut self.ring;
         match body {
@@ -47,7 +54,8 @@ impl Node {
         }
     }
 
-    /// If the node has the token, it enters or passes the token on.
+    /// Enters the critical section or passes the token on, if this node has the token and is not
+    /// inside.
     pub(super) fn use_token(&mut self, out: &mut Out<Self>) {
         match self.status {
             Status::Wanted if self.ring.has_token => self.enter(out),

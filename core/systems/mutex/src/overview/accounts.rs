@@ -1,4 +1,7 @@
-//! The accounts of runs without faults.
+//! The accounts (a few captioned steps that explain a run) of mutual exclusion without faults.
+//!
+//! Ricart-Agrawala under contention has a detailed account. The other presets get a single step,
+//! which shows the first entry and the run's cost in messages.
 
 mod deferred_replies;
 
@@ -9,7 +12,8 @@ use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::{World, open};
 
-/// The replay up to the first entry does not pause, so it gets only this many steps.
+/// The most simulation steps for the replay up to the first entry. The limit is needed because the
+/// replay runs without a pause.
 const MAX_STEPS: u64 = 5_000;
 
 pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
@@ -27,6 +31,7 @@ pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
     .given(is_faultless),
 ];
 
+/// Returns whether the script holds only lock requests, and every property holds.
 fn is_faultless(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let mut script = scenario.script.iter();
@@ -34,7 +39,10 @@ fn is_faultless(world: &dyn World) -> bool {
         && world.properties().iter().all(PropertyStatus::holds)
 }
 
-/// The first entry. At the end of the run, the critical section and all queues are empty.
+/// Returns a step that shows the first entry, if other nodes are waiting then.
+///
+/// The run is replayed up to that instant, because the critical section and all queues are empty at
+/// its end.
 fn first_entry(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let entries = &record(world)?.entries;

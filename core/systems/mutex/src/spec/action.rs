@@ -60,7 +60,7 @@ pub(crate) const ACQUIRE: Fault = ACTION
     ])
     .applies_to(|spec| spec.name == "mutex");
 
-/// The other nodes to which a node sends its request, in ascending order.
+/// Returns the other nodes to which `from` sends its request, in ascending order.
 pub(super) fn recipients(settings: &Args, nodes: u16, from: NodeId) -> Vec<NodeId> {
     let others = (0..nodes).map(NodeId).filter(|node| *node != from);
     match Algorithm::of(settings) {
@@ -73,6 +73,8 @@ pub(super) fn recipients(settings: &Args, nodes: u16, from: NodeId) -> Vec<NodeI
     }
 }
 
+/// Checks an `acquire` action against the algorithm. The storage cannot request the lock, and
+/// `arrives_ms` must match the request's recipients.
 pub(super) fn check(
     args: &Args,
     settings: &Args,
@@ -84,7 +86,7 @@ pub(super) fn check(
         let message = t!("must not be the storage, which never requests the lock");
         return Err(ValidationError::new("node", message));
     }
-    // A node that is chosen during the run is taken to be the first.
+    // If the node is only chosen during the run, count the recipients of node 0.
     let count = recipients(settings, nodes, node.unwrap_or_default()).len();
     let message = match args.numbers("arrives_ms").len() {
         0 => return Ok(()),

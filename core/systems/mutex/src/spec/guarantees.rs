@@ -1,4 +1,8 @@
-//! The assumptions under which each algorithm guarantees each property.
+//! Decides whether an algorithm guarantees a property under a run's faults.
+//!
+//! Each function returns `Promised`, `NotNow` if a fault breaks one of the algorithm's assumptions,
+//! or `Never` if the configuration cannot offer the property at all. The last two carry the reason
+//! that the user sees.
 
 use crate::spec::settings::{self, Algorithm, Role, longest_stay};
 use quorumscope_engine::base::time::Span;
@@ -17,7 +21,8 @@ const STATE_LOSS: &str = text!("A node has lost its stable storage.");
 const LOSS: &str =
     text!("The algorithm assumes reliable links: it never retransmits a lost message.");
 
-/// Makes the guarantees see the longest stay of the scenario as the hold time.
+/// Replaces the hold time in `faults` by the scenario's longest stay, so that the guarantees also
+/// cover scripted requests.
 pub(super) fn include_scripted_stays(world: &dyn World, faults: &mut FaultAssumptions) {
     let longest = Value::Span(longest_stay(world.scenario()));
     faults.settings.0.insert(settings::HOLD_MS.name, longest);
@@ -27,7 +32,7 @@ fn role(faults: &FaultAssumptions, node: NodeId) -> Role {
     Algorithm::of(&faults.settings).role(node, faults.membership.total())
 }
 
-/// What both safety and progress need of channels and disks.
+/// Checks the assumptions about channels and disks that both safety and progress rely on.
 fn channels_and_disks(faults: &FaultAssumptions) -> Guarantee {
     let needs_fifo = Algorithm::of(&faults.settings).needs_fifo();
     if needs_fifo && !faults.is_fifo {
@@ -43,11 +48,14 @@ fn channels_and_disks(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Decides whether mutual exclusion is guaranteed. A lease must also outlast the longest stay plus
+/// the latency of the grant.
 pub(super) fn mutual_exclusion(faults: &FaultAssumptions) -> Guarantee {
     if Algorithm::of(&faults.settings) == Algorithm::Lease {
         let [stay, lease] = [settings::HOLD_MS.name, settings::LEASE_MS.name]
-            .map(|it| faults.settings.span(it).unwrap_or_default());
-        // An exit at the instant of expiry comes first, unless the entry is in that instant too.
+            .map(|setting| faults.settings.span(setting).unwrap_or_default());
+        // An exit at the instant of expiry precedes the expiry, unless the entry falls in that
+        // instant too. A stay therefore counts as at least 1 µs.
         let stay = stay.max(Span(1));
         if faults
             .max_latency
@@ -61,10 +69,12 @@ pub(super) fn mutual_exclusion(faults: &FaultAssumptions) -> Guarantee {
     channels_and_disks(faults)
 }
 
+/// Decides whether every request is guaranteed to succeed. Only leases tolerate a crash, and not
+/// that of the server.
 pub(super) fn progress(faults: &FaultAssumptions) -> Guarantee {
     let has_leases = Algorithm::of(&faults.settings) == Algorithm::Lease;
     match channels_and_disks(faults) {
-        Promised if faults.may_have_crashed(|it| role(faults, it) == Role::Server) => {
+        Promised if faults.may_have_crashed(|node| role(faults, node) == Role::Server) => {
             NotNow(t!("The lock server is a single point of failure.").into())
         }
         Promised if !has_leases && faults.may_have_crashed(|_| true) => {
@@ -88,7 +98,7 @@ pub(super) fn fenced_writes(faults: &FaultAssumptions) -> Guarantee {
     } else if faults
         .state_loss_nodes
         .iter()
-        .any(|it| role(faults, *it) == Role::Storage)
+        .any(|node| role(faults, *node) == Role::Storage)
     {
         NotNow(t(STATE_LOSS).into())
     } else {

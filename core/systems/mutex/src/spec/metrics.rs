@@ -1,4 +1,5 @@
-//! The metrics of a run, and what theory predicts for them.
+//! The metrics of a mutual exclusion run, such as messages per entry and waiting time, and the
+//! values that theory predicts for them.
 
 use super::properties::MutualExclusion;
 use crate::spec::settings::{self, Algorithm, Role};
@@ -36,7 +37,7 @@ pub(crate) const ALL: &[&Metric] = &[
     .description("The mean time from a request until its node enters."),
 ];
 
-/// The observer's record of a run.
+/// Returns the mutual exclusion checker, which records the entries and waits of a run.
 pub(crate) fn record(world: &dyn World) -> Option<&MutualExclusion> {
     world.checker()
 }
@@ -45,6 +46,7 @@ pub(crate) fn messages_per_entry(world: &dyn World) -> Option<f64> {
     per_entry(world, world.stats().total_sent() as f64)
 }
 
+/// Divides `total` by the number of entries. Returns `None` if no node has entered.
 fn per_entry(world: &dyn World, total: f64) -> Option<f64> {
     let entries = record(world)?.entries.len();
     (entries > 0).then(|| total / entries as f64)
@@ -64,7 +66,8 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
     ClosedForm::new("mean_wait_ms", predicted_wait).written(|_| "2d"),
 ];
 
-/// The messages of one completed entry, in a run without faults.
+/// Predicts the number of messages for one completed entry. Returns `None` if no formula applies,
+/// as in a run with faults.
 fn predicted_messages(scenario: &Scenario) -> Option<f64> {
     let args = &scenario.settings;
     let nodes = scenario.membership.total();
@@ -73,7 +76,7 @@ fn predicted_messages(scenario: &Scenario) -> Option<f64> {
         .script
         .iter()
         .any(|action| !scenario.spec.owns(action.fault));
-    // The server's own request takes no message.
+    // The server's own request needs no message, so the formulas would not hold for it.
     let may_be_server = |node: Option<NodeId>| {
         let node = node.unwrap_or(NodeId(nodes - 1));
         algorithm.role(node, nodes) == Role::Server
@@ -101,18 +104,19 @@ fn predicted_messages(scenario: &Scenario) -> Option<f64> {
     Some(count.into())
 }
 
-/// An uncontended request that needs any message takes one round trip.
+/// Predicts the wait of a single uncontended request, which is one round trip if the request needs
+/// any message.
 fn predicted_wait(scenario: &Scenario) -> Option<f64> {
     let is_timed = scenario
         .script
         .iter()
         .any(|action| action.args.0.contains_key("arrives_ms"));
     sole_requester(scenario).filter(|_| !is_timed)?;
-    predicted_messages(scenario).filter(|it| *it > 0.0)?;
+    predicted_messages(scenario).filter(|messages| *messages > 0.0)?;
     Some(scenario.latency.constant()?.times(2).ms())
 }
 
-/// The node of the scenario's only request.
+/// Returns the requesting node, if the scenario makes exactly one request.
 fn sole_requester(scenario: &Scenario) -> Option<NodeId> {
     match (
         &scenario.script[..],

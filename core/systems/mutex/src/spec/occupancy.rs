@@ -1,4 +1,7 @@
-//! The observer's record of who is in the critical section and who waits for it.
+//! Tracks who is in the critical section and who waits for it.
+//!
+//! No node has this global view. The checkers build it from the stages that nodes report, and the
+//! metrics and the stage read it.
 
 use crate::message::{Request, number_in};
 use crate::spec::stages::index::{ENTERED, EXITED, FORGOT, REQUESTED};
@@ -7,9 +10,10 @@ use quorumscope_engine::check::property::{CheckContext, EnvironmentChange};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::shared::stages::claimed;
 
-/// A request, and since when it has been waiting or inside.
+/// A request, and the time at which it began to wait or entered.
 pub(crate) type Since = (Request, Time);
 
+/// The requests that are waiting or inside, and the nodes that are down.
 #[derive(Clone, Default)]
 pub(crate) struct Occupancy {
     waiting: Vec<Since>,
@@ -18,15 +22,15 @@ pub(crate) struct Occupancy {
 }
 
 impl Occupancy {
-    /// The live nodes that wait, the longest first.
+    /// Returns the waiting requests of live nodes, longest wait first.
     pub(crate) fn waiting(&self) -> impl Iterator<Item = Since> {
         self.waiting
             .iter()
             .copied()
-            .filter(|(it, _)| self.is_up(it.node))
+            .filter(|(request, _)| self.is_up(request.node))
     }
 
-    /// The live nodes inside, in the order of entry.
+    /// Returns the requests of the live nodes that are inside, in order of entry.
     pub(crate) fn inside(&self) -> &[Since] {
         &self.inside
     }
@@ -35,14 +39,15 @@ impl Occupancy {
         !self.down.contains(&node)
     }
 
-    /// A crash ends a stay for good, but a request survives it.
+    /// Notes which nodes are down. A crash ends a stay for good, but a waiting request survives it.
     pub(super) fn change(&mut self, change: &EnvironmentChange<'_>) {
         change.down.clone_into(&mut self.down);
         self.inside
-            .retain(|(it, _)| !change.down.contains(&it.node));
+            .retain(|(request, _)| !change.down.contains(&request.node));
     }
 
-    /// Records a step. If it is an entry, returns its request and when that was made.
+    /// Records a stage that a node has reached. For an entry, returns the request and the time at
+    /// which it was made.
     pub(super) fn record(&mut self, claim: &Claim, context: &CheckContext<'_>) -> Option<Since> {
         let (stage, label) = claimed(claim)?;
         let node = context.node;
@@ -70,7 +75,8 @@ impl Occupancy {
     }
 }
 
+/// Removes and returns the node's request from `list`, if it has one there.
 fn take(list: &mut Vec<Since>, node: NodeId) -> Option<Since> {
-    let position = list.iter().position(|(it, _)| it.node == node)?;
+    let position = list.iter().position(|(request, _)| request.node == node)?;
     Some(list.remove(position))
 }

@@ -1,4 +1,8 @@
-//! The properties and their checkers: mutual exclusion, progress, fairness and fenced writes.
+//! The properties of a lock, and their checkers: mutual exclusion, progress, fairness and fenced
+//! writes.
+//!
+//! The checkers watch the stages that nodes report, such as requesting, entering and leaving, and
+//! so work for every algorithm. The `guarantees` module says when each property is promised.
 
 use super::guarantees;
 use super::occupancy::Occupancy;
@@ -76,7 +80,8 @@ declare!(
 
 const NO_REQUEST: &str = text!("No node has requested the critical section.");
 
-/// Checks each entry. The metrics and the stage also read its record.
+/// Checks at each entry that no other live node is inside. The metrics and the stage also read this
+/// checker's record.
 #[derive(Clone, Default)]
 pub(crate) struct MutualExclusion {
     pub(crate) occupancy: Occupancy,
@@ -124,6 +129,7 @@ impl Checker for MutualExclusion {
     }
 }
 
+/// Reports nodes that are still waiting when no message or timer is left.
 #[derive(Clone, Default)]
 struct Progress {
     occupancy: Occupancy,
@@ -153,7 +159,11 @@ impl Checker for Progress {
     }
 
     fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
-        let waiting: Vec<NodeId> = self.occupancy.waiting().map(|(it, _)| it.node).collect();
+        let waiting: Vec<NodeId> = self
+            .occupancy
+            .waiting()
+            .map(|(request, _)| request.node)
+            .collect();
         let is_stuck = !waiting.is_empty() && self.status.is_quiescent() && self.status.is_drained;
         let violation = is_stuck.then(|| {
             let mut in_order = waiting.clone();
@@ -178,6 +188,7 @@ impl Checker for Progress {
     }
 }
 
+/// Checks that requests enter in timestamp order, for the algorithms that promise this.
 #[derive(Clone)]
 struct Fairness {
     applies: bool,
@@ -198,8 +209,12 @@ impl Checker for Fairness {
             timestamp: number_in(label),
             node: context.node,
         };
-        if let Some(previous) = self.latest.replace(request).filter(|it| *it > request) {
-            let [some, last] = [previous, request].map(|it| it.name(&context.membership));
+        if let Some(previous) = self
+            .latest
+            .replace(request)
+            .filter(|previous| *previous > request)
+        {
+            let [some, last] = [previous, request].map(|request| request.name(&context.membership));
             let says = t!(
                 "{node} entered with request {some} before {by}, whose request {last} precedes it",
                 node = context.membership.name(previous.node),
@@ -230,6 +245,7 @@ impl Checker for Fairness {
     }
 }
 
+/// Checks that the storage never accepts a lower fencing token after a higher one.
 #[derive(Clone)]
 struct FencedWrites {
     applies: bool,
@@ -246,7 +262,7 @@ impl Checker for FencedWrites {
             return;
         };
         if number_in(label) < self.highest {
-            let [token, highest] = [number_in(label), self.highest].map(|it| it.to_string());
+            let [token, highest] = [number_in(label), self.highest].map(|token| token.to_string());
             let says = t!(
                 "the storage accepted a write with token {token} after one with token {highest}",
                 token,

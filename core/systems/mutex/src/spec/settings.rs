@@ -21,6 +21,8 @@ pub(crate) enum Algorithm {
     Lease,
 }
 
+/// A node's part in the algorithm. Only `Central` and `Lease` have a server, and only `Lease` has a
+/// storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
     Requester,
@@ -51,6 +53,8 @@ impl Algorithm {
         }
     }
 
+    /// Returns the role of `node` in a cluster of `nodes`. The server is the last node, and the
+    /// storage is the one before it.
     pub(crate) const fn role(self, node: NodeId, nodes: u16) -> Role {
         match (self, nodes.saturating_sub(node.0)) {
             (Self::Central | Self::Lease, 1) => Role::Server,
@@ -63,12 +67,12 @@ impl Algorithm {
         matches!(self, Self::Lamport | Self::Maekawa)
     }
 
-    /// Whether nodes enter in the order of their timestamps.
+    /// Returns whether the algorithm admits nodes in the order of their timestamps.
     pub(crate) const fn is_fair(self) -> bool {
         matches!(self, Self::Lamport | Self::RicartAgrawala)
     }
 
-    /// Whether any rule compares timestamps.
+    /// Returns whether any rule of the algorithm compares timestamps.
     pub(crate) const fn uses_timestamps(self) -> bool {
         matches!(self, Self::Lamport | Self::RicartAgrawala | Self::Maekawa)
     }
@@ -78,11 +82,14 @@ impl Algorithm {
 #[derive(Clone, Debug)]
 pub struct Settings {
     pub(crate) algorithm: Algorithm,
+    /// The number of requests that each node makes by itself.
     pub(crate) entries: u32,
+    /// The mean wait before an automatic request.
     pub(crate) gap: Span,
+    /// The default length of a stay in the critical section.
     pub(crate) hold: Span,
     pub(crate) lease: Span,
-    /// In Maekawa's algorithm, each node's voting set without itself.
+    /// In Maekawa's algorithm, the other members of each node's voting set.
     pub(crate) other_voters: Vec<Rc<[NodeId]>>,
 }
 
@@ -177,7 +184,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     }
 }
 
-/// The longest stay in the critical section that the settings or the script ask for.
+/// Returns the longest stay in the critical section that the settings or the script ask for.
 pub(crate) fn longest_stay(scenario: &Scenario) -> Span {
     let default = scenario.settings.span(HOLD_MS.name).unwrap_or_default();
     let requests = scenario
@@ -189,7 +196,8 @@ pub(crate) fn longest_stay(scenario: &Scenario) -> Span {
     scripted.chain(automatic).max().unwrap_or(default)
 }
 
-/// Rejects a token ring whose median lap takes no time [3].
+/// Rejects a token ring in which every hop has a median latency of zero, because the token would
+/// circle without time passing [3].
 pub(crate) fn check_latency(scenario: &Scenario) -> Result<(), Problem> {
     let nodes = scenario.membership.total();
     let median = |from| {
@@ -198,7 +206,7 @@ pub(crate) fn check_latency(scenario: &Scenario) -> Result<(), Problem> {
             .draw(NodeId(from), NodeId((from + 1) % nodes), 1 << 63)
     };
     if Algorithm::of(&scenario.settings) == Algorithm::TokenRing
-        && (0..nodes).all(|it| median(it) == Span::ZERO)
+        && (0..nodes).all(|from| median(from) == Span::ZERO)
     {
         let message =
             t!("must be above 0 in a token ring, or the token would circle forever in no time");

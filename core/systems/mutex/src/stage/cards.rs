@@ -1,4 +1,7 @@
-//! The cards of requesters, of the lock server and of the storage.
+//! Builds the cards that show requesters, the lock server and the storage on the stage.
+//!
+//! A card shows only what matters in the chosen algorithm, such as a queue, the permissions
+//! collected so far, or a fencing token.
 
 use super::Run;
 use crate::message::Request;
@@ -11,6 +14,7 @@ use quorumscope_engine::t;
 /// The storage's card lists this many of the latest writes.
 const MAX_WRITES: usize = 12;
 
+/// Builds the card of node `id`, with rows that depend on its role and the algorithm.
 pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
@@ -47,7 +51,7 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
-/// A requester's status, or who has the server's lock.
+/// Returns a requester's status, or for the server, the holder of the lock.
 pub(super) fn status(run: &Run<'_>, node: &Node) -> Text {
     match (node.role(), node.granted) {
         (Role::Storage, _) => Text::default(),
@@ -64,7 +68,8 @@ pub(super) fn status(run: &Run<'_>, node: &Node) -> Text {
     }
 }
 
-/// Marks a holder whose lease has expired, which it cannot know.
+/// Returns the mark "paused" if the node is still inside although its lease has expired. The node
+/// itself cannot know this.
 pub(super) fn pause(run: &Run<'_>, node: &Node) -> Option<Text> {
     let server = run.node(node.server());
     let has_expired = server.granted.is_none() || server.fencing_token != node.held_token();
@@ -85,6 +90,7 @@ pub(super) fn highest_token(storage: &Node) -> Text {
         })
 }
 
+/// Says whether a node has or awaits the token or the central lock.
 fn possession(node: &Node) -> &'static str {
     match (node.algorithm(), node.status) {
         (Algorithm::TokenRing, _) if node.ring.has_token => t!("has the token"),
@@ -95,7 +101,8 @@ fn possession(node: &Node) -> &'static str {
     }
 }
 
-/// The node's request, written like the message, and its permissions so far; or else its clock.
+/// Builds the row with the node's request and its permissions so far. A node without a request
+/// shows its clock instead.
 fn request(node: &Node, permissions: String) -> Row {
     if node.status == Status::Released {
         let clock = t!("clock {number}", number = node.clock);
@@ -113,6 +120,8 @@ fn request(node: &Node, permissions: String) -> Row {
     )
 }
 
+/// Builds the row of queued requests. In Maekawa's algorithm, the row also names the holder of the
+/// node's vote.
 fn queue(run: &Run<'_>, node: &Node, label: &str) -> Row {
     let cell = |request: &Request| {
         let short = run.membership().short(request.node);
@@ -150,11 +159,12 @@ fn queue(run: &Run<'_>, node: &Node, label: &str) -> Row {
     })
 }
 
+/// Builds the row of the storage's latest writes, with rejected ones in red.
 fn writes(storage: &Node) -> Row {
     let more = storage.writes.len().saturating_sub(MAX_WRITES);
-    let cells = storage.writes.since(more).map(|it| {
-        let token = it.token;
-        if it.is_accepted {
+    let cells = storage.writes.since(more).map(|write| {
+        let token = write.token;
+        if write.is_accepted {
             Cell::new(
                 token.to_string(),
                 Hue::GREEN,

@@ -1,4 +1,4 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a mutual exclusion run for the caption that appears when playback pauses at the outcome.
 
 use super::Run;
 use crate::spec::metrics::record;
@@ -7,10 +7,16 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// How often the critical section was entered, and which live nodes wait.
+/// Returns a sentence that says how often the critical section was entered, and which live nodes
+/// are waiting.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let record = record(run.world)?;
-    let waits = |node: &NodeId| record.occupancy.waiting().any(|(it, _)| it.node == *node);
+    let waits = |node: &NodeId| {
+        record
+            .occupancy
+            .waiting()
+            .any(|(request, _)| request.node == *node)
+    };
     let waiting: Vec<NodeId> = (0..run.membership().total())
         .map(NodeId)
         .filter(waits)
@@ -18,7 +24,8 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let fields = Fields::new(run.membership())
         .number("count", record.entries.len() as u64)
         .nodes("who", &waiting);
-    // At the time limit, a permission may still be on its way, and a paused node may yet send one.
+    // Say "forever" only if nothing can help. At the time limit a permission may still be on its
+    // way, and a paused node may yet send one.
     let mut nodes = (0..run.membership().total()).map(NodeId);
     let has_paused = nodes.any(|node| NodeCondition::of(run.world, node) == NodeCondition::Paused);
     let is_final = run.world.ended() && run.now() < run.world.scenario().until && !has_paused;

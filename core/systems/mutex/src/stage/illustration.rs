@@ -1,4 +1,8 @@
-//! The textbook's picture: the critical section, who waits for it, and the ring, grants or votes.
+//! Draws mutual exclusion as a textbook would.
+//!
+//! A panel shows who is in the critical section and who waits in line. Some algorithms add their
+//! own structure: the ring with its token, the server's grant, or Maekawa's voting sets and votes.
+//! The picture also comes with a description in words.
 
 use super::{Run, algorithm, cards, wait_for};
 use crate::message::Request;
@@ -18,6 +22,8 @@ use quorumscope_engine::world::World;
 /// The colour of `grant` messages.
 const GRANT: Hue = Hue(1);
 
+/// Builds the picture of the current instant. In Maekawa's algorithm, it shows the voting set of
+/// the `selected` node, or else that of the holder or the first in line.
 pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustration {
     let Some((nodes, record)) = world.node_states::<Node>().zip(record(world)) else {
         return Illustration::new(Placement::Ring(Vec::new()));
@@ -27,9 +33,9 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
         .occupancy
         .inside()
         .iter()
-        .map(|(it, _)| it.node)
+        .map(|(request, _)| request.node)
         .collect();
-    let waiting = in_line(run, record.occupancy.waiting().map(|(it, _)| it));
+    let waiting = in_line(run, record.occupancy.waiting().map(|(request, _)| request));
     let mut picture = Illustration::new(placement(run));
     picture.discs = nodes.iter().map(|node| disc(run, node)).collect();
     add_critical_section(run, &inside, &waiting, &mut picture);
@@ -60,11 +66,13 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
     picture
 }
 
+/// Returns whether the run uses Maekawa's default grid of voting sets.
 fn has_grid(run: &Run<'_>) -> bool {
     let listed = run.world.scenario().settings.groups(voting_sets::SETTING);
     algorithm(run) == Algorithm::Maekawa && listed.is_empty()
 }
 
+/// Arranges the nodes in Maekawa's grid or in a ring, with any server at the top.
 fn placement(run: &Run<'_>) -> Placement {
     let count = run.membership().total();
     let mut order: Vec<NodeId> = (0..count).map(NodeId).collect();
@@ -100,30 +108,34 @@ fn disc(run: &Run<'_>, node: &Node) -> Disc {
     disc
 }
 
-/// The waiting nodes, in the order in which the algorithm prefers them.
+/// Sorts the waiting nodes into the order in which the algorithm prefers them: by distance from the
+/// token, by place in the server's queue, or by timestamp.
 fn in_line(run: &Run<'_>, waiting: impl Iterator<Item = Request>) -> Vec<NodeId> {
     let count = run.nodes.len();
     let server = &run.nodes[count - 1];
     let mut token = run.nodes.iter().position(|node| node.ring.has_token);
     if algorithm(run) == Algorithm::TokenRing {
         run.world
-            .in_flight(&mut |it| token = token.max(Some(it.transit.to.index())));
+            .in_flight(&mut |message| token = token.max(Some(message.transit.to.index())));
     }
     let rank = |request: Request| match algorithm(run) {
         Algorithm::TokenRing => (request.node.index() + count - token.unwrap_or(0)) % count,
         Algorithm::Central | Algorithm::Lease => {
             let mut known = server.granted.iter().chain(&server.queue);
-            known.position(|it| *it == request).unwrap_or(usize::MAX)
+            known
+                .position(|queued| *queued == request)
+                .unwrap_or(usize::MAX)
         }
         _ => request.timestamp as usize,
     };
     let mut line = Vec::new();
-    for entry in waiting.map(|it| (rank(it), it.node)) {
-        line.insert(line.partition_point(|it| *it < entry), entry);
+    for entry in waiting.map(|request| (rank(request), request.node)) {
+        line.insert(line.partition_point(|other| *other < entry), entry);
     }
     line.into_iter().map(|(_, node)| node).collect()
 }
 
+/// Adds the panel that lists the nodes inside and the nodes in line.
 fn add_critical_section(
     run: &Run<'_>,
     inside: &[NodeId],
@@ -168,6 +180,7 @@ fn add_ring(run: &Run<'_>, picture: &mut Illustration) {
     }
 }
 
+/// Describes the voting set of `node`, and highlights its row and column if there is a grid.
 fn add_voting_set(run: &Run<'_>, node: NodeId, picture: &mut Illustration) {
     if has_grid(run) {
         let lines = voting_sets::lines(node, run.membership().total());
@@ -187,12 +200,17 @@ fn add_voting_set(run: &Run<'_>, node: NodeId, picture: &mut Illustration) {
     );
 }
 
-/// An arrow from each server or voter to its grantee, and the cycle of a deadlock.
+/// Adds an arrow from each server or voter to its grantee, and the arrows of a deadlock cycle if
+/// there is one.
 fn add_grants(run: &Run<'_>, picture: &mut Illustration) {
     let cycle = wait_for::deadlock(run);
     for node in run.nodes {
         let from = node.context.id();
-        if let Some(to) = node.granted.map(|it| it.node).filter(|to| *to != from) {
+        if let Some(to) = node
+            .granted
+            .map(|request| request.node)
+            .filter(|to| *to != from)
+        {
             picture.arrow(Arrow::new(from, to, Route::Direct).hue(Some(GRANT)));
         }
     }
@@ -203,7 +221,7 @@ fn add_grants(run: &Run<'_>, picture: &mut Illustration) {
         picture
             .shapes
             .push(Shape::LabelledArrow(arrow, t!("waits for").into()));
-        let [node, holder] = [wait.node, wait.holder].map(|it| run.membership().name(it));
+        let [node, holder] = [wait.node, wait.holder].map(|node| run.membership().name(node));
         let sentence = t!(
             "In a deadlock, {node} waits for a vote that {holder} holds.",
             node,

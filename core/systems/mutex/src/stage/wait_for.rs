@@ -1,4 +1,7 @@
-//! Why nodes wait forever: a cycle in the wait-for graph, a crashed node, or a lost message.
+//! Works out why nodes wait for ever, for the alert in the headline.
+//!
+//! In Maekawa's algorithm, the cause may be a deadlock, which shows as a cycle in the wait-for
+//! graph. Otherwise a crash or a lost message has kept the token or a permission from arriving.
 
 use super::{Run, algorithm};
 use crate::node::{Node, Status};
@@ -9,21 +12,23 @@ use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
-/// An edge of the wait-for graph: a node waits for a voter that has voted for another.
+/// An edge of the wait-for graph: `node` needs a vote that a voter has given to `holder`.
 #[derive(Clone, Copy)]
 pub(super) struct Wait {
     pub(super) node: NodeId,
     pub(super) holder: NodeId,
 }
 
+/// Returns whether the progress property is violated.
 fn is_stuck(run: &Run<'_>) -> bool {
     let mut properties = run.world.properties().iter();
     properties
         .any(|property| property.promise.name == properties::PROGRESS.name && !property.holds())
 }
 
-/// The cycle of a deadlock in Maekawa's algorithm; empty if there is none. While a message is in
-/// flight, it may still break the cycle.
+/// Returns the cycle of a deadlock in Maekawa's algorithm, or an empty list if there is none. No
+/// deadlock is reported while a message is in flight, because the message may still break the
+/// cycle.
 pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
     if algorithm(run) != Algorithm::Maekawa || run.world.in_flight_count() > 0 {
         return Vec::new();
@@ -33,18 +38,22 @@ pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
     };
     let mut edges = Vec::new();
     for Node { granted, queue, .. } in run.nodes {
-        if let Some(holder) = granted.map(|it| it.node).filter(|it| is_waiting(*it)) {
-            let others = queue.iter().filter(|it| it.node != holder);
-            edges.extend(others.map(|it| Wait {
-                node: it.node,
+        if let Some(holder) = granted
+            .map(|request| request.node)
+            .filter(|holder| is_waiting(*holder))
+        {
+            let others = queue.iter().filter(|request| request.node != holder);
+            edges.extend(others.map(|request| Wait {
+                node: request.node,
                 holder,
             }));
         }
     }
-    // Once every edge leads to another, any path ends in a cycle.
+    // Remove edges that lead to a dead end. Once every edge leads to another, any path ends in a
+    // cycle.
     loop {
         let count = edges.len();
-        let tails = edges.iter().fold(0u64, |set, it| set | 1 << it.node.0);
+        let tails = edges.iter().fold(0u64, |set, edge| set | 1 << edge.node.0);
         edges.retain(|edge| tails >> edge.holder.0 & 1 == 1);
         if edges.len() == count {
             break;
@@ -53,15 +62,16 @@ pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
     let mut path = Vec::<Wait>::new();
     let mut next = edges.first();
     while let Some(edge) = next {
-        if let Some(start) = path.iter().position(|it| it.node == edge.node) {
+        if let Some(start) = path.iter().position(|visited| visited.node == edge.node) {
             return path.split_off(start);
         }
         path.push(*edge);
-        next = edges.iter().find(|it| it.node == edge.holder);
+        next = edges.iter().find(|candidate| candidate.node == edge.holder);
     }
     path
 }
 
+/// Returns the headline's alert, if nodes are deadlocked or will otherwise never enter.
 pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
     if !deadlock(run).is_empty() {
         return Some(

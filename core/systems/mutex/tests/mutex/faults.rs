@@ -1,4 +1,4 @@
-//! Crashes, restarts, duplicates and time limits.
+//! Tests mutual exclusion under crashes, restarts, duplicated messages and time limits.
 
 use super::{acquire, action, outcome, play, scripted};
 use quorumscope_testkit::assertions::{metric, sent};

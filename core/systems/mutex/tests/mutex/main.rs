@@ -1,4 +1,4 @@
-//! Mutual exclusion: the presets, the costs and the inputs of `docs/systems/mutex.md`.
+//! Tests mutual exclusion against `docs/systems/mutex.md`: its presets, costs and inputs.
 
 mod faults;
 mod random;
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_mutex);
 
-/// Nodes that act only by script; messages take 10 ms.
+/// Builds a scenario whose nodes act only by script, and whose messages take 10 ms.
 fn scripted(algorithm: &str, nodes: u16, script: &[Value]) -> Value {
     json!({ "protocol": "mutex", "nodes": nodes, "latency": { "model": "constant", "ms": 10 },
         "until_ms": 1000, "settings": { "algorithm": algorithm, "entries": 0 }, "script": script })
@@ -41,18 +41,18 @@ fn state(world: &dyn World, node: u16) -> Value {
     world.visuals().state(NodeId(node))
 }
 
-/// Every entry as its node and its time in ms, by node.
+/// Returns every entry as its node and its time in ms, ordered by node.
 fn entry_times(world: &dyn World) -> Vec<(u16, f64)> {
     let of = |NodeId(node)| {
         let times: Vec<f64> = serde_json::from_value(state(world, node)["entered_ms"].take())
             .expect("a list of times");
-        times.into_iter().map(move |it| (node, it))
+        times.into_iter().map(move |time| (node, time))
     };
     replicas(world).flat_map(of).collect()
 }
 
-/// The entries as `node@ms`, and a verdict letter each for mutual exclusion, progress, fairness and
-/// fenced writes.
+/// Returns the entries as `node@ms`, followed by one verdict letter each for mutual exclusion,
+/// progress, fairness and fenced writes.
 fn outcome(world: &dyn World) -> String {
     let entries = entry_times(world)
         .into_iter()
@@ -177,7 +177,7 @@ fn a_voter_inquires_once_and_fails_a_request_that_loses_first_place() {
     let star = json!({ "settings": { "voting_sets": [[0], [0, 1], [0, 2], [0, 3]] } });
     let world = run(&read(&with(scripted("maekawa", 4, &script), &star)));
     assert_eq!(
-        ["inquire", "failed", "relinquish"].map(|it| sent(&*world, it)),
+        ["inquire", "failed", "relinquish"].map(|kind| sent(&*world, kind)),
         [1, 1, 0]
     );
     assert_eq!(outcome(&*world), "1@20 2@160 3@90 HHnn");

@@ -40,7 +40,7 @@ fn assert_guarantees_under_faults(cases: u32) {
     assert_guarantees_in(SPEC, scenarios, cases, &[]);
 }
 
-/// Checks the reported entry times, not the verdicts.
+/// Asserts that all nodes take turns, judging by the reported entry times instead of the verdicts.
 fn assert_all_take_turns(sizes: impl Iterator<Item = u64>) {
     for (seed, nodes) in (0..).zip(sizes) {
         for (algorithm, servers) in ALGORITHMS {
@@ -50,7 +50,7 @@ fn assert_all_take_turns(sizes: impl Iterator<Item = u64>) {
             times.sort_by(f64::total_cmp);
             assert_eq!(times.len() as u64, 3 * (nodes - servers), "{document}");
             assert!(
-                times.windows(2).all(|it| it[1] - it[0] > 20.0),
+                times.windows(2).all(|pair| pair[1] - pair[0] > 20.0),
                 "{document}"
             );
             assert_eq!(metric(&*world, "most_inside"), 1.0, "{document}");

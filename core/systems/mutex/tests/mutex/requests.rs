@@ -1,4 +1,4 @@
-//! Scripted requests: those of the server itself, and those with given arrival times.
+//! Tests scripted requests: those of the server itself, and those with given arrival times.
 
 use super::{acquire, action, outcome, play, scripted, state};
 use quorumscope_mutex::SYSTEM;
@@ -15,7 +15,7 @@ fn the_server_competes_for_its_lock_without_messages() {
     let world = play("central", 3, &[acquire(0, 0), acquire(2, 15)]);
     assert_eq!(outcome(&*world), "0@20 2@80 HHnn");
     assert_eq!(
-        ["request", "grant", "release"].map(|it| sent(&*world, it)),
+        ["request", "grant", "release"].map(|kind| sent(&*world, kind)),
         [1; 3]
     );
     let world = play("central", 3, &[acquire(0, 0), acquire(2, 5)]);
@@ -87,7 +87,7 @@ fn the_closed_forms_leave_out_these_requests() {
         (arriving(0, &json!(40)), [Some(3.0), None]),
     ] {
         let world = play("central", 3, &[request]);
-        let predicted = [0, 1].map(|it| (SYSTEM.closed_forms[it].predict)(world.scenario()));
+        let predicted = [0, 1].map(|index| (SYSTEM.closed_forms[index].predict)(world.scenario()));
         assert_eq!(predicted, expected);
     }
 }

@@ -1,4 +1,4 @@
-//! What the picture, the cards and the message labels show.
+//! Tests what the picture, the cards and the message labels of mutual exclusion show.
 
 use quorumscope_engine::drawing::illustration::{Illustration, Panel, Shape};
 use quorumscope_engine::model::protocol::NodeId;
@@ -24,7 +24,7 @@ fn the_critical_section_shows_its_holders_and_the_line() {
             panic!("{name} has no critical section");
         };
         assert_eq!(
-            [holders, waiting].map(|it| it.join(" ")),
+            [holders, waiting].map(|names| names.join(" ")),
             expected,
             "{name}"
         );
@@ -37,7 +37,7 @@ fn only_a_deadlock_has_a_red_cycle() {
         let shapes = picture(name, ms, None).shapes.into_iter();
         shapes
             .filter_map(|shape| match shape {
-                Shape::LabelledArrow(it, _) if it.wrong => Some((it.from.0, it.to.0)),
+                Shape::LabelledArrow(arrow, _) if arrow.wrong => Some((arrow.from.0, arrow.to.0)),
                 _ => None,
             })
             .collect()

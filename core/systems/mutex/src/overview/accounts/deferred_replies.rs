@@ -1,4 +1,7 @@
-//! The account of Ricart-Agrawala under contention.
+//! The account (a few captioned steps that explain a run) of Ricart-Agrawala under contention.
+//!
+//! The steps follow the first node to enter: its request, its entry, the replies that it defers,
+//! and the handover when it leaves.
 
 use super::is_faultless;
 use crate::spec::metrics::record;
@@ -62,6 +65,7 @@ fn fields(moment: StepContext<'_>) -> Fields<'_> {
     Fields::new(&moment.world.scenario().membership).node("node", moment.event.node)
 }
 
+/// Returns whether the event reports the stage `wanted`.
 fn reaches(event: &Event, wanted: u8) -> bool {
     matches!(event.kind, EventKind::Claimed(Claim::Reached { stage, .. }) if stage == wanted)
 }
@@ -71,13 +75,14 @@ fn entries(world: &dyn World) -> impl Iterator<Item = &Event> {
     events.filter(|event| reaches(event, ENTERED))
 }
 
-/// Whether it is a request of the node that enters first, which need not have asked first.
+/// Returns whether the event sends a request of the node that enters first. That node need not have
+/// asked first.
 fn is_winning_request(event: &Event, world: &dyn World) -> bool {
     Trigger::Send(kinds::REQUEST.name).is(event, world)
         && entries(world).next().map(|entry| entry.node) == Some(event.node)
 }
 
-/// The sender of the request that a rule defers.
+/// Returns the sender of the request that the step's event defers.
 fn requester(StepContext { world, event, .. }: StepContext<'_>) -> Option<NodeId> {
     let events = &world.event_log().events;
     match &events.get(event_index(events, event.cause))?.kind {
@@ -86,7 +91,8 @@ fn requester(StepContext { world, event, .. }: StepContext<'_>) -> Option<NodeId
     }
 }
 
-/// Claims that the node which leaves has deferred a reply.
+/// Returns the step in which the leaving node sends its deferred replies, or `None` if it has
+/// deferred none.
 fn handover(moment: StepContext<'_>) -> Option<AccountStep> {
     let events = moment.world.event_log().events.iter();
     let effects = events.filter(|effect| effect.cause == moment.event.cause);
@@ -107,8 +113,8 @@ fn handover(moment: StepContext<'_>) -> Option<AccountStep> {
     (!step.messages.is_empty()).then_some(step)
 }
 
-/// Claims that every request is served, one at a time. It rests on the second entry, since the
-/// critical section is empty at the end.
+/// Returns the closing step, if every request was served and only one node was inside at a time.
+/// The step shows the second entry, because the critical section is empty at the end of the run.
 fn one_at_a_time(world: &dyn World) -> Option<AccountStep> {
     let record = record(world)?;
     let is_served = record.occupancy.waiting().next().is_none();
