@@ -1,4 +1,12 @@
-//! A client: sends the workload's requests to its server, then probes, and records its history.
+//! The built-in client, which sends requests to one server and records each request and reply in
+//! its history.
+//!
+//! A client first sends the requests of the workload. It then sends a probe every second: an extra
+//! request, usually a read, that shows the checkers how the system settles. A script can also make
+//! a client send any request with `call`.
+//!
+//! Under the workload `mutex`, one request of the workload is a whole critical section: an
+//! `acquire` and then a `release`, each repeated until it succeeds.
 
 use crate::history::{Event, Operation, Outcome};
 use crate::message::{Msg, address, parsed};
@@ -18,7 +26,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 const PROBE_INTERVAL: Span = Span::from_ms(1000);
-/// How long after a probe that reads the one that updates follows.
+/// The time from a reading probe to the updating probe that follows it.
 const UPDATE_OFFSET: Span = Span::from_ms(500);
 /// How long a client holds the lock, and waits before it repeats an `acquire` or a `release`.
 const LOCK_PAUSE: Span = Span::from_ms(100);
@@ -68,12 +76,12 @@ pub(crate) struct Client {
     just_ended: Option<usize>,
     /// How many requests of the workload were answered.
     answered: u64,
-    /// The same for all requests, probes and calls included.
+    /// How many requests were answered, including probes and calls.
     all_answered: usize,
     is_probing: bool,
-    /// How many probes have updated.
+    /// How many updating probes the client has sent.
     updates: u32,
-    /// The last successful read.
+    /// The index of the last successful read.
     last_read: Option<usize>,
     /// The critical sections to perform. The first is in progress.
     sections: VecDeque<Origin>,
@@ -158,12 +166,12 @@ impl Client {
         self.history.iter()
     }
 
-    /// How many of its requests were answered, and how many it has sent, probes and calls included.
+    /// Returns how many requests were answered and how many were sent, including probes and calls.
     pub(crate) fn progress(&self) -> (usize, usize) {
         (self.all_answered, self.history.len())
     }
 
-    /// The request that it sent last.
+    /// Returns the request that the client sent last.
     pub(crate) fn latest(&self) -> Option<&Operation> {
         self.history.last()
     }
@@ -185,7 +193,8 @@ impl Client {
         }
     }
 
-    /// A client keeps its state in a crash, and loses only its timers.
+    /// Sets the timers that the client's state needs, at the start or after a restart. A client
+    /// keeps its state in a crash, and loses only its timers.
     fn start_timers(&self, context: &Context, out: &mut Out<Node>) {
         for (index, _) in &self.pending {
             ClientTimer::Timeout(*index).set(context.settings.timeout, out);
@@ -203,6 +212,8 @@ impl Client {
         }
     }
 
+    /// Schedules the next probe, and sends one for a random key unless a critical section is in
+    /// progress.
     fn probe(&mut self, context: &Context, moment: &Moment, out: &mut Out<Node>) {
         ClientTimer::Probe.set(PROBE_INTERVAL, out);
         if self.sections.is_empty() {
@@ -223,7 +234,8 @@ impl Client {
         }
     }
 
-    /// In `lin-kv`, every second update is a compare-and-set of the value that was read last.
+    /// Sends a probe that updates `key`. In `lin-kv`, every second update is a compare-and-set of
+    /// the value that was read last.
     fn probe_with_update(
         &mut self,
         context: &Context,
@@ -247,12 +259,14 @@ impl Client {
         self.send(context, body, Origin::Probe, out);
     }
 
-    /// A number that only the next request of this client has.
+    /// Returns a number that is unique to the next request of this client.
     fn unique_number(&self, context: &Context) -> u64 {
         let earlier = self.history.len() as u64 * u64::from(context.membership.clients());
         earlier + u64::from(client_index(context)) + 1
     }
 
+    /// Sends a request of the workload's type. Under `mutex`, the request waits if a critical
+    /// section is in progress.
     fn issue(&mut self, context: &Context, choices: Choices, origin: Origin, out: &mut Out<Node>) {
         if self.workload == Workload::Mutex {
             self.sections.push_back(origin);
@@ -275,6 +289,8 @@ impl Client {
         }
     }
 
+    /// Sends a request to the client's server, tells the checkers, and starts the request's
+    /// timeout.
     fn send(&mut self, context: &Context, mut body: Value, origin: Origin, out: &mut Out<Node>) {
         if origin != Origin::Call {
             scripted::avoid(&context.settings.reserved, &mut body);
@@ -300,7 +316,8 @@ impl Client {
         self.pending.push((index, origin));
     }
 
-    /// Ends an operation with its reply and the sender of that, or with none at its timeout.
+    /// Ends the operation at `index`. `reply` holds the reply and its sender, or is `None` after a
+    /// timeout.
     fn end(
         &mut self,
         context: &Context,

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::t;
 
-/// What a code means, if Maelstrom defines it.
+/// Returns the meaning of an error code, if Maelstrom defines it.
 pub(crate) fn meaning(code: u64) -> Option<&'static str> {
     Some(match code {
         0 => t!("timed out"),

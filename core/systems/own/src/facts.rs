@@ -1,4 +1,7 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Breaks a violation down into short facts, which the stage shows beside the nodes concerned.
+//!
+//! Most violations are a clash of two client operations, such as a write and a later read that
+//! misses it. Each operation then becomes a fact at the server that handled it.
 
 use crate::delivery::{Instance, delivered};
 use crate::history::{Operation, Outcome, quoted};
@@ -8,7 +11,7 @@ use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, fact};
 use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts to show for a violation of any property.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     if violation.property == properties::NO_ERRORS.name {
         return violation.at_each(Text::from(t!("stopped with an error")).or(t!("error")));
@@ -35,7 +38,7 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     })
 }
 
-/// What a read says that its server has delivered in one broadcast.
+/// Returns the fact that a read states: what its server has delivered in one broadcast.
 fn delivery(read: &Operation, instance: &Instance) -> Fact {
     let value = delivered(read, instance);
     let sender = instance.sender();
@@ -50,7 +53,7 @@ fn delivery(read: &Operation, instance: &Instance) -> Fact {
     }
 }
 
-/// A request and its result, at the server: `write 3 → ok`, `read → 2`.
+/// Returns a request and its result as a fact at the server, such as `write 3 → ok` or `read → 2`.
 fn answer(operation: &Operation, workload: Workload) -> Fact {
     let mut request = operation.request_type().to_owned();
     if let Some(argument) = workload.argument(&operation.request) {
@@ -65,7 +68,7 @@ fn answer(operation: &Operation, workload: Workload) -> Fact {
         _ if operation.outcome() == Outcome::Ok => "ok".into(),
         _ => t!("no reply").into(),
     };
-    // Two equal requests conflict by their results.
+    // The short form shows the result, because two equal requests differ only in their results.
     let short = match operation.result(workload) {
         Some(_) => format!("→ {reply}"),
         None => request.clone(),

@@ -1,6 +1,9 @@
-//! Checks what a program may not send: a request that no client sent, or a call of a withheld service.
+//! Stops a program from sending what it may not: a request that no client sent, or a call to a
+//! service that is turned off.
 //!
-//! The runtime cannot decide this, because a program can replace the built-ins that it uses.
+//! A server may forward a client's request under the client's name, but only unchanged. Each server
+//! therefore remembers the requests that it has received. The JavaScript runtime cannot make these
+//! checks, because a program can replace the built-ins that the runtime uses.
 
 use crate::history::{quoted, summary};
 use crate::message::parsed;
@@ -25,12 +28,13 @@ impl Received {
         }
     }
 
-    /// The body of a client's request with this `msg_id`.
+    /// Returns the body of a client's request with this `msg_id`.
     pub(crate) fn get(&self, client: u32, id: &Value) -> Option<&Rc<str>> {
         self.0.get((client, id.as_u64()?))
     }
 
-    /// The step up to its first forbidden message, which then is its failure.
+    /// Returns the step unchanged if all its messages are allowed. Otherwise cuts the step off at
+    /// the first forbidden message, and makes it fail.
     pub(crate) fn screen(&self, step: Rc<Step>, has_services: bool) -> Rc<Step> {
         let objection = |(index, output)| Some((index, self.objection(output, has_services)?));
         match step.outputs.iter().enumerate().find_map(objection) {
@@ -43,6 +47,7 @@ impl Received {
         }
     }
 
+    /// Returns the error message for a forbidden output, or `None` if the output is allowed.
     fn objection(&self, output: &Output, has_services: bool) -> Option<String> {
         match output {
             Output::Send { dest, .. } | Output::Forward { dest, .. }
@@ -57,7 +62,7 @@ impl Received {
         }
     }
 
-    /// Why a body is not one that the client has sent, if it is not.
+    /// Returns an error message unless the client has sent exactly this body.
     fn forgery(&self, client: u32, body: &Value) -> Option<String> {
         let fact = match self.get(client, &body["msg_id"]).map(|text| parsed(text)) {
             Some(original) if is_same(&original, body) => return None,
@@ -74,7 +79,7 @@ impl Received {
     }
 }
 
-/// Whether two values are equal in JavaScript, which does not tell 1.0 from 1.
+/// Returns whether two values are equal in JavaScript, which does not tell 1.0 from 1.
 fn is_same(one: &Value, other: &Value) -> bool {
     match (one, other) {
         (Value::Number(one), Value::Number(other)) => one.as_f64() == other.as_f64(),

@@ -1,4 +1,8 @@
 //! An entry of a client's history: a request, its reply and its outcome.
+//!
+//! The checkers judge a program by these operations. As in Maelstrom, only some error codes promise
+//! that a request had no effect. After a timeout or any other error, the outcome is unknown, and
+//! the request may still take effect.
 
 use crate::spec::workload::Workload;
 use quorumscope_engine::base::json;
@@ -21,24 +25,25 @@ const MAX_QUOTED: usize = 120;
 /// What a client knows about the effect of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
-    /// It took effect.
+    /// The request took effect.
     Ok,
-    /// It has no effect.
+    /// The request has no effect.
     Fail,
-    /// It may take effect at any time after it was sent, or never.
+    /// The request may take effect at any time after it was sent, or never.
     Unknown,
 }
 
-/// One request of a client.
+/// A request of a client, with its reply once that has arrived.
 #[derive(Clone, Debug)]
 pub(crate) struct Operation {
     pub(crate) node: NodeId,
     pub(crate) client: Address,
     pub(crate) server: NodeId,
-    /// Its index in the client's history.
+    /// The operation's index in the client's history.
     pub(crate) index: usize,
     pub(crate) is_probe: bool,
-    /// Whether a traitor has received or answered it. Only the checkers know, and they drop its reply.
+    /// Whether a traitor has received or answered the request. Only the checkers know this, and
+    /// they then drop the reply.
     pub(crate) by_traitor: bool,
     pub(crate) at: Time,
     /// The time of the reply or the timeout; `Time::NEVER` before that.
@@ -47,18 +52,19 @@ pub(crate) struct Operation {
     pub(crate) reply: Option<Rc<Value>>,
 }
 
-/// What a node tells the checkers. It does not know the true time, so they fill that in.
+/// What a node tells the checkers. A node does not know the true time, so the checkers fill it in.
 #[derive(Clone, Debug)]
 pub(crate) enum Event {
     Began(Operation),
-    /// With the server that has replied, or else the one that was asked.
+    /// An operation has ended. The node is the server that replied, or else the server that was
+    /// asked.
     Ended(Operation, NodeId),
     /// A traitor runs a program of its own, which can make up any request in a client's name.
     ArbitraryRequests,
 }
 
 impl Operation {
-    /// A number that no other operation of the run has.
+    /// Returns a number that no other operation of the run has.
     pub(crate) fn id(&self) -> u64 {
         (self.index as u64) << 16 | u64::from(self.node.0)
     }
@@ -86,7 +92,8 @@ impl Operation {
         }
     }
 
-    /// Whether it succeeded, or got an error that is a regular answer to this request.
+    /// Returns whether the request succeeded, or got an error that is a regular answer to such a
+    /// request.
     pub(crate) fn is_answered(&self) -> bool {
         match (self.request_type(), self.error_code()) {
             ("read" | "cas", Some(NO_SUCH_KEY)) => self.request.get("key").is_some(),
@@ -95,7 +102,7 @@ impl Operation {
         }
     }
 
-    /// The value that it returned, if it succeeded and has one.
+    /// Returns the value in the reply, if the request succeeded and has a result.
     pub(crate) fn result(&self, workload: Workload) -> Option<&Value> {
         let reply = self
             .reply
@@ -104,7 +111,7 @@ impl Operation {
         reply.get(workload.result_field(self.request_type())?)
     }
 
-    /// Its entry in a report.
+    /// Returns the operation's entry in a report.
     pub(crate) fn to_json(&self) -> Value {
         let outcome = match self.outcome() {
             Outcome::Ok => "ok",
@@ -115,7 +122,7 @@ impl Operation {
             "reply": self.reply.as_deref(), "outcome": outcome })
     }
 
-    /// Its line in a witness.
+    /// Describes the operation in one line, for the witness of a violation.
     pub(crate) fn describe(&self) -> String {
         let client = self.client;
         let server = self.server_address();
@@ -143,7 +150,7 @@ impl Operation {
     }
 }
 
-/// A body without its message IDs, as in `write key=0 value=3`.
+/// Formats a body without its message IDs, as in `write key=0 value=3`.
 pub(crate) fn summary(body: &Value) -> String {
     let mut text = body["type"].as_str().unwrap_or_default().to_owned();
     for (name, value) in body.as_object().into_iter().flatten() {
@@ -160,12 +167,12 @@ pub(crate) fn summary(body: &Value) -> String {
     shortened(&text)
 }
 
-/// A value as JSON that fits into a sentence.
+/// Formats a value as JSON, shortened to fit a sentence.
 pub(crate) fn quoted(value: &Value) -> String {
     shortened(&value.to_string())
 }
 
-/// A text that fits into a sentence.
+/// Removes control characters from a text, and shortens it to fit a sentence.
 pub(crate) fn shortened(text: &str) -> String {
     let mut characters = text.chars().filter(|character| !character.is_control());
     let mut short: String = characters.by_ref().take(MAX_QUOTED).collect();

@@ -1,4 +1,5 @@
-//! The kinds of message, in the order in which traces number them.
+//! The kinds of message that are declared in advance, in the order in which traces number them. A
+//! program's own messages get their kinds from their `type` during the run.
 
 use quorumscope_engine::declare;
 use quorumscope_engine::model::protocol::{About, Kind};

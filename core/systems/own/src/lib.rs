@@ -1,4 +1,9 @@
-//! Your own node: every server runs the user's JavaScript, against built-in clients and checkers.
+//! The system "Your own node", in which every server runs the user's JavaScript.
+//!
+//! The rest is built in. Clients send the requests of a workload, services offer storage, and
+//! checkers judge the clients' histories. Messages are JSON bodies in the style of Maelstrom.
+//! `server` runs the program in the sandbox, and `spec` declares the workloads and their
+//! properties.
 //!
 //! See `docs/systems/own.md`.
 //!
@@ -34,7 +39,7 @@ pub use stage::console::{LogLine, ProgramError, console, errors, full_console};
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of the system "Your own node", with its presets and explanations.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

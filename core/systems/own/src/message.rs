@@ -10,13 +10,14 @@ use std::rc::Rc;
 /// A message between any two nodes.
 #[derive(Clone, Debug)]
 pub(crate) struct Msg {
-    /// The `type` of its body.
+    /// The `type` field of the body.
     pub(crate) kind: Rc<str>,
-    /// Its body, as JSON text.
+    /// The body, as JSON text.
     pub(crate) body: Rc<str>,
-    /// Its `src`, if the sender's number does not tell: a service, or the client of a forwarded request.
+    /// The message's `src`, if that is not the sending node: a service, or the client of a
+    /// forwarded request.
     pub(crate) src: Option<Address>,
-    /// The service that it goes to.
+    /// The service to which the message goes, if any.
     pub(crate) service: Option<Service>,
     /// Whether a service has answered from an outdated state. Programs are not told.
     pub(crate) is_stale: bool,
@@ -38,14 +39,14 @@ impl Msg {
         Self::new(kind.into(), body.to_string().into())
     }
 
-    /// The sender that its recipient sees, if it comes from this node.
+    /// Returns the sender that the recipient sees, if the message comes from the node `from`.
     pub(crate) fn src(&self, membership: &Membership, from: NodeId) -> Address {
         self.src.unwrap_or_else(|| address(membership, from))
     }
 }
 
 impl Message for Msg {
-    /// Unused: the run numbers the kinds by their names.
+    /// Returns a placeholder. The run numbers the kinds by their names instead.
     fn kind(&self) -> usize {
         usize::from(crate::kinds::index::ECHO)
     }
@@ -58,9 +59,13 @@ impl Message for Msg {
         self.service.map(Service::name)
     }
 
-    /// The digest makes the trace hash cover every body, and what node numbers do not tell.
+    /// Returns a label whose digest covers the body, the `src` and the service, so that the trace
+    /// hash depends on all three.
     fn label(&self) -> Label {
-        let src = self.src.map(|it| it.to_string()).unwrap_or_default();
+        let src = self
+            .src
+            .map(|address| address.to_string())
+            .unwrap_or_default();
         let parts = [&*self.body, &src, self.service().unwrap_or_default()];
         let bytes = parts.into_iter().flat_map(str::bytes);
         let digest = bytes.fold(0, |hash, byte| mix(hash ^ u64::from(byte)));
@@ -75,14 +80,15 @@ impl Message for Msg {
     }
 }
 
-/// The value of a JSON text that the sandbox or the scenario parser has accepted.
+/// Parses a JSON text that the sandbox or the scenario parser has already accepted.
 pub(crate) fn parsed(text: &str) -> Value {
     text.parse().unwrap_or_default()
 }
 
-/// The fields of a JSON object without white space, in the order of its text, each with its value's text.
+/// Returns the fields of a JSON object in the order of its text, each with the text of its value.
+/// The object must have no white space.
 pub(crate) fn fields_in_order(mut text: &str) -> impl Iterator<Item = (String, &str)> {
-    // Each name and each value follows one sign: a brace, a colon or a comma.
+    // Each name and each value follows one character: a brace, a colon or a comma.
     let mut next = move || {
         let rest = text.get(1..)?;
         let mut values = Deserializer::from_str(rest).into_iter::<Value>();
@@ -94,7 +100,7 @@ pub(crate) fn fields_in_order(mut text: &str) -> impl Iterator<Item = (String, &
     std::iter::from_fn(move || Some((next()?.0.as_str()?.to_owned(), next()?.1)))
 }
 
-/// What messages call a server or a client: `n0` or `c0`.
+/// Returns the name by which messages address a server or a client, such as `n0` or `c0`.
 pub(crate) fn address(membership: &Membership, node: NodeId) -> Address {
     match node.0.checked_sub(membership.servers()) {
         Some(client) => Address::Client(client.into()),
@@ -102,7 +108,8 @@ pub(crate) fn address(membership: &Membership, node: NodeId) -> Address {
     }
 }
 
-/// The inverse of [`address`]. A service has no fixed number: see [`Message::service`].
+/// Returns the node at an address, as the inverse of [`address`]. A service has no fixed number:
+/// see [`Message::service`].
 pub(crate) const fn node_at(membership: &Membership, address: Address) -> NodeId {
     match address {
         Address::Server(index) => NodeId(index as u16),

@@ -1,4 +1,7 @@
-//! A server, a client or a service, and the dispatch of its inputs.
+//! Defines the node that the engine runs, which is a server, a client or a service.
+//!
+//! The node's number decides its role, and most methods only pass their input on to that role. The
+//! exception is `end_step_among`, which watches all servers together for a storm of messages.
 
 use crate::client::{self, Client};
 use crate::message::{Msg, parsed};
@@ -47,21 +50,21 @@ pub(crate) struct Node {
 impl Node {
     pub(crate) fn server(&self) -> Option<&Server> {
         match &self.role {
-            Role::Server(it) => Some(it),
+            Role::Server(server) => Some(server),
             _ => None,
         }
     }
 
     pub(crate) fn client(&self) -> Option<&Client> {
         match &self.role {
-            Role::Client(it) => Some(it),
+            Role::Client(client) => Some(client),
             _ => None,
         }
     }
 
     pub(crate) fn service(&self) -> Option<&ServiceNode> {
         match &self.role {
-            Role::Service(it) => Some(it),
+            Role::Service(service) => Some(service),
             _ => None,
         }
     }
@@ -102,34 +105,37 @@ impl Protocol for Node {
 
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match &mut self.role {
-            Role::Server(it) => it.step(&self.context, input, moment, out),
-            Role::Client(it) => it.step(&self.context, input, moment, out),
-            Role::Service(it) => it.step(&self.context, input, moment, out),
+            Role::Server(server) => server.step(&self.context, input, moment, out),
+            Role::Client(client) => client.step(&self.context, input, moment, out),
+            Role::Service(service) => service.step(&self.context, input, moment, out),
         }
     }
 
     fn perform(&mut self, _: &str, args: &Args, _: &Moment, out: &mut Out<Self>) {
-        if let (Role::Client(it), Some(body)) = (&mut self.role, args.name("body")) {
-            it.call(&self.context, parsed(body), out);
+        if let (Role::Client(client), Some(body)) = (&mut self.role, args.name("body")) {
+            client.call(&self.context, parsed(body), out);
         }
     }
 
     fn end_step(&mut self, now: Time) -> bool {
         match &mut self.role {
-            Role::Server(it) => it.end_step(&self.context, now),
-            Role::Client(it) => {
-                it.end_step(now);
+            Role::Server(server) => server.end_step(&self.context, now),
+            Role::Client(client) => {
+                client.end_step(now);
                 false
             }
             Role::Service(_) => false,
         }
     }
 
-    /// A storm involves all correct servers, so their rates are limited together. Each stops at its next step.
+    /// Ends the step of `node`, and checks the rates of the correct servers.
+    ///
+    /// A storm involves all correct servers, so their rates are limited together, and the first
+    /// server keeps the count. If a limit is exceeded, each server stops at its next step.
     fn end_step_among(nodes: &mut [Self], node: NodeId, now: Time) -> bool {
         let correct = nodes[node.index()]
             .server()
-            .filter(|it| it.traitor.is_none());
+            .filter(|server| server.traitor.is_none());
         if let Some((input, step)) = correct.and_then(Server::last_step)
             && let Some(Self {
                 context,
@@ -153,7 +159,7 @@ impl Protocol for Node {
     }
 
     fn strategy_has_deviated(&self) -> bool {
-        let traitor = self.server().and_then(|it| it.traitor.as_ref());
+        let traitor = self.server().and_then(|server| server.traitor.as_ref());
         traitor.is_some_and(|traitor| traitor.has_deviated)
     }
 
@@ -167,7 +173,7 @@ impl Protocol for Node {
 
     fn end_byzantine_step(&mut self, twin: Option<&mut Self>, now: Time) -> Vec<Box<dyn Any>> {
         let context = &self.context;
-        let events = match (&mut self.role, twin.map(|it| &mut it.role)) {
+        let events = match (&mut self.role, twin.map(|twin| &mut twin.role)) {
             (Role::Server(server), None) => server.supervise_traitor(context, now),
             (Role::Server(server), Some(Role::Server(twin))) => {
                 let events = twin.supervise_traitor(context, now);
@@ -184,7 +190,7 @@ impl Protocol for Node {
 
     fn rebooted(&self, kept: DiskState) -> Self {
         let role = match &self.role {
-            Role::Server(it) => Role::Server(it.rebooted(&self.context, kept).into()),
+            Role::Server(server) => Role::Server(server.rebooted(&self.context, kept).into()),
             other => other.clone(),
         };
         let context = self.context.clone();
@@ -194,7 +200,7 @@ impl Protocol for Node {
     fn sketch(&self) -> NodeSummary {
         let idle = NodeSummary {
             phase: text!("idle"),
-            done: self.service().map_or(0, |it| it.answered),
+            done: self.service().map_or(0, |service| service.answered),
             ..NodeSummary::default()
         };
         self.client().map_or(idle, Client::sketch)
@@ -204,9 +210,9 @@ impl Protocol for Node {
         NodeDetails {
             summary: self.sketch(),
             facts: match &self.role {
-                Role::Server(it) => stage::facts(it),
+                Role::Server(server) => stage::facts(server),
                 Role::Client(_) => Vec::new(),
-                Role::Service(it) => stage::services::facts(it),
+                Role::Service(service) => stage::services::facts(service),
             },
             ..NodeDetails::default()
         }
@@ -216,7 +222,7 @@ impl Protocol for Node {
         match timer {
             Timer::Program(_) => text!("program"),
             Timer::Loopback(_) => text!("loopback"),
-            Timer::Client(it) => it.name(),
+            Timer::Client(timer) => timer.name(),
         }
     }
 }

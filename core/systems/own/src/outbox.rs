@@ -1,4 +1,8 @@
-//! The first messages that a traitor's own program has sent to the other servers.
+//! Records the first messages that a traitor's own program has sent to the other servers, so that
+//! they can be described in one sentence.
+//!
+//! Messages with the same body are grouped. Only the first few bodies are kept, and the rest are
+//! counted.
 
 use crate::history::summary;
 use crate::message::parsed;
@@ -10,7 +14,7 @@ use std::rc::Rc;
 /// The most distinct bodies that are kept.
 const MAX_BODIES: usize = 4;
 
-/// The copies of one body.
+/// A message body, and the servers to which it was sent.
 #[derive(Clone, Debug)]
 struct Copies {
     /// When the first and the last recipient were added.
@@ -44,7 +48,7 @@ impl Outbox {
 
     fn add(&mut self, at: Time, dest: Address, body: &Rc<str>) {
         let has_room = self.sent.len() < MAX_BODIES;
-        match self.sent.iter_mut().find(|it| it.body == *body) {
+        match self.sent.iter_mut().find(|copies| copies.body == *body) {
             Some(copies) if !copies.recipients.contains(&dest) => {
                 copies.times[1] = at;
                 copies.recipients.push(dest);
@@ -58,12 +62,12 @@ impl Outbox {
         }
     }
 
-    /// When the first message was sent.
+    /// Returns when the first message was sent, if any was.
     pub(crate) fn start(&self) -> Option<Time> {
-        self.sent.first().map(|it| it.times[0])
+        self.sent.first().map(|copies| copies.times[0])
     }
 
-    /// A sentence on what the traitor has sent, and when.
+    /// Says in a sentence what the traitor has sent, and when.
     pub(crate) fn describe(&self, server: Address) -> String {
         if self.sent.is_empty() {
             return t!("{server} sent nothing to the other servers.", server);

@@ -1,4 +1,5 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! Supplies the page's first screen for a user's own program: the bound on traitors, the set-up of
+//! attacks, and the experiments on offer.
 
 mod accounts;
 
@@ -13,6 +14,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::json;
 
+/// Returns the bound n ≥ 3f + 1 if the program is meant to tolerate traitors.
 pub(super) fn bound(scenario: &Scenario) -> Option<Bound> {
     tolerates_traitors(&scenario.settings).then(|| Bound::byzantine(scenario, 3, 1))
 }
@@ -26,8 +28,9 @@ pub(super) const ATTACKS: Attacks = Attacks {
             description: text!(
                 "Each server has a client. The first servers are traitors, and send nothing to the last."
             ),
-            argument: |it| {
-                (it.servers() > 1).then(|| ("to", Value::Nodes(vec![NodeId(it.servers() - 1)])))
+            argument: |scenario| {
+                (scenario.servers() > 1)
+                    .then(|| ("to", Value::Nodes(vec![NodeId(scenario.servers() - 1)])))
             },
             ..WITH_CLIENTS
         },
@@ -47,8 +50,9 @@ pub(super) const ATTACKS: Attacks = Attacks {
     ],
 };
 
-/// A traitor needs an input, and only a client sees what a correct server has done. Programs often
-/// let the first server lead.
+/// The default set-up for an attack. Each server gets a client, because a traitor needs an input,
+/// and only a client sees what a correct server has done. The traitors are the first servers,
+/// because programs often let the first server lead.
 const WITH_CLIENTS: Occasion = Occasion {
     behaviours: &["two-faced", "program", "silent", "delay", "replay"],
     description: text!("Each server has a client, and the first servers are traitors."),

@@ -14,22 +14,24 @@ use std::rc::Rc;
 const PARTS: u64 = 1_000_000;
 /// A bucket holds the unused tokens of at most this many requests, besides its burst.
 const SAVED_REQUESTS: u64 = 100;
-/// The ticks that each step and each message cost at no charge: their numbers are limited already.
+/// The ticks that each step and each message may use free of charge. Their numbers are limited
+/// already.
 const FREE_TICKS: u64 = 10_000;
-/// The same for a start, which runs the main file.
+/// The free ticks for a start, which runs the main file.
 const FREE_START_TICKS: u64 = 1_000_000;
-/// A step counts at least this much, which limits how fast the record of outputs grows.
+/// The least number of ticks charged for each byte of output, which limits how fast the record of
+/// outputs grows.
 const TICKS_PER_OUTPUT_BYTE: u64 = 8;
 /// The most message types that are told apart in a storm.
 const MAX_TYPES: usize = 64;
 
-/// An amount that grows in proportion to a step limit above the default.
+/// Scales an amount in proportion to the step limit, if that limit is above the default.
 fn scaled(limits: Limits, amount: u64) -> u64 {
     let usual = Limits::default().million_ticks;
     amount * u64::from(limits.million_ticks.max(usual)) / u64::from(usual)
 }
 
-/// One limit.
+/// A token bucket that enforces one limit.
 #[derive(Clone, Debug)]
 struct Bucket {
     burst: u64,
@@ -40,7 +42,8 @@ struct Bucket {
 }
 
 impl Bucket {
-    /// A full bucket.
+    /// Creates a full bucket. `amounts` holds the burst, the tokens per second and the tokens per
+    /// request.
     fn new(limits: Limits, amounts: [u64; 3]) -> Self {
         let [burst, per_second, per_request] = amounts.map(|amount| scaled(limits, amount));
         Self {
@@ -60,7 +63,7 @@ impl Bucket {
         }
     }
 
-    /// Takes tokens; `false` if there are too few.
+    /// Takes tokens. If there are too few, empties the bucket and returns `false`.
     fn take(&mut self, tokens: u64) -> bool {
         let left = self.level.checked_sub(tokens.saturating_mul(PARTS));
         self.level = left.unwrap_or(0);
@@ -100,7 +103,8 @@ impl Rates {
         }
     }
 
-    /// Counts a step of any server; returns the failure if it exceeds a limit.
+    /// Charges a step of any server to the buckets, and returns a failure if the step exceeds a
+    /// limit.
     pub(crate) fn charge(&mut self, now: Time, input: &Input, step: &Step) -> Option<Failure> {
         let is_request = matches!(
             input,
@@ -143,6 +147,7 @@ impl Rates {
         }
     }
 
+    /// Returns the failure for too many messages, which names the most frequent type.
     fn message_storm(&self) -> Failure {
         // Replies can be as many as their requests, but they are not the cause.
         let weight = |(kind, count): &(&Rc<str>, &u64)| {
@@ -168,7 +173,8 @@ fn sent_types(step: &Step) -> impl Iterator<Item = &Rc<str>> {
     })
 }
 
-/// The ticks that a step counts as. It also pays for the output of a service that caused it.
+/// Returns the ticks to charge for a step. A step that handles a service's reply also pays for the
+/// size of that reply.
 fn work(input: &Input, step: &Step) -> u64 {
     let served = match input {
         Input::Message {

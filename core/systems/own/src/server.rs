@@ -1,4 +1,10 @@
-//! A server: gives its inputs to the user's program, and carries out that program's outputs.
+//! A server, which passes its inputs to the user's program and carries out that program's outputs.
+//!
+//! The program runs in the sandbox. Each input makes it take one step, which returns a list of
+//! outputs: messages, timers, disk writes, fields to show and log lines.
+//!
+//! A node does not know the true time while it takes a step. The step is therefore kept in
+//! `last_step`, and `end_step` logs it once the engine supplies the time.
 
 use crate::forwarding::Received;
 use crate::history::Event;
@@ -30,13 +36,13 @@ const LOOPBACK_DELAY: Span = Span::from_ms(1);
 /// JSON texts by name.
 pub(crate) type Fields = BTreeMap<Rc<str>, Rc<str>>;
 
-/// The state of a server. That of its program is in the sandbox.
+/// The state of a server. The state of its program is in the sandbox.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Server {
     /// The program since its last start; `None` before that start.
     process: Option<Process>,
     starts: u32,
-    /// Its Byzantine behaviour, if it has one.
+    /// The server's Byzantine state, if it is a traitor.
     pub(crate) traitor: Option<Box<Traitor>>,
     /// The step that [`Self::end_step`] has yet to log, with its input.
     last_step: Option<(sandbox::Input, Rc<Step>)>,
@@ -50,9 +56,9 @@ pub(crate) struct Server {
     pub(crate) halt: Option<Failure>,
     pub(crate) changes: PersistentList<Change>,
     pub(crate) votes: Votes,
-    /// Its messages to itself, by the number of their timer.
+    /// The server's messages to itself, indexed by the number of their timer.
     loopback: PersistentList<Msg>,
-    /// The requests that it may forward.
+    /// The clients' requests that the server may forward.
     requests: Received,
     /// Every surviving write, so that a restart can lose the latest.
     writes: PersistentList<(Rc<str>, Rc<str>)>,
@@ -62,14 +68,14 @@ pub(crate) struct Server {
     /// The names of the fields that were shown first.
     pub(crate) card_fields: Vec<Rc<str>>,
     pub(crate) errors: PersistentList<ProgramError>,
-    /// Whether an error has stopped it since its last start.
+    /// Whether an error has stopped the program since its last start.
     pub(crate) has_failed: bool,
     pub(crate) received: u64,
     pub(crate) sent_to_servers: u64,
     pub(crate) sent_to_services: u64,
-    /// The type and the sender of the last message that it received.
+    /// The type and the sender of the last message received.
     pub(crate) last_received: Option<(Rc<str>, NodeId)>,
-    /// The type and the recipient of the last message that it sent to another node.
+    /// The type and the recipient of the last message sent to another node.
     pub(crate) last_sent: Option<(Rc<str>, Address)>,
 }
 
@@ -115,12 +121,13 @@ impl Server {
         self.last_step = Some((input, step));
     }
 
-    /// The step that has just ended, with its input.
+    /// Returns the step that has just ended, with its input.
     pub(crate) fn last_step(&self) -> Option<(sandbox::Input, Rc<Step>)> {
         self.last_step.clone()
     }
 
-    /// Counts a step of any server; returns why all servers must stop after it, if they must.
+    /// Charges a step of any server to the shared limits. Returns a failure if all servers must
+    /// stop after that step.
     pub(crate) fn supervise(
         &mut self,
         context: &Context,
@@ -137,7 +144,8 @@ impl Server {
         rates.charge(now, input, step)
     }
 
-    /// Becomes a traitor that runs this file, or else the main one. Another file starts afresh.
+    /// Turns the server into a traitor that runs `file`, or the main file for `None`. A change of
+    /// file restarts the program.
     pub(crate) fn corrupt(&mut self, context: &Context, file: Option<&'static str>) {
         let has_started = self.process.is_some();
         if self.traitor.as_ref().and_then(|traitor| traitor.file()) != file {
@@ -157,7 +165,8 @@ impl Server {
         std::mem::take(&mut traitor.events)
     }
 
-    /// Ends a step of one of its twins, whose lines and error join its own log.
+    /// Ends a step of one of this server's twins, the further copies that a two-faced server runs.
+    /// The twin's lines and error go into this server's log.
     pub(crate) fn end_step_of_twin(&mut self, twin: &mut Self, node: NodeId, at: Time) {
         let Some(((_, step), traitor)) = twin.last_step.take().zip(twin.traitor.as_ref()) else {
             return;
@@ -177,7 +186,8 @@ impl Server {
         twin.has_failed |= step.failure.is_some();
     }
 
-    /// The program's input for one of the simulation.
+    /// Converts an input of the simulation into an input for the program, or returns `None` if the
+    /// program should not see it.
     fn translate(&mut self, context: &Context, input: Input<'_, Node>) -> Option<sandbox::Input> {
         let (from, msg) = match input {
             // A restart at time zero precedes the ordinary start.
@@ -205,6 +215,7 @@ impl Server {
         })
     }
 
+    /// Creates a fresh process, and returns what the program learns at its start.
     fn start(&mut self, context: &Context) -> Start {
         let settings = &context.settings;
         let servers = context.membership.servers().into();
@@ -212,7 +223,9 @@ impl Server {
             .traitor
             .as_ref()
             .and_then(|traitor| traitor.program.as_ref());
-        self.process = Some(Process::new(other.map_or(&settings.program, |it| &it.1)));
+        self.process = Some(Process::new(
+            other.map_or(&settings.program, |program| &program.1),
+        ));
         self.starts += 1;
         Start {
             index: context.id().0.into(),
@@ -226,6 +239,7 @@ impl Server {
         }
     }
 
+    /// Carries out one output of the program. Log lines wait for `end_step`.
     fn apply(&mut self, context: &Context, output: &Output, out: &mut Out<Node>) {
         match output.clone() {
             Output::Send { dest, kind, body } => {
@@ -265,8 +279,10 @@ impl Server {
         }
     }
 
-    /// Whether a traitor's own program answers a request that it never got, of another server's
-    /// client. That is not sent, because it would displace the reply of a correct server.
+    /// Returns whether a traitor's own program is answering another server's client, whose request
+    /// it never got.
+    ///
+    /// Such a reply is not sent, because it would displace the reply of a correct server.
     fn is_foreign_reply(&self, context: &Context, client: u32, msg: &Msg) -> bool {
         let to = node_at(&context.membership, Address::Client(client));
         self.traitor
@@ -276,6 +292,8 @@ impl Server {
             && (self.requests.get(client, &parsed(&msg.body)["in_reply_to"])).is_none()
     }
 
+    /// Sends a message of the program. A message to the server itself is delivered by a timer, not
+    /// by the network.
     fn send(&mut self, context: &Context, dest: Address, mut msg: Msg, out: &mut Out<Node>) {
         let to = node_at(&context.membership, dest);
         if to == context.id() {
@@ -301,7 +319,8 @@ impl Server {
         out.send(to, msg);
     }
 
-    /// Logs the last step's lines and error with the true time; returns whether that step failed.
+    /// Logs the last step's lines and error with the true time, and returns whether the program has
+    /// failed.
     pub(crate) fn end_step(&mut self, context: &Context, at: Time) -> bool {
         let Some((input, step)) = self.last_step.take() else {
             return false;
@@ -347,7 +366,8 @@ impl Server {
         self.has_failed
     }
 
-    /// The server after a restart. Its log, errors and counters belong to the observer, and remain.
+    /// Returns the server as it is after a restart. Its log, errors and counters belong to the
+    /// observer, and remain.
     pub(crate) fn rebooted(&self, context: &Context, kept: DiskState) -> Self {
         let mut server = Self {
             process: None,

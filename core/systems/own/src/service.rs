@@ -1,4 +1,8 @@
 //! A service: a node that the simulator provides to programs, and which never fails.
+//!
+//! As in Maelstrom, there are three key-value stores with different consistency (`lin-kv`, `seq-kv`
+//! and `lww-kv`) and a timestamp oracle (`lin-tso`). `request` parses the requests, and `store`
+//! implements the consistency models.
 
 mod request;
 pub(crate) mod store;
@@ -19,7 +23,7 @@ pub(crate) struct Exchange {
     pub(crate) caller: NodeId,
     /// The request's `type`.
     pub(crate) kind: Rc<str>,
-    /// The value that it returned, `ok`, or an error's code.
+    /// The value that the request returned, or `ok`, or an error code.
     pub(crate) result: Result<Rc<str>, u64>,
     pub(crate) is_stale: bool,
 }
@@ -28,10 +32,11 @@ pub(crate) struct Exchange {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ServiceNode {
     pub(crate) store: Store,
-    /// How many requests it has answered, and how many of them from an outdated state.
+    /// How many requests the service has answered. `stale` counts those answered from an outdated
+    /// state.
     pub(crate) answered: u64,
     pub(crate) stale: u64,
-    /// How many timestamps it has issued.
+    /// How many timestamps the service has issued.
     pub(crate) timestamps: u64,
     pub(crate) last: Option<Exchange>,
 }
@@ -47,7 +52,7 @@ impl ServiceNode {
         let Input::Message { from, msg } = input else {
             return;
         };
-        // To answer a reply could begin an exchange of errors without end.
+        // Ignore replies, because answering one could begin an endless exchange of errors.
         let is_reply = &*msg.kind == "error" || msg.kind.ends_with("_ok");
         let Some(service) = msg.service.filter(|_| !is_reply) else {
             return;
@@ -81,7 +86,7 @@ impl ServiceNode {
         out.send(caller, reply);
     }
 
-    /// The reply to a request, and whether it comes from an outdated state.
+    /// Returns the reply to a request, and whether it comes from an outdated state.
     fn answer(
         &mut self,
         service: Service,

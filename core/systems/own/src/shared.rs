@@ -1,4 +1,8 @@
-//! What this system says of the events and inputs that all systems share.
+//! Adapts the engine's shared inputs to a user's own program.
+//!
+//! Several parameters of the workload matter only in some scenarios: keys exist only in `lin-kv`,
+//! and not every workload has reads. This module declares those conditions, so that users can be
+//! told when an input has no effect.
 
 use crate::spec::scripted::{REUSE_VALUES, values};
 use quorumscope_engine::declarations::meaning::Meaning;
@@ -8,7 +12,7 @@ use quorumscope_engine::text;
 
 pub(crate) const WORDING: &[Wording] = &[
     shared::inputs(&[REUSE_VALUES]).needs(&[When(
-        |it| !values(it).is_empty(),
+        |scenario| !values(scenario).is_empty(),
         text!("No effect: no scripted call has a number as its value."),
     )]),
     shared::inputs(&["keys", "request.key", "read.key", "write.key"])

@@ -1,4 +1,5 @@
-//! The specification of the system: roles, stages, and the action `call`.
+//! The specification of the system "Your own node": its roles, stages and properties, and the
+//! action `call`.
 
 mod account;
 pub(crate) mod behaviours;
@@ -21,7 +22,7 @@ use quorumscope_engine::model::spec::{ACTION, Sentences, Spec, Uses};
 use quorumscope_engine::primitives::membership::{NodeFilter, Role};
 use quorumscope_engine::world::World;
 
-/// Servers that run the user's JavaScript.
+/// The specification of servers that run the user's JavaScript.
 pub const SPEC: &Spec = &Spec::bare::<Node>("own")
     .title("Your own node")
     .description(
@@ -64,15 +65,15 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("own")
             .with_story(crate::stage::story::changes),
     ));
 
-/// The end and the description of the first request that was not answered, apart from probes and
-/// the requests to a traitor.
+/// Returns the end time and a description of the first request that was not answered. Probes and
+/// requests to a traitor do not count.
 fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
     let all = metrics::operations(world.node_states::<Node>()?);
     let traitors = Vec::from_iter(world.scenario().byzantine_by(world.now()));
     let counted =
         all.filter(|operation| !operation.is_probe && !traitors.contains(&operation.server));
-    let unanswered = counted.filter(|it| !it.is_answered());
-    let first = unanswered.min_by_key(|it| it.at)?;
+    let unanswered = counted.filter(|operation| !operation.is_answered());
+    let first = unanswered.min_by_key(|operation| operation.at)?;
     Some((first.ended.min(world.now()), first.describe()))
 }
 

@@ -1,4 +1,8 @@
-//! The user's program on the stage, in the inspector and in reports.
+//! Describes the user's program for the stage, the inspector and reports.
+//!
+//! The simulator does not know what a program's state or messages mean. A server is therefore
+//! described by the fields that its program chooses to show, and a message by the type and the
+//! first fields of its body.
 
 mod cards;
 mod tallies;
@@ -28,7 +32,7 @@ use serde_json::{Map, Value, json};
 
 type Run<'a> = Observer<'a, Node>;
 
-/// A longer body is not parsed for its label, which is drawn in every frame.
+/// The longest body that is parsed for its label. Labels are drawn in every frame.
 const MAX_LABELLED_BYTES: usize = 200;
 /// The most characters of a body's fields in a label.
 const MAX_LABEL: usize = 18;
@@ -59,7 +63,8 @@ pub(crate) const OPENING: Opening = Opening {
     ..Opening::DEFAULT
 };
 
-/// A program that claims to tolerate traitors has n, f and the latency on the first screen.
+/// Returns the opening for a program that claims to tolerate traitors, which puts n, f and the
+/// latency on the first screen.
 pub(crate) fn byzantine_opening(scenario: &Scenario) -> Option<Opening> {
     tolerates_traitors(&scenario.settings).then_some(Opening {
         settings: &[
@@ -73,7 +78,8 @@ pub(crate) fn byzantine_opening(scenario: &Scenario) -> Option<Opening> {
     })
 }
 
-/// The servers in a ring. A few clients each have a card, and a line to the server that they use.
+/// Arranges the servers in a ring. If there are few clients, each has a card, and a line to the
+/// server that it uses.
 fn arrangement(run: &Run<'_>) -> Arrangement {
     const MAX_LINKED_SERVERS: u16 = 5;
     let servers = run.membership().servers();
@@ -89,11 +95,11 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
         ends: (NodeId(from), NodeId(to)),
         label: String::new(),
     };
-    let mut links = Vec::from_iter((servers..total).map(|it| link(it, server_of(it))));
+    let mut links = Vec::from_iter((servers..total).map(|client| link(client, server_of(client))));
     links.extend((0..servers).flat_map(|to| (0..to).map(move |from| link(from, to))));
     // The later servers are on the left of the ring, so their clients come first.
     let (left, right): (Vec<u16>, Vec<u16>) =
-        (servers..total).partition(|it| 2 * server_of(*it) > servers);
+        (servers..total).partition(|client| 2 * server_of(*client) > servers);
     let clients = Group::each(left.into_iter().chain(right), 130);
     Arrangement {
         links: Some(links),
@@ -104,7 +110,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     }
 }
 
-/// Clients, servers and services in three tiers, with a line for each link that requests take.
+/// Arranges clients, servers and services in three tiers, with a line for each link that requests
+/// take.
 fn with_services(run: &Run<'_>) -> Arrangement {
     let membership = run.membership();
     let servers = membership.servers();
@@ -119,14 +126,16 @@ fn with_services(run: &Run<'_>) -> Arrangement {
             .clone()
             .map(|client| link(client, (client - servers) % servers)),
     );
-    links.extend((membership.services()).flat_map(|to| (0..servers).map(move |it| link(it, to))));
+    links.extend(
+        (membership.services()).flat_map(|to| (0..servers).map(move |server| link(server, to))),
+    );
     let clients = if total - servers > MAX_SEPARATE {
         Group::shared(clients, 130)
     } else {
         Group::each(clients, 130)
     };
     let services = Group::each(membership.services(), 150);
-    let tiers = [clients, Group::each(0..servers, 150), services].map(|it| vec![it]);
+    let tiers = [clients, Group::each(0..servers, 150), services].map(|group| vec![group]);
     Arrangement {
         links: Some(links),
         ..Arrangement::new(Flow::Across, tiers.into())
@@ -150,13 +159,13 @@ fn headline(run: &Run<'_>) -> Headline {
         (headline.figures).push(HeadlineMetric::new(t!("to services"), sent.to_string()));
     }
     if let Some(broadcast) = tallies::figure(run) {
-        // The votes on the cards cannot be read without it.
+        // The votes on the cards make sense only if the headline names their broadcast.
         headline.figures.insert(1, broadcast);
     }
     headline
 }
 
-/// A JSON text without its quotes, if it is a string that has no escape.
+/// Strips the quotes from a JSON text, if it is a string without escapes.
 fn unquoted(json: &str) -> &str {
     if json.contains('\\') {
         json
@@ -165,7 +174,7 @@ fn unquoted(json: &str) -> &str {
     }
 }
 
-/// A message's label, which also tells a forwarded request and a stale reply.
+/// Labels a message, and marks it if it is a forwarded request or a stale reply.
 fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     let label = body_label(msg);
     let full = &label.text.full;
@@ -183,7 +192,7 @@ fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     }
 }
 
-/// The message's type, with as many fields of its body as are short.
+/// Labels a message with its type, and with as many fields of its body as fit.
 fn body_label(msg: &Msg) -> MessageLabel {
     let kind = clipped(&msg.kind);
     if msg.body.len() > MAX_LABELLED_BYTES {
@@ -209,7 +218,7 @@ fn body_label(msg: &Msg) -> MessageLabel {
     MessageLabel::new(Text::from(format!("{kind}{fields}")).or(kind))
 }
 
-/// All shown fields and the disk, for the inspector.
+/// Lists all shown fields and the disk, for the inspector.
 pub(crate) fn facts(server: &Server) -> StateFields {
     let listed = |fields: &Fields| {
         let parts = fields
@@ -226,6 +235,7 @@ pub(crate) fn facts(server: &Server) -> StateFields {
     ]
 }
 
+/// Returns the state of a node for reports.
 fn state(run: &Run<'_>, node: NodeId) -> Value {
     let server = match &run.node(node).role {
         Role::Server(server) => server,

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 /// The names of the shapes; the first is the default.
 pub(crate) const NAMES: &[&str] = &["grid", "line", "tree", "total"];
 
-/// The neighbours of each server, as JSON text.
+/// Returns the neighbours of each server in this shape, as the text of a JSON object.
 pub(crate) fn neighbours(shape: &str, servers: u32) -> String {
     let width = servers.saturating_sub(1).isqrt() + 1;
     let joins = |low: u32, high: u32| match shape {

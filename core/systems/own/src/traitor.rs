@@ -1,5 +1,14 @@
-//! What only a Byzantine server has: another program, the altered inputs of a twin, and limits of
-//! its own.
+//! The state that only a Byzantine server has.
+//!
+//! A traitor may run another file in place of the main one. The correct program then runs beside it
+//! on the same inputs, to detect when the traitor first deviates.
+//!
+//! A two-faced traitor instead runs several copies of the program, called twins. Each twin after
+//! the first gets altered values in its client's requests, so that the twins tell different
+//! stories.
+//!
+//! Every traitor has rate limits of its own, so that it cannot stop the correct servers by
+//! exceeding them.
 
 use crate::history::{Event, Operation};
 use crate::message::{Msg, address, parsed};
@@ -18,23 +27,23 @@ use std::rc::Rc;
 const VALUE_FIELDS: [&str; 5] = ["message", "element", "delta", "value", "to"];
 /// What each further twin adds to a value.
 const TWIN_OFFSET: i64 = 1000;
-/// More than there can be twins of one server.
+/// An upper bound on the number of twins of one server.
 const MAX_TWINS: usize = 32;
 
 /// The Byzantine part of a server's state.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Traitor {
-    /// The file that it runs in place of the main one, with the program that starts there.
+    /// The file that the traitor runs in place of the main one, with the program that starts there.
     pub(crate) program: Option<(&'static str, Program)>,
     /// The correct program, which gets the same inputs until the two differ.
     correct: Option<Process>,
     pub(crate) has_deviated: bool,
     pub(crate) outbox: Outbox,
-    /// Its index among the twins of a two-faced server.
+    /// The index of this copy among the twins of a two-faced server.
     pub(crate) twin: u8,
     /// What the other twins show after their last step, by index. Only the first twin has this.
     pub(crate) shown_by_twins: Vec<Option<Rc<Fields>>>,
-    /// How many requests it has altered.
+    /// How many requests this twin has altered.
     altered: usize,
     /// What the checkers have yet to learn.
     pub(crate) events: Vec<Event>,
@@ -42,7 +51,8 @@ pub(crate) struct Traitor {
 }
 
 impl Traitor {
-    /// A traitor that runs this file, or else the main one.
+    /// Creates a traitor that runs `file`, or the main file for `None`. `has_started` says whether
+    /// the server's program was already running.
     pub(crate) fn new(context: &Context, file: Option<&'static str>, has_started: bool) -> Self {
         let settings = &context.settings;
         let program = file.map(|file| {
@@ -52,7 +62,8 @@ impl Traitor {
         });
         Self {
             correct: (file.is_some() && !has_started).then(|| Process::new(&settings.program)),
-            // It loses its memory, which the correct program would not.
+            // A program that was already running loses its memory, which the correct program would
+            // not.
             has_deviated: has_started,
             program,
             ..Self::default()
@@ -79,8 +90,8 @@ impl Traitor {
         all[index] = Some(Rc::clone(shown));
     }
 
-    /// The body of a message as this twin receives it. A request that it alters is one more
-    /// operation, whose outcome nobody knows.
+    /// Returns the body of a message as this twin receives it. An altered request is reported to
+    /// the checkers as one more operation, whose outcome is unknown.
     pub(crate) fn received(&mut self, context: &Context, from: NodeId, msg: &Msg) -> Rc<str> {
         let is_altered = self.twin > 0 && msg.src.is_none() && context.membership.is_client(from);
         let Some(request) = is_altered.then(|| self.alter(parsed(&msg.body))).flatten() else {
@@ -105,9 +116,11 @@ impl Traitor {
         body
     }
 
-    /// The request with another value, if it has one.
+    /// Returns the request with its value changed for this twin, or `None` if it has no value.
     fn alter(&self, mut request: Value) -> Option<Value> {
-        let name = VALUE_FIELDS.iter().find(|it| request.get(it).is_some())?;
+        let name = VALUE_FIELDS
+            .iter()
+            .find(|name| request.get(name).is_some())?;
         let value = &mut request[name];
         *value = match (value.as_i64(), value.as_str()) {
             (Some(number), _) => (number.saturating_add(TWIN_OFFSET * i64::from(self.twin))).into(),
@@ -117,8 +130,8 @@ impl Traitor {
         Some(request)
     }
 
-    /// Notes whether a step of its program sends anything else, or at another time, than the correct
-    /// program would. To stop with an error is no attack.
+    /// Runs the correct program on the same input, and notes whether the traitor's step sends other
+    /// messages or sets other timers. Stopping with an error does not count as an attack.
     pub(crate) fn compare(&mut self, input: &Input, now: Now, step: &Step) {
         fn acts(step: &Step) -> impl Iterator<Item = &Output> {
             let is_act = |output: &&Output| {
@@ -139,7 +152,8 @@ impl Traitor {
         }
     }
 
-    /// Counts one of its steps; returns why it must stop, if it must. Its storm stops no other server.
+    /// Charges a step to the traitor's own limits, and returns a failure if it must stop. A
+    /// traitor's storm stops no other server.
     pub(crate) fn supervise(
         &mut self,
         context: &Context,

@@ -22,13 +22,13 @@ const MAX_TALLIES: usize = 12;
 pub(crate) struct Tally {
     pub(crate) kind: String,
     pub(crate) message: String,
-    /// Who has sent it, in the order of arrival, and how often.
+    /// The servers that have sent this vote, in the order of arrival, each with how often it did.
     voters: Vec<(u32, u32)>,
-    /// When this server first sent it.
+    /// When this server first sent the vote.
     sent: Option<Time>,
 }
 
-/// One broadcast, as one server has seen it.
+/// The votes of one broadcast, as one server has seen them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Poll {
     pub(crate) tallies: Vec<Tally>,
@@ -36,7 +36,7 @@ pub(crate) struct Poll {
     pub(crate) changed: Time,
 }
 
-/// A server's polls.
+/// The votes that a server has seen, with a `Poll` for each broadcast.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Votes {
     polls: Rc<BTreeMap<Instance, Rc<Poll>>>,
@@ -70,7 +70,7 @@ impl Votes {
         }
     }
 
-    /// Counts a message from a `voter`, or else from this server, if it is a vote.
+    /// Counts a message if it is a vote. `voter` is its sender, or `None` if this server sent it.
     fn add(&mut self, at: Time, body: &str, voter: Option<u32>) -> Option<()> {
         let body = parsed(body);
         let (instance, message) = delivery(&body)?;
@@ -86,12 +86,13 @@ impl Votes {
 }
 
 impl Tally {
-    /// Returns whether the vote is new.
+    /// Counts a vote from `voter`, or from this server for `None`, and returns whether the vote is
+    /// new.
     fn count(&mut self, at: Time, voter: Option<u32>) -> bool {
         let Some(voter) = voter else {
             return *self.sent.get_or_insert(at) == at;
         };
-        if let Some((_, times)) = self.voters.iter_mut().find(|it| it.0 == voter) {
+        if let Some((_, times)) = self.voters.iter_mut().find(|entry| entry.0 == voter) {
             *times += 1;
             return false;
         }
@@ -99,7 +100,7 @@ impl Tally {
         true
     }
 
-    /// The number of distinct servers from which it has arrived.
+    /// Returns the number of distinct servers from which the vote has arrived.
     pub(crate) const fn received(&self) -> usize {
         self.voters.len()
     }
@@ -139,12 +140,12 @@ impl Poll {
         all.get_mut(index)
     }
 
-    /// What the server has received and sent, and in which of these `rounds` it has not voted.
+    /// Says what the server has received and sent, and in which of these `rounds` it has not voted.
     pub(crate) fn describe(&self, server: Address, rounds: &[&str]) -> String {
         let mut tallies = Vec::from_iter(&self.tallies);
-        tallies.sort_by_key(|tally| ROUNDS.iter().position(|it| *it == tally.kind));
+        tallies.sort_by_key(|tally| ROUNDS.iter().position(|round| *round == tally.kind));
         let received = tallies.iter().filter(|tally| tally.received() > 0);
-        let received = Vec::from_iter(received.map(|it| it.describe_received()));
+        let received = Vec::from_iter(received.map(|tally| tally.describe_received()));
         tallies.retain(|tally| tally.sent.is_some());
         let mut sent = Vec::from_iter(
             tallies

@@ -1,4 +1,5 @@
-//! The account of the first program: what it does, how it is checked, and where it is weak.
+//! The written account of the first example program, a replicated set. In a few captioned steps, it
+//! says what the program does, how it is checked, and where it is weak.
 
 use crate::node::Node;
 use crate::presets::OWN_SET;
@@ -40,7 +41,8 @@ const REPLICATION: &[WrittenStep] = &[
     }),
 ];
 
-/// The sentences describe the preset's program, so an edited one has no account.
+/// Returns whether the run has the preset's program and no faults. The sentences describe that
+/// program, so an edited program gets no account.
 fn is_first_program_without_faults(world: &dyn World) -> bool {
     let scenario = world.scenario();
     scenario.script.is_empty()
@@ -58,7 +60,7 @@ const fn completes_probe(event: &Event, _: &dyn World) -> bool {
     )
 }
 
-/// A step about the servers, and all their merge messages.
+/// Builds a step that points at the servers and at all their merge messages.
 fn about_merges(StepContext { world, at, .. }: StepContext<'_>, sentence: &str) -> AccountStep {
     let mut step = about_servers(world, AccountStep::new(at, sentence));
     for event in &world.event_log().events {
@@ -77,7 +79,8 @@ fn about_servers(world: &dyn World, mut step: AccountStep) -> AccountStep {
     step
 }
 
-/// At the end, every server shows as many elements as the clients have added.
+/// Builds the concluding step, if the run has ended and every server shows as many elements as the
+/// clients have added.
 fn converged(world: &dyn World) -> Option<AccountStep> {
     let nodes = world.node_states::<Node>()?;
     let additions = operations(nodes).filter(|operation| operation.request_type() == "add");

@@ -32,12 +32,12 @@ pub(super) enum Reply {
     Done,
     /// A success, with the name and the value of its one field.
     With(&'static str, Json),
-    /// A code and a text.
+    /// A failure, with its error code and text.
     Error(u64, String),
 }
 
 impl Reply {
-    /// Its value, `ok`, or its error code.
+    /// Returns the reply's value, or `ok` if it has none, or its error code.
     pub(super) fn result(&self) -> Result<Json, u64> {
         match self {
             Self::Done => Ok("ok".into()),
@@ -47,13 +47,15 @@ impl Reply {
     }
 }
 
-/// Whether two texts are the same value. The order of an object's fields does not count.
+/// Returns whether two JSON texts are the same value. The order of an object's fields does not
+/// count.
 pub(super) fn is_equal(one: &str, other: &str) -> bool {
     one == other || parsed(one) == parsed(other)
 }
 
 impl KeyOperation {
-    /// Its reply if the key has this value, and the value that it then stores, if any.
+    /// Evaluates the operation on a key that has `value`. Returns the reply, and the new value to
+    /// store, if any.
     pub(super) fn on(&self, value: Option<&Json>) -> (Reply, Option<&Json>) {
         match (self, value) {
             (Self::Read, Some(value)) => (Reply::With("value", Rc::clone(value)), None),
@@ -64,7 +66,7 @@ impl KeyOperation {
                 (Reply::Done, Some(to))
             }
             (Self::Cas { from, .. }, Some(value)) => {
-                let [from, value] = [from, value].map(|it| quoted(&parsed(it)));
+                let [from, value] = [from, value].map(|json| quoted(&parsed(json)));
                 let text = format!("expected {from}, but found {value}");
                 (Reply::Error(PRECONDITION_FAILED, text), None)
             }
@@ -91,6 +93,7 @@ impl<'a> Request<'a> {
         found.map(|(_, text)| *text)
     }
 
+    /// Returns a field, or an error reply if the field is missing or too long.
     fn required(&self, name: &str) -> Result<Json, Reply> {
         let Some(text) = self.field(name) else {
             let text = format!("\"{}\" needs the field \"{name}\"", self.kind);
@@ -112,7 +115,7 @@ impl<'a> Request<'a> {
         )
     }
 
-    /// The reply of the timestamp oracle, if this is its next timestamp.
+    /// Returns the reply of the timestamp oracle, whose next timestamp is `next`.
     pub(super) fn timestamp(&self, next: u64) -> Reply {
         match self.kind {
             "ts" => Reply::With("ts", next.to_string().into()),
@@ -120,7 +123,8 @@ impl<'a> Request<'a> {
         }
     }
 
-    /// Its key, with the fields of objects in order, and its operation; or the error to reply with.
+    /// Returns the request's key and operation, or the error to reply with. The key is normalised,
+    /// so that the order of an object's fields does not matter.
     pub(super) fn operation(&self, service: Service) -> Result<(Json, KeyOperation), Reply> {
         let operation = match self.kind {
             "read" => KeyOperation::Read,
@@ -141,7 +145,7 @@ impl<'a> Request<'a> {
         Ok((parsed(&self.required("key")?).to_string().into(), operation))
     }
 
-    /// The message that carries a reply to it.
+    /// Builds the message that carries `reply` to this request.
     pub(super) fn answer(&self, reply: &Reply) -> Msg {
         let success = format!("{}_ok", self.kind);
         let (kind, fields) = match reply {

@@ -1,4 +1,12 @@
 //! The keys and values of a service, under each of the three consistency models.
+//!
+//! - `lin-kv` is linearizable: every operation sees the latest state.
+//! - `seq-kv` is sequentially consistent: a request may see an older state, but never one older
+//!   than its caller has already seen.
+//! - `lww-kv` has two replicas that gossip, and the write with the higher timestamp wins.
+//!
+//! The store always keeps the latest value of each key, so that it can tell observers when a reply
+//! was stale.
 
 use super::request::{ABORTED, Json, KeyOperation, Reply, is_equal};
 use quorumscope_engine::base::rng::below;
@@ -8,18 +16,18 @@ use std::rc::Rc;
 
 /// The most keys in a store.
 const MAX_KEYS: usize = 100_000;
-/// The most bytes in the JSON of all its keys and values.
+/// The most bytes in the JSON of all keys and values of a store.
 const MAX_BYTES: usize = 4_000_000;
 /// How many updates a request to `seq-kv` can lag behind.
 const MAX_LAG: usize = 32;
 
-/// One of the two replicas of `lww-kv`.
+/// A replica of `lww-kv`, which has two.
 #[derive(Clone, Debug, Default)]
 struct Replica {
     /// Each key's Lamport timestamp and value.
     entries: Rc<BTreeMap<Json, (u64, Json)>>,
     clock: u64,
-    /// The keys whose last write here the other replica has yet to get.
+    /// The keys that were written here, and that the other replica has not yet been sent.
     unsent: BTreeSet<Json>,
 }
 
@@ -31,7 +39,8 @@ pub(crate) struct Store {
     bytes: usize,
     /// For `seq-kv`: the number of updates so far.
     version: u64,
-    /// The last of them, oldest first: each key with the value that it had before.
+    /// The most recent updates, oldest first. Each holds a key and the value that the key had
+    /// before.
     undo: VecDeque<(Json, Option<Json>)>,
     /// The version at which each caller's last request took effect.
     sessions: BTreeMap<NodeId, u64>,
@@ -54,12 +63,12 @@ impl Store {
         Ok(Rc::make_mut(&mut self.latest).insert(Rc::clone(key), Rc::clone(value)))
     }
 
-    /// Whether an operation that had this reply would have another on the latest value.
+    /// Returns whether the operation would get a different reply from the latest value.
     fn is_stale(&self, key: &Json, operation: &KeyOperation, reply: &Reply) -> bool {
         operation.on(self.latest.get(key)).0.result() != reply.result()
     }
 
-    /// Every operation takes effect on the latest state, when it arrives.
+    /// Performs an operation of `lin-kv`, which takes effect on the latest state when it arrives.
     pub(super) fn linearizable(&mut self, key: &Json, operation: &KeyOperation) -> Reply {
         match operation.on(self.latest.get(key)) {
             (reply, None) => reply,
@@ -67,10 +76,11 @@ impl Store {
         }
     }
 
-    /// An operation takes effect at a random version since its caller's last, if it changes nothing
-    /// there; otherwise at the latest. So all fit into one order that keeps each caller's own.
+    /// Performs an operation of `seq-kv`, and returns the reply and whether it is stale.
     ///
-    /// Also returns whether the reply is stale.
+    /// The operation takes effect at a random version since its caller's last request, provided
+    /// that it changes nothing there. Otherwise it takes effect at the latest version. All
+    /// operations thus fit into one order that keeps each caller's own.
     pub(super) fn sequential(
         &mut self,
         key: &Json,
@@ -105,9 +115,10 @@ impl Store {
         (reply, false)
     }
 
-    /// A random replica answers alone. Before half of the requests, one sends its news to the other.
+    /// Performs an operation of `lww-kv`, and returns the reply and whether it is stale.
     ///
-    /// Also returns whether the reply is stale.
+    /// A random replica answers alone. Before half of the requests, one replica sends its new
+    /// writes to the other.
     pub(super) fn last_write_wins(
         &mut self,
         key: &Json,
@@ -153,8 +164,8 @@ impl Store {
         }
     }
 
-    /// A key's value at each replica of `lww-kv`.
+    /// Returns a key's value at each replica of `lww-kv`.
     pub(crate) fn replicated(&self, key: &str) -> [Option<&Json>; 2] {
-        (self.replicas.each_ref()).map(|it| it.entries.get(key).map(|(_, value)| value))
+        (self.replicas.each_ref()).map(|replica| replica.entries.get(key).map(|(_, value)| value))
     }
 }

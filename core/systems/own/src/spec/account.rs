@@ -11,8 +11,11 @@ use quorumscope_engine::world::World;
 use quorumscope_sandbox::Address;
 use std::collections::BTreeMap;
 
-/// The first error of a program, or else what the traitors' programs have sent and the last
-/// result of each correct server. The time is one at which their first message is in flight.
+/// Sums up a run, and returns the summary with a time at which to show it.
+///
+/// If a program failed, the summary is its first error. Otherwise it says what the traitors'
+/// programs have sent, and gives the last result of each correct server. The time is then chosen so
+/// that the traitors' first message is in flight.
 pub(super) fn summarize_run(world: &dyn World) -> Option<(Time, String)> {
     if let Some(error) = errors(world).first() {
         let server = Address::Server(error.node.0.into());
@@ -28,7 +31,7 @@ pub(super) fn summarize_run(world: &dyn World) -> Option<(Time, String)> {
     let mut sentences = Vec::new();
     let mut starts = Vec::new();
     for (index, node) in (0..).zip(world.node_states::<Node>()?) {
-        let traitor = node.server().and_then(|it| it.traitor.as_ref());
+        let traitor = node.server().and_then(|server| server.traitor.as_ref());
         if let Some(traitor) = traitor.filter(|traitor| traitor.program.is_some()) {
             sentences.push(traitor.outbox.describe(Address::Server(index)));
             starts.extend(traitor.outbox.start());
@@ -44,7 +47,7 @@ pub(super) fn summarize_run(world: &dyn World) -> Option<(Time, String)> {
     ))
 }
 
-/// When the correct servers last answered, and with what.
+/// Returns when the correct servers last answered, and a sentence with their answers.
 fn answers(world: &dyn World) -> Option<(Time, String)> {
     let scenario = world.scenario();
     let mut last = BTreeMap::new();
@@ -57,8 +60,8 @@ fn answers(world: &dyn World) -> Option<(Time, String)> {
             last.insert(operation.server, (operation.ended, answer));
         }
     }
-    let at = last.values().map(|it| it.0).max()?;
-    let answers = Vec::from_iter(last.into_values().map(|it| it.1)).join(", ");
+    let at = last.values().map(|answer| answer.0).max()?;
+    let answers = Vec::from_iter(last.into_values().map(|answer| answer.1)).join(", ");
     Some((
         at,
         t!(

@@ -1,4 +1,8 @@
-//! The Byzantine behaviours: those that need no knowledge of the protocol, and a second program.
+//! The Byzantine behaviours that a server can have.
+//!
+//! The simulator knows nothing about the user's protocol, so it cannot forge that protocol's
+//! messages. The behaviours therefore either treat messages as opaque, or run a second program that
+//! the user writes.
 
 use crate::spec::settings::ECHO;
 use quorumscope_engine::base::json::unknown;
@@ -14,10 +18,11 @@ use serde_json::Value;
 
 /// The file that the behaviour `program` runs by default.
 const DEFAULT_FILE: &str = "traitor.js";
-/// That file if the code has none. `MAIN` stands for the path of the main file.
+/// The text of the default file, used if the code lacks that file. `MAIN` stands for the path of
+/// the main file.
 const DEFAULT_TEXT: &str = include_str!("../traitor.js.txt");
 
-/// A search prefers the first ones.
+/// All behaviours. A search prefers the first ones.
 pub(super) const ALL: &[&Behaviour] = &[
     &TWO_FACED,
     &PROGRAM,
@@ -27,7 +32,8 @@ pub(super) const ALL: &[&Behaviour] = &[
     &REPLAY.nodes(NodeFilter::Serving),
 ];
 
-/// Its twins get different values from one client, so it has only the first argument, `camps`.
+/// The engine's two-faced behaviour, with only its first argument, `camps`. The others are not
+/// needed, because here the twins get different values from the same client.
 const TWO_FACED: Behaviour = behaviours::TWO_FACED
     .description(
         "Runs one copy of the program for each group of correct servers. Each further copy gets \
@@ -46,13 +52,13 @@ const PROGRAM: Behaviour = Behaviour::strategy("program")
         )
         .default_value(DefaultValue::Nothing)]);
 
-/// The file that an action with these arguments has a server run, if it is such an action.
+/// Returns the file that an action makes a server run, or `None` unless its behaviour is `program`.
 pub(crate) fn file_of(args: &Args) -> Option<&'static str> {
     let is_program = args.name("behaviour") == Some(PROGRAM.name);
     is_program.then(|| args.name("file").unwrap_or(DEFAULT_FILE))
 }
 
-/// The code with the example of a traitor, if `file` is the default one and is missing.
+/// Adds the example traitor to the code, if `file` is the default file and is missing.
 pub(crate) fn with_file(code: Code, file: &str) -> Code {
     if file != DEFAULT_FILE || code.files().iter().any(|(name, _)| name == file) {
         return code;
@@ -71,7 +77,7 @@ pub(crate) fn with_file(code: Code, file: &str) -> Code {
     Code::new(code.main(), files)
 }
 
-/// The code with the example of a traitor, if the script needs it.
+/// Adds the example traitor to the code, if the script needs it.
 pub(super) fn with_default_file(scenario: &Scenario, code: Code) -> Code {
     let files = scenario
         .script

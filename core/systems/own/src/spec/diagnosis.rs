@@ -1,4 +1,8 @@
-//! The cause of a violation: the votes of a broadcast, a late arrival, and the requests involved.
+//! Explains the cause of a violation, as a list of timed clues.
+//!
+//! The clues are the requests involved or, for a broadcast, the votes that each correct server has
+//! seen. If a server caught up after the deadline, a clue says so, because the program may only be
+//! slow.
 
 use crate::delivery::Instance;
 use crate::node::Node;
@@ -16,7 +20,7 @@ use quorumscope_sandbox::Address;
 
 type Clue = (Time, String);
 
-/// The diagnosis of the first violation of the property with this index.
+/// Diagnoses the first violation of the property with this index.
 pub(crate) fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> {
     let violation = Violation::new(world, property, 0)?;
     let clash = operations(&violation)?;
@@ -28,7 +32,7 @@ pub(crate) fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> 
         .iter()
         .map(|vote| vote.0)
         .max()
-        .map_or(witness.at, |it| it.min(witness.at));
+        .map_or(witness.at, |at| at.min(witness.at));
     diagnosis.may_be_late = clash.deadline == Some(Deadline::Missed);
     if let Some(Deadline::MadeUp(at)) = clash.deadline {
         let line = t!(
@@ -39,11 +43,15 @@ pub(crate) fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> 
         );
         diagnosis.clues.push((at, line));
     }
-    // The votes say all that the requests of a broadcast do.
+    // For a broadcast, the votes already say everything that the requests would.
     if votes.is_empty() {
-        for it in &clash.involved {
-            let at = if it.reply.is_some() { it.ended } else { it.at };
-            diagnosis.clues.push((at, it.describe()));
+        for operation in &clash.involved {
+            let at = if operation.reply.is_some() {
+                operation.ended
+            } else {
+                operation.at
+            };
+            diagnosis.clues.push((at, operation.describe()));
         }
     } else {
         diagnosis.clues.extend(votes);
@@ -56,7 +64,7 @@ pub(crate) fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> 
     Some(diagnosis)
 }
 
-/// The servers that are not Byzantine.
+/// Returns the servers that are not Byzantine.
 pub(crate) fn correct_servers(world: &dyn World) -> impl Iterator<Item = (NodeId, &Server)> {
     let nodes = (0..)
         .map(NodeId)
@@ -65,16 +73,18 @@ pub(crate) fn correct_servers(world: &dyn World) -> impl Iterator<Item = (NodeId
     servers.filter(move |(id, _)| world.node_status(*id).honest)
 }
 
-/// What each correct server has seen of a broadcast, beginning with `first`; empty without votes.
+/// Describes what each correct server has seen of a broadcast, beginning with `first`. The list is
+/// empty if there were no votes.
 fn polls(world: &dyn World, instance: &Instance, first: NodeId) -> Vec<Clue> {
     let empty = Poll::default();
-    let all = correct_servers(world).map(|(id, it)| (id, it.votes.of(instance).unwrap_or(&empty)));
+    let all = correct_servers(world)
+        .map(|(id, server)| (id, server.votes.of(instance).unwrap_or(&empty)));
     let mut all = Vec::from_iter(all);
     all.sort_by_key(|(id, _)| *id != first);
     let kinds = || {
         all.iter()
-            .flat_map(|it| &it.1.tallies)
-            .map(|it| it.kind.as_str())
+            .flat_map(|entry| &entry.1.tallies)
+            .map(|tally| tally.kind.as_str())
     };
     if kinds().next().is_none() {
         return Vec::new();

@@ -17,19 +17,26 @@ pub(crate) const ALL: &[&Metric] = &[
     &LATENCY_MEAN.measure(mean_latency),
 ];
 
-/// The operations of all clients.
+/// Returns the operations of all clients.
 pub(crate) fn operations(nodes: &[Node]) -> impl Iterator<Item = &Operation> {
     let clients = nodes.iter().filter_map(Node::client);
     clients.flat_map(Client::history)
 }
 
+/// Returns the messages among servers and services per client operation. Of the probes, only
+/// updates count as operations.
 fn messages_per_operation(world: &dyn World) -> Option<f64> {
     let nodes = world.node_states::<Node>()?;
     let sent: u64 = nodes
         .iter()
         .filter_map(Node::server)
         .map(|server| server.sent_to_servers + server.sent_to_services)
-        .chain(nodes.iter().filter_map(Node::service).map(|it| it.answered))
+        .chain(
+            nodes
+                .iter()
+                .filter_map(Node::service)
+                .map(|service| service.answered),
+        )
         .sum();
     let workload = Workload::of(world.scenario());
     let is_update =
@@ -39,6 +46,7 @@ fn messages_per_operation(world: &dyn World) -> Option<f64> {
     (count > 0).then(|| sent as f64 / count as f64)
 }
 
+/// Returns the mean latency in milliseconds of the answered requests, without probes.
 fn mean_latency(world: &dyn World) -> Option<f64> {
     let nodes = world.node_states::<Node>()?;
     let answered =

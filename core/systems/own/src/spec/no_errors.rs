@@ -1,4 +1,8 @@
 //! The property `no-errors`: no server's program fails.
+//!
+//! A server passes each step to the checker, and then claims the stage `STOPPED` if the step
+//! failed. Running out of memory on the user's device is not the program's fault, so it leaves the
+//! property unchecked.
 
 use crate::spec::stages::index::STOPPED;
 use quorumscope_engine::base::time::Time;
@@ -23,7 +27,7 @@ pub(crate) const NO_ERRORS: Declared<Property> = Property::builder("no-errors")
 
 #[derive(Clone, Default)]
 struct NoErrors {
-    /// A failure, until its server reports that it has stopped.
+    /// A failure that waits for its server to report that it has stopped.
     pending: Option<Witness>,
     has_run: bool,
     /// Whether the machine had no memory for a server.

@@ -1,4 +1,7 @@
-//! The properties of the workloads. Their checkers see only the requests and replies of clients.
+//! The properties of the workloads.
+//!
+//! Apart from `no-errors`, the checkers see only the requests and replies of clients, so they work
+//! for any program. Each implements `HistoryCheck`, and applies to only some of the workloads.
 
 mod broadcast;
 mod conflict;
@@ -24,7 +27,8 @@ use quorumscope_engine::world::World;
 use quorumscope_engine::{declare, text};
 use settling::Settling;
 
-/// The operations of a violation of a workload's property.
+/// Returns the client operations behind a violation, or `None` if the property is not about client
+/// operations.
 pub(crate) fn operations<'a>(violation: &Violation<'a>) -> Option<&'a Clash> {
     match violation.property {
         name::VALIDITY => clash::<validity::Validity>(violation),
@@ -42,7 +46,7 @@ pub(crate) fn operations<'a>(violation: &Violation<'a>) -> Option<&'a Clash> {
     }
 }
 
-/// Whether a property applies to a scenario's workload and latency.
+/// Returns whether a property applies to a scenario's workload and latency.
 pub(crate) fn applies(scenario: &Scenario, property: &Property) -> bool {
     fn of<C: HistoryCheck>(scenario: &Scenario) -> bool {
         C::applies_to(Workload::of(scenario))
@@ -63,7 +67,7 @@ pub(crate) fn applies(scenario: &Scenario, property: &Property) -> bool {
     }
 }
 
-/// The most specific property that has been checked.
+/// Selects the most specific property that has been checked, which is the last in `ALL`.
 pub(crate) fn focus(world: &dyn World) -> Focus {
     let last = world.properties().iter().rfind(|status| status.checked);
     last.map_or(Focus::Gravest, |status| {
@@ -72,7 +76,7 @@ pub(crate) fn focus(world: &dyn World) -> Focus {
 }
 
 declare!(
-    /// Those of every workload come first.
+    /// All properties. Those that apply to every workload come first.
     pub(crate) const ALL: &[&Property];
 
     pub(crate) const NO_ERRORS: &Property = no_errors::NO_ERRORS;

@@ -1,4 +1,8 @@
-//! Keeps generated requests from hiding what happens to a script's.
+//! Keeps generated requests from hiding what happens to the requests in a script.
+//!
+//! If a client generated the same value as a scripted call, the loss of the call's update would go
+//! unnoticed. The script's values are therefore reserved, and clients replace any generated value
+//! that collides with one.
 
 use super::CALL;
 use super::workload::Workload;
@@ -15,10 +19,11 @@ pub(crate) const REUSE_VALUES: &str = "reuse_values";
 pub(super) const RESERVED: &str = "reserved";
 /// The fields of a request that identify an update.
 const FIELDS: [&str; 5] = ["message", "element", "value", "to", "id"];
-/// What is added to a generated value that a script has. All others are smaller.
+/// The amount added to a generated value that the script also has. All other generated values are
+/// smaller.
 const OFFSET: i64 = 1_000_000_000;
 
-/// The whole numbers that identify the updates of a script's calls.
+/// Returns the whole numbers that identify the updates in a script's calls.
 pub(crate) fn values(scenario: &Scenario) -> Vec<i64> {
     let calls = scenario
         .script
@@ -26,11 +31,11 @@ pub(crate) fn values(scenario: &Scenario) -> Vec<i64> {
         .filter(|action| action.fault.name == CALL.name);
     let bodies = calls.filter_map(|call| call.args.name("body")).map(parsed);
     let numbers = bodies.flat_map(|body| FIELDS.map(|field| body[field].as_f64()));
-    let whole = numbers.flatten().filter(|it| it.fract() == 0.0);
-    whole.map(|it| it as i64).collect()
+    let whole = numbers.flatten().filter(|number| number.fract() == 0.0);
+    whole.map(|number| number as i64).collect()
 }
 
-/// The settings, with the values that clients must not generate.
+/// Returns the nodes' settings, extended by the values that clients must not generate.
 pub(super) fn node_settings(scenario: &Scenario) -> Args {
     let mut settings = scenario.settings.clone();
     if !scenario.workload.flag(REUSE_VALUES) {
@@ -53,7 +58,10 @@ pub(crate) fn avoid(reserved: &[i64], body: &mut Value) {
     }
 }
 
-/// Probes only read if all requests are scripted. Data of an earlier version keeps that one's defaults.
+/// Returns the default of the workload's parameter `name`, where it depends on the scenario.
+///
+/// Probes only read if all requests are scripted. Data from an earlier `version` keeps the defaults
+/// of that version.
 pub(super) fn workload_default(
     scenario: &Scenario,
     name: &str,
@@ -74,7 +82,7 @@ pub(super) fn workload_default(
     }
 }
 
-/// Whether there are requests, and all of them are in the script.
+/// Returns whether there are requests, and all of them are in the script.
 fn is_fully_scripted(scenario: &Scenario) -> bool {
     let mut actions = scenario.script.iter().map(|action| action.fault.name);
     scenario.workload.number(REQUESTS.name) == Some(0)

@@ -27,7 +27,7 @@ pub(crate) struct Settings {
     pub(crate) program: Program,
     /// The files, from which a traitor may run another.
     pub(crate) code: Rc<Code>,
-    /// What the signatures of this run are made from.
+    /// The secret from which the signatures of this run are made.
     pub(crate) secret: u64,
     pub(crate) topology: &'static str,
     pub(crate) has_services: bool,
@@ -198,6 +198,9 @@ pub(crate) fn tolerates_traitors(args: &Args) -> bool {
     args.name(TOLERATES.name) == Some("byzantine")
 }
 
+/// Returns the longest delay allowed if the scenario needs reliable links, or `None` if it does
+/// not.
+///
 /// Byzantine reliable broadcast is defined over reliable links. Delays may use half of the settling
 /// time, which leaves the other half to the program.
 pub(super) fn reliable_links(scenario: &Scenario) -> Option<Span> {
@@ -206,7 +209,7 @@ pub(super) fn reliable_links(scenario: &Scenario) -> Option<Span> {
     (is_broadcast && tolerates_traitors(&scenario.settings)).then_some(Span(settle.0 / 2))
 }
 
-/// The time to settle, and then for a pending request and a new one to time out.
+/// Returns the time needed to settle, and then for a pending request and a new one to time out.
 pub(super) fn settling_time(args: &Args) -> Span {
     let span = |name| args.span(name).unwrap_or_default();
     span(SETTLE_MS.name) + span(TIMEOUT_MS.name).times(2)

@@ -1,4 +1,8 @@
-//! The workloads: which requests their clients send.
+//! The workloads, which define the requests that clients send and the replies that the user's
+//! program must give.
+//!
+//! Clients use this module to build requests, and checkers use it to find the argument of a request
+//! and the result in a reply.
 
 use quorumscope_engine::base::rng::{below, mix};
 use quorumscope_engine::scenario::Scenario;
@@ -22,7 +26,7 @@ pub(crate) enum Workload {
     ByzantineBroadcast,
 }
 
-/// The choices that make one request.
+/// The random choices from which one request is built.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Choices {
     /// Whether to read, if the workload has reads.
@@ -32,7 +36,7 @@ pub(crate) struct Choices {
 }
 
 impl Workload {
-    /// The workload with this `type`.
+    /// Returns the workload with this `type`. An unknown name gives `Echo`.
     pub(crate) fn named(name: &str) -> Self {
         match name {
             "unique-ids" => Self::UniqueIds,
@@ -52,7 +56,7 @@ impl Workload {
         Self::named(scenario.workload.name("type").unwrap_or_default())
     }
 
-    /// The types of its requests.
+    /// Returns the types of the workload's requests.
     pub(crate) const fn request_types(self) -> &'static [&'static str] {
         match self {
             Self::Echo => &["echo"],
@@ -73,13 +77,16 @@ impl Workload {
         matches!(self, Self::GCounter | Self::PnCounter)
     }
 
-    /// Whether its clients both read and update.
+    /// Returns whether the workload's clients both read and update.
     pub(crate) const fn has_reads(self) -> bool {
         self.is_set() || self.is_counter() || matches!(self, Self::LinKv | Self::ByzantineBroadcast)
     }
 
-    /// The body of a probe that updates. In `lin-kv` it stores a value that no other request has, so
-    /// that no request of unknown outcome explains a stale read, and it swaps if a value is `expected`.
+    /// Builds the body of a probe that updates.
+    ///
+    /// In `lin-kv`, the probe stores a value that no other request has, so that no request of
+    /// unknown outcome can explain a stale read. It is a compare-and-set if a value is `expected`,
+    /// and otherwise a write.
     pub(crate) fn probing_update(
         self,
         choices: Choices,
@@ -97,7 +104,7 @@ impl Workload {
         }
     }
 
-    /// The body of a request. No other request of the run has the number `unique`.
+    /// Builds the body of a request. `unique` is a number that no other request of the run has.
     pub(crate) fn request(self, Choices { read, key, bits }: Choices, unique: u64) -> Value {
         let draw = |index, bound| below(mix(bits.wrapping_add(index)), bound).cast_signed();
         let value = |index| draw(index, REGISTER_VALUES);
@@ -122,7 +129,7 @@ impl Workload {
         }
     }
 
-    /// The value that a request submits, if any.
+    /// Returns the value that a request submits, if any.
     pub(crate) fn argument(self, request: &Value) -> Option<&Value> {
         request.get(match (self, request["type"].as_str()?) {
             (Self::Broadcast | Self::ByzantineBroadcast, "broadcast") => "message",
@@ -134,7 +141,7 @@ impl Workload {
         })
     }
 
-    /// The field that holds the result in a reply to this type of request, if it has one.
+    /// Returns the field that holds the result in a reply to this type of request, if there is one.
     pub(crate) fn result_field(self, request_type: &str) -> Option<&'static str> {
         match request_type {
             _ if !self.request_types().contains(&request_type) => None,

@@ -1,4 +1,5 @@
-//! The cards of servers, with what their programs show, and of clients, with their last request.
+//! Builds the cards of the nodes. A server's card has the fields that its program shows, and a
+//! client's card has its last request.
 
 use super::{Run, services, tallies, unquoted};
 use crate::client::Client;
@@ -40,14 +41,15 @@ pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     {
         card.tag = Text::from(t!("waiting")).toned(Tone::Active);
     }
-    card.rows = vec![answered(progress(nodes.iter().map(|it| run.node(*it))))];
+    card.rows = vec![answered(progress(nodes.iter().map(|node| run.node(*node))))];
     card
 }
 
-/// How many requests of the clients among these nodes were answered, and how many they have sent.
+/// Returns how many requests of the clients among these nodes were answered, and how many they have
+/// sent.
 pub(super) fn progress<'a>(nodes: impl Iterator<Item = &'a Node>) -> (usize, usize) {
     let each = nodes.filter_map(Node::client).map(Client::progress);
-    each.fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1))
+    each.fold((0, 0), |sum, counts| (sum.0 + counts.0, sum.1 + counts.1))
 }
 
 fn answered(progress: (usize, usize)) -> Row {
@@ -58,9 +60,9 @@ fn answered(progress: (usize, usize)) -> Row {
 }
 
 fn client_card(client: &Client) -> Card {
-    let request = client
-        .latest()
-        .map(|it| Text::from(summary(&it.request)).or(clipped(it.request_type())));
+    let request = client.latest().map(|operation| {
+        Text::from(summary(&operation.request)).or(clipped(operation.request_type()))
+    });
     let request = request.unwrap_or_else(|| Text::from(t!("no request")).or("–"));
     Card {
         tag: client.latest().map(outcome).unwrap_or_default(),
@@ -79,8 +81,11 @@ fn outcome(operation: &Operation) -> Text {
     Text::from(text).toned(tone)
 }
 
-/// The shown fields fill the left column, then the right one. Rows without a field have the last
-/// messages. Where the twins of a two-faced server differ, the right column has the others' values.
+/// Builds the card of a server.
+///
+/// The shown fields fill the left column, and then the right. Rows without a field have the last
+/// messages. Where the twins of a two-faced server differ, the right column has the other twins'
+/// values.
 fn server_card(run: &Run<'_>, server: &Server) -> Card {
     const ROWS: usize = CARD_FIELDS / 2;
     let field = |index| field(server, index);
@@ -111,7 +116,7 @@ fn server_card(run: &Run<'_>, server: &Server) -> Card {
     card
 }
 
-/// What the other twins show in a field of the card, if that is not what the first one shows.
+/// Returns what the other twins show in a field of the card, if that differs from the first twin.
 fn other_twins(server: &Server, field: usize) -> Option<Text> {
     let name = server.card_fields.get(field)?;
     let mut full = Vec::new();
@@ -119,7 +124,8 @@ fn other_twins(server: &Server, field: usize) -> Option<Text> {
     for (number, shown) in (1u32..).zip(&server.traitor.as_ref()?.shown_by_twins) {
         let Some(shown) = shown else { continue };
         if shown.get(name) != server.shown.get(name) {
-            let value = (shown.get(name)).map_or_else(|| "–".into(), |it| clipped(unquoted(it)));
+            let value =
+                (shown.get(name)).map_or_else(|| "–".into(), |value| clipped(unquoted(value)));
             full.push(format!("{}: {value}", t!("twin {number}", number)));
             short.push(value);
         }
@@ -128,7 +134,7 @@ fn other_twins(server: &Server, field: usize) -> Option<Text> {
     (!short.is_empty()).then(|| text.observed())
 }
 
-/// The last message that a server has received, and the last that it has sent.
+/// Describes the last message that a server has received, and the last that it has sent.
 fn last_messages(run: &Run<'_>, server: &Server) -> [Text; 2] {
     let membership = run.membership();
     let received = server.last_received.as_ref();
@@ -159,26 +165,28 @@ fn field(server: &Server, index: usize) -> Option<Text> {
     Some(Text::from(format!("{}: {value}", clipped(name))).or(value))
 }
 
-/// The first field that the program shows, or else how many messages it has received.
+/// Returns the first field that the program shows, or else how many messages it has received.
 fn first_field(server: &Server) -> Text {
     let count = server.received;
     field(server, 0)
         .unwrap_or_else(|| Text::from(t!("{count} received", count)).or(count.to_string()))
 }
 
-/// The first field of a server, where equal values have one colour; a client's answered requests.
+/// Returns the value that stands for a node when it is drawn small. For a server this is its first
+/// field, and equal values have the same colour. For a client it is the number of answered
+/// requests.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let mut main_value = match &run.node(node).role {
         Role::Server(server) if server.has_failed => MainValue::new(t!("error"), Hue::RED, 1.0),
         Role::Server(server) => match server
             .card_fields
             .first()
-            .and_then(|it| server.shown.get(it))
+            .and_then(|name| server.shown.get(name))
         {
             Some(value) => {
                 let hash = value
                     .bytes()
-                    .fold(0, |sum, it| (sum * 31 + u64::from(it)) % 65_521);
+                    .fold(0, |sum, byte| (sum * 31 + u64::from(byte)) % 65_521);
                 MainValue::new(
                     first_field(server),
                     Hue::nth(value.parse().unwrap_or(hash)),

@@ -1,4 +1,4 @@
-//! What the servers' programs have printed, and the errors that stopped them.
+//! Collects the lines that the servers' programs have printed, and the errors that stopped them.
 
 use crate::node::Node;
 use crate::server::Server;
@@ -14,9 +14,9 @@ pub(crate) const RECENT_LINES: usize = 200;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LogLine {
-    /// When it was printed.
+    /// When the line was printed.
     pub at: Time,
-    /// The server.
+    /// The server that printed the line.
     pub node: NodeId,
     /// The line, which is untrusted text.
     pub text: Rc<str>,
@@ -26,9 +26,9 @@ pub struct LogLine {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ProgramError {
-    /// When it occurred.
+    /// When the error occurred.
     pub at: Time,
-    /// The server.
+    /// The server that stopped.
     pub node: NodeId,
     /// `syntax`, `exception`, `steps`, `memory`, `stack`, `message` or `storm`; or `machine` if the
     /// machine is out of memory, which is not an error of the program.
@@ -41,19 +41,19 @@ pub struct ProgramError {
     pub message: String,
 }
 
-/// The last 200 lines of each server up to the present, in order of time.
+/// Returns the last 200 lines of each server up to the present, in order of time.
 #[must_use]
 pub fn console(world: &dyn World) -> Vec<LogLine> {
     last_lines(world, RECENT_LINES)
 }
 
-/// All lines up to the present, in order of time.
+/// Returns all lines up to the present, in order of time.
 #[must_use]
 pub fn full_console(world: &dyn World) -> Vec<LogLine> {
     last_lines(world, usize::MAX)
 }
 
-/// The errors up to the present, in order of time.
+/// Returns the errors up to the present, in order of time.
 #[must_use]
 pub fn errors(world: &dyn World) -> Vec<ProgramError> {
     let mut all: Vec<_> = servers(world)

@@ -1,4 +1,5 @@
-//! The card, the facts and the reported state of a service.
+//! Describes a service: its card on the stage, its facts in the inspector, and its state in
+//! reports.
 
 use super::{MAX_FACT, Run, unquoted};
 use crate::message::parsed;
@@ -13,15 +14,16 @@ use serde_json::{Value, json};
 /// How many keys a card has room for.
 const CARD_KEYS: usize = 3;
 
-/// The service that a node is. The node itself does not know before its first request.
+/// Returns which service a node is. The node itself does not know this before its first request.
 fn service_at(run: &Run<'_>, node: NodeId) -> Option<Service> {
     Service::named(run.membership().given_name(node)?)
 }
 
-/// The last request with its result, and the first keys with their values.
+/// Builds the card of a service, with the last request and its result, and the first keys with
+/// their values.
 pub(super) fn card(run: &Run<'_>, node: NodeId, service: &ServiceNode) -> Card {
     let mut card = Card::default();
-    let last = service.last.as_ref().map(|it| exchange(run, it));
+    let last = service.last.as_ref().map(|last| exchange(run, last));
     let last = last.unwrap_or_else(|| Text::from(t!("no request")).or("–"));
     card.rows.push(Row::line(last));
     if service_at(run, node) == Some(Service::LinTso) {
@@ -32,7 +34,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, service: &ServiceNode) -> Card {
         card.rows.extend(key_rows(service));
     }
     let count = service.store.lost;
-    if service.last.as_ref().is_some_and(|it| it.is_stale) {
+    if service.last.as_ref().is_some_and(|last| last.is_stale) {
         card.tag = Text::from(t!("stale")).toned(Tone::Warn);
     } else if count > 0 {
         card.tag = Text::from(t!("{count} lost", count)).toned(Tone::Warn);
@@ -62,7 +64,7 @@ fn key_rows(service: &ServiceNode) -> Vec<Row> {
     rows
 }
 
-/// A key's value, or that of each replica while they differ: `1 | 2`.
+/// Formats a key's value, or the value at each replica while they differ: `1 | 2`.
 fn value_of(service: &ServiceNode, key: &str, shown: fn(&str) -> String) -> String {
     let text = |value: Option<&std::rc::Rc<str>>| value.map_or("–".into(), |value| shown(value));
     match service.store.replicated(key) {
@@ -71,7 +73,7 @@ fn value_of(service: &ServiceNode, key: &str, shown: fn(&str) -> String) -> Stri
     }
 }
 
-/// A request and its result: `n0: read → 2`.
+/// Formats a request and its result: `n0: read → 2`.
 fn exchange(run: &Run<'_>, last: &Exchange) -> Text {
     let result = match &last.result {
         Ok(value) => clipped(value),
@@ -87,7 +89,7 @@ fn exchange(run: &Run<'_>, last: &Exchange) -> Text {
     }
 }
 
-/// All keys and values, for the inspector.
+/// Lists all keys and values, and the counts of stale replies and lost writes, for the inspector.
 pub(crate) fn facts(service: &ServiceNode) -> StateFields {
     let mut keys = String::new();
     for key in service.store.latest.keys() {
@@ -115,8 +117,12 @@ pub(super) fn state(run: &Run<'_>, node: NodeId, service: &ServiceNode) -> Value
     let entries = service.store.latest.iter().map(|(key, latest)| {
         let values: Vec<Value> = match service.store.replicated(key) {
             [None, None] => vec![parsed(latest)],
-            [one, other] if one == other => one.into_iter().map(|it| parsed(it)).collect(),
-            both => both.into_iter().flatten().map(|it| parsed(it)).collect(),
+            [one, other] if one == other => one.into_iter().map(|value| parsed(value)).collect(),
+            both => both
+                .into_iter()
+                .flatten()
+                .map(|value| parsed(value))
+                .collect(),
         };
         json!({ "key": parsed(key), "values": values })
     });

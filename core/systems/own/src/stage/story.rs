@@ -1,4 +1,8 @@
-//! The changes of shown fields that explain a counterexample, such as those of a role or a term.
+//! Picks the changes of shown fields that best explain a counterexample, such as those of a role or
+//! a term.
+//!
+//! Each server records the steps that change its card. A run has far too many to list, so only the
+//! most telling fields are kept.
 
 use crate::node::Node;
 use crate::server::Fields;
@@ -20,14 +24,14 @@ const MAX_CHANGES: usize = 12;
 pub(crate) struct Change {
     pub(crate) at: Time,
     pub(crate) node: NodeId,
-    /// The names of the fields that it changed.
+    /// The names of the fields that the step changed.
     pub(crate) changed: Vec<Rc<str>>,
-    /// The card's names and JSON values after it.
+    /// The card's names and JSON values after the step.
     pub(crate) card: Vec<(Rc<str>, Rc<str>)>,
 }
 
 impl Change {
-    /// The card with the fields `names` of `shown`.
+    /// Returns the fields of `shown` that have these `names`, in that order.
     pub(crate) fn card(names: &[Rc<str>], shown: &Fields) -> Vec<(Rc<str>, Rc<str>)> {
         let field = |name: &Rc<str>| Some((Rc::clone(name), Rc::clone(shown.get(name)?)));
         names.iter().filter_map(field).collect()
@@ -48,18 +52,21 @@ impl Change {
     }
 }
 
-/// The changes up to a time. Fields with words come first, and then those that change least often,
-/// as long as all their changes fit: a role says more than a counter.
+/// Returns the most telling changes up to `until`, each as a sentence.
+///
+/// A role says more than a counter. Fields that hold words therefore come first, and then those
+/// that change least often, as long as all their changes fit.
 pub(crate) fn changes(world: &dyn World, until: Time) -> Vec<(Time, NodeId, String)> {
     let nodes = world.node_states::<Node>().into_iter().flatten();
     let all = nodes
         .filter_map(Node::server)
-        .flat_map(|it| it.changes.iter());
+        .flat_map(|server| server.changes.iter());
     let mut all: Vec<&Change> = all.filter(|change| change.at <= until).collect();
     all.sort_by_key(|change| change.at);
     let mut by_field = BTreeMap::<&str, (bool, Vec<usize>)>::new();
     for (index, change) in all.iter().enumerate() {
-        for (name, value) in (change.card.iter()).filter(|it| change.changed.contains(&it.0)) {
+        for (name, value) in (change.card.iter()).filter(|field| change.changed.contains(&field.0))
+        {
             let (is_word, indices) = by_field.entry(name).or_default();
             *is_word |= value.starts_with('"');
             indices.push(index);
@@ -78,5 +85,7 @@ pub(crate) fn changes(world: &dyn World, until: Time) -> Vec<(Time, NodeId, Stri
         }
     }
     let chosen = chosen.into_iter().map(|index| all[index]);
-    chosen.map(|it| (it.at, it.node, it.sentence())).collect()
+    chosen
+        .map(|change| (change.at, change.node, change.sentence()))
+        .collect()
 }

@@ -14,20 +14,22 @@ use quorumscope_sandbox::Address;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One operation of a correct server for each broadcast.
+/// A record of the first operation of each correct server in each broadcast.
 #[derive(Clone, Default)]
 struct Ledger {
     traitors: Vec<NodeId>,
-    /// The first that was noted, and the message in it.
+    /// The first operation noted for each broadcast, and the message in it.
     first: BTreeMap<Instance, (Operation, Value)>,
-    /// The first of each further server, in order, in case the one in `first` turns Byzantine.
+    /// The first operation of each further server, in order. The next one takes over if the server
+    /// in `first` turns Byzantine.
     further: BTreeMap<Instance, Vec<(Operation, Value)>>,
 }
 
 impl Ledger {
     fn forget(&mut self, traitor: NodeId) {
         self.traitors.push(traitor);
-        self.first.retain(|_, (it, _)| it.server != traitor);
+        self.first
+            .retain(|_, (operation, _)| operation.server != traitor);
         for (instance, further) in &mut self.further {
             further.retain(|(operation, _)| operation.server != traitor);
             if !further.is_empty() && !self.first.contains_key(instance) {
@@ -59,13 +61,15 @@ impl Ledger {
         }
     }
 
-    /// What a read at a correct server has returned.
+    /// Returns the deliveries in a read, if a correct server answered it.
     fn read<'a>(&self, operation: &'a Operation) -> Option<Vec<(Instance, &'a Value)>> {
         deliveries(operation).filter(|_| self.is_correct(operation))
     }
 
-    /// Checks that a settled read has each broadcast that was noted the settling time before it.
-    /// The property counts as checked only by an operation that `is_witness`.
+    /// Checks that a settled read has every broadcast that was noted at least the settling time
+    /// before it.
+    ///
+    /// The property counts as checked only if `is_witness` accepts one of the noted operations.
     fn check_complete(
         &self,
         read: &Operation,
@@ -76,7 +80,7 @@ impl Ledger {
         let Some(found) = self.read(read).filter(|_| settling.covers(read)) else {
             return Finding::Nothing;
         };
-        let found: BTreeSet<_> = found.into_iter().map(|it| it.0).collect();
+        let found: BTreeSet<_> = found.into_iter().map(|delivery| delivery.0).collect();
         let mut finding = Finding::Nothing;
         for (instance, (earlier, _)) in &self.first {
             if earlier.ended + settling.period > read.at {
@@ -95,7 +99,7 @@ impl Ledger {
     }
 }
 
-/// Every correct server delivers what a correct one has broadcast.
+/// Checks that every correct server delivers what a correct server has broadcast.
 #[derive(Clone, Default)]
 pub(super) struct BroadcastValidity(Ledger);
 
@@ -133,7 +137,7 @@ impl HistoryCheck for BroadcastValidity {
     }
 }
 
-/// What one correct server has delivered, all deliver.
+/// Checks that if one correct server has delivered in a broadcast, all of them do.
 #[derive(Clone, Default)]
 pub(super) struct Totality(Ledger);
 
@@ -176,7 +180,7 @@ fn no_delivery() -> String {
     t!("No correct server has delivered a message.").into()
 }
 
-/// Correct servers deliver the same message in each broadcast.
+/// Checks that correct servers deliver the same message in each broadcast.
 #[derive(Clone, Default)]
 pub(super) struct Consistency {
     reads: Ledger,
@@ -202,7 +206,7 @@ impl HistoryCheck for Consistency {
         for (instance, message) in self.reads.read(read).into_iter().flatten() {
             self.reads.note(instance.clone(), read, message);
             let first = self.reads.first.get(&instance);
-            let Some((earlier, known)) = first.filter(|it| it.0.server != read.server) else {
+            let Some((earlier, known)) = first.filter(|noted| noted.0.server != read.server) else {
                 continue;
             };
             (self.has_compared, finding) = (true, Finding::Holds);
@@ -223,7 +227,8 @@ impl HistoryCheck for Consistency {
     }
 }
 
-/// A correct server delivers once in each broadcast, and from a correct sender only what that sent.
+/// Checks that a correct server delivers at most once in each broadcast, and from a correct sender
+/// only what that sender sent.
 #[derive(Clone, Default)]
 pub(super) struct Integrity {
     requests: Ledger,
@@ -249,7 +254,7 @@ impl HistoryCheck for Integrity {
     }
 
     fn ended(&mut self, read: &Operation, _: Workload, _: &Settling) -> Finding {
-        let Some(found) = self.requests.read(read).filter(|it| !it.is_empty()) else {
+        let Some(found) = self.requests.read(read).filter(|found| !found.is_empty()) else {
             return Finding::Nothing;
         };
         let last = self.last_reads.insert(read.server, read.clone());
@@ -259,7 +264,10 @@ impl HistoryCheck for Integrity {
         for (instance, message) in &found {
             let finding = if !seen.insert(instance) {
                 delivered_twice(read, instance, None)
-            } else if before.get(instance).is_some_and(|it| it != message) {
+            } else if before
+                .get(instance)
+                .is_some_and(|earlier| earlier != message)
+            {
                 delivered_twice(read, instance, last.as_ref())
             } else if let Some(forged) = self.forged(read, instance, message) {
                 forged
@@ -273,7 +281,7 @@ impl HistoryCheck for Integrity {
 }
 
 impl Integrity {
-    /// The violation, if the sender is correct and has not broadcast this message.
+    /// Returns a violation if the sender is correct and has not broadcast this message.
     fn forged(&self, read: &Operation, instance: &Instance, message: &Value) -> Option<Finding> {
         let server = read.server_address();
         let sender = instance.sender();
@@ -306,7 +314,8 @@ fn delivered_twice(read: &Operation, instance: &Instance, last: Option<&Operatio
         server = read.server_address(),
         id = instance.id(),
         sender = instance.sender(),
-        values = Vec::from_iter(messages.map(|it| delivered(it, instance))).join(", ")
+        values =
+            Vec::from_iter(messages.map(|operation| delivered(operation, instance))).join(", ")
     );
     Finding::violation(description, read, last)
 }

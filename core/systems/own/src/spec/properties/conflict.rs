@@ -1,4 +1,7 @@
-//! Finds the reply after which no order of a register's operations could explain the last reply.
+//! Finds the earlier reply that conflicts with a reply that broke linearizability.
+//!
+//! The register only reports that no order of the operations exists. To explain why, this module
+//! leaves out recent replies until an order exists again.
 
 use super::register::{Access, Completion, Register, Rejection};
 use crate::history::Operation;
@@ -7,7 +10,7 @@ use quorumscope_engine::base::persistent_list::PersistentList;
 /// How many of the latest entries are searched. Each left-out reply multiplies the possible orders.
 const WINDOW: usize = 32;
 
-/// What a register has been told.
+/// An event in the history of a register: an operation begins or ends.
 #[derive(Clone)]
 pub(super) enum Entry {
     Invoked(u64, Option<Access>),
@@ -24,15 +27,20 @@ impl Entry {
     }
 }
 
-/// Takes a history that became impossible with its last entry, and leaves out the replies before
-/// that, the latest first, until an order explains the rest. Returns the last one left out.
+/// Returns the operation whose reply conflicts with the last entry of `history`, which must have
+/// become impossible with that entry.
+///
+/// Leaves out the earlier replies, the latest first, until an order explains the rest, and returns
+/// the last reply left out. Returns `None` if the search finds no such order.
 pub(super) fn conflicting(history: &PersistentList<Entry>) -> Option<&Operation> {
     let entries = Vec::from_iter(history.iter());
     let (last, before) = entries.split_last()?;
     let (old, recent) = before.split_at(before.len().saturating_sub(WINDOW));
     let mut register = Register::default();
     let mut candidates = Vec::new();
-    old.iter().try_for_each(|it| it.apply(&mut register)).ok()?;
+    old.iter()
+        .try_for_each(|entry| entry.apply(&mut register))
+        .ok()?;
     for (index, entry) in recent.iter().enumerate() {
         if let Entry::Completed(operation, _) = entry {
             candidates.push((operation, register.clone(), &recent[index..]));
@@ -40,10 +48,12 @@ pub(super) fn conflicting(history: &PersistentList<Entry>) -> Option<&Operation>
         entry.apply(&mut register).ok()?;
     }
     for (operation, mut register, later) in candidates.into_iter().rev() {
-        let requests = later.iter().filter(|it| matches!(it, Entry::Invoked(..)));
+        let requests = later
+            .iter()
+            .filter(|entry| matches!(entry, Entry::Invoked(..)));
         match requests
             .chain([last])
-            .try_for_each(|it| it.apply(&mut register))
+            .try_for_each(|entry| entry.apply(&mut register))
         {
             Ok(()) => return Some(operation),
             Err(Rejection::TooManyStates) => return None,

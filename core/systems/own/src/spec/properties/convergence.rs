@@ -1,4 +1,7 @@
-//! Checks that settled reads of a set or a counter reflect the earlier updates.
+//! Checks that reads of a set or a counter reflect the earlier updates.
+//!
+//! An update is due once the settling time has passed since its acknowledgement. A read is checked
+//! only if it is settled, which means that no fault has occurred for that long.
 
 use super::history_checker::{Finding, HistoryCheck};
 use super::settling::Settling;
@@ -33,7 +36,7 @@ impl HistoryCheck for Convergence {
     /// A traitor need not spread what it has acknowledged.
     fn corrupted(&mut self, server: NodeId) {
         let all = std::mem::take(&mut self.acknowledged);
-        for update in all.iter().filter(|it| it.server != server) {
+        for update in all.iter().filter(|update| update.server != server) {
             self.acknowledged.push(update.clone());
         }
     }
@@ -76,6 +79,7 @@ impl HistoryCheck for Convergence {
     }
 }
 
+/// Checks that a read of a set has the element of every `due` update.
 fn check_set(
     read: &Operation,
     elements: &[Value],
@@ -100,6 +104,7 @@ fn check_set(
     Finding::Holds
 }
 
+/// Checks that the sum `found` is possible if every `due` addition has taken effect.
 fn check_sum(
     read: &Operation,
     found: i64,

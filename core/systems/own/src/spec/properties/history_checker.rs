@@ -1,4 +1,9 @@
 //! Adapts a check of client histories to the engine's `Checker`.
+//!
+//! Each property implements the small trait `HistoryCheck`, which sees operations begin and end,
+//! and returns a `Finding` for each. `HistoryChecker` does the work that all properties share. It
+//! fills in the true times, tracks faults, drops the replies of traitors, and turns a violation
+//! into a witness.
 
 use super::settling::Settling;
 use crate::delivery::{Instance, delivered};
@@ -29,13 +34,13 @@ pub(super) const MAX_INVOLVED: usize = 12;
 /// The operations of a violation.
 #[derive(Clone)]
 pub(crate) struct Clash {
-    /// The one that `last` contradicts, if there is a single one.
+    /// The operation that `last` contradicts, if there is a single one.
     pub(crate) earlier: Option<Operation>,
-    /// The one whose end violates the property.
+    /// The operation whose end violates the property.
     pub(crate) last: Operation,
-    /// Those that the witness lists.
+    /// The operations that the witness lists.
     pub(crate) involved: Vec<Operation>,
-    /// The broadcast that they disagree about, in `byzantine-broadcast`.
+    /// The broadcast about which the operations disagree, in `byzantine-broadcast`.
     pub(crate) instance: Option<Instance>,
     /// Set if `last` is a read that lacks what was due after the settling time.
     pub(crate) deadline: Option<Deadline>,
@@ -44,9 +49,9 @@ pub(crate) struct Clash {
 /// What has become of an update that a read lacked.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Deadline {
-    /// No later read at that server has had it.
+    /// No later read at that server has had the update.
     Missed,
-    /// The read that ended at this time had it, so the program is only slow.
+    /// The read that ended at this time had the update, so the program is only slow.
     MadeUp(Time),
 }
 
@@ -61,7 +66,7 @@ impl Clash {
         }
     }
 
-    /// Whether a later read has the element or the delivery that `last` lacked.
+    /// Returns whether a later read has the element or the delivery that `last` lacked.
     fn is_in(&self, read: &Operation, workload: Workload) -> bool {
         if let Some(instance) = &self.instance {
             return !delivered(read, instance).is_empty();
@@ -69,15 +74,15 @@ impl Clash {
         let element = self
             .earlier
             .as_ref()
-            .and_then(|it| workload.argument(&it.request));
+            .and_then(|update| workload.argument(&update.request));
         let elements = read.result(workload).and_then(|result| result.as_array());
         elements
             .zip(element)
-            .is_some_and(|(all, it)| all.contains(it))
+            .is_some_and(|(all, element)| all.contains(element))
     }
 }
 
-/// The operations of a violation that the checker of `C` has found.
+/// Returns the operations of a violation that the checker of `C` has found.
 pub(super) fn clash<'a, C: HistoryCheck>(violation: &Violation<'a>) -> Option<&'a Clash> {
     let checker = violation.world.checker::<HistoryChecker<C>>()?;
     checker.clashes.get(violation.index).map(Rc::as_ref)
@@ -93,8 +98,8 @@ pub(super) enum Finding {
 }
 
 impl Finding {
-    /// A violation at the end of `last`. It lists the latest of the `others`, and `last`
-    /// contradicts them if they are one.
+    /// Returns a violation at the end of `last`, which also lists the latest of the `others`. If
+    /// there is only one other, `last` is taken to contradict it.
     pub(super) fn violation<'a>(
         description: String,
         last: &'a Operation,
@@ -149,14 +154,16 @@ impl Finding {
 
 /// Checks one property, an operation at a time.
 pub(super) trait HistoryCheck: Clone + Default + 'static {
-    /// Whether it concerns only settled requests.
+    /// Whether the property concerns only settled requests, which are sent long enough after the
+    /// last fault.
     const IS_LIVENESS: bool = false;
 
     fn applies_to(_workload: Workload) -> bool {
         true
     }
 
-    /// Whether the requests that a traitor makes up can explain any history of this workload.
+    /// Returns whether the check must know every request. If so, requests that a traitor makes up
+    /// could explain any history.
     fn needs_all_requests(_workload: Workload) -> bool {
         false
     }
@@ -164,7 +171,7 @@ pub(super) trait HistoryCheck: Clone + Default + 'static {
     /// Forgets what a server has done, now that it is a traitor.
     fn corrupted(&mut self, _server: NodeId) {}
 
-    /// What the run lacks for the property to be checked, apart from settled requests.
+    /// Says what the run lacks for the property to be checked, apart from settled requests.
     fn lacks(&self) -> Option<String> {
         None
     }
@@ -200,8 +207,10 @@ pub(super) fn checker<C: HistoryCheck>(scenario: &Scenario) -> Box<dyn Checker> 
 }
 
 impl<C> HistoryChecker<C> {
-    /// Notes if a read has what its server lacked in the first violation. A sum does not show its
-    /// parts, so a counter has caught up only once the property holds again.
+    /// Notes when a later read has what its server lacked in the first violation.
+    ///
+    /// A sum does not show its parts, so a counter has caught up only once the property holds
+    /// again.
     fn note_late_arrival(&mut self, read: &Operation, finding: &Finding) {
         let has_sum = self.workload.is_counter() && matches!(finding, Finding::Holds);
         if let Some(clash) = self.clashes.first_mut()
@@ -261,7 +270,7 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
             Some(Event::Ended(operation, sender)) => {
                 let by_traitor = [operation.server, *sender]
                     .iter()
-                    .any(|it| self.settling.is_traitor(*it));
+                    .any(|node| self.settling.is_traitor(*node));
                 let operation = Operation {
                     at: operation.at.min(now),
                     ended: now,
@@ -275,7 +284,9 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
                 match finding {
                     Finding::Nothing => {}
                     Finding::Holds => self.has_checked = true,
-                    Finding::Violated(says, it) => self.witness = Some((it.witness(says), it)),
+                    Finding::Violated(says, clash) => {
+                        self.witness = Some((clash.witness(says), clash))
+                    }
                     Finding::Undecided(why) => self.why_undecided = Some(why),
                 }
             }

@@ -1,4 +1,8 @@
-//! Checks `lin-kv`: each key is one linearizable register.
+//! Checks the workload `lin-kv`, in which each key must behave as one linearizable register.
+//!
+//! This module translates requests and replies into accesses of a `Register`, which searches for a
+//! valid order. When the register finds none, the module picks the operations that best explain the
+//! violation.
 
 use super::conflict::{Entry, conflicting};
 use super::history_checker::{Finding, HistoryCheck, MAX_INVOLVED};
@@ -21,7 +25,7 @@ struct Key {
     history: PersistentList<Entry>,
     /// Whether the register has rejected its history, which ends the check of this key.
     is_closed: bool,
-    /// The values so far. The register knows each by its position, from 1.
+    /// The distinct values seen so far. The register knows each by its position, counted from 1.
     values: Vec<Value>,
     /// The last updates and the last other operations, for a witness.
     updates: Vec<Operation>,
@@ -44,7 +48,7 @@ impl Key {
         })
     }
 
-    /// What a request does if it succeeds; `None` for a read.
+    /// Returns what a request does if it succeeds, or `None` for a read.
     fn update(&mut self, operation: &Operation) -> Option<Access> {
         let mut field = |name| self.number(&operation.request[name]);
         match operation.request_type() {
@@ -54,6 +58,8 @@ impl Key {
         }
     }
 
+    /// Translates the end of an operation for the register. A missing key or a failed
+    /// compare-and-set also tells something about the value.
     fn completion(&mut self, operation: &Operation) -> Completion {
         let access = match (
             operation.outcome(),
@@ -74,7 +80,8 @@ impl Key {
         access.map_or(Completion::NoEffect, Completion::Done)
     }
 
-    /// The violation at `last`, with the recent operations back to the last update that preceded it.
+    /// Builds the violation at `last`, with the recent operations back to the last update that
+    /// preceded it.
     fn violation(&self, last: &Operation) -> Finding {
         let precedes =
             |update: &&Operation| update.outcome() == Outcome::Ok && update.ended <= last.at;
@@ -87,10 +94,11 @@ impl Key {
         let matters =
             |other: &&Operation| other.ended >= since || other.outcome() == Outcome::Unknown;
         let reads = self.reads.iter().rev().filter(|read| read.ended >= since);
-        // An old value, or one that nobody wrote, conflicts with no single recent reply.
+        // An old value, or one that nobody wrote, conflicts with no single recent reply. In that
+        // case, fall back on a direct comparison.
         let mut recent = latest.into_iter().chain(reads);
-        let contradicted =
-            conflicting(&self.history).or_else(|| recent.find(|it| contradicts(last, it)));
+        let contradicted = conflicting(&self.history)
+            .or_else(|| recent.find(|earlier| contradicts(last, earlier)));
         let description = describe(last, contradicted);
         Finding::violation(
             description,
@@ -101,7 +109,8 @@ impl Key {
     }
 }
 
-/// Whether `last` has observed another value than the one that an `earlier` success left.
+/// Returns whether `last` has observed a value other than the one that the successful operation
+/// `earlier` left.
 fn contradicts(last: &Operation, earlier: &Operation) -> bool {
     let workload = Workload::LinKv;
     let left = (earlier.result(workload)).or_else(|| workload.argument(&earlier.request));
@@ -169,7 +178,7 @@ fn remember(recent: &mut Vec<Operation>, operation: &Operation) {
 }
 
 impl Linearizable {
-    /// The key of an operation, if that is still checked.
+    /// Returns the state of an operation's key, unless that key is no longer checked.
     fn key(&mut self, operation: &Operation) -> Option<&mut Key> {
         let is_specified = Workload::LinKv
             .request_types()
@@ -229,7 +238,9 @@ impl HistoryCheck for Linearizable {
         let Completion::Done(access) = completion else {
             return Finding::Nothing;
         };
-        let follows_update = key.first_update.is_some_and(|it| it <= operation.at);
+        let follows_update = key
+            .first_update
+            .is_some_and(|updated_at| updated_at <= operation.at);
         key.is_observed |= follows_update && !matches!(access, Access::Write(_));
         if matches!(access, Access::Write(_) | Access::Swap(..)) {
             key.first_update.get_or_insert(operation.ended);

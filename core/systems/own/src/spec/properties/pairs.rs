@@ -8,12 +8,12 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use std::collections::BTreeMap;
 
-/// Why so few successful requests cannot violate a property of pairs.
+/// Returns the reason why the property is unchecked, if fewer than two requests have succeeded.
 fn too_few(successes: usize) -> Option<String> {
     (successes < 2).then(|| t!("Fewer than two requests have succeeded.").into())
 }
 
-/// For each ID, the last operation that returned it.
+/// Checks that no ID is returned twice. Holds the last operation that returned each ID.
 #[derive(Clone, Default)]
 pub(super) struct Unique(BTreeMap<String, Operation>);
 

@@ -1,4 +1,7 @@
-//! Checks that settled requests are answered, and that a lock is granted.
+//! Checks liveness: settled requests are answered, and a lock is granted.
+//!
+//! A request is settled if no fault has occurred for the settling time before it. Other requests
+//! may fail.
 
 use super::history_checker::{Finding, HistoryCheck};
 use super::settling::Settling;
@@ -45,7 +48,7 @@ impl HistoryCheck for Progress {
 impl Progress {
     fn note_type(&mut self, operation: &Operation, workload: Workload) {
         let mut specified = workload.request_types().iter();
-        let Some(&name) = specified.find(|it| **it == operation.request_type()) else {
+        let Some(&name) = specified.find(|name| **name == operation.request_type()) else {
             return;
         };
         match self.types.iter_mut().find(|(known, _)| *known == name) {
@@ -54,7 +57,10 @@ impl Progress {
         }
     }
 
-    /// A client holds the lock only briefly, so refusals are answers only while others get it.
+    /// Handles a settled refusal of the lock.
+    ///
+    /// A client holds the lock only briefly, so a refusal counts as an answer only while other
+    /// clients get the lock. Refusals without any grant for a whole timeout are a violation.
     fn refused(&mut self, operation: &Operation, settling: &Settling) -> Finding {
         let first = self.first_refusal.take();
         let first = first.filter(|first| settling.last_fault <= first.at);

@@ -26,7 +26,7 @@ pub(super) enum Access {
 }
 
 impl Access {
-    /// The next value, if the access is possible at this one.
+    /// Returns the register's next value, or `None` if the access is impossible at `value`.
     fn apply(self, value: usize) -> Option<usize> {
         match self {
             Self::Read(read) => (value == read).then_some(value),
@@ -46,7 +46,7 @@ impl Access {
 pub(super) enum Completion {
     Done(Access),
     NoEffect,
-    /// It may take effect at any later time, or never.
+    /// The operation may take effect at any later time, or never.
     Unknown,
 }
 
@@ -77,7 +77,7 @@ pub(super) struct Register {
 }
 
 impl Register {
-    /// Begins an operation; `update` is its effect if it succeeds, and `None` for a read.
+    /// Begins an operation. `update` is its effect if it succeeds, or `None` for a read.
     pub(super) fn invoke(&mut self, id: u64, update: Option<Access>) {
         self.recent.push_back(RegisterEvent::Invoke {
             id,
@@ -101,6 +101,8 @@ impl Register {
             Completion::Unknown => return Ok(()),
         }
         let mut work = Work::default();
+        // Events before the oldest pending invocation can no longer change, so they are applied for
+        // good. The rest are replayed on a copy.
         while let Some(&event) = self.recent.front()
             && !matches!(
                 event,
@@ -205,7 +207,8 @@ impl Frontier {
         }
     }
 
-    /// Extends the states in every way until the open operation at `target` is applied, and closes it.
+    /// Extends the states in every possible way until the open operation at `target` is applied,
+    /// and then closes that operation.
     fn linearize(&mut self, target: usize, work: &mut Work) -> Result<(), Rejection> {
         let mut visited = Visited::default();
         let mut queue = VecDeque::new();
@@ -239,7 +242,7 @@ impl Frontier {
         Ok(())
     }
 
-    /// The states after one more update.
+    /// Returns the states that follow from applying one more open or unknown operation.
     fn successors(&self, state: &State) -> Vec<State> {
         let after = |access: Access| {
             Some(State {
@@ -268,12 +271,13 @@ impl Frontier {
     }
 }
 
-/// A set of states, without those that have used more unknown updates than an otherwise equal one.
+/// A set of states. A state is left out if an otherwise equal state has used fewer unknown updates.
 #[derive(Default)]
 struct Visited(BTreeMap<(usize, Vec<bool>), Vec<Vec<u32>>>);
 
 impl Visited {
-    /// Returns whether the state was added.
+    /// Adds a state unless another covers it, and returns whether it was added. Fails if the check
+    /// has become too expensive.
     fn insert(&mut self, state: &State, work: &mut Work) -> Result<bool, Rejection> {
         let covers = |more: &[u32], fewer: &[u32]| more.iter().zip(fewer).all(|(a, b)| a >= b);
         let alternatives = self

@@ -1,4 +1,9 @@
-//! Decides which requests are settled: so long after the last fault that liveness applies to them.
+//! Decides which requests are settled, that is, sent so long after the last fault that liveness
+//! applies to them.
+//!
+//! No program can be expected to answer during a partition or just after a crash. The liveness
+//! checkers therefore judge a request only if the settling time passed without a fault before it,
+//! and the latency is low compared with the clients' timeout.
 
 use crate::history::Operation;
 use crate::spec::settings;
@@ -25,8 +30,8 @@ pub(super) struct Settling {
     traitors: Vec<NodeId>,
     /// Whether a traitor may have made up requests that the checkers do not know.
     pub(super) has_arbitrary_requests: bool,
-    /// The end of the last fault; `Time::NEVER` during one. Even a tolerated crash is a fault at its
-    /// instant, because the other servers need time to take over.
+    /// The end of the last fault, or `Time::NEVER` during a fault. Even a tolerated crash is a
+    /// fault at its instant, because the other servers need time to take over.
     pub(super) last_fault: Time,
 }
 
@@ -57,8 +62,10 @@ impl Settling {
         }
     }
 
+    /// Updates `last_fault` after a change. A fault lasts while the run is not fault-free, or more
+    /// servers are down than the program tolerates.
     pub(super) fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        let down = change.down.iter().filter(|it| !self.is_traitor(**it));
+        let down = change.down.iter().filter(|node| !self.is_traitor(**node));
         let down: Vec<NodeId> = down.copied().collect();
         if !change.fault_free || down.len() > self.max_down.saturating_sub(self.traitors.len()) {
             self.last_fault = Time::NEVER;
@@ -68,7 +75,8 @@ impl Settling {
         self.down = down;
     }
 
-    /// Notes a traitor. It is a fault only at this instant: the others must cope with it.
+    /// Notes a traitor. A traitor counts as a fault only at this instant, since the other servers
+    /// must cope with it.
     pub(super) fn corrupted(&mut self, server: NodeId) {
         if !self.is_traitor(server) {
             self.traitors.push(server);
@@ -84,12 +92,12 @@ impl Settling {
         !self.traitors.is_empty()
     }
 
-    /// Begins a fault, which the change that follows every restart ends.
+    /// Begins a fault for a restart. The call to `changed` that follows every restart ends it.
     pub(super) const fn restarted(&mut self) {
         self.last_fault = Time::NEVER;
     }
 
-    /// Whether an operation that ends now is settled.
+    /// Returns whether an operation that ends now is settled.
     pub(super) fn covers(&self, operation: &Operation) -> bool {
         self.is_latency_low
             && !operation.by_traitor

@@ -1,4 +1,7 @@
-//! The range of values that a counter can have.
+//! Tracks the range of values that a counter can have.
+//!
+//! An addition whose outcome is unknown may or may not be counted, so it widens the range. Learning
+//! its outcome narrows the range again.
 
 use crate::history::Operation;
 

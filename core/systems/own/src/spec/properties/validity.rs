@@ -1,4 +1,5 @@
-//! Checks the form of replies, and that they invent no value.
+//! Checks validity: every reply has the form that its workload requires, and holds no value that no
+//! client has submitted.
 
 use super::history_checker::{Finding, HistoryCheck};
 use super::settling::Settling;
@@ -19,7 +20,8 @@ pub(super) struct Validity {
     allows_any_value: bool,
 }
 
-/// A value as text; for `lin-kv`, with the operation's key.
+/// Returns a value as text for the set of submitted values. For `lin-kv`, the text includes the
+/// operation's key.
 fn entry(operation: &Operation, workload: Workload, value: &Value) -> String {
     match workload {
         Workload::LinKv => format!("{} {value}", operation.request["key"]),
@@ -28,7 +30,7 @@ fn entry(operation: &Operation, workload: Workload, value: &Value) -> String {
 }
 
 impl Validity {
-    /// What is wrong with a reply, if anything.
+    /// Says what is wrong with a reply, or returns `None` if it is valid.
     fn check_reply(
         &self,
         operation: &Operation,
@@ -68,6 +70,7 @@ impl Validity {
         self.check_result(operation, workload, result)
     }
 
+    /// Says what is wrong with the result in a reply, or returns `None` if it is valid.
     fn check_result(
         &self,
         operation: &Operation,
@@ -130,7 +133,8 @@ impl Validity {
     }
 }
 
-/// What is wrong with the form of a list of deliveries. Integrity concerns their values.
+/// Says what is wrong with the form of a list of deliveries, if anything. The property integrity
+/// checks their values.
 fn check_deliveries(read: &Operation, result: &Value) -> Option<String> {
     let wrong = match result.as_array() {
         Some(entries) => entries.iter().find(|entry| delivery(entry).is_none())?,
