@@ -133,7 +133,7 @@ fn a_property_is_checked_only_in_a_run_that_could_violate_it() {
         let report = report_on(&scripted(&script));
         let holding = PROPERTIES
             .into_iter()
-            .filter(|it| verdict(&report, it).0 == "holds");
+            .filter(|property| verdict(&report, property).0 == "holds");
         assert_eq!(Vec::from_iter(holding).join(" "), expected, "{script:?}");
     }
 }
@@ -148,7 +148,7 @@ fn a_search_for_traitors_keeps_the_links_of_this_workload_reliable() {
         let faults = FaultModel::tolerated(&read(&json!({ "protocol": "own", "nodes": 4,
             "workload": { "type": workload }, "settings": { "tolerates": tolerates } })));
         let limits = [FaultClass::Loss, FaultClass::Partitions, FaultClass::Delays];
-        assert_eq!(limits.map(|it| faults.limit(it)), [loses, loses, 1]);
+        assert_eq!(limits.map(|class| faults.limit(class)), [loses, loses, 1]);
     }
 }
 

@@ -1,4 +1,4 @@
-//! What clients send and when, their histories, and the metrics.
+//! Tests what clients send and when, their histories, and the metrics.
 
 use crate::search::{ECHO, PRIMARY, SET};
 use crate::{SCRIPTED, call, document, error};
@@ -6,7 +6,7 @@ use quorumscope_testkit::report_on;
 use quorumscope_testkit::short_runs::{act, metrics, states, with};
 use serde_json::{Value, json};
 
-/// One field of each entry in a client's history.
+/// Returns one field of each entry in a client's history.
 fn column(report: &Value, client: usize, pointer: &str) -> Value {
     let histories = states(report, &["clients"], "history");
     let entries = histories[client].as_array().into_iter().flatten();

@@ -1,4 +1,5 @@
-//! What a failure says: error codes, the contradicted write, changes of state, and labels.
+//! Tests how failures are explained: error codes, the contradicted write, changes of state, and
+//! labels.
 
 use crate::{SCRIPTED, call, document, error};
 use quorumscope_exploration::search::{Coverage, Search, Shrinking, Trial};
@@ -83,7 +84,7 @@ fn the_two_requests_that_no_order_explains_come_first() {
             .find_map(|status| status.witnesses.first())
             .unwrap();
         assert!(
-            pair.iter().all(|it| witness.says.contains(it)),
+            pair.iter().all(|phrase| witness.says.contains(phrase)),
             "{}",
             witness.says
         );

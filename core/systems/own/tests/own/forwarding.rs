@@ -9,7 +9,8 @@ use quorumscope_testkit::inspect::state;
 use quorumscope_testkit::{broken, read, run};
 use serde_json::{Value, json};
 
-/// `c0` sends one request to `n0`, which handles it with this code. The others answer it.
+/// Runs a scenario in which `c0` sends one request to `n0`, which handles it with this code. The
+/// other servers answer the request.
 fn handled(handler: &str, more: &[Value]) -> Box<dyn World> {
     let code = format!(
         "const node = require('quorumscope');

@@ -1,4 +1,4 @@
-//! The linearizability checker against a search of all orders, and at its limit.
+//! Tests the linearizability checker against a search of all orders, and at its limit.
 
 use crate::register::{ABSENT, Access, Completion, Register, Rejection};
 use proptest::prelude::*;
@@ -26,7 +26,7 @@ fn check(history: &[Operation]) -> Result<(), Rejection> {
     let events = history
         .iter()
         .enumerate()
-        .flat_map(|(id, it)| [(it.start, false, id), (it.end, true, id)]);
+        .flat_map(|(id, operation)| [(operation.start, false, id), (operation.end, true, id)]);
     let mut events: Vec<_> = events.collect();
     events.sort_unstable();
     let mut register = Register::default();
@@ -40,12 +40,13 @@ fn check(history: &[Operation]) -> Result<(), Rejection> {
     Ok(())
 }
 
-/// The definition: some order respects real time, and includes every completed operation.
+/// Decides linearizability by its definition: some order respects real time, and includes every
+/// completed operation.
 fn has_order(value: usize, left: &[Operation]) -> bool {
     let completed = left
         .iter()
-        .filter(|it| matches!(it.completion, Completion::Done(_)));
-    let Some(deadline) = completed.map(|it| it.end).min() else {
+        .filter(|operation| matches!(operation.completion, Completion::Done(_)));
+    let Some(deadline) = completed.map(|operation| operation.end).min() else {
         return true;
     };
     (0..left.len()).any(|index| {

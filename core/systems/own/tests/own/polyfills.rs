@@ -1,4 +1,4 @@
-//! The modules of Node.js in a whole cluster.
+//! Tests programs that use the modules of Node.js in a whole cluster.
 
 use quorumscope_own::errors;
 use quorumscope_testkit::assertions::sent;

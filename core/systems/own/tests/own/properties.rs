@@ -1,4 +1,4 @@
-//! Each checker on scripted histories, on both sides of its boundaries.
+//! Tests each checker on scripted histories, on both sides of its boundaries.
 
 use crate::search::CORRECT;
 use crate::{SCRIPTED, call, document, error};
@@ -128,9 +128,9 @@ fn a_program_that_refuses_everything_satisfies_no_property_of_its_history() {
                 .properties()
                 .iter()
                 .filter(|status| status.is_satisfied());
-            let mut names = satisfied.map(|it| it.promise.name);
+            let mut names = satisfied.map(|status| status.promise.name);
             assert!(
-                names.all(|it| it == "no-errors" || it == "validity"),
+                names.all(|name| name == "no-errors" || name == "validity"),
                 "{workload}, {code}"
             );
         }

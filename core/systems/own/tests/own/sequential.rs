@@ -46,7 +46,7 @@ fn is_sequential(service: &str, seed: u64) -> bool {
     document["seed"] = seed.into();
     let world = run(&read(&document));
     let histories = [0, 1, 2].map(|node| state(&*world, node)["disk"]["history"].clone());
-    assert!(histories.iter().all(|it| it[11].is_object()));
+    assert!(histories.iter().all(|history| history[11].is_object()));
     let mut open = vec![([0; 3], [None; 2])];
     let mut seen = BTreeSet::new();
     while let Some((positions, state)) = open.pop() {
@@ -57,7 +57,7 @@ fn is_sequential(service: &str, seed: u64) -> bool {
             let mut next = positions;
             next[server] += 1;
             let after = apply(state, &history[positions[server]]).map(|state| (next, state));
-            open.extend(after.filter(|it| seen.insert(*it)));
+            open.extend(after.filter(|successor| seen.insert(*successor)));
         }
     }
     false

@@ -143,7 +143,7 @@ fn only_the_proxy_to_lin_kv_is_linearizable() {
             let world = run(&read(&workload("lin-kv", &proxy(service), seed)));
             let violated = broken(&*world);
             assert!(
-                violated.iter().all(|it| *it == "linearizable"),
+                violated.iter().all(|property| *property == "linearizable"),
                 "{violated:?}"
             );
             assert!(violated.is_empty() || state(&*world, 6)["stale"] != 0 || service == "lww-kv");
@@ -163,14 +163,14 @@ fn a_search_finds_nothing_in_correct_users_of_services() {
         let search = Search::new(&read(&workload(name, &code, 1)));
         let mut coverage = Coverage::default();
         let finding = Trial::new(&search, 0).finish(6, &mut coverage);
-        assert_eq!(finding.map(|it| it.to_value().to_string()), None);
+        assert_eq!(finding.map(|found| found.to_value().to_string()), None);
         let mut checked = search
             .scenario
             .spec
             .properties
             .iter()
             .zip(&coverage.checked);
-        assert!(checked.any(|(it, runs)| it.name == property && *runs > 0));
+        assert!(checked.any(|(declared, runs)| declared.name == property && *runs > 0));
     }
 }
 
@@ -269,7 +269,7 @@ fn a_service_joins_the_run_with_its_first_message_and_is_no_member() {
             .event_log()
             .events
             .iter()
-            .any(|it| it.node == NodeId(4))
+            .any(|event| event.node == NodeId(4))
     );
 }
 
@@ -280,7 +280,11 @@ fn a_stale_reply_is_marked_on_the_card_and_in_flight() {
         assert!(world.step() && world.now() < Time(7_000_000));
     }
     assert_eq!(card(&*world, 6).tag.full, "stale");
-    assert!(labels(&*world).iter().any(|it| it.ends_with("· stale")));
+    assert!(
+        labels(&*world)
+            .iter()
+            .any(|label| label.ends_with("· stale"))
+    );
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! `node.sign`, `node.verify` and `node.intercept`.
+//! Tests the functions `node.sign`, `node.verify` and `node.intercept`.
 
 use crate::traitors::{against, lines};
 use quorumscope_testkit::{read, run};

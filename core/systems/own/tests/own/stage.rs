@@ -1,4 +1,4 @@
-//! What the cards of servers and clients show.
+//! Tests what the cards of servers and clients show.
 
 use super::{SCRIPTED, call, document};
 use quorumscope_testkit::inspect::{card, figure};

@@ -37,7 +37,7 @@ pub(crate) fn against(workload: &str, main: &str, traitor: &str) -> Value {
 }
 
 pub(crate) fn lines(world: &dyn World) -> Vec<String> {
-    Vec::from_iter(full_console(world).iter().map(|it| it.text.to_string()))
+    Vec::from_iter(full_console(world).iter().map(|line| line.text.to_string()))
 }
 
 fn has_acted(world: &dyn World) -> bool {
@@ -101,7 +101,7 @@ fn twins_keep_validity_and_leave_the_main_property_checked() {
         if ["broadcast", "g-counter", "pn-counter", "lin-kv"].contains(&workload) {
             let document = document(workload, code, 3, "two-faced");
             let world = run(&read(&document));
-            // These programs rely on each server to number its own requests.
+            // The programs in this test rely on each server to number its own requests.
             assert!(!broken(&*world).contains(&"validity"), "{workload}");
             assert!(is_checked(&document, property), "{workload}");
         }
