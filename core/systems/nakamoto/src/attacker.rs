@@ -1,4 +1,13 @@
-//! The strategies that replace a Byzantine miner's choice of what to publish and where to mine.
+//! The strategies of a Byzantine miner, which replace the honest choice of what to publish and
+//! where to mine.
+//!
+//! Both strategies build a secret branch. A double spender pays a merchant on the public chain and
+//! itself on the secret branch. It publishes the branch once the payment is confirmed and the
+//! branch is longer, or gives up when it falls too far behind. A selfish miner releases its blocks
+//! just in time to make honest blocks stale.
+//!
+//! `Node` calls `on_found` for the attacker's own blocks, and `on_connected` for those of other
+//! miners.
 
 use crate::block::{Block, BlockId};
 use crate::miner::Miner;
@@ -7,6 +16,7 @@ use crate::rules;
 use quorumscope_engine::model::protocol::Out;
 use std::collections::VecDeque;
 
+/// An attack. A double spender abandons its branch when it is `give_up` blocks behind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Strategy {
     DoubleSpend { give_up: u32 },
@@ -18,25 +28,29 @@ pub(crate) enum Strategy {
 pub(crate) struct Conflict {
     /// The block in which the attacker pays itself.
     pub(crate) own: BlockId,
-    /// The last public tip during the attempt. Its chain pays the merchant at the height of `own`.
+    /// The last public tip during the attempt. The chain of this tip pays the merchant at the
+    /// height of `own`.
     pub(crate) rival: Block,
 }
 
+/// The state that a Byzantine miner keeps in addition to its `Miner`.
 #[derive(Clone, Debug)]
 pub(crate) struct Attacker {
     pub(crate) strategy: Strategy,
-    /// The first of the highest blocks that it has received or published.
+    /// The public tip as the attacker knows it: the first of the highest blocks that it has
+    /// received or published.
     pub(crate) public: Block,
-    /// The unpublished end of its chain, the lowest first.
+    /// The unpublished blocks at the end of the attacker's chain, lowest first.
     pub(crate) withheld: VecDeque<Block>,
-    /// The current attempt, or else the last one if that succeeded.
+    /// The current attempt to double-spend, or else the last attempt if it succeeded.
     pub(crate) conflict: Option<Conflict>,
-    /// Whether its published branch is level with an honest one.
+    /// Whether the selfish miner's published branch is level with an honest branch.
     pub(crate) is_racing: bool,
-    /// How many attempts have ended.
+    /// The number of attempts to double-spend that have ended, successfully or not.
     pub(crate) attacks: u32,
     pub(crate) double_spends: u32,
-    /// Whether it has ever kept a block to itself; until then it acts like an honest miner.
+    /// Whether the attacker has ever kept a block secret. Until then, it has acted like an honest
+    /// miner.
     pub(crate) has_withheld: bool,
 }
 
@@ -54,14 +68,15 @@ impl Attacker {
         }
     }
 
-    /// Forgets its own branch, and returns to the public tip.
+    /// Forgets the secret branch, and returns to mining on the public tip.
     pub(crate) fn abandon(&mut self, miner: &mut Miner) {
         self.withheld.clear();
         (self.conflict, self.is_racing) = (None, false);
         miner.set_tip(&self.public);
     }
 
-    /// Handles a block that it has just appended to its tip [6, 8].
+    /// Handles a block that the attacker has just found. The block stays secret unless it decides a
+    /// double spend or a race [6, 8].
     pub(crate) fn on_found(&mut self, miner: &mut Miner, block: Block, out: &mut Out<Node>) {
         let own = block.id();
         self.withheld.push_back(block);
@@ -84,7 +99,8 @@ impl Attacker {
         }
     }
 
-    /// Handles a newly connected block of another miner.
+    /// Handles another miner's block, once all its ancestors have arrived. Only a block that raises
+    /// the public height matters.
     pub(crate) fn on_connected(&mut self, miner: &mut Miner, block: &Block, out: &mut Out<Node>) {
         if block.height() <= self.public.height() {
             return;
@@ -104,7 +120,8 @@ impl Attacker {
         }
     }
 
-    /// Publishes or abandons its branch if the attempt is decided, and returns whether it is [7].
+    /// Ends the attempt to double-spend if it is decided, by publishing or abandoning the secret
+    /// branch [7]. Returns whether the attempt has ended.
     fn try_end_attack(&mut self, miner: &mut Miner, give_up: u32, out: &mut Out<Node>) -> bool {
         let Some(conflict) = &mut self.conflict else {
             return false;
@@ -127,7 +144,8 @@ impl Attacker {
         true
     }
 
-    /// Reacts to a public height that has risen by one while it was ahead [8].
+    /// Reacts as a selfish miner when the public chain grows by one block while the secret branch
+    /// was ahead [8].
     fn answer_selfishly(&mut self, miner: &mut Miner, out: &mut Out<Node>) {
         let own = miner.tip.height();
         let public = self.public.height();
@@ -135,19 +153,24 @@ impl Attacker {
             own >= public,
             "a selfish miner withholds only while it is ahead"
         );
+        // With no lead left, publish and race. With a lead of one, publish everything and win. With
+        // a larger lead, only match the public height.
         let (rule, height) = match own - public {
             0 => (rules::RACE, own),
             1 => (rules::OVERRIDE, own),
             _ => (rules::MATCH, public),
         };
         self.is_racing = own == public;
-        let last = self.withheld.iter().find(|it| it.height() == height);
+        let last = self.withheld.iter().find(|block| block.height() == height);
         out.record_rule(rule, last.unwrap_or(&miner.tip).label());
         self.publish_up_to(miner, height, out);
     }
 
+    /// Publishes the withheld blocks up to and including `height`.
     fn publish_up_to(&mut self, miner: &mut Miner, height: u32, out: &mut Out<Node>) {
-        let count = self.withheld.partition_point(|it| it.height() <= height);
+        let count = self
+            .withheld
+            .partition_point(|block| block.height() <= height);
         for block in self.withheld.drain(..count) {
             if block.height() > self.public.height() {
                 self.public = block.clone();

@@ -1,4 +1,8 @@
-//! Blocks, and the chains that they end.
+//! Blocks, their identifiers, and walks along their chains.
+//!
+//! The simulation needs no transactions or hashes, so a block is only an identifier and a link to
+//! its parent. A block thus also stands for the whole chain that ends in it. Blocks are
+//! reference-counted, and all miners share them.
 
 use crate::spec::stages::index::REORGANIZED;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
@@ -10,7 +14,7 @@ use std::rc::Rc;
 pub struct BlockId {
     pub(crate) height: u32,
     pub(crate) miner: NodeId,
-    /// Its number among the blocks of its miner, from 1.
+    /// The block's position among the blocks that its miner has found, counted from 1.
     pub(crate) number: u32,
 }
 
@@ -24,7 +28,7 @@ impl BlockId {
         }
     }
 
-    /// The inverse of [`Self::label`].
+    /// Unpacks an identifier from a label. This is the inverse of [`Self::label`].
     pub(crate) const fn in_label(label: Label) -> Self {
         Self {
             height: label.sequence as u32,
@@ -36,14 +40,14 @@ impl BlockId {
 
 /// A miner's switch to another branch.
 pub(crate) struct Reorganization {
-    /// The lowest block that it dropped.
+    /// The lowest block that the miner dropped.
     pub(crate) dropped: BlockId,
-    /// How many blocks it dropped.
+    /// The number of blocks that the miner dropped.
     pub(crate) depth: u32,
 }
 
 impl Reorganization {
-    /// Packs it for traces and checkers.
+    /// Packs the reorganization into a claim for traces and checkers.
     pub(crate) const fn claim(self) -> Claim {
         Claim::Reached {
             stage: REORGANIZED,
@@ -52,7 +56,8 @@ impl Reorganization {
         }
     }
 
-    /// The inverse of [`Self::claim`].
+    /// Unpacks a reorganization from a claim, if the claim reports one. This is the inverse of
+    /// [`Self::claim`].
     pub(crate) const fn in_claim(claim: &Claim) -> Option<Self> {
         match *claim {
             Claim::Reached {
@@ -68,7 +73,8 @@ impl Reorganization {
     }
 }
 
-/// The name `miner.number` in the digest of a [`BlockId::label`]; none for the genesis block.
+/// Returns the block name `miner.number` for the digest of a [`BlockId::label`], or `None` for the
+/// genesis block.
 pub(crate) fn name_in(digest: u64) -> Option<String> {
     (digest != 0).then(|| format!("{}.{}", digest as u16, digest >> 16))
 }
@@ -79,9 +85,10 @@ impl fmt::Display for BlockId {
     }
 }
 
-/// An immutable block; the default is the genesis block.
+/// An immutable block. The default is the genesis block.
 ///
-/// All miners share its memory, but one follows its link only after receiving all its ancestors.
+/// All miners share a block's memory, but a miner follows the link to the parent only after it has
+/// received all ancestors.
 #[derive(Clone, Default)]
 pub struct Block(Rc<Link>);
 
@@ -135,24 +142,25 @@ impl Block {
         self.0.id.label()
     }
 
-    /// The genesis block is its own parent.
+    /// Returns the parent block. The genesis block is its own parent.
     pub(crate) fn parent(&self) -> &Self {
         self.0.parent.as_ref().unwrap_or(self)
     }
 
-    /// This block and its ancestors, down to the genesis block.
+    /// Iterates over this block and its ancestors, down to the genesis block.
     pub(crate) fn chain(&self) -> impl Iterator<Item = &Self> {
-        std::iter::successors(Some(self), |it| it.0.parent.as_ref())
+        std::iter::successors(Some(self), |block| block.0.parent.as_ref())
     }
 
-    /// The highest block of its chain that is not above this height.
+    /// Returns the block of this chain at `height`, or this block if the chain is shorter.
     pub(crate) fn at(&self, height: u32) -> &Self {
         self.chain()
-            .find(|it| it.height() <= height)
+            .find(|block| block.height() <= height)
             .unwrap_or(self)
     }
 
-    /// The height of the last block that two chains share. Only the blocks above it are visited.
+    /// Returns the height of the last block that the two chains share. Only the blocks above it are
+    /// visited.
     pub(crate) fn fork_height(&self, other: &Self) -> u32 {
         let mut pairs = self
             .at(other.height())
@@ -160,11 +168,12 @@ impl Block {
             .zip(other.at(self.height()).chain());
         pairs
             .find(|(a, b)| a.id() == b.id())
-            .map_or(0, |(it, _)| it.height())
+            .map_or(0, |(shared, _)| shared.height())
     }
 
-    /// The blocks of its chain above a height, the highest first.
+    /// Iterates over the blocks of this chain above `height`, highest first.
     pub(crate) fn above(&self, height: u32) -> impl Iterator<Item = &Self> {
-        self.chain().take_while(move |it| it.height() > height)
+        self.chain()
+            .take_while(move |block| block.height() > height)
     }
 }

@@ -1,10 +1,11 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violated property into short facts, which the stage shows beside the miners involved.
 
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts of a violation: a miner confirmed a block, but then dropped it, or another
+/// miner confirmed a different one.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let confirmed = |node, block: &str| fact(node, t!("confirmed {block}", block)).or(block);

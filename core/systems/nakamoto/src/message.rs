@@ -6,6 +6,7 @@ use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::Value;
 
+/// A block, or a request for a block that the sender lacks.
 #[derive(Clone, Debug)]
 pub enum Msg {
     Block(Block),
@@ -13,6 +14,7 @@ pub enum Msg {
 }
 
 impl Msg {
+    /// Returns the ID of the block that this message carries or asks for.
     pub(crate) fn id(&self) -> BlockId {
         match self {
             Self::Block(block) => block.id(),
@@ -36,8 +38,8 @@ impl Message for Msg {
     fn contents(&self) -> Value {
         let name = self.id().to_string();
         match self {
-            Self::Block(it) => {
-                object!({ "block": name, "height": it.height(), "parent": it.parent().id().to_string() })
+            Self::Block(block) => {
+                object!({ "block": name, "height": block.height(), "parent": block.parent().id().to_string() })
             }
             Self::GetBlock(_) => object!({ "block": name }),
         }

@@ -1,4 +1,11 @@
-//! The correct protocol: finding, fetching and choosing blocks.
+//! The honest protocol: finding, fetching and choosing blocks.
+//!
+//! A miner always mines on its tip, the end of the longest chain that it knows. A received block is
+//! *connected* once all its ancestors are stored. Until then the block waits, and the miner asks
+//! the sender for the missing ancestor. When a connected block is higher than the tip, the miner
+//! moves there. Dropping blocks in such a move is a *reorganization*.
+//!
+//! Attackers use the same `Miner`, but decide for themselves when to publish and where to mine.
 
 use crate::block::{Block, Reorganization};
 use crate::message::Msg;
@@ -14,16 +21,18 @@ use quorumscope_engine::skips;
 use std::cmp::Ordering;
 use std::rc::Rc;
 
+/// A miner's stored blocks, and the tip on which it mines.
 #[derive(Clone, Debug)]
 pub(crate) struct Miner {
     pub(crate) context: NodeContext<Rc<Settings>>,
     pub(crate) store: Store,
     pub(crate) tip: Block,
-    /// How many blocks it has found. This survives the loss of its disk, so that names stay unique.
+    /// The number of blocks that this miner has found. The count survives the loss of the disk, so
+    /// that block names stay unique.
     pub(crate) mined: u32,
-    /// For metrics: how many blocks of its chain each miner has found.
+    /// The number of blocks in the current chain that each miner has found. Used for metrics.
     pub(crate) blocks_by: Vec<u32>,
-    /// For the stage: its tip before its last reorganization.
+    /// The tip before the last reorganization. Used to draw the dropped branch.
     pub(crate) dropped_tip: Option<Block>,
 }
 
@@ -39,7 +48,7 @@ impl Miner {
         }
     }
 
-    /// Appends a new block to the tip [2].
+    /// Appends a newly found block to the tip and returns it, without publishing it [2].
     pub(crate) fn find(&mut self, out: &mut Out<Node>) -> Block {
         self.mined += 1;
         let block = self.tip.child(self.context.id(), self.mined);
@@ -49,13 +58,14 @@ impl Miner {
         block
     }
 
-    /// Sends one of its own blocks to all other miners [2].
+    /// Stores one of this miner's own blocks, and sends it to all other miners [2].
     pub(crate) fn publish(&mut self, block: Block, out: &mut Out<Node>) {
         self.store.connect(&block);
         out.multicast(Msg::Block(block));
     }
 
-    /// Stores a block, and returns the blocks that it connects, the lowest first [4].
+    /// Stores a received block, and returns the blocks that are connected as a result, lowest
+    /// first. If an ancestor is missing, asks the sender for it [4].
     pub(crate) fn receive(
         &mut self,
         from: NodeId,
@@ -80,7 +90,8 @@ impl Miner {
         Vec::new()
     }
 
-    /// Applies the longest-chain rule to a newly connected block; `bits` break a tie [3].
+    /// Applies the longest-chain rule to a newly connected block. The random `bits` decide whether
+    /// to switch on a tie [3].
     pub(crate) fn choose(&mut self, block: &Block, bits: u64, out: &mut Out<Node>) {
         let height = block.height();
         let own = self.tip.height();
@@ -101,7 +112,7 @@ impl Miner {
         }
     }
 
-    /// Moves the tip, and reports any blocks that this drops [5].
+    /// Moves the tip to `block`, and reports the move as an extension or a reorganization [5].
     pub(crate) fn adopt(&mut self, block: &Block, out: &mut Out<Node>) {
         let old = self.tip.clone();
         let depth = self.set_tip(block);
@@ -114,7 +125,7 @@ impl Miner {
         self.dropped_tip = Some(old);
     }
 
-    /// Moves the tip, and returns how many blocks this drops.
+    /// Moves the tip to `block` without reporting it, and returns the number of blocks dropped.
     pub(crate) fn set_tip(&mut self, block: &Block) -> u32 {
         let old = std::mem::replace(&mut self.tip, block.clone());
         let fork = old.fork_height(block);

@@ -1,4 +1,9 @@
-//! The state machine of a node: it times the mining, and passes blocks to its strategy.
+//! The state machine of a mining node, which connects the simulator to the `Miner` and its optional
+//! `Attacker`.
+//!
+//! No hashes are computed. Proof of work is modelled by a timer with an exponentially distributed
+//! delay, whose mean depends on the miner's share of the power. Found and received blocks go to the
+//! attacker's strategy if there is one, and otherwise to the honest rules.
 
 use crate::attacker::Attacker;
 use crate::message::Msg;
@@ -23,8 +28,9 @@ use std::rc::Rc;
 pub struct Node {
     pub(crate) miner: Miner,
     pub(crate) attacker: Option<Attacker>,
-    /// The generator of its mining times. Unlike the draws of a step, it ignores arriving messages,
-    /// so runs on different networks find their blocks at the same times.
+    /// The state of the random generator for mining times. Unlike a step's own random bits, it does
+    /// not depend on arriving messages, so runs on different networks find their blocks at the same
+    /// times.
     random_state: u64,
 }
 
@@ -147,7 +153,8 @@ impl Node {
             .map_or(0, |attacker| attacker.withheld.len())
     }
 
-    /// Draws the time to its next block. Mining is memoryless, so a new tip needs no new draw [1].
+    /// Sets the timer for this miner's next block. Mining is memoryless, so a new tip needs no new
+    /// draw [1].
     fn schedule_block(&mut self, out: &mut Out<Self>) {
         if let Some(mean) = self.miner.context.settings.mean_interval(self.id()) {
             self.random_state = mix(self.random_state.wrapping_add(1));
@@ -156,6 +163,7 @@ impl Node {
         }
     }
 
+    /// Finds a block, and publishes it or hands it to the attacker's strategy.
     fn mine(&mut self, out: &mut Out<Self>) {
         let block = self.miner.find(out);
         match &mut self.attacker {

@@ -27,7 +27,8 @@ pub(super) const OPENING: Opening = Opening {
     ],
 };
 
-/// The initial view of a run in which only the script finds blocks, so that power decides nothing.
+/// Returns the initial view for a run in which only the script finds blocks. Mining power decides
+/// nothing there, so the view offers only the number of miners.
 pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     (scenario.settings.span(settings::BLOCK_MS.name) == Some(Span::ZERO)).then_some(Opening {
         settings: &["miners"],
@@ -40,7 +41,7 @@ pub(super) const ATTACKS: Attacks = Attacks {
     follower_lie: None,
     occasions: &[Occasion {
         behaviours: STRATEGIES,
-        traitors: Traitors::LedBy(|it| attackers_miner(it).0),
+        traitors: Traitors::LedBy(|scenario| attackers_miner(scenario).0),
         ..Occasion::NONE
     }],
     needs: &[("double-spend", OWN_BLOCK), ("selfish", OWN_BLOCK)],
@@ -50,19 +51,21 @@ const STRATEGIES: &[&str] = &["double-spend", "selfish"];
 const OWN_BLOCK: &str = text!("It must find a block before it can withhold one.");
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::rerun(text!("Double-spend with 45 %"), |it| {
-        let mut fields = attack(it, "double-spend", 45);
-        // One attempt can last a hundred blocks, so the attacker gets time and an impatient payee.
+    Experiment::rerun(text!("Double-spend with 45 %"), |scenario| {
+        let mut fields = attack(scenario, "double-spend", 45);
+        // A single attempt can last a hundred blocks, so extend the run, and let the merchant wait
+        // for at most two confirmations.
         let long_enough = fields["settings"]["block_ms"].as_f64()? * 120.0;
-        fields["until_ms"] = it.until.ms().max(long_enough).into();
-        fields["settings"]["confirmations"] = it.settings.number(settings::CONFIRMATIONS.name)?.min(2).into();
+        fields["until_ms"] = scenario.until.ms().max(long_enough).into();
+        fields["settings"]["confirmations"] = scenario.settings.number(settings::CONFIRMATIONS.name)?.min(2).into();
         Some(fields)
     })
     .when(|world| is_violated(world, "finality"))
     .promises("double_spends > 0 and violated(finality)"),
     Experiment::rerun(text!("Mine selfishly with 40 %"), |scenario| {
         let mut fields = attack(scenario, "selfish", 40);
-        // The gain is small against chance, so a limit that an earlier fault has raised goes back.
+        // The gain is small compared with chance, so undo any rise of the time limit that an
+        // earlier fault has caused.
         fields["until_ms"] = scenario.until.ms().min(60_000.0).into();
         Some(fields)
     })
@@ -87,7 +90,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("blocks > 3 * before.blocks and stale_rate > before.stale_rate"),
 ];
 
-/// The fields of a run with random mining, whose only fault is this attacker.
+/// Returns the scenario fields of a run with random mining, whose only fault is an attacker with
+/// this behaviour and `percent` of the power.
 fn attack(scenario: &Scenario, behaviour: &str, percent: u32) -> Value {
     let node = attackers_miner(scenario).0;
     let interval = scenario
@@ -99,6 +103,8 @@ fn attack(scenario: &Scenario, behaviour: &str, percent: u32) -> Value {
         "script": [{ "do": "corrupt", "node": node, "behaviour": behaviour }] })
 }
 
+/// Checks the assumption that Byzantine miners have less than half of the power, and words the
+/// result.
 pub(crate) fn honest_majority(scenario: &Scenario) -> Bound {
     let attackers = || scenario.byzantine_by(scenario.until);
     let share = Settings::of(scenario).share(attackers());

@@ -98,7 +98,7 @@ declare!(
         .term("Matching the public chain");
 );
 
-/// The moves of an attacking miner.
+/// The names of the rules that only an attacking miner applies.
 pub(crate) const ATTACKS: &[&str] = &[
     BEGIN.name,
     WITHHOLD.name,

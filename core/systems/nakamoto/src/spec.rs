@@ -56,14 +56,15 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("nakamoto")
     .why_no_false_messages("every miner can verify a block and its proof of work")
     .properties(properties::ALL)
     .workload(&[])
-    // Selfish mining is about the share of the blocks. Reorganizations are its means.
+    // Selfish mining aims at a larger share of the blocks. Reorganizations are only its means, so
+    // finality is the trade-off.
     .trade_off(|run| {
         matches!(&run.script[..], [only] if only.args.name("behaviour") == Some("selfish"))
             .then_some(properties::FINALITY.name)
     })
-    .value_hue(|_, _, it| {
+    .value_hue(|_, _, message| {
         Some(crate::stage::block_hue(crate::block::BlockId::in_label(
-            it.label,
+            message.label,
         )))
     })
     .actions(&[&MINE])
@@ -105,7 +106,7 @@ const SELFISH: Behaviour = Behaviour::strategy("selfish")
     .misdeed("{Who} {who:was a traitor|were traitors} and kept new blocks secret.")
     .description("Withholds its blocks until they make honest blocks stale.");
 
-/// The strategy that a `corrupt` action selects.
+/// Returns the strategy that a `corrupt` action selects.
 pub(crate) fn strategy(behaviour: &str, args: &Args) -> Strategy {
     if behaviour == SELFISH.name {
         Strategy::Selfish

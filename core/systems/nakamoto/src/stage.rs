@@ -1,4 +1,7 @@
-//! The visualization of miners: the headline, each miner's card and state, and message labels.
+//! Describes how miners appear on the stage and in reports: the headline, each miner's card and
+//! state, and message labels.
+//!
+//! Each miner has a colour, which its blocks share. The `illustration` module draws the block tree.
 
 pub(crate) mod conclusion;
 pub(crate) mod illustration;
@@ -37,7 +40,7 @@ const REPORTED_BLOCKS: usize = 100;
 fn state(run: &Run<'_>, node: NodeId) -> Value {
     let node = run.node(node);
     let last = node.miner.tip.above(0).take(REPORTED_BLOCKS);
-    let mut chain: Vec<String> = last.map(|it| it.id().to_string()).collect();
+    let mut chain: Vec<String> = last.map(|block| block.id().to_string()).collect();
     chain.reverse();
     object!({ "height": node.miner.tip.height(), "chain": chain, "mined": node.miner.mined, "withheld": node.withheld() })
 }
@@ -71,19 +74,25 @@ fn percentage(fraction: f64) -> String {
     format!("{} %", percent(fraction))
 }
 
-/// A miner's share of all power. Whole percentages could add up to 102 %.
+/// Formats a miner's share of all power, with one decimal if needed. Whole percentages could add up
+/// to 102 %.
 fn power(node: &Node) -> String {
     let share = node.miner.context.settings.share([node.id()]);
     let is_whole = percent(share * 10.0).is_multiple_of(10);
     format!("{} %", decimal(share * 100.0, usize::from(!is_whole)))
 }
 
+/// Builds the headline: the chain's height, the deepest reorganization, and either the stale blocks
+/// or the attacker's success.
 fn headline(run: &Run<'_>) -> Headline {
     let world = run.world;
     let fraction = |some: u32, all: u32| Text::from(t!("{some} of {all}", some, all));
     let height = metrics::height(world);
     let depth = metrics::deepest_reorg(world);
-    let outcome = match metrics::attackers(world).next().map(|(_, it)| it.strategy) {
+    let outcome = match metrics::attackers(world)
+        .next()
+        .map(|(_, attacker)| attacker.strategy)
+    {
         None => {
             let blocks = metrics::blocks(world);
             HeadlineMetric::new(t!("stale blocks"), fraction(blocks - height, blocks))
@@ -119,6 +128,7 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
+/// Builds a miner's card, with its power, its tip, and how many blocks of its chain it has mined.
 fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);

@@ -1,4 +1,9 @@
-//! The published blocks on a miner's disk, including those that wait for an ancestor.
+//! The published blocks on a miner's disk.
+//!
+//! Blocks can arrive before their ancestors. Such a block is stored as *waiting*, and becomes
+//! *connected* once the gap below it is filled. Only connected blocks can become the tip. The store
+//! also remembers the order of connection, which breaks ties and decides which blocks a faulty disk
+//! loses.
 
 use crate::block::{Block, BlockId};
 use quorumscope_engine::base::persistent_map::PersistentMap;
@@ -6,13 +11,15 @@ use std::cmp::Reverse;
 
 #[derive(Clone, Copy, Debug)]
 enum Status {
-    /// All its ancestors are stored; this many blocks were connected before it.
+    /// All of the block's ancestors are stored. The number says how many blocks were connected
+    /// before it.
     Connected(u32),
-    /// When the block arrived, this ancestor was missing, and this many blocks were stored.
+    /// The block waits for an ancestor. The fields are the ancestor that was missing when the block
+    /// arrived, and the number of blocks stored at that time.
     Waiting(BlockId, usize),
 }
 
-/// The genesis block is implicit.
+/// A miner's blocks, sorted by height. The genesis block is implicit, and never stored.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Store {
     blocks: PersistentMap<BlockId, (Block, Status)>,
@@ -24,6 +31,7 @@ impl Store {
         self.blocks.len()
     }
 
+    /// Counts the blocks that still wait for an ancestor.
     pub(crate) const fn waiting(&self) -> u32 {
         self.len() as u32 - self.connected
     }
@@ -32,7 +40,7 @@ impl Store {
         self.blocks.get(id).map(|(block, _)| block)
     }
 
-    /// The blocks from a height on, the lowest first.
+    /// Iterates over the stored blocks at or above `height`, lowest first.
     pub(crate) fn since(&self, height: u32) -> impl Iterator<Item = &Block> {
         let first = BlockId {
             height,
@@ -41,7 +49,8 @@ impl Store {
         self.blocks.since(first).map(|(_, (block, _))| block)
     }
 
-    /// The highest ancestor of a block that is not stored.
+    /// Returns the highest ancestor of `block` that is not stored, or `None` if its chain is
+    /// complete.
     pub(crate) fn missing_ancestor(&self, block: &Block) -> Option<BlockId> {
         let mut id = block.parent().id();
         loop {
@@ -60,8 +69,8 @@ impl Store {
         );
     }
 
-    /// Stores a block whose ancestors are all stored. Returns it and the descendants that waited
-    /// for it, by height and then by arrival [4].
+    /// Stores a block whose ancestors are all stored, and connects the descendants that waited for
+    /// it. Returns all these blocks, by height and then by arrival [4].
     pub(crate) fn connect(&mut self, block: &Block) -> Vec<Block> {
         let mut blocks = vec![block.clone()];
         let mut done = 0;
@@ -77,16 +86,17 @@ impl Store {
             let mut ready = Vec::from_iter(self.connectable(blocks[done].height() + 1));
             ready.sort_unstable_by_key(|(arrival, _)| *arrival);
             done = blocks.len();
-            blocks.extend(ready.into_iter().map(|(_, it)| it.clone()));
+            blocks.extend(ready.into_iter().map(|(_, block)| block.clone()));
         }
         blocks
     }
 
-    /// The waiting blocks of one height that lack no ancestor any more, each with its arrival number.
+    /// Returns the waiting blocks at `height` that no longer lack an ancestor, each with its
+    /// arrival number.
     fn connectable(&self, height: u32) -> impl Iterator<Item = (usize, &Block)> {
         let level = self
             .since(height)
-            .take_while(move |it| it.height() == height);
+            .take_while(move |block| block.height() == height);
         level.filter_map(|block| match self.blocks.get(block.id())?.1 {
             Status::Waiting(_, arrival) if self.missing_ancestor(block).is_none() => {
                 Some((arrival, block))
@@ -95,15 +105,17 @@ impl Store {
         })
     }
 
-    /// Loses the waiting blocks, and the last `count` that were connected.
+    /// Simulates lost disk writes, by dropping all waiting blocks and the last `count` blocks that
+    /// were connected.
     pub(crate) fn lose(&mut self, count: u32) {
         let kept = self.connected.saturating_sub(count);
         self.blocks
-            .retain(|_, (_, status)| matches!(status, Status::Connected(it) if *it < kept));
+            .retain(|_, (_, status)| matches!(status, Status::Connected(order) if *order < kept));
         self.connected = kept;
     }
 
-    /// The first of the highest connected blocks. This reads the whole disk.
+    /// Returns the highest connected block, and on a tie the one that was connected first. This
+    /// scans the whole store.
     pub(crate) fn highest(&self) -> Block {
         let ranked = self
             .blocks
@@ -113,8 +125,8 @@ impl Store {
                 Status::Waiting(..) => None,
             });
         ranked
-            .max_by_key(|it| it.0)
-            .map(|it| it.1.clone())
+            .max_by_key(|candidate| candidate.0)
+            .map(|best| best.1.clone())
             .unwrap_or_default()
     }
 }

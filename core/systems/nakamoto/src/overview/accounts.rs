@@ -1,4 +1,5 @@
-//! The account of a double spend that fails for lack of power.
+//! The account (a few captioned steps that explain a run) of a double spend that fails because the
+//! attacker has too little power.
 
 use crate::spec::metrics;
 use crate::spec::settings::{Settings, percent};
@@ -44,7 +45,8 @@ const RACE: &[WrittenStep] = &[
     }),
 ];
 
-/// The only traitor and its percentage of the power, if that is a minority and nothing else is scripted.
+/// Returns the only attacker and its percentage of the power, if it has a minority and nothing else
+/// is scripted.
 fn weak_attacker(world: &dyn World) -> Option<(NodeId, u32)> {
     let scenario = world.scenario();
     let node = scenario.byzantine_by(scenario.until).next()?;
@@ -52,6 +54,7 @@ fn weak_attacker(world: &dyn World) -> Option<(NodeId, u32)> {
     (scenario.script.len() == 1 && share < 50).then_some((node, share))
 }
 
+/// Fills in the template's `node` and `share` with the attacker and its percentage of the power.
 fn about_attacker(world: &dyn World, template: &str) -> Option<String> {
     let (node, share) = weak_attacker(world)?;
     let fields = Fields::new(&world.scenario().membership)
@@ -60,8 +63,8 @@ fn about_attacker(world: &dyn World, template: &str) -> Option<String> {
     Some(say(template, &fields).text)
 }
 
-/// No attempt succeeds. The point is just before the block that ends the first, so that the secret
-/// branch still exists.
+/// Returns the closing step, if no attempt succeeds. The step lies just before the block that ends
+/// the first attempt, so that the secret branch is still visible.
 fn attacker_falls_behind(world: &dyn World) -> Option<AccountStep> {
     let events = &world.event_log().events;
     let end = events

@@ -1,4 +1,7 @@
-//! What theory predicts for stale blocks, double spends and selfish mining, for sweeps.
+//! Theoretical predictions for stale blocks, double spends and selfish mining.
+//!
+//! Sweeps plot these formulas beside the measured metrics. Each function returns `None` if the
+//! scenario does not meet the formula's assumptions.
 
 use crate::spec::settings::Settings;
 use quorumscope_engine::base::time::{Span, Time};
@@ -14,14 +17,16 @@ pub(crate) const ALL: &[ClosedForm] = &[
     ClosedForm::new("attack_success", rosenfeld).written(|_| "Rosenfeld"),
     ClosedForm::new("attack_success", nakamoto).written(|_| "Nakamoto"),
     ClosedForm::new("attacker_share", eyal_sirer).written(|_| "Eyal & Sirer"),
-    ClosedForm::new("attacker_share", |it| Some(attack(it, "selfish")?.0))
-        .written(|_| t!("honest mining")),
+    ClosedForm::new("attacker_share", |scenario| {
+        Some(attack(scenario, "selfish")?.0)
+    })
+    .written(|_| t!("honest mining")),
 ];
 
 /// The formulas for attacks ignore latency, so the block interval must be this many times as long.
 const MIN_LATENCIES_PER_BLOCK: u64 = 50;
 
-/// The settings, if miners find blocks at random and no rule is removed.
+/// Returns the settings, if miners find blocks at random and no rule is removed.
 fn random_mining(scenario: &Scenario) -> Option<Settings> {
     let settings = Settings::of(scenario);
     (settings.interval > Span::ZERO && removed(&scenario.settings).is_none()).then_some(settings)
@@ -36,6 +41,7 @@ fn blocks(scenario: &Scenario) -> Option<f64> {
     keeps_rate.then(|| scenario.until.ms() / interval.ms())
 }
 
+/// Predicts the fraction of stale blocks for a constant delay and many miners.
 fn stale_rate(scenario: &Scenario) -> Option<f64> {
     let delay = scenario.latency.constant()?;
     let interval = random_mining(scenario)?.interval;
@@ -45,7 +51,8 @@ fn stale_rate(scenario: &Scenario) -> Option<f64> {
         .then(|| delay.ms() / (delay + interval).ms())
 }
 
-/// The attacker's share, if the only fault is one minority attacker with this behaviour.
+/// Returns the attacker's share of the power and the settings, if the only fault is one minority
+/// attacker with this behaviour and the network is fast enough.
 fn attack(scenario: &Scenario, behaviour: &str) -> Option<(f64, Settings)> {
     let [action] = &scenario.script[..] else {
         return None;
@@ -62,7 +69,8 @@ fn attack(scenario: &Scenario, behaviour: &str) -> Option<(f64, Settings)> {
     (is_fast && attacks && share < 0.5).then_some((share, settings))
 }
 
-/// Rosenfeld's equation (1): the attacker's blocks during z honest ones are negative binomial.
+/// Predicts the success rate of a double spend by Rosenfeld's equation (1), in which the number of
+/// the attacker's blocks during z honest ones is negative binomial.
 fn rosenfeld(scenario: &Scenario) -> Option<f64> {
     let (q, settings) = attack(scenario, "double-spend")?;
     let z = f64::from(settings.confirmations);
@@ -74,7 +82,8 @@ fn rosenfeld(scenario: &Scenario) -> Option<f64> {
     ))
 }
 
-/// Nakamoto's section 11 approximates that number by a Poisson distribution.
+/// Predicts the success rate of a double spend by section 11 of Nakamoto's paper, which
+/// approximates the number of the attacker's blocks by a Poisson distribution.
 fn nakamoto(scenario: &Scenario) -> Option<f64> {
     let (q, settings) = attack(scenario, "double-spend")?;
     let mean = f64::from(settings.confirmations) * q / (1.0 - q);
@@ -83,11 +92,12 @@ fn nakamoto(scenario: &Scenario) -> Option<f64> {
     }))
 }
 
-/// The probability that an attacker with share `q` ever makes up for `z` honest blocks. It finds m
-/// blocks meanwhile with probability P(m), where ln P(0) = `log_none` and
-/// P(m + 1) = P(m) · `ratio(m)`.
+/// Returns the probability that an attacker with share `q` ever makes up for `z` honest blocks.
+///
+/// The attacker finds m blocks meanwhile with probability P(m), where ln P(0) = `log_none` and P(m + 1)
+/// = P(m) · `ratio(m)`.
 fn catch_up(q: f64, z: u32, log_none: f64, ratio: impl Fn(f64) -> f64) -> f64 {
-    // For a large z, P(0) is too small for a floating-point number.
+    // Work with logarithms, because for a large z, P(0) is too small for a floating-point number.
     let mut log_probability = log_none;
     let mut success = 1.0;
     for m in 0..z {
@@ -98,7 +108,7 @@ fn catch_up(q: f64, z: u32, log_none: f64, ratio: impl Fn(f64) -> f64) -> f64 {
     f64::max(success, 0.0)
 }
 
-/// Eyal and Sirer's equation (8).
+/// Predicts a selfish miner's share of the chain by Eyal and Sirer's equation (8).
 fn eyal_sirer(scenario: &Scenario) -> Option<f64> {
     let (a, settings) = attack(scenario, "selfish")?;
     let gamma = f64::from(settings.switch_per_mille) / 1000.0;

@@ -1,4 +1,5 @@
-//! How Nakamoto consensus compares with pBFT.
+//! Sets Nakamoto consensus beside pBFT: translates a mining scenario into a pBFT scenario, and
+//! provides the preset that compares the two under a partition.
 
 use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
@@ -18,8 +19,8 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
 pub(crate) const COUNTERPARTS: &[Counterpart] =
     &[Counterpart::new("pbft", pbft, &[("mine", "request")])];
 
-/// The equivalent pBFT scenario: a replica and a client for each miner, and a request for each
-/// scripted block. Random mining corresponds to pBFT's default workload.
+/// Builds the equivalent pBFT scenario: a replica and a client for each miner, and a request for
+/// each scripted block. Random mining corresponds to pBFT's default workload.
 fn pbft(scenario: &Scenario) -> Value {
     let miners = scenario.servers();
     let mut document = json!({ "protocol": "pbft", "nodes": miners, "clients": miners });

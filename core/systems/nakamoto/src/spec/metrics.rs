@@ -1,4 +1,7 @@
-//! The metrics of Nakamoto consensus. None of them walks a chain.
+//! The metrics of Nakamoto consensus, such as the rate of stale blocks and the success of attacks.
+//!
+//! Every metric reads counters that the miners or the finality checker keep, so none has to walk a
+//! chain.
 
 use super::properties::Finality;
 use crate::attacker::Attacker;
@@ -61,30 +64,30 @@ pub(crate) fn nodes(world: &dyn World) -> &[Node] {
     world.node_states().unwrap_or_default()
 }
 
+/// Returns each Byzantine miner together with the state of its attack.
 pub(crate) fn attackers(world: &dyn World) -> impl Iterator<Item = (&Miner, &Attacker)> {
     nodes(world)
         .iter()
         .filter_map(|node| Some((&node.miner, node.attacker.as_ref()?)))
 }
 
-/// The miner whose chain is the main chain: the first honest one with the greatest height.
+/// Returns the miner that holds the main chain: the first honest miner with the greatest height.
 pub(crate) fn main_miner(world: &dyn World) -> Option<&Miner> {
     let honest = nodes(world).iter().filter(|node| node.attacker.is_none());
     honest
-        .map(|it| &it.miner)
+        .map(|node| &node.miner)
         .rev()
-        .max_by_key(|it| it.tip.height())
+        .max_by_key(|miner| miner.tip.height())
 }
 
-/// The miner whose chain would win if all withheld blocks were published now. An attacker's chain
-/// must be longer than the main chain.
+/// Returns the miner whose chain would win if all withheld blocks were published now. An attacker
+/// wins only if its chain is longer than the main chain.
 fn winning_miner(world: &dyn World) -> Option<&Miner> {
     let longer = |best: &Miner, other: &Miner| other.tip.height() > best.tip.height();
     let rivals = attackers(world).map(|(miner, _)| miner);
-    Some(rivals.fold(
-        main_miner(world)?,
-        |best, it| if longer(best, it) { it } else { best },
-    ))
+    Some(rivals.fold(main_miner(world)?, |best, rival| {
+        if longer(best, rival) { rival } else { best }
+    }))
 }
 
 pub(crate) fn blocks(world: &dyn World) -> u32 {
@@ -92,23 +95,28 @@ pub(crate) fn blocks(world: &dyn World) -> u32 {
 }
 
 pub(crate) fn height(world: &dyn World) -> u32 {
-    main_miner(world).map_or(0, |it| it.tip.height())
+    main_miner(world).map_or(0, |miner| miner.tip.height())
 }
 
 pub(crate) fn deepest_reorg(world: &dyn World) -> u32 {
-    world.checker::<Finality>().map_or(0, |it| it.deepest_reorg)
+    world
+        .checker::<Finality>()
+        .map_or(0, |finality| finality.deepest_reorg)
 }
 
 pub(crate) fn attacks(world: &dyn World) -> u32 {
-    attackers(world).map(|(_, it)| it.attacks).sum()
+    attackers(world).map(|(_, attacker)| attacker.attacks).sum()
 }
 
 pub(crate) fn double_spends(world: &dyn World) -> u32 {
-    attackers(world).map(|(_, it)| it.double_spends).sum()
+    attackers(world)
+        .map(|(_, attacker)| attacker.double_spends)
+        .sum()
 }
 
+/// Returns the fraction of the winning chain's blocks that attackers have found.
 pub(crate) fn attacker_share(world: &dyn World) -> Option<f64> {
     let main = winning_miner(world)?;
-    let counts = attackers(world).map(|(it, _)| main.blocks_by[it.context.id().index()]);
+    let counts = attackers(world).map(|(miner, _)| main.blocks_by[miner.context.id().index()]);
     ratio(counts.sum(), main.tip.height())
 }

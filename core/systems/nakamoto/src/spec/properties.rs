@@ -1,4 +1,8 @@
-//! The properties of Nakamoto consensus: confirmed blocks stay, and miners agree on them.
+//! The properties of Nakamoto consensus and their checkers: confirmed blocks stay, and miners agree
+//! on them.
+//!
+//! A block is confirmed once it is deep enough in a miner's chain. Neither property is ever
+//! guaranteed, because another branch can always become the longest.
 
 use crate::block::{Block, Reorganization};
 use crate::rules::NAKAMOTO;
@@ -63,6 +67,7 @@ fn confirmations(scenario: &Scenario) -> u32 {
     Settings::read(&scenario.settings, &scenario.membership).confirmations
 }
 
+/// Checks that no reorganization drops a confirmed block, and records the deepest reorganization.
 #[derive(Clone)]
 pub(super) struct Finality {
     confirmations: u32,
@@ -116,6 +121,7 @@ impl Checker for Finality {
     }
 }
 
+/// Checks at the end of the run that live honest miners have confirmed the same blocks.
 #[derive(Clone)]
 struct Agreement {
     confirmations: u32,
@@ -126,7 +132,8 @@ struct Agreement {
 }
 
 impl Agreement {
-    /// The miners agree if each one's confirmed blocks are a prefix of the longest such chain.
+    /// Returns the evidence of a disagreement, if there is one. The miners agree if the confirmed
+    /// blocks of each are a prefix of the longest confirmed chain.
     fn violation(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
         let mut confirmed = self.tips.iter().zip(0..).filter_map(|(tip, node)| {
             let tip = tip
@@ -137,12 +144,12 @@ impl Agreement {
                 tip.at((tip.height() + 1).saturating_sub(self.confirmations)),
             ))
         });
-        let longest = confirmed.clone().max_by_key(|(_, it)| it.height())?;
-        let rival = confirmed.find(|(_, it)| longest.1.at(it.height()).id() != it.id())?;
+        let longest = confirmed.clone().max_by_key(|(_, block)| block.height())?;
+        let rival = confirmed.find(|(_, block)| longest.1.at(block.height()).id() != block.id())?;
         let height = longest.1.fork_height(rival.1) + 1;
         let nodes = [rival.0, longest.0];
         let [node, other] = nodes.map(|node| context.membership.name(node));
-        let [first, second] = [rival.1, longest.1].map(|it| it.at(height).id().to_string());
+        let [first, second] = [rival.1, longest.1].map(|tip| tip.at(height).id().to_string());
         let description = t!(
             "at height {height}, {node} has confirmed block {first}, but {other} has confirmed {second}",
             height,

@@ -1,4 +1,8 @@
 //! The settings of Nakamoto consensus: their definitions and their parsed values.
+//!
+//! Each miner has a weight, which is its mining power. The setting `attacker_percent` overrides the
+//! share of one miner, called the attacker's miner. The setting `attacker` names that miner, or
+//! else the script implies it by making a miner Byzantine at 0 ms.
 
 use crate::flaw;
 use quorumscope_engine::base::time::{Span, Time};
@@ -23,8 +27,10 @@ pub struct Settings {
     total_weight: u64,
     /// T: the mean time between two blocks of the whole network; zero if only the script mines.
     pub(crate) interval: Span,
-    /// z: how many confirmations make a block confirmed.
+    /// z: the number of confirmations after which a block counts as confirmed.
     pub(crate) confirmations: u32,
+    /// γ: the probability, in thousandths, of switching to a new block that is only as high as the
+    /// tip.
     pub(crate) switch_per_mille: u32,
 }
 
@@ -80,9 +86,11 @@ declare!(
     )
     .default_value(DefaultValue::Nothing)
     .needs(&[When(
-        |it| {
-            it.settings.0.contains_key(ATTACKER_PERCENT.name)
-                || it.behaviour_of(attackers_miner(it), it.until).is_some()
+        |scenario| {
+            scenario.settings.0.contains_key(ATTACKER_PERCENT.name)
+                || scenario
+                    .behaviour_of(attackers_miner(scenario), scenario.until)
+                    .is_some()
         },
         text!("No effect: it needs attacker_percent."),
     )]);
@@ -120,7 +128,8 @@ declare!(
 );
 
 impl Settings {
-    /// The settings of a scenario, whose script may decide who has the attacker's power.
+    /// Reads the settings of a scenario, whose script may decide which miner has the attacker's
+    /// power.
     pub(crate) fn of(scenario: &Scenario) -> Self {
         Self::with_attacker(
             &scenario.settings,
@@ -129,18 +138,20 @@ impl Settings {
         )
     }
 
-    /// The settings of a scenario without a script.
+    /// Reads the settings without regard to a script.
     pub(crate) fn read(args: &Args, membership: &Membership) -> Self {
         Self::with_attacker(args, membership, named_miner(args, membership))
     }
 
+    /// Reads the settings, and scales the weights so that `attacker` has `attacker_percent` of the
+    /// power, if that is set.
     fn with_attacker(args: &Args, membership: &Membership, attacker: NodeId) -> Self {
         let power = args.numbers(POWER.name);
         let weight = |node| {
             power
                 .get(usize::from(node))
                 .or(power.first())
-                .map_or(1, |it| *it as u64)
+                .map_or(1, |weight| *weight as u64)
         };
         let mut weights: Vec<u64> = (0..membership.total()).map(weight).collect();
         if let Some(percent) = args.number(ATTACKER_PERCENT.name).map(i64::unsigned_abs) {
@@ -160,7 +171,7 @@ impl Settings {
         }
     }
 
-    /// The fraction of all power that these miners have together.
+    /// Returns the fraction of all power that these miners have together.
     pub(crate) fn share(&self, miners: impl IntoIterator<Item = NodeId>) -> f64 {
         let weight: u64 = miners
             .into_iter()
@@ -169,7 +180,8 @@ impl Settings {
         weight as f64 / self.total_weight.max(1) as f64
     }
 
-    /// The mean time between two blocks of one miner, unless it finds none by itself [1].
+    /// Returns the mean time between two blocks of `miner`, or `None` if it finds blocks only by
+    /// script [1].
     pub(crate) fn mean_interval(&self, miner: NodeId) -> Option<Span> {
         let share = self.share([miner]);
         (share > 0.0 && self.interval > Span::ZERO)
@@ -177,13 +189,13 @@ impl Settings {
     }
 }
 
-/// A fraction in whole percent.
+/// Converts a fraction to a rounded percentage.
 pub(crate) fn percent(fraction: f64) -> u32 {
     (fraction * 100.0 + 0.5) as u32
 }
 
-/// The miner whose power `attacker_percent` sets. A later `corrupt` has no say, because a fault
-/// must not change what happened before it.
+/// Returns the miner whose power `attacker_percent` sets. A `corrupt` action after 0 ms is ignored,
+/// because a fault must not change what happened before it.
 pub(crate) fn attackers_miner(scenario: &Scenario) -> NodeId {
     let args = &scenario.settings;
     let membership = &scenario.membership;
@@ -193,12 +205,12 @@ pub(crate) fn attackers_miner(scenario: &Scenario) -> NodeId {
         .filter(|action| action.at == Time::ZERO);
     let corrupted = first_actions
         .filter(|action| action.fault.name == names::CORRUPT && !args.0.contains_key("attacker"))
-        .filter_map(|it| it.unbound().args.fixed_node("node"))
-        .filter(|it| Settings::with_attacker(args, membership, *it).total_weight > 0);
+        .filter_map(|action| action.unbound().args.fixed_node("node"))
+        .filter(|node| Settings::with_attacker(args, membership, *node).total_weight > 0);
     corrupted.min().unwrap_or(named_miner(args, membership))
 }
 
-/// The settings, with `attacker` as the script decides it.
+/// Returns the scenario's settings, with `attacker` filled in as the script decides it.
 pub(crate) fn with_attackers_miner(scenario: &Scenario) -> Args {
     let miner = Value::Number(attackers_miner(scenario).0.into());
     scenario
@@ -206,17 +218,19 @@ pub(crate) fn with_attackers_miner(scenario: &Scenario) -> Args {
         .with(&scenario.settings, ATTACKER.name, Some(miner))
 }
 
-/// Whether the miner with the attacker's power is Byzantine, if any miner is.
+/// Returns whether the miner with the attacker's power is Byzantine, or no miner is Byzantine at
+/// all.
 pub(crate) fn powers_an_attacker(scenario: &Scenario) -> bool {
     let mut byzantine = scenario.byzantine_by(scenario.until).peekable();
-    byzantine.peek().is_none() || byzantine.any(|it| it == attackers_miner(scenario))
+    byzantine.peek().is_none() || byzantine.any(|node| node == attackers_miner(scenario))
 }
 
-/// The miner in the setting `attacker`, or else miner 0.
+/// Returns the miner that the setting `attacker` names, or else miner 0.
 fn named_miner(args: &Args, membership: &Membership) -> NodeId {
     NodeId((args.number(ATTACKER.name).unwrap_or(0) as u16).min(membership.total() - 1))
 }
 
+/// Returns the default of `attacker_percent`, which is the share that the miner's weight gives it.
 pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     (name == ATTACKER_PERCENT.name).then(|| {
         let share = Settings::read(args, membership).share([named_miner(args, membership)]);
@@ -224,6 +238,8 @@ pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) 
     })
 }
 
+/// Rejects a wrong number of weights, a total weight of zero, and a positive block interval below 1
+/// ms.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total());
     if ![1, count].contains(&args.numbers(POWER.name).len()) {

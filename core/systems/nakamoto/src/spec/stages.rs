@@ -15,7 +15,8 @@ declare!(
     pub(crate) const EXTENDED: Stage = Stage::new(text!("extended"))
         .description("{Who} {who:mines|mine} on top of block {value}.");
 
-    /// Its label names the lowest dropped block, and its `votes` are the number of dropped blocks.
+    /// A miner has switched branches. The claim's label names the lowest dropped block, and its
+    /// `votes` field holds the number of dropped blocks.
     pub(crate) const REORGANIZED: Stage = Stage::new(text!("reorganized"))
         .description(
             "{Who} {who:switches|switch} branches and {who:drops|drop} {votes:block|# blocks, \

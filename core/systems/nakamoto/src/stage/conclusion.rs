@@ -1,4 +1,4 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a mining run for the caption that appears when playback pauses at the outcome.
 
 use super::{Run, percentage};
 use crate::attacker::Strategy;
@@ -7,8 +7,10 @@ use crate::spec::metrics;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// Whether a branch that an attacker counts as a double spend may have replaced no payment. It
-/// judges by the blocks that have reached it, and does not learn whether its own arrive.
+/// Returns whether a branch that an attacker counts as a double spend may have replaced no payment.
+///
+/// The attacker judges by the blocks that have reached it, and never learns whether its own blocks
+/// arrive.
 pub(super) fn may_have_missed(world: &dyn World) -> bool {
     let has_lost_blocks = world.stats().dropped.iter().any(|count| *count > 0);
     let deepest = metrics::deepest_reorg(world);
@@ -18,8 +20,8 @@ pub(super) fn may_have_missed(world: &dyn World) -> bool {
     })
 }
 
-/// The height of the longest chain that a running miner holds apart from the main one. A single
-/// block apart is an ordinary tie.
+/// Returns the height of the longest chain that a running miner holds apart from the main chain. A
+/// fork of a single block is an ordinary tie, and is ignored.
 fn rival_height(world: &dyn World) -> Option<u32> {
     let main = &metrics::main_miner(world)?.tip;
     let running = (metrics::nodes(world).iter()).filter(|node| world.node_status(node.id()).up);
@@ -28,12 +30,15 @@ fn rival_height(world: &dyn World) -> Option<u32> {
     rivals.map(Block::height).max()
 }
 
-/// The length of the chain, and what an attacker has gained.
+/// Returns a sentence with the length of the chain, and with what any attacker has gained.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let world = run.world;
     let height = metrics::height(run.world);
     Some(
-        match metrics::attackers(world).next().map(|(_, it)| it.strategy) {
+        match metrics::attackers(world)
+            .next()
+            .map(|(_, attacker)| attacker.strategy)
+        {
             None => match rival_height(world) {
                 Some(other) => t!(
                     "The miners end on different chains, of {height} and {other} blocks",

@@ -1,4 +1,8 @@
-//! The block tree: the main chain, forks, confirmations, tips and secret branches.
+//! Draws the block tree: the main chain, forks, confirmations, tips and secret branches.
+//!
+//! No single miner knows the whole tree. A `Window` therefore gathers the blocks near the main
+//! chain's tip from all miners' stores, and classifies each block by the branch that it belongs to.
+//! The window then turns into the boxes of a `BlockTree`.
 
 use super::{block_hue, miner_hue, power};
 use crate::attacker::Attacker;
@@ -17,6 +21,8 @@ use quorumscope_engine::text::template::{Fields, list, say};
 use quorumscope_engine::world::World;
 use std::cmp::Ordering;
 
+/// Builds the picture of the current instant: the ring of miners, the block tree, and a description
+/// in words.
 pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     let nodes = nodes(world);
     let mut picture = Illustration::new(Placement::CardRing(nodes.iter().map(Node::id).collect()));
@@ -25,7 +31,7 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     let mut tree = BlockTree::default();
     if let Some(main) = main_miner(world).or(nodes.first().map(|node| &node.miner)) {
         let mut window = Window::of(nodes, &main.tip);
-        attackers(world).for_each(|(_, it)| window.mark_attack(it));
+        attackers(world).for_each(|(_, attacker)| window.mark_attack(attacker));
         tree.blocks = window.boxes(nodes, main.context.settings.confirmations);
         tree.key = key(main);
         picture.description = describe(world, main, &tree);
@@ -40,7 +46,8 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     picture
 }
 
-/// Explains the name and the count in a box, with the tip of the main chain as the example.
+/// Returns the legend that explains the name and the count in a box, with the miner's tip as the
+/// example.
 fn key(miner: &Miner) -> Text {
     let membership = &miner.context.membership;
     let needed = miner.context.settings.confirmations;
@@ -60,7 +67,8 @@ fn weight(node: &Node) -> u64 {
     node.miner.context.settings.weights[node.id().index()]
 }
 
-/// The weight that all miners but at most one have, if repeating it would crowd the ring.
+/// Returns the weight that all miners but at most one share, if more than two do. Their captions
+/// are left out, because they would crowd the ring.
 fn usual_weight(nodes: &[Node]) -> Option<u64> {
     nodes.iter().take(2).map(weight).find(|candidate| {
         let count = nodes
@@ -80,15 +88,17 @@ fn disc(node: &Node, usual: Option<u64>) -> Disc {
     disc
 }
 
+/// What the tree shows of one block.
 struct Entry {
     parent: BlockId,
     branch: BranchKind,
-    /// The most confirmations that it has at an honest miner, or had when it was dropped.
+    /// The most confirmations that the block has at any honest miner, or had when it was dropped.
     confirmations: u32,
     note: Text,
 }
 
-/// The blocks near the main chain's tip, and all other tips.
+/// The part of the tree that is drawn: the blocks with heights from `lowest` to `highest`, and all
+/// other tips.
 struct Window {
     blocks: LiteMap<BlockId, Entry>,
     lowest: u32,
@@ -96,6 +106,7 @@ struct Window {
 }
 
 impl Window {
+    /// Collects the blocks around the tip `main` from all miners, and marks the branch of each.
     fn of(nodes: &[Node], main: &Block) -> Self {
         let lowest = (main.height() + 1).saturating_sub(BlockTree::HEIGHTS);
         let highest = main.height() + BlockTree::HEIGHTS;
@@ -109,14 +120,15 @@ impl Window {
                 .miner
                 .store
                 .since(lowest)
-                .take_while(|it| it.height() <= highest)
+                .take_while(|block| block.height() <= highest)
             {
                 window.entry(block);
             }
         }
-        // Each kind of branch overrides the ones before it.
+        // Mark dropped branches, then forks, then the main chain. Each kind overrides the ones
+        // before it.
         let honest = nodes.iter().filter(|node| node.attacker.is_none());
-        for tip in honest.filter_map(|it| it.miner.dropped_tip.as_ref()) {
+        for tip in honest.filter_map(|node| node.miner.dropped_tip.as_ref()) {
             window.mark_chain(tip, BranchKind::Dropped, true);
         }
         for node in nodes {
@@ -136,6 +148,7 @@ impl Window {
         window
     }
 
+    /// Returns the entry of `block`, which is first added as a stale block if it is new.
     fn entry(&mut self, block: &Block) -> &mut Entry {
         self.blocks.entry(block.id()).or_insert_with(|| Entry {
             parent: block.parent().id(),
@@ -145,6 +158,8 @@ impl Window {
         })
     }
 
+    /// Marks the visible blocks of the chain that ends in `tip` as `branch`. If `confirms` is true,
+    /// a block's depth in this chain counts as its confirmations.
     fn mark_chain(&mut self, tip: &Block, branch: BranchKind, confirms: bool) {
         let count = (tip.height() + 1)
             .saturating_sub(self.lowest)
@@ -160,8 +175,13 @@ impl Window {
         }
     }
 
+    /// Marks an attacker's withheld blocks, and labels the two conflicting payments.
     fn mark_attack(&mut self, attacker: &Attacker) {
-        let below = |height| attacker.withheld.partition_point(|it| it.height() < height);
+        let below = |height| {
+            attacker
+                .withheld
+                .partition_point(|block| block.height() < height)
+        };
         for block in attacker
             .withheld
             .range(below(self.lowest)..below(self.highest))
@@ -187,6 +207,8 @@ impl Window {
         }
     }
 
+    /// Turns the entries into boxes. A block with the `needed` number of confirmations is drawn
+    /// solid.
     fn boxes(&self, nodes: &[Node], needed: u32) -> Vec<TreeBlock> {
         let draw = |(id, entry): (&BlockId, &Entry)| {
             let mut block = TreeBlock::default();
@@ -203,14 +225,15 @@ impl Window {
             }
             block.note = entry.note.clone();
             let here = nodes.iter().filter(|node| node.miner.tip.id() == *id);
-            block.markers = here.map(|it| (it.id(), miner_hue(it.id()))).collect();
+            block.markers = here.map(|node| (node.id(), miner_hue(node.id()))).collect();
             block
         };
         self.blocks.iter().map(draw).collect()
     }
 }
 
-/// How an attacker's secret branch compares with the public chain, if it has one.
+/// Returns a sentence that compares an attacker's secret branch with the public chain, or `None` if
+/// there is no secret branch.
 fn lead(miner: &Miner, attacker: &Attacker, honest_height: u32) -> Option<Text> {
     let own = attacker.withheld.back()?.height();
     let public = attacker.public.height().max(honest_height);
@@ -228,6 +251,8 @@ fn lead(miner: &Miner, attacker: &Attacker, honest_height: u32) -> Option<Text> 
     Some(Text::from(text).observed())
 }
 
+/// Describes the tree in words: the main chain, each miner's tip, the payments and the dropped
+/// blocks.
 fn describe(world: &dyn World, main: &Miner, tree: &BlockTree) -> Vec<Text> {
     let height = main.tip.height();
     let confirmed = (height + 1).saturating_sub(main.context.settings.confirmations);
@@ -268,7 +293,7 @@ fn describe(world: &dyn World, main: &Miner, tree: &BlockTree) -> Vec<Text> {
         .blocks
         .iter()
         .filter(|block| block.branch == BranchKind::Dropped);
-    let dropped: Vec<String> = dropped.map(|it| it.name.clone()).collect();
+    let dropped: Vec<String> = dropped.map(|block| block.name.clone()).collect();
     if !dropped.is_empty() {
         sentences.push(
             t!(

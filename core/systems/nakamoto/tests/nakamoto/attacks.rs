@@ -1,4 +1,4 @@
-//! Each step of the two attacks in scripted runs, and who gets the power and the blocks.
+//! Tests each step of the two attacks in scripted runs, and who gets the power and the blocks.
 
 use super::{chain, corrupt, play};
 use quorumscope_engine::world::World;
@@ -22,7 +22,7 @@ fn a_double_spend_needs_a_confirmed_payment_and_a_longer_branch() {
         let world = &*play(miners, &attack);
         assert_eq!(state(world, 3)["withheld"], withheld, "{miners}");
         assert_eq!(
-            ["attacks", "double_spends"].map(|it| metric(world, it)),
+            ["attacks", "double_spends"].map(|name| metric(world, name)),
             ended,
             "{miners}"
         );
@@ -44,7 +44,11 @@ fn a_selfish_miner_publishes_according_to_its_lead() {
     ] {
         let world = &*play(miners, &[corrupt(3, "selfish")]);
         assert_eq!(state(world, 3)["withheld"], withheld, "{miners}");
-        assert_eq!([3, 0].map(|it| chain(world, it)), [own, honest], "{miners}");
+        assert_eq!(
+            [3, 0].map(|node| chain(world, node)),
+            [own, honest],
+            "{miners}"
+        );
     }
 }
 
@@ -59,11 +63,11 @@ fn an_attacker_keeps_its_strategy_in_a_restart_and_its_branch_on_disk() {
         ),
     ] {
         let world = &*play("33", &[corrupt(3, "selfish"), fault]);
-        assert_eq!([3, 0].map(|it| chain(world, it)), [own, ""]);
+        assert_eq!([3, 0].map(|node| chain(world, node)), [own, ""]);
     }
 }
 
-/// A run of random mining on a fast network.
+/// Runs random mining on a fast network.
 fn mining(nodes: u16, until_ms: u64, settings: &Value, script: &[Value]) -> Box<dyn World> {
     run(&read(
         &json!({ "protocol": "nakamoto", "nodes": nodes, "until_ms": until_ms,
@@ -97,7 +101,8 @@ fn a_later_corruption_does_not_change_who_mined_before_it() {
 #[test]
 fn a_withheld_branch_counts_if_it_is_longer() {
     let attack = [corrupt(3, "selfish")];
-    let figures = |world: &dyn World| ["attacker_share", "stale_rate"].map(|it| metric(world, it));
+    let figures =
+        |world: &dyn World| ["attacker_share", "stale_rate"].map(|name| metric(world, name));
     assert_eq!(figures(&*play("3330", &attack)), [1.0, 0.25]);
     // A branch that is only level with the main chain has not won.
     assert_eq!(figures(&*play("30", &attack)), [0.0, 0.5]);

@@ -1,4 +1,4 @@
-//! Nakamoto consensus: the presets, the rules and the properties of `docs/systems/nakamoto.md`.
+//! Tests Nakamoto consensus against `docs/systems/nakamoto.md`: its presets, rules and properties.
 
 mod attacks;
 mod papers;
@@ -17,7 +17,8 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_nakamoto);
 
-/// Four miners whose messages take 10 ms. The digits name who mines at 100, 200, ... ms.
+/// Builds a scenario of four miners whose messages take 10 ms. The digits of `miners` say who mines
+/// at 100 ms, 200 ms and so on.
 fn scripted(miners: &str, faults: &[Value]) -> Value {
     let mines = miners
         .bytes()
@@ -58,10 +59,14 @@ fn scripted_presets_have_their_chains_messages_and_verdicts() {
         ("double-spend", "3.1 3.2 3.3 3.4", 3.0, [21, 0], "vh"),
     ] {
         let world = &*preset_with(name, &json!({}));
-        assert_eq!([0, 1, 2].map(|it| chain(world, it)), [blocks; 3], "{name}");
+        assert_eq!(
+            [0, 1, 2].map(|node| chain(world, node)),
+            [blocks; 3],
+            "{name}"
+        );
         assert_eq!(metric(world, "deepest_reorg"), depth, "{name}");
         assert_eq!(
-            ["block", "get-block"].map(|it| sent(world, it)),
+            ["block", "get-block"].map(|kind| sent(world, kind)),
             messages,
             "{name}"
         );
@@ -101,7 +106,7 @@ fn a_tie_keeps_the_first_block_unless_the_miner_switches() {
             document,
             &json!({ "settings": { "switch_per_mille": per_mille } }),
         )));
-        assert_eq!([0, 1, 2].map(|it| chain(&*world, it)), tips);
+        assert_eq!([0, 1, 2].map(|node| chain(&*world, node)), tips);
     }
 }
 

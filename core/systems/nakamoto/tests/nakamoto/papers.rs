@@ -1,4 +1,4 @@
-//! The papers' numbers, from the closed forms and from sweeps of real runs.
+//! Checks the closed forms, and sweeps of simulated runs, against the numbers in the papers.
 
 use super::{corrupt, preset_with};
 use quorumscope_engine::scenario::Scenario;
@@ -11,7 +11,8 @@ use quorumscope_testkit::read;
 use quorumscope_testkit::short_runs::act;
 use serde_json::{Value, json};
 
-/// About 100,000 blocks of an attacker and one honest miner, with almost no latency.
+/// Builds a scenario of about 100,000 blocks, with an attacker, one honest miner and almost no
+/// latency.
 fn attack(behaviour: &str, settings: &Value) -> Value {
     json!({ "protocol": "nakamoto", "nodes": 2, "latency": { "model": "constant", "ms": 0.01 },
         "settings": settings, "script": [corrupt(0, behaviour)], "until_ms": 100_000_000 })
@@ -25,7 +26,7 @@ fn predictions(scenario: &Scenario, metric: &str) -> Vec<f64> {
     forms.filter_map(|form| (form.predict)(scenario)).collect()
 }
 
-/// For each value of a field, the mean of a metric over the seeds, and its predictions.
+/// Returns the mean of a metric over the seeds, and its predictions, for each value of a field.
 fn sweep(
     document: &Value,
     field: &str,
@@ -34,7 +35,7 @@ fn sweep(
     seeds: u64,
 ) -> Vec<(f64, Vec<f64>)> {
     let plan = json!({ "vary": [{ "field": field, "values": values }], "seeds": seeds, "metrics": [metric] });
-    let sweep = Sweep::new(&read(document), &plan).unwrap_or_else(|it| panic!("{it}"));
+    let sweep = Sweep::new(&read(document), &plan).unwrap_or_else(|problem| panic!("{problem}"));
     let measure = |run| {
         let row = sweep.run(run);
         assert_eq!(row.status, Status::Complete);
@@ -42,7 +43,9 @@ fn sweep(
     };
     let point = |cell| {
         let sum: f64 = (cell * seeds..(cell + 1) * seeds).map(measure).sum();
-        let scenario = sweep.cell(cell).unwrap_or_else(|it| panic!("{it}"));
+        let scenario = sweep
+            .cell(cell)
+            .unwrap_or_else(|problem| panic!("{problem}"));
         (sum / seeds as f64, predictions(&scenario, metric))
     };
     (0..sweep.cells()).map(point).collect()

@@ -12,7 +12,8 @@ use serde_json::{Value, json};
 
 const CONFIRMATIONS: usize = 2;
 
-/// Forty blocks within 400 ms, with faults and up to two attacks, followed by `ending`.
+/// Generates a scenario of forty blocks within 400 ms, with faults and up to two attacks, followed
+/// by `ending`.
 fn dense(seed: u64, ending: &[Value]) -> Scenario {
     let mut rng = SimpleRng(seed);
     let mut script = rng.faults(4, &["block", "get-block"], ANY, 4);
@@ -36,15 +37,16 @@ fn soak(cases: u64) {
         let honest = || replicas(world).filter(|replica| world.node_status(*replica).honest);
         let blocks = |node| Vec::from_iter(chain(world, node).split_whitespace().map(String::from));
         let main = honest()
-            .map(|it| blocks(it.0))
-            .min_by_key(|it| std::cmp::Reverse(it.len()))
+            .map(|miner| blocks(miner.0))
+            .min_by_key(|branch| std::cmp::Reverse(branch.len()))
             .unwrap_or_default();
         assert_eq!(metric(world, "height"), main.len() as f64, "{seed}");
-        let is_attackers = |block: &&String| !honest().any(|it| block.starts_with(&it.to_string()));
+        let is_attackers =
+            |block: &&String| !honest().any(|miner| block.starts_with(&miner.to_string()));
         let attackers = replicas(world).filter(|replica| !world.node_status(*replica).honest);
         let longest = std::iter::once(main)
             .chain(attackers.map(|attacker| blocks(attacker.0)))
-            .min_by_key(|it| std::cmp::Reverse(it.len()))
+            .min_by_key(|branch| std::cmp::Reverse(branch.len()))
             .unwrap_or_default();
         if !longest.is_empty() {
             let share = longest.iter().filter(is_attackers).count() as f64 / longest.len() as f64;
@@ -58,8 +60,8 @@ fn soak(cases: u64) {
 
         let live = Vec::from_iter(
             honest()
-                .filter(|it| world.node_status(*it).up)
-                .map(|it| blocks(it.0)),
+                .filter(|miner| world.node_status(*miner).up)
+                .map(|miner| blocks(miner.0)),
         );
         let agree = live.iter().all(|one| {
             live.iter().all(|other| {
@@ -75,7 +77,7 @@ fn soak(cases: u64) {
             outcomes[usize::from(agree)] += 1;
         }
     }
-    assert!(outcomes.iter().all(|it| *it > 10), "{outcomes:?}");
+    assert!(outcomes.iter().all(|count| *count > 10), "{outcomes:?}");
 }
 
 #[test]

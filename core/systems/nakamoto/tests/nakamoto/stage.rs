@@ -1,4 +1,4 @@
-//! What the block tree and the headline show.
+//! Tests what the block tree and the headline show.
 
 use super::{corrupt, play, preset_with};
 use quorumscope_engine::drawing::illustration::{
@@ -21,12 +21,13 @@ pub(super) fn tree(world: &dyn World) -> BlockTree {
     }
 }
 
-/// The blocks of one kind, each with its confirmations (`*` if solid), its note and its markers.
+/// Lists the blocks of one kind of branch, each with its confirmations (`*` if solid), its note and
+/// its markers.
 fn blocks(world: &dyn World, branch: BranchKind) -> String {
-    let written = |it: &TreeBlock| {
-        let count = if it.solid { "*" } else { &it.count };
-        let mut words = vec![it.name.clone(), count.into(), it.note.full.clone()];
-        words.extend(it.markers.iter().map(|(node, _)| format!("M{node}")));
+    let written = |block: &TreeBlock| {
+        let count = if block.solid { "*" } else { &block.count };
+        let mut words = vec![block.name.clone(), count.into(), block.note.full.clone()];
+        words.extend(block.markers.iter().map(|(node, _)| format!("M{node}")));
         words.retain(|word| !word.is_empty());
         words.join(" ")
     };
@@ -55,7 +56,7 @@ fn a_secret_branch_replaces_the_payment() {
     for sentence in picture(world).description {
         let is_secret = ["pays", "3.2", "secret"]
             .iter()
-            .any(|it| sentence.full.contains(it));
+            .any(|word| sentence.full.contains(word));
         assert_eq!(sentence.observed, is_secret, "{sentence:?}");
     }
 
@@ -94,7 +95,7 @@ fn the_tree_stays_small_when_an_attacker_is_far_ahead() {
         assert!(
             block
                 .parent
-                .is_none_or(|it| tree.blocks[it].height + 1 == block.height)
+                .is_none_or(|parent| tree.blocks[parent].height + 1 == block.height)
         );
     }
 }
