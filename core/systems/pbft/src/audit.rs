@@ -1,4 +1,11 @@
-//! The statements of pBFT and the offences among them, as `docs/reference/audit.md` lists them.
+//! Tells the auditor how to find proof of misbehaviour in pBFT's messages.
+//!
+//! A *statement* is something that a replica has signed, such as a PREPARE. An *offence* is a
+//! statement, or a pair of statements, that no correct replica would sign, such as two votes for
+//! different requests at one view and sequence number. This module declares both, as
+//! `docs/reference/audit.md` lists them.
+//!
+//! `reading` extracts the statements from messages, and `wording` describes them in reports.
 
 mod reading;
 mod wording;
@@ -17,12 +24,14 @@ use quorumscope_engine::check::property::Guarantee;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::{t, text};
 
+/// The kinds of statement, as indices into `ACCOUNTABILITY.kinds`.
 const PRE_PREPARE: u8 = 0;
 const PREPARE: u8 = 1;
 pub(crate) const COMMIT: u8 = 2;
 const VIEW_CHANGE: u8 = 3;
 const NEW_VIEW: u8 = 4;
 
+/// Everything that the auditor needs to know about pBFT.
 pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
     kinds: &[
         kind("pre-prepare", "PRE-PREPARE", true),
@@ -61,6 +70,7 @@ const fn kind(name: &'static str, title: &'static str, has_sequence: bool) -> St
     }
 }
 
+/// The kinds of misbehaviour that signed statements can prove.
 const OFFENCES: &[Offence] = &[
     Offence {
         name: "double-proposal",
@@ -88,8 +98,11 @@ const OFFENCES: &[Offence] = &[
     },
 ];
 
+/// Returns whether a VIEW-CHANGE leaves out a certificate that its sender's earlier COMMIT proves
+/// it to hold.
+///
 /// A replica that sent COMMIT holds a prepared certificate. Each later VIEW-CHANGE must carry that
-/// or a newer one, until a stable checkpoint covers the sequence number (section 4.4).
+/// certificate or a newer one, until a stable checkpoint covers the sequence number (section 4.4).
 fn hides_certificate(commit: &Statement, change: &Statement) -> bool {
     change.body::<ViewChange>().is_some_and(|change| {
         let mut labels = change.prepared.iter().map(Prepared::label);
@@ -99,13 +112,16 @@ fn hides_certificate(commit: &Statement, change: &Statement) -> bool {
     })
 }
 
-/// The auditor applies the test that every backup applies.
+/// Returns whether a NEW-VIEW does not follow from the VIEW-CHANGEs inside it. The auditor applies
+/// the same test as every backup.
 fn does_not_follow(statement: &Statement, quorums: Quorums, settings: &Args) -> bool {
     let window = spec::settings(settings).window;
     let body = statement.body::<NewView>();
     body.is_some_and(|new| !is_valid_new_view(new, quorums, window))
 }
 
+/// Returns when accountable safety is guaranteed. The guarantee needs signatures, so it never
+/// applies to a run with MACs.
 fn with_signatures(assumptions: &FaultAssumptions) -> Guarantee {
     if assumptions.settings.flag(spec::MACS.name) {
         Guarantee::Never(

@@ -1,10 +1,18 @@
-//! The cases of the game "Find the traitor". Each run ends as soon as its logs tell the story.
+//! Generates pBFT's cases for the game "Find the traitor".
+//!
+//! The player reads the message logs of a few replicas, the witnesses, and decides whether the logs
+//! prove that a replica lied. Each function here drafts one kind of case, and uses `Dice` to cast
+//! the replicas at random. In a *provable* case, the logs contain a proof. In an *unprovable* case,
+//! the same logs could come from a traitor or from an innocent cause, such as lost messages.
+//!
+//! Each run ends as soon as its logs contain the evidence.
 
 use crate::kinds;
 use quorumscope_engine::declarations::case::{Cases, Dice, Draft, Level, corrupt};
 use quorumscope_engine::text;
 use serde_json::{Value, json};
 
+/// The rules shown to the player, and the cases of the easy, medium and hard levels.
 pub(super) const CASES: Cases = Cases {
     rules: &[
         text!(
@@ -46,26 +54,29 @@ pub(super) const CASES: Cases = Cases {
     ],
 };
 
-/// By then the first request is answered, and no timer has expired.
+/// The time by which the first request is answered. No timer has expired yet.
 const NORMAL_CASE_MS: u32 = 100;
-/// By then the backups have replaced a primary that never answered, and have ordered the request.
+/// The time by which the backups have replaced a primary that never answered, and have ordered the
+/// request.
 const FIRST_VIEW_CHANGE_MS: u32 = 1600;
-/// The primary fails at this time, between two requests.
+/// The time at which the primary fails, between two requests.
 const FAILURE_MS: u32 = 200;
-/// By then the NEW-VIEW after that failure has just arrived.
+/// The time just after the arrival of the NEW-VIEW that follows the failure at `FAILURE_MS`.
 const NEW_VIEW_MS: u32 = 1985;
 
-/// No easy case has a view change, and each hard one turns on what a view change lists.
+/// The easiest level. No easy case has a view change, whereas each hard case depends on what a view
+/// change lists.
 const EASY: usize = 0;
 const MEDIUM: usize = 1;
 
-/// A case with another level than that of its list. Its place in the lists fixes its numbers.
+/// Gives a case a different level from that of the list it stands in. The case stays in its list,
+/// because its position there determines its case numbers.
 fn rated(level: usize, mut draft: Draft) -> Draft {
     draft.level = Some(level);
     draft
 }
 
-/// A run with one request.
+/// Returns the scenario for a run with one request and constant latency.
 fn setup(nodes: u16, until_ms: u32) -> Value {
     json!({
         "nodes": nodes,
@@ -75,18 +86,21 @@ fn setup(nodes: u16, until_ms: u32) -> Value {
     })
 }
 
+/// Drafts a case in which one replica sends conflicting votes.
 fn double_vote(dice: &mut Dice) -> Draft {
     let nodes = dice.shuffled(0, 4);
     let script = vec![corrupt(nodes[0], "double-vote", json!({}))];
     Draft::provable(setup(4, NORMAL_CASE_MS), script, &nodes[1..3])
 }
 
+/// Drafts a case in which the primary sends conflicting proposals.
 fn double_proposal(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(1, 4);
     let script = vec![corrupt(0, "equivocate", json!({}))];
     Draft::provable(setup(4, NORMAL_CASE_MS), script, &backups[..2])
 }
 
+/// Drafts a case in which nothing is heard from a backup, which may or may not be a traitor.
 fn silent_backup(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(1, 4);
     let scripts = [
@@ -96,6 +110,7 @@ fn silent_backup(dice: &mut Dice) -> Draft {
     Draft::either(dice, setup(4, NORMAL_CASE_MS), scripts, &backups[1..])
 }
 
+/// Drafts a case in which the backups replace a silent primary, which may or may not be a traitor.
 fn silent_primary(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(1, 4);
     let scripts = [
@@ -105,8 +120,8 @@ fn silent_primary(dice: &mut Dice) -> Draft {
     Draft::either(dice, setup(4, FIRST_VIEW_CHANGE_MS), scripts, &backups[..2])
 }
 
-/// The primary and its accomplices show each half of the others another request. No single log
-/// holds a proof, and the outvoted backups are correct.
+/// Drafts a case in which the primary and its accomplices show a different request to each half of
+/// the correct replicas. No single log holds a proof, and the outvoted backups are correct.
 fn two_faced(dice: &mut Dice, nodes: u16, accomplices: usize) -> Draft {
     let backups = dice.shuffled(1, nodes);
     let (traitors, correct) = backups.split_at(accomplices);
@@ -124,13 +139,14 @@ fn two_faced_primary(dice: &mut Dice) -> Draft {
     two_faced(dice, nodes, 0)
 }
 
-/// Two traitors among seven replicas, or three, which fork the log.
+/// Drafts a case with two or three traitors among seven replicas. Three are enough to fork the log.
 fn collusion(dice: &mut Dice) -> Draft {
     let accomplices = 1 + dice.below(2);
     two_faced(dice, 7, accomplices.into())
 }
 
-/// One witness gets a double vote, while a correct backup says nothing.
+/// Drafts a case in which only one witness receives a double vote, while a correct backup is
+/// silent.
 fn one_deceived(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(1, 7);
     let script = vec![
@@ -140,14 +156,15 @@ fn one_deceived(dice: &mut Dice) -> Draft {
     Draft::provable(setup(7, NORMAL_CASE_MS), script, &backups[2..5])
 }
 
-/// The suspected primary is correct, and its successor is the traitor.
+/// Drafts a case in which the suspected primary is correct, and its successor is the traitor.
 fn second_primary_lies(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(2, 5);
     let script = vec![dice.silence(0, 0), corrupt(1, "equivocate", json!({}))];
     Draft::provable(setup(5, FIRST_VIEW_CHANGE_MS), script, &backups[..2])
 }
 
-/// The scripts in which `from` withholds messages of one kind from `to`, and in which they are lost.
+/// Returns two scripts with the same effect. In the first, `from` withholds messages of one kind
+/// from `to`. In the second, the network loses those messages.
 fn withheld_or_lost(from: u16, to: u16, kind: &str) -> [Vec<Value>; 2] {
     [
         vec![corrupt(
@@ -159,19 +176,22 @@ fn withheld_or_lost(from: u16, to: u16, kind: &str) -> [Vec<Value>; 2] {
     ]
 }
 
+/// Drafts a case in which one backup never receives the PRE-PREPARE.
 fn missing_proposal(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(1, 5);
     let scripts = withheld_or_lost(0, backups[0], kinds::PRE_PREPARE.name);
     Draft::either(dice, setup(5, NORMAL_CASE_MS), scripts, &backups[..2])
 }
 
+/// Drafts a case in which one backup never receives another backup's PREPARE or COMMIT.
 fn missing_votes(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(1, 7);
     let scripts = withheld_or_lost(backups[0], backups[1], dice.pick(&["prepare", "commit"]));
     Draft::either(dice, setup(7, NORMAL_CASE_MS), scripts, &backups[1..4])
 }
 
-/// One witness knows the traitor, but could have made up the second vote.
+/// Drafts a double vote in a run with MACs instead of signatures. One witness knows the traitor but
+/// cannot prove it, because the witness could have made up the second vote.
 fn double_vote_with_macs(dice: &mut Dice) -> Draft {
     let nodes = dice.shuffled(0, 5);
     let script = vec![corrupt(
@@ -184,8 +204,9 @@ fn double_vote_with_macs(dice: &mut Dice) -> Draft {
     Draft::provable(setup, script, &nodes[1..3]).resembling(Vec::new())
 }
 
-/// A view change after one request is committed. `excused` misses its PRE-PREPARE, and so rightly
-/// lists no request in its VIEW-CHANGE.
+/// Returns the scenario for a view change after one committed request, and a script action that
+/// drops the PRE-PREPARE to `excused`. That replica therefore rightly lists no request in its
+/// VIEW-CHANGE.
 fn view_change(excused: u16) -> (Value, Value) {
     let mut setup = setup(5, NEW_VIEW_MS);
     setup["workload"] = json!({ "requests": 2, "gap_ms": 400 });
@@ -193,6 +214,7 @@ fn view_change(excused: u16) -> (Value, Value) {
     (setup, loss)
 }
 
+/// Drafts a case in which a backup leaves a prepared certificate out of its VIEW-CHANGE.
 fn hidden_certificate(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(2, 5);
     let (setup, loss) = view_change(backups[1]);
@@ -201,6 +223,7 @@ fn hidden_certificate(dice: &mut Dice) -> Draft {
     Draft::provable(setup, script, &[backups[2], dice.pick(&[1, backups[1]])])
 }
 
+/// Drafts a case in which the second primary lies in its NEW-VIEW.
 fn invalid_new_view(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(2, 5);
     let (setup, loss) = view_change(dice.pick(&backups));
@@ -209,6 +232,7 @@ fn invalid_new_view(dice: &mut Dice) -> Draft {
     Draft::provable(setup, script, &backups[..2])
 }
 
+/// Drafts a case in which the primary falls silent, and the view change follows every rule.
 fn valid_view_change(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(1, 5);
     let (setup, loss) = view_change(2 + dice.below(3));

@@ -1,4 +1,14 @@
-//! Certificates: quorums of authenticated votes, which cannot be forged.
+//! Defines certificates, with which a replica proves to others that enough replicas have voted for
+//! something.
+//!
+//! pBFT has three kinds. A [`Prepared`] certificate carries a request across a view change. A
+//! [`Committed`] certificate lets a lagging replica adopt a request whose votes it missed. A
+//! [`CheckpointProof`] shows that a quorum has reached the same state.
+//!
+//! The simulator computes no real signatures. A certificate holds a set of `Voters` instead, which
+//! is built from authenticated senders and so cannot be forged. A Byzantine replica can still send
+//! a certificate with too few votes, so receivers check it with `is_valid`. Q is the quorum size
+//! throughout.
 
 use super::message::{Batch, digest, hex};
 use super::replica::primary;
@@ -8,11 +18,13 @@ use quorumscope_engine::model::protocol::{Label, Voters, value_name};
 use serde_json::Value;
 use std::rc::Rc;
 
-/// A proposal and its voters. It is immutable, so logs, messages and simulation snapshots share it.
+/// A proposal and the replicas that voted for it. The value is immutable, so logs, messages and
+/// simulation snapshots can share it.
 #[derive(Debug)]
 struct Votes {
     label: Label,
-    /// What the digest stands for, for observers. A replica executes only `Slot::batches`.
+    /// The requests that the digest stands for, kept for observers. A replica executes only batches
+    /// from `Slot::batches`.
     batch: Batch,
     voters: Voters,
 }
@@ -38,7 +50,7 @@ impl Prepared {
         Self(Votes::new(label, batch, voters))
     }
 
-    /// View, sequence number and digest.
+    /// Returns the view, sequence number and digest that the votes are for.
     pub(super) fn label(&self) -> Label {
         self.0.label
     }
@@ -51,12 +63,12 @@ impl Prepared {
         &self.0.voters
     }
 
-    /// Whether it has fewer than Q - 1 votes.
+    /// Returns whether the certificate has fewer than Q - 1 votes.
     pub(super) fn lacks_votes(&self, quorums: Quorums) -> bool {
         self.0.voters.count() < quorums.prepares()
     }
 
-    /// Whether Q - 1 backups voted, the primary did not, and the digest matches the batch.
+    /// Returns whether Q - 1 backups voted, the primary did not, and the digest matches the batch.
     pub(super) fn is_valid(&self, quorums: Quorums) -> bool {
         !self.lacks_votes(quorums)
             && !self
@@ -92,7 +104,7 @@ impl Committed {
         &self.0.voters
     }
 
-    /// Whether a quorum voted and the digest matches the batch.
+    /// Returns whether a quorum voted and the digest matches the batch.
     pub(super) fn is_valid(&self, quorums: Quorums) -> bool {
         self.0.voters.count() >= quorums.quorum && digest(&self.0.batch) == self.0.label.digest
     }
@@ -102,7 +114,8 @@ impl Committed {
     }
 }
 
-/// Proof that a checkpoint is stable: Q CHECKPOINTs. The first, at 0, needs none.
+/// Proof that a checkpoint is stable: Q matching CHECKPOINTs. The initial checkpoint, at sequence
+/// number 0, needs no votes.
 #[derive(Clone, Debug, Default)]
 pub struct CheckpointProof {
     sequence: u64,
@@ -119,13 +132,13 @@ impl CheckpointProof {
         }
     }
 
-    /// The sequence number of the checkpoint.
+    /// Returns the sequence number of the checkpoint.
     #[must_use]
     pub const fn sequence(&self) -> u64 {
         self.sequence
     }
 
-    /// The digest of the checkpointed state.
+    /// Returns the digest of the checkpointed state.
     #[must_use]
     pub const fn digest(&self) -> u64 {
         self.digest
@@ -145,6 +158,7 @@ impl CheckpointProof {
     }
 }
 
+/// Returns a certificate's contents as JSON, for display.
 fn describe(votes: &Votes) -> Value {
     let Votes {
         label,

@@ -1,8 +1,15 @@
-//! The client (section 4.1).
+//! Implements the pBFT client (section 4.1).
+//!
+//! Any single replica may lie, so the client accepts a result only when f + 1 replicas report it.
+//! At least one of them is then correct. The client has one request outstanding at a time.
 //!
 //! `send_next` sends a request to the presumed primary, and `broadcast_request` repeats it to all
-//! replicas after a timeout. `on_reply` collects replies until f + 1 match, and `accept` ends the
-//! request. All that is called tentative or read-only belongs to the optimizations of section 5.1.
+//! replicas after a timeout. `on_reply` collects replies until enough of them match, and `accept`
+//! ends the request.
+//!
+//! Everything called tentative or read-only belongs to the optimisations of section 5.1, and can be
+//! skipped on a first reading. A *tentative* reply is sent before the request has committed, and a
+//! *read-only* request is not ordered at all. Both need a full quorum of matching replies.
 
 use super::message::Msg;
 use super::replica::{Replica, primary};
@@ -17,7 +24,7 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::shared::identities::{Identity, Sequential};
 use quorumscope_engine::{skipped, skips};
 
-/// A client of the service: one request at a time.
+/// A client of the replicated service, which sends one request at a time.
 #[derive(Clone, Debug)]
 pub struct Client {
     context: NodeContext,
@@ -25,11 +32,12 @@ pub struct Client {
     view: u32,
     /// The view in each replica's reply to the current request.
     reported_views: Vec<(NodeId, u32)>,
-    /// Whether the current request goes by the read-only path.
+    /// Whether the current request takes the read-only path, which bypasses ordering.
     is_read_only: bool,
-    /// The requests, and the replies to the current one.
+    /// The client's queue of requests, and the replies to the current request.
     session: Session,
-    /// The tentative replies to the current request, if that is ordered.
+    /// The tentative replies to the current request, grouped by view and result. Empty for a
+    /// read-only request.
     tentative: Vec<TentativeReplies>,
 }
 
@@ -42,17 +50,17 @@ struct TentativeReplies {
 }
 
 impl Client {
-    /// The number of replicas.
+    /// Returns the number of replicas.
     pub(super) const fn replicas(&self) -> u32 {
         self.context.quorums.n
     }
 
-    /// The replica that it believes to be the primary.
+    /// Returns the replica that this client believes to be the primary.
     const fn presumed_primary(&self) -> NodeId {
         primary(self.view, self.context.quorums.n)
     }
 
-    /// Sends the next REQUEST(o, t, c), unless one is outstanding.
+    /// Sends the next REQUEST(o, t, c), unless a request is still outstanding.
     fn send_next(&mut self, out: &mut Out<Pbft>) {
         let Some(op) = self.session.begin_next() else {
             return;
@@ -69,13 +77,16 @@ impl Client {
         out.set_timer(Timer::Retry, self.context.settings.client_timeout);
     }
 
-    /// After a timeout or a restart, retransmits the request to all replicas. Those that have
-    /// executed it reply again. The others relay it, and suspect a primary that ignores it.
+    /// Retransmits the current request to all replicas, after a timeout or a restart.
+    ///
+    /// Replicas that have executed the request reply again. The others relay it to the primary, and
+    /// suspect a primary that ignores it.
     fn broadcast_request(&mut self, out: &mut Out<Pbft>) {
         let Some(op) = self.session.retry() else {
             return;
         };
-        // The replies to a read may differ because of concurrent writes, so it is now ordered.
+        // The replies to a read may differ because of concurrent writes, so the retry is ordered
+        // like any other request.
         self.is_read_only = false;
         out.record_rule(rules::BROADCAST_REQUEST, request_label(op));
         out.multicast(Msg::Request(op));
@@ -93,6 +104,7 @@ impl Client {
         out: &mut Out<Pbft>,
     ) {
         let replica = from.sender();
+        // Only replies from replicas count.
         if u32::from(replica.0) >= self.context.quorums.n {
             return;
         }
@@ -103,6 +115,7 @@ impl Client {
         let matching = self.session.count(from, result, tentative);
         let count = matching.all.count();
         let is_committed = matching.committed.count() >= committed_quorum;
+        // Tentative replies count together only if they come from the same view.
         if !is_committed && self.context.settings.tentative && !self.is_read_only {
             let committed = matching.committed.clone();
             self.note_tentative(from, view, result);
@@ -119,7 +132,8 @@ impl Client {
         }
     }
 
-    /// Tells the explanation of a run if a deliberate bug has let too few replies suffice.
+    /// Records, for the explanation of the run, that a deliberate bug made the client accept too
+    /// few replies.
     fn report_early_acceptance(&self, from: NodeId, count: u32, is_committed: bool) {
         let quorums = self.context.quorums;
         let (rule, needed) = if is_committed {
@@ -130,7 +144,7 @@ impl Client {
         skipped!(self.context, rule, count < needed, [from, count, needed]);
     }
 
-    /// Counts a reply among those of its view and result.
+    /// Adds the sender of a tentative reply to the group with the same view and result.
     fn note_tentative(&mut self, sender: AuthenticatedSender, view: u32, result: u64) {
         let mut groups = self.tentative.iter_mut();
         if let Some(group) = groups.find(|group| group.view == view && group.result == result) {
@@ -142,11 +156,13 @@ impl Client {
         self.tentative.push(TentativeReplies { view, result, from });
     }
 
-    /// The most replies with this result that count together: the committed ones, and the tentative
-    /// ones of a single view (rule 16 in `docs/systems/pbft.md`).
+    /// Returns the largest number of replies with this result that may be counted together: the
+    /// committed replies, plus the tentative replies of a single view (rule 16 in
+    /// `docs/systems/pbft.md`).
     ///
-    /// A view change keeps what a quorum has prepared in one view. Between two views, a third may
-    /// have prepared another request, whose certificate then outranks the older one.
+    /// Tentative replies from different views do not add up, because a view change only keeps what
+    /// a quorum has prepared in one view. A view in between may have prepared another request,
+    /// whose certificate then outranks the older certificate.
     fn most_of_one_view(&self, result: u64, committed: &Voters) -> u32 {
         let matching = self.tentative.iter().filter(|group| group.result == result);
         let counts = matching.map(|group| {
@@ -157,8 +173,9 @@ impl Client {
         counts.max().unwrap_or(0)
     }
 
-    /// The number of matching committed replies needed: f + 1, of which one is from a correct
-    /// replica. The setting `reply_quorum` asks for Q instead.
+    /// Returns the number of matching committed replies needed. The default is f + 1, so that at
+    /// least one is from a correct replica. The setting `reply_quorum` asks for a full quorum
+    /// instead.
     fn committed_quorum(&self) -> u32 {
         let quorums = self.context.quorums;
         if self.context.flawed(flaw::BELIEVES_ONE) {
@@ -170,7 +187,8 @@ impl Client {
         }
     }
 
-    /// The number of matching replies needed if some are tentative or read-only (section 5.1).
+    /// Returns the number of matching replies needed if some are tentative or read-only (section
+    /// 5.1).
     fn tentative_quorum(&self) -> u32 {
         let quorums = self.context.quorums;
         if self.is_read_only && self.context.flawed(flaw::READS_WEAK) {
@@ -192,7 +210,7 @@ impl Client {
         }
     }
 
-    /// Ends the current request with the result of this many matching replies, and sends the next.
+    /// Accepts `result`, on which `replies` replicas agree, and sends the next request.
     fn accept(&mut self, replies: u32, result: u64, out: &mut Out<Pbft>) {
         let Some(op) = self.session.finish(result) else {
             return;
@@ -213,11 +231,11 @@ impl Client {
         self.send_next(out);
     }
 
-    /// Advances to the highest view that f + 1 replicas have reached by their replies. The paper
-    /// names no number; with this one, faulty replicas cannot send the client to a false view.
+    /// Advances to the highest view that f + 1 replicas have reported in their replies. The paper
+    /// names no threshold. With f + 1, faulty replicas cannot send the client to a false view.
     fn learn_view(&mut self) {
         let views = || self.reported_views.iter().map(|(_, view)| *view);
-        // The usual case needs no sorting.
+        // Usually no replica reports a newer view, so there is nothing to sort.
         if views().all(|view| view <= self.view) {
             return;
         }
@@ -241,7 +259,7 @@ impl ServiceClient<Replica> for Client {
         }
     }
 
-    /// The client after a restart, which has forgotten the view.
+    /// Returns the client as it is after a restart, when it has forgotten the view.
     fn rebooted(&self, kept: DiskState) -> Self {
         Self {
             session: self.session.rebooted(kept),

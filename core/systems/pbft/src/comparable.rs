@@ -1,4 +1,5 @@
-//! How pBFT compares with other systems.
+//! Declares what comparisons with other systems need to know about pBFT: the general attack that
+//! each Byzantine behaviour stands for, and the timeouts that a failover takes.
 
 use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
@@ -19,7 +20,8 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
     ..Comparable::NONE
 };
 
-/// The client asks only the primary, so the backups start their timers after it has timed out.
+/// The timeouts that pass, in order, before a failed primary is replaced. The client first asks
+/// only the primary, so the backups start their timers only after the client has timed out.
 pub(crate) const FAILOVER: Failover = Failover::new(&[
     settings::CLIENT_TIMEOUT_MS.name,
     settings::VIEW_TIMEOUT_MS.name,

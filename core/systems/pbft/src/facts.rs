@@ -1,11 +1,16 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Labels the nodes that are involved in a violated property.
+//!
+//! A *fact* is a short text that the stage shows beside a node, such as "committed 3". A violation
+//! is usually shown as two facts that contradict each other. Each fact can have a shorter
+//! alternative, given with `or`. This module handles the properties that are specific to pBFT, and
+//! leaves the rest to the shared `common::facts`.
 
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts to show for a violation, or `None` if there are none to show.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::COMMITTED_LOCAL => unprepared(violation),
@@ -23,7 +28,8 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     }
 }
 
-/// A commit, and a correct replica that had not prepared that request.
+/// Returns the facts for a commit that too few replicas had prepared: the replica that committed
+/// and, if possible, a correct replica that had not prepared the request.
 fn unprepared(violation: &Violation<'_>) -> Option<Facts> {
     let (node, committed) = violation.cause_label()?;
     let world = violation.world;
@@ -37,6 +43,7 @@ fn unprepared(violation: &Violation<'_>) -> Option<Facts> {
     let mut replicas = (0..world.scenario().servers()).map(NodeId);
     let lacking =
         replicas.find(|replica| world.node_status(*replica).honest && !holders.contains(replica));
+    // A missing claim proves that a replica had not prepared only if all events were recorded.
     Some(match lacking.filter(|_| violation.has_all_events()) {
         Some(other) => {
             let lacks = fact(other, t!("had not prepared it")).or(t!("unprepared"));
@@ -49,6 +56,7 @@ fn unprepared(violation: &Violation<'_>) -> Option<Facts> {
     })
 }
 
+/// Returns the fact that a replica was forced into a new view.
 fn forced(violation: &Violation<'_>) -> Option<Facts> {
     let (node, Claim::RoundChangeRequested { round, .. } | Claim::Entered { round, .. }) =
         violation.cause()?

@@ -1,6 +1,11 @@
-//! Deliberate bugs of pBFT. At most one is enabled in a run.
+//! Declares deliberate bugs, each of which removes one rule from pBFT to show why the rule is
+//! needed.
 //!
-//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `REMOVABLE`.
+//! At most one bug is enabled in a run. Users choose among those in `REMOVABLE` with the setting
+//! `broken`. Each of these names the property that it breaks, and comes with a counterexample and a
+//! hint for finding one. Tests can inject any bug in `ALL`, with the Cargo feature `flaws`.
+//!
+//! The bugs themselves stand in the protocol's code, behind `skips!` and `flawed`.
 
 use crate::spec::{properties, settings};
 use quorumscope_engine::declare;
@@ -76,7 +81,7 @@ declare!(
                  a request of its own.",
             );
 
-    /// Votes count regardless of their digest.
+    /// A replica counts votes regardless of their digest.
     pub const IGNORES_DIGESTS: RemovableRule =
         RemovableRule::new("ignores-digests", properties::AGREEMENT)
             .term("Matching digests")
@@ -93,7 +98,7 @@ declare!(
                  sequence number.",
             );
 
-    /// A replica executes what is prepared, before it is committed.
+    /// A replica executes a request as soon as it is prepared, before it is committed.
     pub const EXECUTES_EARLY: RemovableRule =
         RemovableRule::new("executes-early", properties::AGREEMENT)
             .term("Commit phase")

@@ -1,11 +1,12 @@
-//! The message kinds of pBFT, as the page, reports and narration name them.
+//! Declares the kinds of pBFT message, with the names, letters and sentences that the page, reports
+//! and narration use for them. The messages themselves are in `message.rs`.
 
 use quorumscope_engine::declarations::overview::{Brief, Speech};
 use quorumscope_engine::model::protocol::About::{Number, Request, State, View};
 use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::{declare, t, text};
 
-/// The message kinds of a request in the normal case (§4.2).
+/// The kinds of message that a request passes through in the normal case, in order (section 4.2).
 pub(super) const PATH: &[&str] = &[
     REQUEST.name,
     PRE_PREPARE.name,
@@ -15,7 +16,7 @@ pub(super) const PATH: &[&str] = &[
 ];
 
 declare!(
-    /// All kinds.
+    /// All kinds of message, in the order of the indices that `Msg::kind` returns.
     pub(crate) const KINDS: &[Kind];
     type Index = u8;
 

@@ -101,7 +101,8 @@ pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of pBFT: its `Spec`, together with the presets, metrics, charts and explanations
+/// that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

@@ -1,4 +1,11 @@
-//! The messages of pBFT (sections 4.1 to 4.4), and how observers read them.
+//! Defines the messages of pBFT (sections 4.1 to 4.4).
+//!
+//! In the normal case, a request passes through REQUEST, PRE-PREPARE, PREPARE, COMMIT and REPLY.
+//! CHECKPOINT lets replicas discard old log entries. VIEW-CHANGE and NEW-VIEW replace a faulty
+//! primary. STATE-REQUEST, STATE-REPLY and STATUS help a lagging replica to catch up.
+//!
+//! The `Message` implementation at the end is not part of the protocol. It tells the simulator how
+//! to label, measure, display and corrupt each message.
 
 mod size;
 
@@ -31,17 +38,17 @@ pub enum Msg {
     Reply {
         /// The replica's view.
         view: u32,
-        /// The operation.
+        /// The operation that is being answered.
         op: Op,
-        /// Its result.
+        /// The result of executing the operation.
         result: u64,
         /// Whether the operation ran before commit, or was a read that bypassed ordering. The
         /// client then needs a quorum of matching replies.
         tentative: bool,
     },
-    /// The digest of the state after a sequence number.
+    /// A replica announces the digest of its state after executing a sequence number.
     Checkpoint {
-        /// The sequence number.
+        /// The last sequence number that the state includes.
         sequence: u64,
         /// The digest of the state at that sequence number.
         digest: u64,
@@ -52,7 +59,8 @@ pub enum Msg {
     NewView(Signed<NewView>),
     /// A lagging replica requests a state transfer.
     StateRequest(Progress),
-    /// The missing state, with certificates.
+    /// A replica answers a lagging replica with the missing state, and with certificates that prove
+    /// it.
     StateReply(Rc<StateReply>),
     /// A backup passes a request on to the primary.
     Relay(Op),
@@ -60,25 +68,25 @@ pub enum Msg {
     Status(Progress),
 }
 
-/// A replica's view and execution progress.
+/// A replica's report of how far it has got, from which other replicas can tell what it lacks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// The last sequence number executed.
     pub executed: u64,
     /// The view that the replica is in or moving to.
     pub view: u32,
-    /// False during the view change to that view.
+    /// Whether the replica has entered `view`. False during the view change.
     pub active: bool,
-    /// The unexecuted batches whose digests it knows.
+    /// The unexecuted batches whose digests the replica knows.
     pub(crate) batches: Rc<Inventory>,
 }
 
-/// Batches, each named by its sequence number and digest.
+/// The batches that a replica holds and lacks, each identified by its sequence number and digest.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Inventory {
-    /// Those that a STATE-REPLY can omit.
+    /// The batches that the replica already has, which a STATE-REPLY can omit.
     pub(crate) held: Vec<(u64, u64)>,
-    /// Those that the replica asks for.
+    /// The batches that the replica asks for.
     pub(crate) missing: Vec<(u64, u64)>,
 }
 
@@ -86,7 +94,7 @@ pub(crate) struct Inventory {
 /// certificates (section 4.4).
 #[derive(Clone, Debug)]
 pub struct ViewChange {
-    /// The view it wants to move to.
+    /// The view that the sender wants to move to.
     pub view: u32,
     /// h and C: the sender's last stable checkpoint and its proof.
     pub stable: CheckpointProof,
@@ -98,7 +106,7 @@ pub struct ViewChange {
 /// carry over (section 4.4).
 #[derive(Clone, Debug)]
 pub struct NewView {
-    /// The view that it opens.
+    /// The view that this message opens.
     pub view: u32,
     /// V: the quorum of VIEW-CHANGEs.
     pub changes: Vec<Signed<ViewChange>>,
@@ -106,19 +114,20 @@ pub struct NewView {
     pub proposals: Vec<Proposal>,
 }
 
-/// One PRE-PREPARE in the set O of a NEW-VIEW.
+/// A PRE-PREPARE in the set O of a NEW-VIEW.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proposal {
-    /// Sequence number.
+    /// The sequence number at which the batch is proposed.
     pub sequence: u64,
-    /// Digest of the batch.
+    /// The digest of the batch.
     pub digest: u64,
-    /// What the digest stands for, for observers. It is not transmitted.
+    /// The requests that the digest stands for, kept for observers. They do not count as
+    /// transmitted.
     pub batch: Batch,
 }
 
 impl Proposal {
-    /// The null request (a no-op) at a sequence number.
+    /// Returns a proposal of the null request (a no-op), which fills a gap at `sequence`.
     pub(super) fn null(sequence: u64) -> Self {
         Self {
             sequence,
@@ -278,6 +287,8 @@ impl Message for Msg {
     }
 }
 
+/// Returns the label of a request or reply, which shows the client's request number in place of a
+/// sequence number.
 const fn op_label(op: Op, view: u32, digest: u64) -> Label {
     Label {
         view,
@@ -286,7 +297,8 @@ const fn op_label(op: Op, view: u32, digest: u64) -> Label {
     }
 }
 
-/// The label of something that concerns a whole view.
+/// Returns the label of a message or event that concerns a whole view, and so has no sequence
+/// number or digest.
 pub(super) const fn view_label(view: u32) -> Label {
     Label {
         view,
@@ -295,6 +307,8 @@ pub(super) const fn view_label(view: u32) -> Label {
     }
 }
 
+/// Returns the JSON fields of a proposal or vote. `value` is the name of the batch, if the message
+/// carries a batch.
 fn described(label: Label, value: Option<String>) -> Value {
     let mut all = object!({ "view": label.view, "sequence": label.sequence,
         "digest": hex(label.digest) });

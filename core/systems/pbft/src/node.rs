@@ -1,4 +1,9 @@
-//! The state machine of a node.
+//! Connects pBFT to the simulation engine.
+//!
+//! A node is either a replica or a client. The engine's generic `Node` covers both, and reaches the
+//! replica through the `Server` trait that is implemented here. Most methods only delegate: to
+//! `replica` for the protocol, to `node_view` and `stage` for display, and to `replica::lies` for
+//! Byzantine behaviour. This module also lists the protocol's timers.
 
 use crate::client::Client;
 use crate::message::Msg;
@@ -26,13 +31,13 @@ pub type Pbft = Node<Replica>;
 pub enum Timer {
     /// The view-change timer: a backup waits for a request to execute, or for NEW-VIEW.
     View,
-    /// Retransmits VIEW-CHANGE until the new view starts.
+    /// Makes a replica retransmit its VIEW-CHANGE until the new view starts.
     Retransmit,
-    /// A lagging replica requests a state transfer.
+    /// Makes a lagging replica request a state transfer.
     CatchUp,
-    /// A client waits for its reply.
+    /// Makes a client retransmit a request that has not been answered.
     Retry,
-    /// The next periodic STATUS message.
+    /// Makes a replica send its next periodic STATUS message.
     Status,
 }
 

@@ -1,4 +1,8 @@
-//! The summary and details of a replica's state, for display.
+//! Describes a replica's state for display.
+//!
+//! `summary` gives the few values that overviews show, such as the view and the votes for the next
+//! sequence number. `details` adds the log and the watermarks, for the inspector. Both only read
+//! the replica, and play no part in the protocol.
 
 use super::message::hex;
 use super::replica::log::{Slot, Stage, Tally};
@@ -9,7 +13,8 @@ use quorumscope_engine::model::node_view::{LogSlot, NodeDetails, NodeSummary, Vo
 use quorumscope_engine::model::protocol::{NodeId, counted};
 use quorumscope_engine::{t, text};
 
-/// The state shown in overviews.
+/// Returns the state shown in overviews. The phase and votes refer to the next sequence number to
+/// execute.
 pub(super) fn summary(replica: &Replica) -> NodeSummary {
     let working = replica.last_executed + 1;
     let slot = replica.log.get(working);
@@ -29,13 +34,15 @@ pub(super) fn summary(replica: &Replica) -> NodeSummary {
     }
 }
 
-/// The primary that this replica suspects during a view change (§4.4).
+/// Returns the primary that this replica is trying to replace, or `None` outside a view change
+/// (section 4.4).
 fn suspects(replica: &Replica) -> Option<NodeId> {
     let left = replica.view.checked_sub(1).filter(|_| !replica.active)?;
     Some(primary(left, replica.context.quorums.n))
 }
 
-/// The replica's phase for `slot`, and the matching votes that it has and needs for the next phase.
+/// Returns the replica's phase for `slot`, and the matching votes that it has and needs for the
+/// next phase. During a view change, the votes are VIEW-CHANGEs.
 fn progress(replica: &Replica, slot: Option<&Slot>) -> (&'static str, Votes) {
     let quorums = replica.context.quorums;
     let votes = |kind, held, needed| Votes { kind, held, needed };
@@ -69,7 +76,7 @@ fn progress(replica: &Replica, slot: Option<&Slot>) -> (&'static str, Votes) {
     }
 }
 
-/// The full state shown in the inspector.
+/// Returns the full state shown in the inspector.
 pub(super) fn details(replica: &Replica) -> NodeDetails {
     let quorums = replica.context.quorums;
     let changes = replica.view_changes.values();
@@ -112,6 +119,8 @@ pub(super) fn details(replica: &Replica) -> NodeDetails {
     }
 }
 
+/// Describes one slot of the log. A committed batch takes precedence over the batch that the
+/// replica accepted.
 fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> LogSlot {
     let executed = sequence <= replica.last_executed;
     let stage = match slot.stage {
@@ -144,6 +153,7 @@ fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> LogSlot {
     }
 }
 
+/// Lists the votes in a tally as pairs of voter and digest, sorted by voter.
 fn votes(tally: &Tally) -> Vec<(NodeId, u64)> {
     let all = tally.all();
     let mut votes = Vec::new();

@@ -1,4 +1,8 @@
-//! Why a run of pBFT ended as it did.
+//! Explains why a run of pBFT ended as it did.
+//!
+//! The shared explanation code calls the hooks in `EXPLAINER`. `fork` explains a violated property,
+//! and `defences` explains which rule stopped an attack. For a run that is stuck, this file finds
+//! what the replicas are waiting for: a new view, or a stable checkpoint.
 
 mod defences;
 mod fork;
@@ -16,6 +20,7 @@ use quorumscope_engine::outcome::timeouts::Timeout;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::world::World;
 
+/// The hooks through which pBFT adds its own reasons to the outcome of a run.
 pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
     first_round: Some(0),
@@ -26,20 +31,20 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     ..Explainer::PLAIN
 };
 
-/// A backup's timer runs from the PRE-PREPARE to the last COMMIT, and a client's over all five
-/// phases.
+/// The timeouts, each with the number of message delays that it must cover. A backup's timer runs
+/// from the PRE-PREPARE to the last COMMIT, and a client's timer runs over all five phases.
 pub(crate) const TIMEOUTS: &[Timeout] = &[
     Timeout::new(settings::VIEW_TIMEOUT_MS.name, 3).after_first(),
     Timeout::new(settings::CLIENT_TIMEOUT_MS.name, 5),
 ];
 
-/// The name of the kind of message with this index.
+/// Returns the name of the message kind with this index.
 fn kind_name(kind: u8) -> &'static str {
     crate::kinds::KINDS[usize::from(kind)].name
 }
 
-/// The rank among conflicting batches and the name that the stage gives to a digest. The run must
-/// have recorded its events.
+/// Returns a digest's rank among conflicting batches, and the name that the stage gives to it. The
+/// run must have recorded its events.
 fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
     let (rank, name) = (VALUES.name)(recorded, digest);
     (rank, name.full)
@@ -51,7 +56,8 @@ fn correct_replicas(world: &dyn World) -> impl Iterator<Item = &Replica> {
     replicas.filter(|replica| NodeCondition::of(world, replica.context.id()).is_correct())
 }
 
-/// Says that all correct replicas have executed up to one high watermark.
+/// Returns a sentence saying that the log window is full, if all correct replicas have executed up
+/// to the same high watermark.
 fn full_window(world: &dyn World) -> Option<String> {
     let log = &correct_replicas(world).next()?.log;
     let high = log.high_watermark();
@@ -63,7 +69,8 @@ fn full_window(world: &dyn World) -> Option<String> {
         .then(|| say(template, &fields(world).number("slot", high)).text)
 }
 
-/// The view change in which most correct replicas are waiting, if there is one.
+/// Returns a sentence about the view change that most correct replicas are waiting in, or `None` if
+/// there is no such view change.
 fn awaited(world: &dyn World) -> Option<String> {
     let working = correct_replicas(world);
     let sizes = world.scenario().votes();

@@ -1,4 +1,8 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! Declares how the page introduces pBFT: the phases of a request, and the one-click experiments
+//! such as "Crash the primary".
+//!
+//! The submodules hold the step-by-step explanations of runs (`accounts` and `twins`), the set-up
+//! for each attack (`attacks`), and the rules for displaying votes (`voting`).
 
 mod accounts;
 mod attacks;
@@ -18,6 +22,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 pub(crate) mod voting;
 
+/// The phases that the page shows, each with the kinds of message that belong to it.
 pub(super) const PHASES: &[Phase] = &[
     Phase::new(text!("Request"), &[kinds::REQUEST.name]),
     Phase::new(text!("Pre-prepare"), &[kinds::PRE_PREPARE.name]),
@@ -31,25 +36,28 @@ pub(super) const PHASES: &[Phase] = &[
     .occurs(Occurs::LeaderChange),
 ];
 
-/// Later requests would distract from the two that a lie is about.
+/// Limits each client to one request. Later requests would distract from the two that a lie is
+/// about.
 fn with_one_request_each(mut scenario: Scenario) -> Scenario {
     scenario.workload.0.insert(REQUESTS.name, Value::Number(1));
     scenario
 }
 
+/// The one-click experiments. Each edits the scenario, and `promises` states what the resulting run
+/// must show.
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     crash_leader(text!("Crash the primary")),
-    Experiment::edit(text!("Let the primary lie"), |it| {
-        lying_leader(&ATTACKS, it).map(with_one_request_each)
+    Experiment::edit(text!("Let the primary lie"), |scenario| {
+        lying_leader(&ATTACKS, scenario).map(with_one_request_each)
     })
     .promises("count(sent(kind = pre-prepare, from = 0, sequence = 1)) > 1 and holds(agreement)"),
-    Experiment::edit(text!("Add too many traitors"), |it| {
-        too_many_traitors(&ATTACKS, it)
+    Experiment::edit(text!("Add too many traitors"), |scenario| {
+        too_many_traitors(&ATTACKS, scenario)
     })
     .when(|world| is_violated(world, "agreement"))
     .promises("violated(agreement)"),
-    Experiment::edit(text!("Add enough replicas"), |it| {
-        enough_servers(&ATTACKS, it)
+    Experiment::edit(text!("Add enough replicas"), |scenario| {
+        enough_servers(&ATTACKS, scenario)
     })
     .promises("byzantine == before.byzantine and holds and all_answered"),
     Experiment::edit(text!("Play a Byzantine node"), |scenario| {

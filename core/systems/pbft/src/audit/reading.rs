@@ -1,4 +1,8 @@
-//! Finds the statements in a message, and in the certificates and messages inside it.
+//! Extracts signed statements from pBFT's messages, for the auditor.
+//!
+//! Messages nest: a NEW-VIEW contains VIEW-CHANGEs, which contain certificates, which consist of
+//! votes. Each nested part counts as a statement by the replica that signed it, so one message can
+//! be evidence against replicas other than its sender.
 
 use super::{COMMIT, NEW_VIEW, PRE_PREPARE, PREPARE, VIEW_CHANGE};
 use crate::certificate::Prepared;
@@ -9,6 +13,7 @@ use quorumscope_engine::model::protocol::{Label, NodeId, Signed, Voters};
 use std::any::Any;
 use std::rc::Rc;
 
+/// Adds every statement in `message` to `out`, including the nested statements.
 pub(super) fn read(message: &dyn Any, out: &mut Statements<'_>) {
     let sender = out.sender();
     match message.downcast_ref() {
@@ -30,12 +35,15 @@ pub(super) fn read(message: &dyn Any, out: &mut Statements<'_>) {
     }
 }
 
+/// Records that the digest `claimed` stands for `batch`, unless the digest does not match the
+/// batch.
 fn name(claimed: u64, batch: &Batch, out: &mut Statements<'_>) {
     if digest(batch) == claimed {
         out.name(claimed, batch);
     }
 }
 
+/// Builds the statement that `signer` makes with a proposal or vote for `label`.
 const fn about_slot(signer: NodeId, kind: u8, label: Label) -> Statement {
     Statement {
         signer,
@@ -47,12 +55,14 @@ const fn about_slot(signer: NodeId, kind: u8, label: Label) -> Statement {
     }
 }
 
+/// Adds one statement for each vote in a certificate.
 fn votes(kind: u8, label: Label, voters: &Voters, out: &mut Statements<'_>) {
     for voter in voters.iter() {
         out.add(about_slot(voter, kind, label));
     }
 }
 
+/// Adds a VIEW-CHANGE, and the PREPAREs in its certificates.
 fn view_change(change: &Signed<ViewChange>, out: &mut Statements<'_>) {
     let body = change.body();
     out.add(Statement {
@@ -68,7 +78,8 @@ fn view_change(change: &Signed<ViewChange>, out: &mut Statements<'_>) {
     }
 }
 
-/// Its set O consists of PRE-PREPAREs of the new primary.
+/// Adds a NEW-VIEW and the VIEW-CHANGEs inside it. Each proposal in its set O also counts as a
+/// PRE-PREPARE of the new primary.
 fn new_view(new: &Signed<NewView>, out: &mut Statements<'_>) {
     let body = new.body();
     let changes = body.changes.iter().map(digest_of_change);
@@ -96,6 +107,7 @@ fn new_view(new: &Signed<NewView>, out: &mut Statements<'_>) {
         .for_each(|change| view_change(change, out));
 }
 
+/// Hashes the signer, view, checkpoint and prepared labels of a VIEW-CHANGE.
 fn digest_of_change(change: &Signed<ViewChange>) -> u64 {
     let body = change.body();
     let head = [

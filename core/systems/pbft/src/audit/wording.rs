@@ -1,4 +1,5 @@
-//! Statements and proofs in words, and their fields in reports.
+//! Describes pBFT's statements and offences for audit reports, both as sentences and as JSON
+//! fields.
 
 use super::{NEW_VIEW, VIEW_CHANGE};
 use crate::certificate::Prepared;
@@ -9,16 +10,22 @@ use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::t;
 use serde_json::Value;
 
+/// Returns the name of the batch that a proposal or vote refers to, or `None` for a VIEW-CHANGE or
+/// NEW-VIEW.
 pub(super) fn value_name(audit: &Audit<'_>, statement: &Statement) -> Option<String> {
     let has_value = !matches!(statement.kind, VIEW_CHANGE | NEW_VIEW);
     has_value.then(|| name_of(audit, statement.value))
 }
 
+/// Describes a statement in one phrase.
 pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
     let kind = audit.kind(statement).title;
     let view = statement.view;
     if let Some(change) = statement.body::<ViewChange>() {
-        let numbers = change.prepared.iter().map(|it| it.label().sequence);
+        let numbers = change
+            .prepared
+            .iter()
+            .map(|certificate| certificate.label().sequence);
         let numbers: Vec<_> = numbers.map(|number| number.to_string()).collect();
         let checkpoint = change.stable.sequence();
         return if numbers.is_empty() {
@@ -71,6 +78,7 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
     )
 }
 
+/// Returns the JSON fields that are specific to the statement's kind.
 pub(super) fn details(audit: &Audit<'_>, statement: &Statement) -> Value {
     if let Some(change) = statement.body() {
         return view_change(change);
@@ -101,6 +109,7 @@ fn signer(audit: &Audit<'_>, statement: &Statement) -> String {
     audit.scenario().membership.name(statement.signer)
 }
 
+/// Explains a double proposal or a double vote, given the two conflicting statements.
 pub(super) fn two_values(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [first, second] = statements else {
         return String::new();
@@ -116,6 +125,7 @@ pub(super) fn two_values(audit: &Audit<'_>, statements: &[&Statement]) -> String
     )
 }
 
+/// Explains a hidden certificate, given the COMMIT and the later VIEW-CHANGE.
 pub(super) fn hidden_certificate(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [commit, change] = statements else {
         return String::new();
@@ -129,6 +139,7 @@ pub(super) fn hidden_certificate(audit: &Audit<'_>, statements: &[&Statement]) -
     )
 }
 
+/// Explains an invalid NEW-VIEW, given that single statement.
 pub(super) fn invalid_new_view(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [new] = statements else {
         return String::new();

@@ -36,7 +36,8 @@ fn f_plus_1_matching_replies_are_accepted() {
     assert_eq!(second.rules(), ["accept-reply"]);
 }
 
-/// The result does not identify the request: two reads of one state return the same.
+/// The result does not identify the request, because two reads of the same state return the same
+/// result.
 #[test]
 fn replies_count_only_for_their_request() {
     let mut client = client();

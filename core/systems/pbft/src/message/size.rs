@@ -1,18 +1,22 @@
-//! The sizes of messages. Every message is signed, and a certificate carries no requests.
+//! Estimates how many bytes each pBFT message would take on a real network.
+//!
+//! Every message counts as signed. A certificate counts only its votes, because it refers to
+//! requests by their digest and does not carry them.
 
 use super::{Msg, NewView, StateReply, ViewChange};
 use quorumscope_engine::model::protocol::{Label, Voters};
 use quorumscope_engine::model::sizes::{DIGEST, RECORD, SIGNATURE, SIGNED, Sizes};
 
+/// Returns the size of a message in bytes.
 pub(super) fn in_bytes(msg: &Msg, sizes: &Sizes) -> u64 {
     match msg {
         Msg::Request(_) | Msg::Read(_) | Msg::Relay(_) => SIGNED + sizes.requests(1),
         Msg::PrePrepare(_, batch) => SIGNED + sizes.requests(batch.len()),
-        Msg::ViewChange(it) => view_change(it.body(), sizes),
-        Msg::NewView(it) => new_view(it.body(), sizes),
-        Msg::StateReply(it) => state_reply(it, sizes),
-        Msg::StateRequest(it) | Msg::Status(it) => {
-            SIGNED + DIGEST * (it.batches.held.len() + it.batches.missing.len()) as u64
+        Msg::ViewChange(change) => view_change(change.body(), sizes),
+        Msg::NewView(signed) => new_view(signed.body(), sizes),
+        Msg::StateReply(reply) => state_reply(reply, sizes),
+        Msg::StateRequest(progress) | Msg::Status(progress) => {
+            SIGNED + DIGEST * (progress.batches.held.len() + progress.batches.missing.len()) as u64
         }
         _ => SIGNED,
     }
@@ -26,13 +30,15 @@ fn view_change(change: &ViewChange, sizes: &Sizes) -> u64 {
     size
 }
 
-/// The VIEW-CHANGEs mostly hold the same PREPAREs, so each signature is encoded once.
+/// Returns the size of a NEW-VIEW. The VIEW-CHANGEs inside it mostly hold the same PREPAREs, so
+/// each distinct signature is counted only once.
 fn new_view(view: &NewView, sizes: &Sizes) -> u64 {
     let mut size = SIGNED * (1 + view.proposals.len() + view.changes.len()) as u64;
     let mut votes: Vec<(Label, Voters)> = Vec::new();
     for change in &view.changes {
         size += sizes.certificate(change.body().stable.voters());
         for prepared in &change.body().prepared {
+            // Count the certificate without its signatures here. They are added at the end.
             size += sizes.certificate(&Voters::default());
             match votes.iter_mut().find(|vote| vote.0 == prepared.label()) {
                 Some((_, voters)) => voters.merge(prepared.voters()),
@@ -47,6 +53,7 @@ fn new_view(view: &NewView, sizes: &Sizes) -> u64 {
             .sum::<u64>()
 }
 
+/// Returns the size of a STATE-REPLY, including any snapshot, batches and NEW-VIEW in it.
 fn state_reply(reply: &StateReply, sizes: &Sizes) -> u64 {
     let (proof, snapshot) = &reply.stable;
     let mut size = SIGNED + sizes.certificate(proof.voters());
@@ -62,5 +69,5 @@ fn state_reply(reply: &StateReply, sizes: &Sizes) -> u64 {
     size + reply
         .new_view
         .as_ref()
-        .map_or(0, |it| new_view(it.body(), sizes))
+        .map_or(0, |signed| new_view(signed.body(), sizes))
 }

@@ -12,12 +12,12 @@ use super::*;
 use crate::Settings;
 use quorumscope_engine::model::protocol::Protocol;
 
-/// The name of the phase that a displayed log slot has reached, such as `prepared`.
+/// Returns the name of the phase that a displayed log slot has reached, such as `prepared`.
 fn stage(cell: &LogSlot) -> &'static str {
     spec::SPEC.stage(cell).map_or("", |stage| stage.name)
 }
 
-/// Phase, sequence number, votes held and votes needed.
+/// Returns the replica's phase, sequence number, votes held and votes needed.
 fn seen(replica: &Replica) -> (&'static str, u64, u32, u32) {
     let sketch = summary(replica);
     let votes = sketch.votes.expect("a replica votes");

@@ -1,6 +1,12 @@
-//! What stopped the lies of Byzantine nodes: a quorum that a second value could not reach, or a
-//! check that rejected the message. Differing replies to a read-only request are told here too,
-//! since they need no traitor but may come from one.
+//! Explains why the lies of Byzantine nodes did no harm in a run.
+//!
+//! `explain` replays the run and notes each lie that reached a correct node. The explanation then
+//! names the part of pBFT that stopped the lie: either a quorum that a second value could not
+//! reach, or a check that rejected the message. A `Defence` holds the wording for one kind of lie:
+//! what the traitor did, why that failed, and the premise that the argument rests on.
+//!
+//! This module also explains differing replies to a read-only request. Such replies need no
+//! traitor, but a traitor can cause them.
 
 use super::split_read::SplitRead;
 use super::{kind_name, named};
@@ -77,7 +83,8 @@ const UNVERIFIABLE: Defence = (
     Premise::Rules,
 );
 
-/// It names the phase, because the tally beside it has gone on to the COMMIT votes.
+/// The wording for two proposals that competed for votes. The sentence names the prepare phase,
+/// because the vote count shown beside it has already moved on to the COMMITs.
 const WORDING: Wording = Wording {
     one: "{First} got {more:# vote|# votes} to prepare and {second} only {fewer}, short of the \
         quorum of {quorum}[, although {who} voted for both].",
@@ -101,21 +108,24 @@ const GUARDS: &[Guard] = &[
     ),
 ];
 
-/// What the replay has seen.
+/// Collects evidence of lies from the events of a replay.
 #[derive(Default)]
 struct DefenceReader {
-    /// The PRE-PREPAREs and PREPAREs sent.
+    /// The PRE-PREPAREs and PREPAREs sent, counted to find proposals that compete.
     contests: Contests,
-    /// Each kind of deviation in the order of its first occurrence, with its senders and its count.
+    /// Each kind of lie in the order of its first occurrence, with its senders and how often it
+    /// occurred.
     lies: Vec<(Defence, BTreeSet<NodeId>, u64)>,
     /// Whether a correct replica has asked for a new view.
     has_changed_view: bool,
-    /// Whether a replica has ignored a VIEW-CHANGE for its certificate.
+    /// Whether a replica has ignored a VIEW-CHANGE because of an invalid certificate.
     has_rejected_change: bool,
     /// The slowest request, if it is read-only.
     slow_read: Option<SplitRead>,
 }
 
+/// Returns why the run's lies failed, or why its slowest read was slow. Returns `None` if there is
+/// neither to explain.
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let scenario = world.scenario();
     let now = world.now();
@@ -139,12 +149,17 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     if !has_liars {
         return of_read;
     }
-    if let Some(((_, slot), both)) = reader.contests.first(&|it| named(past.as_ref(), it)) {
+    // Competing proposals take precedence over every other lie.
+    if let Some(((_, slot), both)) = reader
+        .contests
+        .first(&|digest| named(past.as_ref(), digest))
+    {
         let heading = t!("Votes for sequence number {slot}, from", slot);
         return Some(contest::reason(past.as_ref(), heading, &both, &WORDING));
     }
     let has_changed_view = reader.has_changed_view;
     let mut lies = reader.lies.into_iter();
+    // A traitor's call for a new view was not spurious if a correct replica also called for one.
     let lie = lies.find(|lie| lie.0 != SPURIOUS_VIEW_CHANGE || !has_changed_view);
     let Some((defence, senders, count)) = lie else {
         return of_read.or_else(|| guards::explain(world, GUARDS).filter(|_| !has_changed_view));
@@ -170,7 +185,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     Some(of_read.unwrap_or_else(|| argue(world, defence, &fields).about_traitors(traitors)))
 }
 
-/// Why a read-only request took longer than any other request.
+/// Explains why a read-only request took longer than any other request: its replies differed.
 fn of_split_read(world: &dyn World, read: &SplitRead) -> Reason {
     let mut fields = fields(world)
         .node("client", read.op.client)
@@ -195,6 +210,7 @@ fn of_split_read(world: &dyn World, read: &SplitRead) -> Reason {
 }
 
 impl DefenceReader {
+    /// Notes any vote, lie or view change in the next event of the replay.
     fn read(&mut self, past: &dyn World, event: &Event) {
         if let Some(vote) = voting::PREPARE.cast(past, event) {
             self.contests.count(vote);

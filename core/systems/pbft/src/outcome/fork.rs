@@ -1,4 +1,8 @@
-//! The two quorums behind conflicting decisions of two correct replicas.
+//! Explains a fork, in which two correct replicas decided differently at one sequence number.
+//!
+//! Each of the two replicas, called the *holders*, acted on a set of votes. `explain` replays the
+//! run up to the violation and reconstructs both sets. The result is a table of the two quorums
+//! side by side, which shows the voters that they have in common.
 
 use super::{kind_name, named};
 use crate::kinds;
@@ -19,8 +23,8 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use std::collections::BTreeSet;
 
-/// A vote for the sequence number in question: its stage, its label and its voter. A PRE-PREPARE is
-/// the primary's vote for the stage `PREPARED`.
+/// A vote for the forked sequence number: its stage, its label and its voter. A PRE-PREPARE counts
+/// as the primary's vote for the stage `PREPARED`.
 type Vote = (u8, Label, NodeId);
 
 /// The votes on which one replica acted.
@@ -32,22 +36,24 @@ struct Certificate {
     voters: Vec<NodeId>,
 }
 
-/// What the replay has seen of one sequence number.
+/// Collects the votes for one sequence number from the events of a replay.
 struct ForkReader {
     sequence: u64,
     sizes: Quorums,
     holders: [NodeId; 2],
     /// The votes that each holder has received or cast.
     held: [Vec<Vote>; 2],
-    /// The votes that anybody has sent.
+    /// The votes that any replica has sent.
     sent: Vec<Vote>,
     /// The holders' certificates, in the order of their completion.
     certificates: Vec<Certificate>,
-    /// The certificate behind each execution of a holder. One that has lost its state has several.
+    /// The certificate behind each execution by a holder. A holder that has lost its state can
+    /// execute the sequence number several times.
     executions: Vec<Certificate>,
 }
 
-/// Explains a violation of agreement, or two conflicting prepared certificates.
+/// Explains a violation of agreement, or two conflicting prepared certificates. Returns `None` for
+/// any other property.
 pub(super) async fn explain(
     world: &dyn World,
     property: &Property,
@@ -70,7 +76,7 @@ pub(super) async fn explain(
     let past = replay(world, &mut |past, events| {
         events.iter().for_each(|event| reader.read(event));
         let mut properties = past.properties().iter();
-        until(properties.any(|it| it.promise.name == property.name && !it.holds()))
+        until(properties.any(|status| status.promise.name == property.name && !status.holds()))
     })
     .await;
     let (all, stage) = if is_executed {
@@ -80,20 +86,21 @@ pub(super) async fn explain(
     };
     let all = all
         .iter()
-        .filter(|it| stage.is_none_or(|stage| it.stage == stage));
+        .filter(|certificate| stage.is_none_or(|stage| certificate.stage == stage));
+    // The replay stopped at the violation, so the last certificate is one side of the conflict.
     let second = all.clone().next_back()?;
     let first = all
         .clone()
-        .rfind(|it| it.label.digest != second.label.digest)?;
+        .rfind(|certificate| certificate.label.digest != second.label.digest)?;
     let kind = if first.stage == COMMITTED && second.stage == COMMITTED {
         "COMMIT"
     } else {
         "PREPARE"
     };
-    let mut both = [first, second].map(|it| {
-        let (rank, name) = named(past.as_ref(), it.label.digest);
-        let voters = it.voters.clone();
-        (it.holder, Side { rank, name, voters })
+    let mut both = [first, second].map(|certificate| {
+        let (rank, name) = named(past.as_ref(), certificate.label.digest);
+        let voters = certificate.voters.clone();
+        (certificate.holder, Side { rank, name, voters })
     });
     if both[1].1.rank < both[0].1.rank {
         both.swap(0, 1);
@@ -125,7 +132,7 @@ pub(super) async fn explain(
     Some(Reason::two_quorums(world, fact, table))
 }
 
-/// What a replica has executed or prepared, in a sentence.
+/// Returns the words for what a replica has executed or prepared, for use in a sentence.
 fn worded(side: &Side) -> String {
     if side.name == EMPTY {
         t!("a null request, a no-op that only fills the number").into()
@@ -134,6 +141,7 @@ fn worded(side: &Side) -> String {
     }
 }
 
+/// Returns the stage that a message of this kind votes for, or `None` if the message is no vote.
 fn stage_of(kind: u8) -> Option<u8> {
     match kind_name(kind) {
         kinds::name::PRE_PREPARE | kinds::name::PREPARE => Some(PREPARED),
@@ -142,12 +150,12 @@ fn stage_of(kind: u8) -> Option<u8> {
     }
 }
 
-/// The distinct voters for a label at a stage, in ascending order.
+/// Returns the distinct voters for a label at a stage, in ascending order.
 fn voters(votes: &[Vote], stage: u8, label: Label) -> Vec<NodeId> {
     let matching = votes
         .iter()
         .filter(|vote| (vote.0, vote.1) == (stage, label));
-    let distinct = BTreeSet::from_iter(matching.map(|it| it.2));
+    let distinct = BTreeSet::from_iter(matching.map(|vote| vote.2));
     distinct.into_iter().collect()
 }
 
@@ -162,9 +170,9 @@ impl ForkReader {
                     self.held[side].extend(vote);
                 }
             }
-            EventKind::Delivered(it) if it.label.sequence == self.sequence => {
-                if let Some((side, stage)) = side.zip(stage_of(it.kind)) {
-                    self.held[side].push((stage, it.label, it.from));
+            EventKind::Delivered(transit) if transit.label.sequence == self.sequence => {
+                if let Some((side, stage)) = side.zip(stage_of(transit.kind)) {
+                    self.held[side].push((stage, transit.label, transit.from));
                 }
             }
             EventKind::Claimed(Claim::Reached { stage, label, .. })
@@ -189,14 +197,17 @@ impl ForkReader {
         }
     }
 
-    /// The voters among these votes. After a view change, the primary's vote is in its NEW-VIEW.
+    /// Returns the voters for `label`, and counts the primary among them at the stage `PREPARED`.
+    /// After a view change, the primary's vote is inside its NEW-VIEW, and so is missing from
+    /// `votes`.
     fn with_new_view(&self, votes: &[Vote], stage: u8, label: Label) -> Vec<NodeId> {
         let implied = (PREPARED, label, primary(label.view, self.sizes.n));
         voters(&[votes, &[implied]].concat(), stage, label)
     }
 
-    /// The certificate on which a holder executed: its own at the latest stage that it reached, or
-    /// else the COMMITs that reached it inside a state transfer.
+    /// Returns the certificate on which a holder executed `label`. This is the holder's own
+    /// certificate at the latest stage that it reached, or else the COMMITs that it received inside
+    /// a state transfer.
     fn behind_execution(&self, holder: NodeId, label: Label) -> Certificate {
         let all = self.certificates.iter();
         let own =

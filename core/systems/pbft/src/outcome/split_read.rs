@@ -1,5 +1,9 @@
-//! Finds in a trace the read-only request whose replies differed, so that it had to be ordered.
-//! Both the reason and the account of a run tell it.
+//! Detects a *split read*: a read-only request whose replies differed.
+//!
+//! Replicas answer a read-only request without ordering it, so they can give different results. If
+//! no result reaches a quorum, the client times out and has the request ordered like a write.
+//! [`SplitRead`] follows one such request through the trace. Both the reason for a run's outcome
+//! and its step-by-step account use the result.
 
 use crate::kinds::{self, KINDS};
 use crate::rules;
@@ -15,23 +19,24 @@ pub(crate) struct SplitRead {
     pub(crate) op: Op,
     /// When the client sent the request.
     pub(crate) sent_at: Time,
-    /// Each result, with the replicas that gave it, in the order of arrival.
+    /// Each result, with the replicas that returned it, in the order of arrival.
     pub(crate) results: Vec<(u64, Vec<NodeId>)>,
-    /// When the last of those replies arrived.
+    /// When the last of the replies in `results` arrived.
     pub(crate) replied_at: Time,
     timed_out_at: Option<Time>,
 }
 
 impl SplitRead {
-    /// Follows the slowest request of a run, if that is read-only. A faster one does not explain
-    /// what the run has cost.
+    /// Starts following the slowest request of a run, if that request is read-only and may have
+    /// timed out. A faster request would not explain the time that the run has lost.
     pub(crate) fn of_slowest(world: &dyn World) -> Option<Self> {
         let own = &world.scenario().settings;
         let latencies = issued_requests(world)
             .filter_map(|request| Some((request.response?.0.since(request.at), request)));
         let (latency, request) = latencies.max_by_key(|(latency, _)| *latency)?;
         let is_read_only = request.op.read && own.flag(settings::READ_ONLY.name);
-        // A restarted client also asks again, without any timeout.
+        // A restarted client also repeats its request, without any timeout, so clients that have
+        // crashed are excluded.
         let may_have_timed_out = Some(latency) >= own.span(settings::CLIENT_TIMEOUT_MS.name)
             && world.node_status(request.op.client).crashes == 0;
         (is_read_only && may_have_timed_out && removed(own).is_none()).then_some(Self {
@@ -43,7 +48,7 @@ impl SplitRead {
         })
     }
 
-    /// Reads the next event of the run.
+    /// Processes the next event of the run. Events after the client's first timeout are ignored.
     pub(crate) fn read(&mut self, event: &Event) {
         if event.node != self.op.client || self.timed_out_at.is_some() {
             return;
@@ -76,7 +81,7 @@ impl SplitRead {
         }
     }
 
-    /// When the client timed out, if it had different results by then.
+    /// Returns when the client timed out, if it had received different results by then.
     pub(crate) fn given_up_at(&self) -> Option<Time> {
         self.timed_out_at.filter(|_| self.results.len() > 1)
     }

@@ -1,4 +1,12 @@
-//! The accounts of this system's runs. Of two with the same ending, the one with steps comes first.
+//! Lists the accounts of pBFT's runs. An *account* explains a whole run in a few captioned steps.
+//!
+//! An entry names the presets that it was written for, and its possible *endings*: functions that
+//! return the closing step if the run fits. `given` adds a condition on the scenario, and `after`
+//! adds the steps that lead up to the ending. An *episode* is a short passage that is told in any
+//! run where it occurs.
+//!
+//! Visitors can edit any preset, so each step checks its sentence against the recorded run, and
+//! returns `None` if the sentence would be false.
 
 mod bound;
 mod commit;
@@ -12,6 +20,7 @@ mod reading;
 
 use quorumscope_engine::declarations::account::WrittenAccount;
 
+/// All accounts. If two have the same ending, the account with steps comes first.
 pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
     WrittenAccount::new(&[], &[failover::voted_out])
         .given(failover::may_time_out)

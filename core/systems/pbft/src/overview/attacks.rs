@@ -1,4 +1,9 @@
-//! The occasion that each Byzantine behaviour needs in order to act.
+//! Describes how to set up a run so that each Byzantine behaviour gets a chance to act.
+//!
+//! Many lies are possible only in certain situations. A replica can falsify a NEW-VIEW, for
+//! example, only if a view change makes it primary. An `Occasion` creates such a situation: it
+//! chooses the traitors, and adds any clients, settings or faults that are needed. The texts in
+//! `needs` tell the user what a behaviour requires.
 
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
@@ -42,7 +47,8 @@ pub(crate) const ATTACKS: Attacks = Attacks {
 
 const AS_PRIMARY: &str = text!("This attack is possible only for the primary.");
 
-/// The primary and the last replicas: one view change then brings a correct primary.
+/// Makes traitors of the primary and the last replicas, so that one view change brings a correct
+/// primary.
 const PRIMARY_AND_LAST: Traitors = Traitors::LedBy(|_| 0);
 
 const CHECKPOINT_EACH: Option<(&str, &Value)> = Some(("checkpoint_interval", &Value::Number(1)));
@@ -66,7 +72,9 @@ const OCCASIONS: &[Occasion] = &[
         behaviours: &["withhold"],
         description: text!("The primary is a traitor, and sends nothing to replica 1."),
         traitors: PRIMARY_AND_LAST,
-        argument: |it| (it.servers() > 1).then(|| ("to", Value::Nodes(vec![NodeId(1)]))),
+        argument: |scenario| {
+            (scenario.servers() > 1).then(|| ("to", Value::Nodes(vec![NodeId(1)])))
+        },
         ..Occasion::NONE
     },
     Occasion {
@@ -104,13 +112,16 @@ const OCCASIONS: &[Occasion] = &[
         ),
         traitors: Traitors::From(0),
         setting: CHECKPOINT_EACH,
-        script: |it| vec![json!({ "do": "isolate", "node": it.servers() - 1, "until_ms": 1500 })],
+        script: |scenario| {
+            vec![json!({ "do": "isolate", "node": scenario.servers() - 1, "until_ms": 1500 })]
+        },
         ..Occasion::NONE
     },
 ];
 
-/// Forces a view change once the first request is prepared. The interval contains the second
-/// proposal at every latency that causes no view change by itself.
+/// Returns a script that forces a view change once the first request is prepared, by dropping the
+/// second PRE-PREPARE. The interval contains that proposal at every latency that causes no view
+/// change by itself.
 fn lose_second_proposal(_: &Scenario) -> Vec<serde_json::Value> {
     vec![
         json!({ "do": "omit", "node": 0, "kinds": ["pre-prepare"], "at_ms": 400, "until_ms": 3000 }),

@@ -1,4 +1,12 @@
-//! Why 3f + 1: one quorum must pass two tests, against a traitor that lies and one that is silent.
+//! Explains why pBFT needs 3f + 1 replicas, by showing two runs side by side (*twins*).
+//!
+//! One quorum size must pass two tests. In the first run, a traitor votes for two payments of the
+//! same coin, and at most one may pass (safety). In the second run, the traitor stays silent, and
+//! the payment must still go through (liveness). Among three replicas no quorum size passes both
+//! tests, but among four a quorum of three does.
+//!
+//! The functions check that the quorum sizes really explain both results, and return `None`
+//! otherwise.
 
 use super::voting::PREPARE;
 use crate::kinds;
@@ -23,6 +31,8 @@ const PAYMENTS: [&str; 2] = [
     text!("request name" | "pay B"),
 ];
 
+/// Compares the run with a lying traitor and the run with a silent traitor, and words the
+/// conclusion.
 fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
     let sizes = lying.scenario().votes();
     let other = silent.scenario().votes();
@@ -31,7 +41,8 @@ fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
     }
     let n = sizes.n as usize;
     let quorum = sizes.quorum as usize;
-    // What follows a timeout, such as a view change, belongs to neither test.
+    // Playback pauses before the first timeout, because what follows, such as a view change,
+    // belongs to neither test.
     let rest = [lying, silent].map(|world| before_timeouts(world).last().map(|event| event.at));
     let rest = rest[0]?.max(rest[1]?);
     let (is_safe, safety) = safety(lying, n, quorum, rest)?;
@@ -79,6 +90,7 @@ fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
     Some(Twins::new(lead, AccountStep::new(rest, sentence), sides))
 }
 
+/// Returns the introductory steps, which lead up to the conclusion.
 fn lead(lying: &dyn World, quorum: usize) -> Option<Vec<AccountStep>> {
     let first = |kind| {
         let is_sent = |event: &&Event| Trigger::Send(kind).is(event, lying);
@@ -107,7 +119,8 @@ fn lead(lying: &dyn World, quorum: usize) -> Option<Vec<AccountStep>> {
     ])
 }
 
-/// Whether at most one payment passes, and the verdict. `None` if the quorums do not explain it.
+/// Returns whether at most one payment passes, and a sentence that says so. Returns `None` if the
+/// quorums do not explain the result, or if the fork comes after the time `rest`.
 fn safety(world: &dyn World, n: usize, quorum: usize, rest: Time) -> Option<(bool, &'static str)> {
     let traitor = only_traitor(world, "two-faced", &PAYMENTS)?;
     let [(_, one), (_, other)] = &votes(world).0[..] else {
@@ -129,7 +142,8 @@ fn safety(world: &dyn World, n: usize, quorum: usize, rest: Time) -> Option<(boo
     }
 }
 
-/// Whether the payment is answered. `None` if the number of honest replicas does not explain it.
+/// Returns whether the payment is answered by the time `rest`, or `None` if the number of honest
+/// replicas does not explain the result.
 fn is_live(world: &dyn World, n: usize, quorum: usize, rest: Time) -> Option<bool> {
     let traitor = only_traitor(world, "silent", &PAYMENTS[..1])?;
     let [(_, voters)] = &votes(world).0[..] else {
@@ -144,7 +158,8 @@ fn is_live(world: &dyn World, n: usize, quorum: usize, rest: Time) -> Option<boo
     }
 }
 
-/// The traitor, if it is the only fault, has this behaviour, and the requests are these payments.
+/// Returns the traitor, provided that it is the only fault, that it has this behaviour, and that
+/// the run's requests are exactly `payments`.
 fn only_traitor(world: &dyn World, behaviour: &str, payments: &[&str]) -> Option<NodeId> {
     let scenario = world.scenario();
     let [action] = &scenario.script[..] else {
@@ -160,14 +175,14 @@ fn only_traitor(world: &dyn World, behaviour: &str, payments: &[&str]) -> Option
     (scenario.behaviour_of(traitor, Time::ZERO) == Some(behaviour)).then_some(traitor)
 }
 
-/// The events before the first timeout.
+/// Returns the events before the first timeout.
 fn before_timeouts(world: &dyn World) -> &[Event] {
     let events = &world.event_log().events[..];
     let is_timeout = |event: &Event| matches!(event.kind, EventKind::TimerFired { .. });
     &events[..events.iter().position(is_timeout).unwrap_or(events.len())]
 }
 
-/// Who has voted for which proposal for the first place in the log.
+/// Counts the votes for each proposal at the first sequence number, up to the first timeout.
 fn votes(world: &dyn World) -> VoteCount {
     let mut count = VoteCount::default();
     let events = before_timeouts(world).iter();

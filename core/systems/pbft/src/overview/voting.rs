@@ -1,4 +1,8 @@
-//! The steps in which votes are counted, and what those of a view change carry.
+//! Tells the page how pBFT's replicas vote, so that it can count and display the votes.
+//!
+//! There are three rounds of voting: PREPARE, COMMIT and VIEW-CHANGE. For a view change, `reports`
+//! also reads what each VIEW-CHANGE and the NEW-VIEW say about a sequence number. This shows
+//! whether a prepared request is carried into the new view.
 
 use crate::certificate::Prepared;
 use crate::message::{NewView, ViewChange};
@@ -11,7 +15,7 @@ use quorumscope_engine::model::protocol::Signed;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
-/// The PRE-PREPARE is the primary's own vote.
+/// The first round of votes, in which the PRE-PREPARE counts as the primary's own vote.
 pub(crate) const PREPARE: Voting = Voting {
     correction: Some(with_new_view),
     ..Voting::new(&[kinds::PREPARE.name, kinds::PRE_PREPARE.name], &[])
@@ -31,7 +35,8 @@ pub(crate) const ALL: &[Voting] = &[
     },
 ];
 
-/// A PRE-PREPARE inside a NEW-VIEW shows only when a backup accepts it.
+/// Adds the primary's vote after a view change. A PRE-PREPARE inside a NEW-VIEW is no message of
+/// its own, so it appears in the trace only when a backup accepts it.
 fn with_new_view(world: &dyn World, event: &Event, vote: Option<Vote>) -> Option<Vote> {
     match event.kind {
         EventKind::RuleApplied(rule, label)
@@ -44,7 +49,8 @@ fn with_new_view(world: &dyn World, event: &Event, vote: Option<Vote>) -> Option
     }
 }
 
-/// What the VIEW-CHANGEs at a view's primary, and its NEW-VIEW at the backups, say about a number.
+/// Returns what the view change to `view` says about `sequence`: in the VIEW-CHANGEs that the new
+/// primary has, and in the NEW-VIEW that the backups received.
 fn reports(world: &dyn World, view: u32, sequence: u64) -> Option<Reports> {
     let nodes = world.node_states::<Pbft>()?.iter();
     let replicas = Vec::from_iter(nodes.filter_map(Pbft::replica));
@@ -70,11 +76,13 @@ fn reports(world: &dyn World, view: u32, sequence: u64) -> Option<Reports> {
     })
 }
 
+/// Returns the body of a stored NEW-VIEW, if it opens `view`.
 fn of_view(held: &Option<Signed<NewView>>, view: u32) -> Option<&NewView> {
     let body = held.as_ref()?.body();
     (body.view == view).then_some(body)
 }
 
+/// Returns what a VIEW-CHANGE says about a sequence number.
 fn reported(change: &ViewChange, sequence: u64) -> Mention {
     let mut labels = change.prepared.iter().map(Prepared::label);
     match labels.find(|label| label.sequence == sequence) {
@@ -84,6 +92,7 @@ fn reported(change: &ViewChange, sequence: u64) -> Mention {
     }
 }
 
+/// Returns what a NEW-VIEW says about a sequence number.
 fn carried(new_view: &NewView, sequence: u64) -> Mention {
     let covers = |change: &Signed<ViewChange>| change.body().stable.sequence() >= sequence;
     let mut proposals = new_view.proposals.iter();

@@ -1,4 +1,8 @@
-//! How a run with traitors ends. Each ending first sets their number against the number tolerated.
+//! Writes the closing caption for a run with two-faced or silent traitors.
+//!
+//! Each ending first compares the number of traitors with the number that the cluster tolerates,
+//! and then says what followed. The honest replicas were split, or stopped, or unharmed without any
+//! guarantee, or they tolerated the lie. An ending returns `None` if it does not describe the run.
 
 use super::reading::{
     described, fields, has_losses, honest, is_textbook, latency, name, sent, settled, step,
@@ -21,19 +25,22 @@ use std::cmp::Reverse;
 
 pub(super) const ENDINGS: &[Ending] = &[split, stopped, unguaranteed, tolerated];
 
-/// Whether there are faults, and each is a replica that is two-faced or silent from the start.
+/// Returns whether the run has faults, and all of them are replicas that are two-faced from the
+/// start, or all are replicas that are silent from the start.
 pub(super) fn has_only_traitors(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let traitors = count_of(world, TWO_FACED.name).max(count_of(world, SILENT.name));
     traitors > 0 && traitors == scenario.script.len() && is_textbook(scenario)
 }
 
+/// Counts the replicas that have this behaviour from the start.
 fn count_of(world: &dyn World, behaviour: &str) -> usize {
     let scenario = world.scenario();
     let has_it = |node: &NodeId| scenario.behaviour_of(*node, Time::ZERO) == Some(behaviour);
     (0..scenario.servers()).map(NodeId).filter(has_it).count()
 }
 
+/// Returns whether there are at most f traitors.
 fn is_within(world: &dyn World) -> bool {
     byzantine_count(world.scenario()) <= world.scenario().votes().f
 }
@@ -43,7 +50,8 @@ fn agreement(world: &dyn World) -> Option<&PropertyStatus> {
     properties.find(|status| status.promise.name == AGREEMENT.name && status.checked)
 }
 
-/// The point: the bound, and then these sentences.
+/// Builds the closing step: a sentence about the number of traitors tolerated, followed by the
+/// sentences in `templates`.
 fn point(world: &dyn World, at: Time, templates: &[&str], fields: Fields<'_>) -> AccountStep {
     let bound = match (is_within(world), world.scenario().votes().f) {
         (true, _) => {
@@ -72,7 +80,8 @@ fn point(world: &dyn World, at: Time, templates: &[&str], fields: Fields<'_>) ->
     point
 }
 
-/// Two honest replicas execute different requests under one number.
+/// Returns the ending in which too many traitors make two honest replicas execute different
+/// requests at one sequence number.
 fn split(world: &dyn World) -> Option<AccountStep> {
     let witness = agreement(world)?.witnesses.first()?;
     let side = |index| {
@@ -97,7 +106,8 @@ fn split(world: &dyn World) -> Option<AccountStep> {
     (!is_within(world)).then(|| point(world, witness.at, &[template], fields))
 }
 
-/// The traitors are silent, and the others are no quorum.
+/// Returns the ending in which the traitors are silent, and the honest replicas are too few for a
+/// quorum.
 fn stopped(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let is_stopped = count_of(world, SILENT.name) > 0
@@ -113,7 +123,8 @@ fn stopped(world: &dyn World) -> Option<AccountStep> {
     is_stopped.then(|| point(world, at, &[template], fields(world)))
 }
 
-/// Too many traitors have done no harm in this run. It says what they could do.
+/// Returns the ending in which there are too many traitors, but they did no harm in this run. The
+/// caption says what they could have done.
 fn unguaranteed(world: &dyn World) -> Option<AccountStep> {
     let sizes = world.scenario().votes();
     let traitors = byzantine_count(world.scenario());
@@ -136,7 +147,7 @@ fn unguaranteed(world: &dyn World) -> Option<AccountStep> {
     holds.then(|| point(world, settled(world), &[template], fields(world)))
 }
 
-/// Few enough traitors lie, and it only costs time.
+/// Returns the ending in which a tolerated number of traitors lie, which only costs time.
 fn tolerated(world: &dyn World) -> Option<AccountStep> {
     let has_lied =
         (world.begun_actions().iter()).any(|action| action.has_acted && !action.has_only_withheld);
@@ -162,6 +173,8 @@ fn tolerated(world: &dyn World) -> Option<AccountStep> {
             .text("first", name(world, first))
             .text("second", name(world, second));
     }
+    // Measure the cost of the lie by comparing the slowest request with the same run without
+    // faults.
     let slowest =
         issued_requests(world).max_by_key(|request| (latency(request), Reverse(request.at)))?;
     let time = latency(slowest)?;
@@ -186,7 +199,7 @@ fn tolerated(world: &dyn World) -> Option<AccountStep> {
     Some(point(world, settled(world), &[result, price], fields))
 }
 
-/// The requests that the honest replicas have executed, if all have executed the same.
+/// Returns the requests that the honest replicas have executed, if all of them have the same log.
 fn common_log(world: &dyn World) -> Option<Vec<Op>> {
     let mut logs = honest(world).into_iter().map(|node| {
         let entries = world.executed(node).into_iter();

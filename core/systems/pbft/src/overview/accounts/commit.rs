@@ -1,4 +1,12 @@
-//! Why COMMIT is needed: a view change misses a request that only one replica has prepared.
+//! Explains step by step why pBFT needs the COMMIT phase.
+//!
+//! Cut links let only one replica prepare a request. The view change that follows does not hear
+//! from that replica, so the new primary gives the sequence number to another request. With COMMIT
+//! this is harmless, because the lone replica has not executed yet. Without COMMIT it has, and the
+//! replicas disagree.
+//!
+//! The same steps serve the presets `with-commit` and `without-commit`. A step returns `None` if
+//! the run does not fit its sentence.
 
 use super::handover::{CALLS, opening, received};
 use super::reading::{
@@ -24,7 +32,7 @@ pub(super) const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Rule(rules::ENTER.name), reused),
 ];
 
-/// Whether the only faults are cut links.
+/// Returns whether the only faults are cut links.
 pub(super) fn has_only_cuts(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let mut script = scenario.script.iter();
@@ -40,7 +48,8 @@ fn has_commit(world: &dyn World) -> bool {
         .flag(settings::WITHOUT_COMMIT.name)
 }
 
-/// The only replica that prepares anything in the first view, and what it prepares.
+/// Returns the replica and the label, if exactly one replica prepares exactly one proposal in the
+/// first view.
 fn lone(world: &dyn World) -> Option<(NodeId, Label)> {
     let events = world.event_log().events.iter();
     let mut prepared = events.filter_map(|event| match event.kind {
@@ -54,13 +63,14 @@ fn lone(world: &dyn World) -> Option<(NodeId, Label)> {
     prepared.next().filter(|_| prepared.next().is_none())
 }
 
-/// What a replica has executed under a number.
+/// Returns what a replica has executed at a sequence number.
 fn entry(world: &dyn World, node: NodeId, sequence: u64) -> Option<&Executed> {
     let mut log = world.executed(node).into_iter();
     log.find(|entry| entry.sequence == sequence)
 }
 
-/// The fields of all its sentences, if the second view gives the number to something else.
+/// Returns the template fields that all of the account's sentences share, or `None` unless the
+/// second view gives the sequence number to a different batch.
 fn about(world: &dyn World) -> Option<Fields<'_>> {
     let (node, label) = lone(world)?;
     let next = sent(world, kinds::NEW_VIEW.name, &|_| true).first()?.from;
@@ -74,6 +84,7 @@ fn about(world: &dyn World) -> Option<Fields<'_>> {
     Some(fields)
 }
 
+/// Returns the step in which the primary proposes the request, and some votes are lost.
 fn proposal(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let (_, own) = lone(world)?;
     let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
@@ -90,6 +101,7 @@ fn proposal(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountSte
     is_true.then_some(step)
 }
 
+/// Returns the step in which a single replica prepares the request.
 fn alone(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let (_, own) = lone(world)?;
     let template = if has_commit(world) {
@@ -105,6 +117,7 @@ fn alone(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> 
     Some(step(world, at, template, &about(world)?, &commits))
 }
 
+/// Returns the step in which the new primary opens its view without having heard from that replica.
 fn unheard(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let (node, _) = lone(world)?;
     let opened = opening(world)?;
@@ -116,6 +129,7 @@ fn unheard(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep
     (!reporters.contains(&node) && node != opened.from).then(|| including(step, &reporters))
 }
 
+/// Returns the step in which the new primary gives the sequence number to another request.
 fn reused(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let slot = (opening(world)?.label.view, lone(world)?.1.sequence);
     let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
@@ -133,7 +147,8 @@ fn reused(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep>
     ))
 }
 
-/// All replicas have executed the number, and only COMMIT has kept them in agreement.
+/// Returns the closing step, once all replicas have executed the sequence number. With COMMIT they
+/// all agree, and without COMMIT the lone replica differs.
 pub(super) fn lost_number(world: &dyn World) -> Option<AccountStep> {
     let (node, label) = lone(world)?;
     for replica in servers(world, &|_| true) {

@@ -1,5 +1,9 @@
-//! The mechanisms that an account tells wherever a run uses them: a read-only request that has to be
-//! ordered, a false VIEW-CHANGE that is ignored, and a null request that fills a gap.
+//! Writes *episodes*: short passages that the step-by-step explanation of a run includes wherever a
+//! certain mechanism comes into play.
+//!
+//! There are three: a read-only request that has to be ordered, a false VIEW-CHANGE that is
+//! ignored, and a null request that fills a gap. Each function searches the recorded run, and
+//! returns `None` if its episode did not happen.
 
 use super::reading::{fields, first_execution, including, is_honest, request_of, servers, step};
 use crate::outcome::split_read::SplitRead;
@@ -14,7 +18,7 @@ use quorumscope_engine::text;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
-/// The applications of a rule by honest replicas, in order.
+/// Returns the events in which honest replicas applied `rule`, in order.
 fn applied<'a>(
     world: &'a dyn World,
     rule: &'static Rule,
@@ -28,7 +32,8 @@ fn applied<'a>(
     })
 }
 
-/// The replies to a read-only request differ, so its client has it ordered.
+/// Returns the steps in which the replies to a read-only request differ, so that the client has the
+/// request ordered.
 pub(super) fn split_read(world: &dyn World) -> Option<Vec<AccountStep>> {
     let mut read = SplitRead::of_slowest(world)?;
     for event in &world.event_log().events {
@@ -55,7 +60,7 @@ pub(super) fn split_read(world: &dyn World) -> Option<Vec<AccountStep>> {
     ])
 }
 
-/// The first VIEW-CHANGE that a replica ignores for its false certificate.
+/// Returns a step for the first VIEW-CHANGE that a replica ignores because of a false certificate.
 pub(super) fn false_report(world: &dyn World) -> Option<AccountStep> {
     let (event, label) = applied(world, rules::REJECT_CHANGE).next()?;
     let EventKind::Delivered(report) = world.event_log().event(event.cause)?.kind else {
@@ -73,7 +78,8 @@ pub(super) fn false_report(world: &dyn World) -> Option<AccountStep> {
     Some(told)
 }
 
-/// The first null request of an honest primary, and what becomes of the requests around it.
+/// Returns the steps for the first null request of an honest primary, and for what becomes of the
+/// requests around it.
 pub(super) fn gap(world: &dyn World) -> Option<Vec<AccountStep>> {
     let mut accepted = applied(world, rules::PRE_PREPARED);
     let (event, null) = accepted.find(|(_, label)| label.digest == NULL)?;
@@ -99,7 +105,8 @@ pub(super) fn gap(world: &dyn World) -> Option<Vec<AccountStep>> {
     Some(steps)
 }
 
-/// The request whose number a null request has taken is executed under a later one.
+/// Returns the step in which the request that lost its sequence number to the null request is
+/// executed at a later number.
 fn ordered_again(world: &dyn World, null: Label) -> Option<AccountStep> {
     let mut proposals = applied(world, rules::PROPOSE);
     let (_, lost) =

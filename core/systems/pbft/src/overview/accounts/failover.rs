@@ -1,5 +1,12 @@
-//! View changes: after the primary has crashed, when it ignores a client, and when a healthy one is
-//! too slow for the timeout.
+//! Explains view changes step by step.
+//!
+//! Three causes are covered: the primary crashes (`CRASH` and `late_reply`), the primary ignores a
+//! client (`censored`), or a healthy primary is too slow for the timeout (`SHORT_TIMEOUT` and
+//! `voted_out`).
+//!
+//! All three follow the *late request*, which is the oldest request still unanswered when the first
+//! replica calls for a view change. A step returns `None` if the recorded run does not fit its
+//! sentence.
 
 use super::reading::{
     Sent, fields, first_execution, has_losses, including, is_textbook, latency, name, request_of,
@@ -22,6 +29,7 @@ use quorumscope_engine::world::{World, issued_requests};
 /// The primary of the first view.
 const FIRST: NodeId = NodeId(0);
 
+/// The steps from the crash of the primary to the first votes under its successor.
 pub(super) const CRASH: &[WrittenStep] = &[
     WrittenStep::showing(
         Trigger::Action(names::CRASH),
@@ -48,6 +56,7 @@ pub(super) const CRASH: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), votes_again),
 ];
 
+/// The steps in which a timeout that is too short replaces a healthy primary.
 pub(super) const SHORT_TIMEOUT: &[WrittenStep] = &[
     WrittenStep::showing(
         Trigger::Where(|event, world| {
@@ -74,7 +83,7 @@ pub(super) const SHORT_TIMEOUT: &[WrittenStep] = &[
     }),
 ];
 
-/// Whether the only fault is a crash for good.
+/// Returns whether the only fault is a crash without a restart.
 pub(super) fn has_one_crash(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let is_crash = |fault: &FaultInjection| fault.fault.name == names::CRASH;
@@ -85,7 +94,7 @@ pub(super) fn has_one_crash(world: &dyn World) -> bool {
         && is_textbook(scenario)
 }
 
-/// Whether the only faults are replicas that ignore a client.
+/// Returns whether the only faults are replicas that ignore a client.
 pub(super) fn has_only_censors(world: &dyn World) -> bool {
     let script = world.scenario().script.iter();
     let mut faults = script.filter(|action| !action.is_in_baseline());
@@ -93,7 +102,8 @@ pub(super) fn has_only_censors(world: &dyn World) -> bool {
         && faults.all(|fault| fault.args.name("behaviour") == Some("ignored-client"))
 }
 
-/// Whether nothing fails, but the two rounds of votes may outlast a backup's timer.
+/// Returns whether nothing fails, but the two rounds of votes may take longer than a backup's
+/// timer.
 pub(super) fn may_time_out(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let timeout = spec::settings(&scenario.settings).view_timeout;
@@ -102,7 +112,8 @@ pub(super) fn may_time_out(world: &dyn World) -> bool {
         && is_textbook(scenario)
 }
 
-/// The oldest request that waits when the first replica calls for a view change.
+/// Returns the late request: the oldest that is unanswered when the first replica calls for a view
+/// change.
 fn late(world: &dyn World) -> Option<&RequestRecord> {
     let mut events = world.event_log().events.iter();
     let complaint = events.find_map(|event| Sent::by(event, kinds::VIEW_CHANGE.name))?;
@@ -114,18 +125,19 @@ fn is_for_late(world: &dyn World, label: Label) -> bool {
     late(world).is_some_and(|late| request_of(world, label) == Some(late.op))
 }
 
-/// The proposals or votes of a view for the late request.
+/// Returns the messages of this kind and view that propose or vote for the late request.
 fn for_late(world: &dyn World, kind: &str, view: u32) -> Option<Vec<Sent>> {
     let op = late(world)?.op;
     let is_own = |label: Label| label.view == view && request_of(world, label) == Some(op);
     Some(sent(world, kind, &is_own))
 }
 
-/// The fields of a sentence about the late request.
+/// Returns the template fields for a sentence about the late request.
 fn about_late(world: &dyn World) -> Option<Fields<'_>> {
     Some(fields(world).text("request", name(world, late(world)?.op)))
 }
 
+/// Returns the step in which the client's first attempt is lost at the crashed primary.
 fn unanswered(moment: StepContext<'_>) -> Option<AccountStep> {
     let world = moment.world;
     let event = moment.event;
@@ -139,6 +151,7 @@ fn unanswered(moment: StepContext<'_>) -> Option<AccountStep> {
     is_first.then(|| including(step, &[op.client, FIRST]))
 }
 
+/// Returns the step in which the client times out and sends its request to all replicas.
 fn asks_all(moment: StepContext<'_>) -> Option<AccountStep> {
     let world = moment.world;
     let event = moment.event;
@@ -153,7 +166,8 @@ fn asks_all(moment: StepContext<'_>) -> Option<AccountStep> {
     (event.node == late(world)?.op.client).then(|| including(step, &running))
 }
 
-/// A step about those who call for the second view before they can hear of another's call.
+/// Returns a step about the replicas that call for view 1 on their own, before another replica's
+/// call can have reached them.
 fn complaints(
     StepContext { world, at, .. }: StepContext<'_>,
     template: &str,
@@ -166,6 +180,7 @@ fn complaints(
     is_waiting.then(|| step(world, at, template, &fields, &calls))
 }
 
+/// Returns the step in which the primary of view 1 sends its NEW-VIEW.
 fn takes_over(moment: StepContext<'_>, template: &str) -> Option<AccountStep> {
     let new_view =
         Sent::by(moment.event, kinds::NEW_VIEW.name).filter(|sent| sent.label.view == 1)?;
@@ -179,6 +194,7 @@ fn takes_over(moment: StepContext<'_>, template: &str) -> Option<AccountStep> {
     ))
 }
 
+/// Returns the step in which the remaining replicas vote for the late request in view 1.
 fn votes_again(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let votes = for_late(world, "prepare", 1)?;
     let running = servers(world, &|node| node != FIRST);
@@ -190,7 +206,8 @@ fn votes_again(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep
     Some(including(step, &running))
 }
 
-/// The crash of the primary delays a request by one view change, and loses none.
+/// Returns the closing step, if the primary's crash delays a request by one view change and no
+/// request is lost.
 pub(super) fn late_reply(world: &dyn World) -> Option<AccountStep> {
     let request = late(world)?;
     let (usual, usual_views) = without_faults(world, request.op)?;
@@ -209,7 +226,8 @@ pub(super) fn late_reply(world: &dyn World) -> Option<AccountStep> {
     (is_cause && is_harmless).then_some(point)
 }
 
-/// The first primary ignores a client, whose request is answered only in a later view.
+/// Returns the closing step, if the first primary ignores a client whose request is then answered
+/// in a later view.
 pub(super) fn censored(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let censor = (scenario.script.iter()).find(|action| action.corrupts(FIRST).is_some())?;
@@ -232,6 +250,7 @@ pub(super) fn censored(world: &dyn World) -> Option<AccountStep> {
     (is_cause && is_harmless).then(|| including(point, &servers(world, &|_| true)))
 }
 
+/// Returns the step in which the healthy primary proposes the late request.
 fn healthy_proposal(moment: StepContext<'_>) -> Option<AccountStep> {
     let world = moment.world;
     let event = moment.event;
@@ -244,6 +263,7 @@ fn healthy_proposal(moment: StepContext<'_>) -> Option<AccountStep> {
     Some(step(world, at, template, &fields, &[proposal]))
 }
 
+/// Returns the step in which the backups vote while their timers run.
 fn timed_votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let template = text!(
         "The backups vote, but their timer allows only {timeout} for PREPARE and COMMIT together."
@@ -252,7 +272,8 @@ fn timed_votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<Account
     Some(step(world, at, template, &about_late(world)?, &votes))
 }
 
-/// Nothing is lost and nobody fails, and yet another primary takes over.
+/// Returns the closing step, if another primary takes over although nothing is lost and no replica
+/// fails.
 pub(super) fn voted_out(world: &dyn World) -> Option<AccountStep> {
     let request = late(world).filter(|_| !has_losses(world))?;
     let opened = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;

@@ -1,4 +1,12 @@
-//! Why a prepared request survives a view change, although a traitor hides or omits it.
+//! Explains step by step why a prepared request survives a view change, even if a traitor tries to
+//! drop it.
+//!
+//! A quorum prepares a request, and then the primary crashes. In `HIDING`, a backup leaves the
+//! request out of its VIEW-CHANGE, but an honest replica reports it anyway. In `OMITTING`, the new
+//! primary leaves the request out of its NEW-VIEW, and the backups reject that message.
+//!
+//! The captions call a VIEW-CHANGE a *report*. A step returns `None` if the recorded run does not
+//! fit its sentence.
 
 use super::failover;
 use super::reading::{
@@ -27,7 +35,8 @@ pub(super) const HIDING: &[WrittenStep] =
 pub(super) const OMITTING: &[WrittenStep] =
     &[PREPARED, CRASH, CALLS, WrittenStep::showing(OPENS, bound)];
 
-/// Whether the faults are one tolerated traitor with this behaviour, one crash, and cut links.
+/// Returns whether the faults are one tolerated traitor with this behaviour, one crash, and any
+/// number of cut links.
 pub(super) fn has_traitor_and_crash(world: &dyn World, behaviour: &str) -> bool {
     let scenario = world.scenario();
     let count = |name: &str| {
@@ -42,7 +51,7 @@ pub(super) fn has_traitor_and_crash(world: &dyn World, behaviour: &str) -> bool 
         && is_textbook(scenario)
 }
 
-/// The applications of a rule in a view.
+/// Returns the events in which a replica applied `rule` in `view`.
 fn applied<'a>(world: &'a dyn World, rule: &Rule, view: u32) -> Vec<(&'a Event, Label)> {
     let events = world.event_log().events.iter();
     Vec::from_iter(events.filter_map(|event| match event.kind {
@@ -53,18 +62,18 @@ fn applied<'a>(world: &'a dyn World, rule: &Rule, view: u32) -> Vec<(&'a Event, 
     }))
 }
 
-/// The first NEW-VIEW, if it opens the second view.
+/// Returns the first NEW-VIEW of the run, if it opens view 1.
 pub(super) fn opening(world: &dyn World) -> Option<Sent> {
     let first = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
     (first.label.view == 1).then_some(first)
 }
 
-/// When a backup first accepts that NEW-VIEW.
+/// Returns when a backup first accepts the NEW-VIEW for view 1.
 pub(super) fn accepted(world: &dyn World) -> Option<Time> {
     Some(applied(world, rules::ENTER, 1).first()?.0.at)
 }
 
-/// The VIEW-CHANGEs that the second primary has received when it opens its view.
+/// Returns the VIEW-CHANGEs that the primary of view 1 has received when it opens its view.
 pub(super) fn received(world: &dyn World) -> Option<Vec<Transit>> {
     let opened = opening(world)?;
     let events = world.event_log().events.iter();
@@ -82,17 +91,18 @@ pub(super) fn received(world: &dyn World) -> Option<Vec<Transit>> {
     )))
 }
 
-/// The last request that the first view prepares.
+/// The request at stake in the view change: the last request that is prepared in the first view.
 struct Stake {
     label: Label,
-    /// The replicas that prepare it: a quorum.
+    /// The replicas that prepare the request, which form a quorum.
     holders: Vec<NodeId>,
-    /// When the last of them does.
+    /// When the last of the holders prepares the request.
     at: Time,
 }
 
 impl Stake {
-    /// `None` if a checkpoint covers it, since no report then mentions it, or if its primary runs.
+    /// Finds the request at stake. Returns `None` if the first primary is still running, or if a
+    /// checkpoint covers the request, because no VIEW-CHANGE then mentions it.
     fn of(world: &dyn World) -> Option<Self> {
         let mut all = applied(world, rules::PREPARED, 0);
         let label = all.iter().max_by_key(|(_, label)| label.sequence)?.1;
@@ -111,7 +121,8 @@ impl Stake {
         (is_open && is_quorum && is_left).then_some(Self { label, holders, at })
     }
 
-    /// The honest holders whose reports the second primary has.
+    /// Returns the honest holders whose VIEW-CHANGEs the new primary has, or `None` if there are
+    /// none.
     fn witnesses(&self, world: &dyn World) -> Option<Vec<NodeId>> {
         let calls = received(world)?;
         let next = opening(world)?.from;
@@ -124,7 +135,7 @@ impl Stake {
     }
 }
 
-/// The fields of all sentences about the request at stake.
+/// Returns the template fields for all sentences about the request at stake.
 fn about(world: &dyn World) -> Option<Fields<'_>> {
     let stake = Stake::of(world)?;
     let fields = fields(world)
@@ -135,6 +146,7 @@ fn about(world: &dyn World) -> Option<Fields<'_>> {
     Some(fields)
 }
 
+/// Returns the step in which a quorum prepares the request.
 fn prepared(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let stake = Stake::of(world)?;
     let template = text!(
@@ -144,7 +156,7 @@ fn prepared(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     Some(including(step, &stake.holders))
 }
 
-/// The step at which enough replicas call for the second view to make all others join.
+/// Returns the step in which f + 1 replicas have called for view 1, which makes all others join.
 fn calls(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sizes = world.scenario().votes();
     let opened = opening(world)?;
@@ -159,6 +171,7 @@ fn calls(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     Some(step(world, at, template, &fields, &calls))
 }
 
+/// Returns the step in which the new primary counts a traitor's VIEW-CHANGE that hides the request.
 fn hidden(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let lie = received(world)?.into_iter().find(|call| call.forged)?;
     let fields = about(world)?.node("who", lie.from);
@@ -170,7 +183,8 @@ fn hidden(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep>
     Some(including(step, &stake.witnesses(world)?))
 }
 
-/// The backups vote for the request again, under its old number.
+/// Returns the closing step in which the backups vote for the request again, at its old sequence
+/// number.
 pub(super) fn kept(world: &dyn World) -> Option<AccountStep> {
     let stake = Stake::of(world)?;
     let again = Label {
@@ -186,6 +200,7 @@ pub(super) fn kept(world: &dyn World) -> Option<AccountStep> {
     Some(including(point, &servers(world, &|_| true)))
 }
 
+/// Returns the step that explains why the VIEW-CHANGEs oblige the new primary to keep the request.
 fn bound(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let witnesses = Stake::of(world)?.witnesses(world)?;
     let template = text!(
@@ -195,7 +210,7 @@ fn bound(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> 
     Some(including(step, &witnesses))
 }
 
-/// Every honest backup that runs has rejected the NEW-VIEW.
+/// Returns the closing step, if every running honest backup has rejected the NEW-VIEW.
 pub(super) fn rejected(world: &dyn World) -> Option<AccountStep> {
     let rejections = applied(world, rules::REJECT_VIEW, 1);
     let mut backups = honest(world);

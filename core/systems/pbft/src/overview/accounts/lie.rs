@@ -1,4 +1,11 @@
-//! The steps of a primary that gives its first number to two requests.
+//! Explains step by step what happens when a lying primary proposes two different requests at
+//! sequence number 1.
+//!
+//! The two requests are called *rivals*. The steps show the lie, the votes for each rival, and
+//! whether either reaches a quorum. Optional steps then show how the replicas recover, by a view
+//! change or by catching up. The closing caption comes from `bound.rs`.
+//!
+//! A step returns `None` if the recorded run does not fit its sentence.
 
 use super::reading::{
     Sent, fields, first_execution, honest, including, is_honest, name, request_of, senders, sent,
@@ -24,13 +31,14 @@ pub(super) const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Where(is_complaint), others).optional(),
 ];
 
-/// One of the two requests that are proposed at sequence number 1 in the first view.
+/// A request that is proposed at sequence number 1 in the first view, with the messages that
+/// support it.
 struct Rival {
     op: Op,
     proposals: Vec<Sent>,
     prepares: Vec<Sent>,
     commits: Vec<Sent>,
-    /// The primary, and all who have sent a PREPARE.
+    /// The primary, and all replicas that have sent a PREPARE for the request.
     voters: Vec<NodeId>,
 }
 
@@ -39,7 +47,7 @@ impl Rival {
         self.voters.len() >= world.scenario().votes().quorum as usize
     }
 
-    /// The honest replicas that were told this request.
+    /// Returns the honest replicas that voted for this request.
     fn deceived(&self, world: &dyn World) -> Vec<NodeId> {
         servers(world, &|node| {
             is_honest(world, node) && self.voters.contains(&node)
@@ -51,7 +59,7 @@ const fn is_contested(label: Label) -> bool {
     label.view == 0 && label.sequence == 1
 }
 
-/// Both rivals, in the order of their names.
+/// Returns both rivals, ordered by client, or `None` if the primary made only one proposal.
 fn rivals(world: &dyn World) -> Option<[Rival; 2]> {
     let proposals = sent(world, kinds::PRE_PREPARE.name, &is_contested);
     let first = proposals.first()?.label;
@@ -78,13 +86,14 @@ fn rivals(world: &dyn World) -> Option<[Rival; 2]> {
     Some(both)
 }
 
-/// The fields of a sentence about two requests.
+/// Returns the template fields for a sentence about both rivals.
 fn naming<'a>(world: &'a dyn World, first: &Rival, second: &Rival) -> Fields<'a> {
     fields(world)
         .text("first", name(world, first.op))
         .text("second", name(world, second.op))
 }
 
+/// Returns the step in which the primary sends its conflicting proposals.
 fn lie(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [first, second] = rivals(world)?;
     let who = first.deceived(world);
@@ -99,6 +108,7 @@ fn lie(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     (!who.is_empty() && !peer.is_empty()).then(|| step(world, at, template, &fields, &proposals))
 }
 
+/// Returns the step that counts the votes for each rival.
 fn votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [first, second] = rivals(world)?;
     let traitors = servers(world, &|node| !is_honest(world, node));
@@ -121,6 +131,7 @@ fn is_vote_heard(event: &Event, _: &dyn World) -> bool {
         if transit.kind == kinds::index::PREPARE)
 }
 
+/// Returns the step that says whether neither rival, one or both reach a quorum.
 fn quorum(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [mut first, mut second] = rivals(world)?;
     if !first.has_quorum(world) && second.has_quorum(world) {
@@ -156,6 +167,7 @@ fn quorum(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep>
     Some(including(step, &voters))
 }
 
+/// Returns whether the event is an honest replica's call for a view change.
 fn is_complaint(event: &Event, world: &dyn World) -> bool {
     matches!(
         event.kind,
@@ -163,7 +175,8 @@ fn is_complaint(event: &Event, world: &dyn World) -> bool {
     ) && is_honest(world, event.node)
 }
 
-/// What comes of the first timeout: a view change, or else the deceived replicas catch up.
+/// Returns the step for the first timeout. Either a view change follows, or the deceived replicas
+/// catch up with the others.
 fn complaint(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [mut won, mut lost] = rivals(world)?;
     if lost.has_quorum(world) {
@@ -182,6 +195,7 @@ fn complaint(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountSt
         );
         return Some(step(world, at, template, &fields, &calls));
     }
+    // Both rivals were executed in the first view, so the deceived replicas' call had no effect.
     let stuck = lost.deceived(world);
     let has_copied = |node: &NodeId| {
         let first = world.executed(*node).first().map(|entry| entry.ops.clone());
@@ -196,7 +210,7 @@ fn complaint(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountSt
     is_true.then(|| step(world, at, template, &fields, &calls))
 }
 
-/// The proposal with which a rival is executed, if it had no quorum at first.
+/// Returns the step in which the rival at `index` is proposed again, if it had no quorum at first.
 fn next_turn(StepContext { world, at, .. }: StepContext<'_>, index: usize) -> Option<AccountStep> {
     let rival = &rivals(world)?[index];
     let entry = first_execution(world, rival.op).filter(|_| !rival.has_quorum(world))?;
@@ -222,7 +236,8 @@ fn next_turn(StepContext { world, at, .. }: StepContext<'_>, index: usize) -> Op
     Some(step(world, proposal.at, template, &fields, &messages))
 }
 
-/// A later view change replaces an honest primary, which the verdict then names.
+/// Returns the step in which a later view change replaces an honest primary, which the run's
+/// verdict then mentions.
 fn honest_replaced(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let openings = sent(world, kinds::NEW_VIEW.name, &|_| true);
     let (old, new) = openings.iter().find_map(|old| {
@@ -240,13 +255,13 @@ fn honest_replaced(StepContext { world, .. }: StepContext<'_>) -> Option<Account
     let template = text!(
         "A timeout cannot tell slow from faulty: although {old} is honest, another view change makes {who} the primary."
     );
-    // Beyond the bound, the account may end earlier, at the split.
+    // With too many traitors, the account may end before this step, when the replicas split.
     let is_within = byzantine_count(world.scenario()) <= world.scenario().votes().f;
     let is_shown = is_within && old.from != new.from && new.at <= settled(world);
     is_shown.then(|| step(world, at, template, &fields, &calls))
 }
 
-/// The clients have more requests than the two rivals.
+/// Returns a step saying that both rivals are answered, if the clients still have other requests.
 fn others(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [first, second] = rivals(world)?;
     let answer = |op| {

@@ -1,4 +1,9 @@
-//! The normal case: what each phase is for, and what agreement costs.
+//! Explains a run without faults step by step: what each phase is for, and how many messages
+//! agreement costs.
+//!
+//! `PHASES` follows a single request from the client to its reply. The functions `cost`, `batched`
+//! and `asked_again` are alternative closing captions, and each returns `None` if it does not
+//! describe the run.
 
 use super::reading::{
     Sent, count, fields, has_losses, including, is_textbook, latency, name, request_of, sent,
@@ -50,17 +55,19 @@ pub(super) const PHASES: &[WrittenStep] = &[
     }),
 ];
 
-/// Whether nothing fails, and each client makes at most one request.
+/// Returns whether nothing fails, and each client makes at most one request.
 pub(super) fn is_one_round(world: &dyn World) -> bool {
     let scenario = world.scenario();
     scenario.script.is_empty() && scenario.workload.number(REQUESTS.name) <= Some(1)
 }
 
+/// Returns whether the run is a single request under the paper's rules, without faults.
 pub(super) fn is_one_request(world: &dyn World) -> bool {
     is_one_round(world) && world.scenario().clients() == 1 && is_textbook(world.scenario())
 }
 
-/// Whether the run has nothing else to tell: one client, no fault, and only the main settings.
+/// Returns whether the run has nothing unusual to explain: one client, no fault, default settings
+/// and constant latency.
 pub(super) fn is_plain(world: &dyn World) -> bool {
     let scenario = world.scenario();
     scenario.script.is_empty()
@@ -69,7 +76,8 @@ pub(super) fn is_plain(world: &dyn World) -> bool {
         && matches!(scenario.latency, Latency::Constant(_))
 }
 
-/// A step about all messages of a kind, and about those who send and get them.
+/// Returns a step that highlights all messages of one kind, with their senders and recipients.
+/// Returns `None` unless the run has exactly one proposal.
 fn phase(
     StepContext { world, at, .. }: StepContext<'_>,
     kind: &str,
@@ -94,7 +102,8 @@ fn phase(
     Some(including(step, &recipients))
 }
 
-/// The price of the normal case. A timeout adds messages that agreement does not need.
+/// Returns a closing step that counts the messages of the normal case. Returns `None` after a
+/// timeout, which adds messages that agreement does not need.
 pub(super) fn cost(world: &dyn World) -> Option<AccountStep> {
     let mut requests = 0_u64;
     let mut end = None;
@@ -119,7 +128,7 @@ pub(super) fn cost(world: &dyn World) -> Option<AccountStep> {
         .then_some(AccountStep::new(end?, sentence))
 }
 
-/// The price of the normal case, if some requests share a proposal.
+/// Returns a closing step that counts the rounds of agreement, if some requests share a proposal.
 pub(super) fn batched(world: &dyn World) -> Option<AccountStep> {
     let end = cost(world)?.at;
     let requests = issued_requests(world).count() as u64;
@@ -133,7 +142,7 @@ pub(super) fn batched(world: &dyn World) -> Option<AccountStep> {
     (rounds < requests).then_some(AccountStep::new(end, sentence))
 }
 
-/// The only timeout that expires is the client's, although nothing is lost.
+/// Returns a closing step for a run in which only the client times out, although nothing is lost.
 pub(super) fn asked_again(world: &dyn World) -> Option<AccountStep> {
     let timeout = spec::settings(&world.scenario().settings).client_timeout;
     let mut requests = issued_requests(world);

@@ -1,5 +1,12 @@
-//! Write A, write B, read, and a traitor answers A: why a client waits for f + 1 equal replies, and
-//! why quorums must share more than the traitor.
+//! Explains step by step a run in which a traitor answers a read with an outdated value.
+//!
+//! A client writes A, overwrites it with B, and then reads, while a traitor answers A. If reads are
+//! ordered, the run shows why a client waits for f + 1 equal replies (`ORDERED`). If reads bypass
+//! ordering, it shows why two quorums must share more than the traitor (`READ_ONLY`).
+//! `THREE_AND_FOUR` shows the second case side by side for three and four replicas.
+//!
+//! [`Reading`] extracts the facts from the recorded run. Each step returns `None` if those facts do
+//! not fit its sentence.
 
 use super::reading::{count, fields, including, is_honest, sent, servers, step};
 use crate::kinds;
@@ -33,7 +40,7 @@ pub(super) const THREE_AND_FOUR: WrittenAccount = WrittenAccount::of_twins(PRESE
 
 const PRESETS: [&str; 2] = ["read-among-three", "read-among-four"];
 
-/// The read is the client's third request.
+/// The request number of the read, which is the client's third request.
 const READ: u64 = 3;
 
 const STEPS: &[WrittenStep] = &[
@@ -75,7 +82,7 @@ fn answers_read(event: &Event, world: &dyn World) -> bool {
         && matches!(event.kind, EventKind::Sent { label, .. } if label.sequence == READ)
 }
 
-/// The honest replicas that have not executed a write by an instant.
+/// Returns the honest replicas that have not executed `write` by the time `at`.
 fn lacking(world: &dyn World, write: Op, at: Time) -> Vec<NodeId> {
     servers(world, &|node| {
         let mut entries = world.executed(node).into_iter();
@@ -83,32 +90,33 @@ fn lacking(world: &dyn World, write: Op, at: Time) -> Vec<NodeId> {
     })
 }
 
-/// A reply to the read, as the client got it.
+/// A reply to the read, with the time at which the client received it.
 #[derive(Clone, Copy)]
 struct Reply {
     at: Time,
     transit: Transit,
 }
 
-/// A run in which one client writes a key twice and then reads it, and a traitor answers with the
-/// first value before the client has accepted one.
+/// The facts of a run in which one client writes a key twice and then reads it, and a traitor
+/// answers with the first value before the client has accepted a result.
 struct Reading<'a> {
     world: &'a dyn World,
     writes: [Op; 2],
     read: Op,
     /// When the second write was answered.
     overwritten_at: Time,
-    /// The replies that the client got until it accepted one.
+    /// The replies that the client received before it accepted a result.
     replies: Vec<Reply>,
-    /// The first lie that it got by then.
+    /// The first false reply that the client received.
     lie: Reply,
     accepted_at: Time,
     accepted: u64,
-    /// On how many equal replies it did so.
+    /// The number of equal replies on which the client accepted its result.
     by: u32,
 }
 
 impl<'a> Reading<'a> {
+    /// Extracts the facts from a run, or returns `None` if the run does not have this shape.
     fn of(world: &'a dyn World) -> Option<Self> {
         let [old, new, read] = Vec::from_iter(issued_requests(world).take(4))[..] else {
             return None;
@@ -139,7 +147,8 @@ impl<'a> Reading<'a> {
             }
             None
         })?;
-        // Of the replies of one instant, the lie may come just after the deciding one.
+        // The lie may arrive at the same instant as the deciding reply but just after it, so search
+        // all messages rather than `replies`.
         let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
         let MessageArrow { transit, ended, .. } = arrows.find(|arrow| {
             let Transit { to, label, .. } = arrow.transit;
@@ -160,7 +169,7 @@ impl<'a> Reading<'a> {
         })
     }
 
-    /// The replicas that have answered with the value of this write.
+    /// Returns the replicas that have answered with the value of this write.
     fn answerers(&self, write: Op) -> Vec<NodeId> {
         servers(self.world, &|node| {
             let mut all = self.replies.iter().map(|reply| reply.transit);
@@ -172,7 +181,7 @@ impl<'a> Reading<'a> {
         servers(self.world, &|node| !is_honest(self.world, node))
     }
 
-    /// The traitors that answer with the old value.
+    /// Returns the traitors that answer with the old value.
     fn liars(&self) -> Vec<NodeId> {
         let answerers = self.answerers(self.writes[0]);
         let mut nodes = self.traitors();
@@ -180,7 +189,7 @@ impl<'a> Reading<'a> {
         nodes
     }
 
-    /// The honest replicas that answer with the old value.
+    /// Returns the honest replicas that answer with the old value.
     fn behind(&self) -> Vec<NodeId> {
         let mut nodes = self.answerers(self.writes[0]);
         nodes.retain(|node| is_honest(self.world, *node));
@@ -204,11 +213,12 @@ impl<'a> Reading<'a> {
             .number("by", self.by)
     }
 
-    /// A step about all nodes.
+    /// Builds a step that concerns all nodes.
     fn step(&self, at: Time, template: &str) -> AccountStep {
         AccountStep::new(at, say(template, &self.fields()).text)
     }
 
+    /// Builds the step in which the second write completes.
     fn overwriting(&self) -> AccountStep {
         let template = match self.behind()[..] {
             [] => text!("Then it writes {key} = {new}. From now on, a read must return {new}."),
@@ -219,7 +229,8 @@ impl<'a> Reading<'a> {
         self.step(self.overwritten_at, template)
     }
 
-    /// The sentence about the first replies to the read.
+    /// Returns the template for the first replies to the read, or `None` if no template fits the
+    /// run.
     fn answering(&self) -> Option<&'static str> {
         match (self.traitors().len(), self.behind().len()) {
             (_, 0) => Some(text!(
@@ -232,8 +243,11 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// Whether two quorums share an honest replica, if that alone explains the value of the read:
-    /// the client has waited for a whole quorum, in the write too, and one honest replica is behind.
+    /// Returns whether two quorums share an honest replica, or `None` if that alone does not
+    /// explain the result of the read.
+    ///
+    /// The overlap explains the result if the client has waited for a whole quorum, for the write
+    /// too, and exactly one honest replica is behind.
     fn shares_honest(&self) -> Option<bool> {
         let scenario = self.world.scenario();
         let sizes = scenario.votes();
@@ -251,11 +265,12 @@ impl<'a> Reading<'a> {
     }
 }
 
+/// Returns the result of a read that sees this write.
 const fn result_of(write: Op) -> u64 {
     write_id(write.client, write.number)
 }
 
-/// The traitors are too few to convince the client.
+/// Returns the ending in which the traitors are too few to convince the client.
 fn outvoted(world: &dyn World) -> Option<AccountStep> {
     let run = Reading::of(world)?;
     let is_guarded =
@@ -266,7 +281,8 @@ fn outvoted(world: &dyn World) -> Option<AccountStep> {
     (is_guarded && run.has_new_value()).then(|| run.step(run.accepted_at, template))
 }
 
-/// The client waits for no more replies than there are traitors.
+/// Returns the ending in which the client accepts the old value, because it waits for no more
+/// replies than there are traitors.
 fn fooled(world: &dyn World) -> Option<AccountStep> {
     let run = Reading::of(world)?;
     let is_fooled = run.accepted == result_of(run.writes[0]) && run.behind().is_empty();
@@ -283,6 +299,7 @@ fn fooled(world: &dyn World) -> Option<AccountStep> {
     is_fooled.then(|| run.step(run.accepted_at, template))
 }
 
+/// Returns the ending in which the overlap of two quorums decides the result of the read.
 fn overlap(world: &dyn World) -> Option<AccountStep> {
     let run = Reading::of(world)?;
     let template = if run.shares_honest()? {
@@ -297,6 +314,8 @@ fn overlap(world: &dyn World) -> Option<AccountStep> {
     Some(run.step(run.accepted_at, template))
 }
 
+/// Compares the same script among three and four replicas. Returns `None` unless the old value wins
+/// among three and loses among four.
 fn three_and_four(worlds: [&dyn World; 2]) -> Option<Twins> {
     let few = Reading::of(worlds[0])?;
     let enough = Reading::of(worlds[1])?;
@@ -320,7 +339,7 @@ fn three_and_four(worlds: [&dyn World; 2]) -> Option<Twins> {
     let point = text!(
         "Quorums of 2 among 3 share only the traitor, who hides {new}. Quorums of 3 among 4 also share an honest replica, which has {new}."
     );
-    // The two writes take one REQUEST each.
+    // The two writes take one REQUEST each, so a third REQUEST repeats the read.
     let has_asked_again = (enough.replies.iter()).any(|reply| reply.at > few.accepted_at)
         && count(worlds[1], kinds::REQUEST.name) > 2;
     let side = |run: &Reading<'_>, verdict| {

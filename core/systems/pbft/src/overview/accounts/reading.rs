@@ -1,4 +1,9 @@
-//! What the accounts read from a run that has ended, and how they word a step.
+//! Provides the helpers that all of pBFT's accounts share. An *account* explains a finished run in
+//! a few captioned steps.
+//!
+//! The first part queries the recorded run: which messages were sent, which replicas are honest,
+//! and how long a request took. The second part builds a step, which is a sentence together with
+//! the nodes and messages that it is about.
 
 use crate::flaw;
 use crate::kinds::{self, KINDS};
@@ -16,14 +21,14 @@ use quorumscope_engine::trace::event_log::{Executed, RequestRecord};
 use quorumscope_engine::trace::{Event, EventKind, MessageId};
 use quorumscope_engine::world::{World, issued_requests, open};
 
-/// A sentence counts the nodes of a longer list.
+/// The most nodes that a sentence lists by name. A longer list is replaced by a count.
 const MAX_NAMED: usize = 3;
-/// The most steps of a run without faults that a comparison is worth.
+/// The most simulation steps to spend on the run without faults, when comparing latencies.
 const MAX_BASELINE_STEPS: u64 = 50_000;
-/// For how many message delays an ending waits for a quiet stage.
+/// The most message delays that a closing caption waits for the messages in flight to arrive.
 const MAX_DELAYS: u64 = 4;
 
-/// One message, with all its copies.
+/// A sent message. All copies of a multicast count as one message.
 #[derive(Clone, Copy)]
 pub(super) struct Sent {
     pub(super) at: Time,
@@ -33,7 +38,7 @@ pub(super) struct Sent {
 }
 
 impl Sent {
-    /// The message that an event sends, if it is of this kind.
+    /// Returns the message that `event` sends, if its kind has this name.
     pub(super) fn by(event: &Event, name: &str) -> Option<Self> {
         match event.kind {
             EventKind::Sent {
@@ -52,19 +57,19 @@ impl Sent {
     }
 }
 
-/// The messages of a kind whose label passes a test, in order.
+/// Returns the messages of a kind whose label passes `test`, in the order of sending.
 pub(super) fn sent(world: &dyn World, kind: &str, test: &dyn Fn(Label) -> bool) -> Vec<Sent> {
     let events = world.event_log().events.iter();
     let all = events.filter_map(|event| Sent::by(event, kind));
     Vec::from_iter(all.filter(|sent| test(sent.label)))
 }
 
-/// The servers that have sent any of these messages.
+/// Returns the servers that have sent any of these messages.
 pub(super) fn senders(world: &dyn World, messages: &[Sent]) -> Vec<NodeId> {
     servers(world, &|node| messages.iter().any(|sent| sent.from == node))
 }
 
-/// The servers that pass a test.
+/// Returns the servers that pass `test`.
 pub(super) fn servers(world: &dyn World, test: &dyn Fn(NodeId) -> bool) -> Vec<NodeId> {
     let all = (0..world.scenario().servers()).map(NodeId);
     Vec::from_iter(all.filter(|node| test(*node)))
@@ -78,7 +83,7 @@ pub(super) fn honest(world: &dyn World) -> Vec<NodeId> {
     servers(world, &|node| is_honest(world, node))
 }
 
-/// How many copies of messages of a kind were sent. It needs no recorded events.
+/// Returns how many copies of messages of a kind were sent. This works without recorded events.
 pub(super) fn count(world: &dyn World, name: &str) -> u64 {
     let index = KINDS.iter().position(|kind| kind.name == name);
     index.map_or(0, |index| world.stats().sent[index])
@@ -88,12 +93,12 @@ pub(super) fn has_losses(world: &dyn World) -> bool {
     world.stats().dropped.iter().any(|count| *count > 0)
 }
 
-/// Whether the replicas follow the paper's three phases, with its quorums.
+/// Returns whether the replicas follow the paper's three phases, with the paper's quorums.
 pub(super) fn is_textbook(scenario: &Scenario) -> bool {
     !scenario.settings.flag(settings::WITHOUT_COMMIT.name) && is_textbook_up_to_commit(scenario)
 }
 
-/// The same, with or without COMMIT.
+/// Returns whether the replicas follow the paper, except that the COMMIT phase may be switched off.
 pub(super) fn is_textbook_up_to_commit(scenario: &Scenario) -> bool {
     let settings = spec::settings(&scenario.settings);
     let broken = flaw::SETTING.name;
@@ -102,24 +107,25 @@ pub(super) fn is_textbook_up_to_commit(scenario: &Scenario) -> bool {
         && !(settings.without_pre_prepare || settings.tentative || settings.read_only)
 }
 
-/// The first execution of a request by an honest replica.
+/// Returns the first execution of a request by an honest replica.
 pub(super) fn first_execution(world: &dyn World, op: Op) -> Option<&Executed> {
     let logs = honest(world).into_iter().map(|node| world.executed(node));
     let own = logs.flatten().filter(|entry| entry.ops.contains(&op));
     own.min_by_key(|entry| entry.at)
 }
 
-/// How long the client has waited for its reply, if it got one.
+/// Returns how long the client waited for its reply, or `None` if no reply came.
 pub(super) fn latency(request: &RequestRecord) -> Option<Span> {
     Some(request.response?.0.since(request.at))
 }
 
-/// How many views begin while a client waits for its reply. `None` if it gets none, or if the run
-/// has not kept the events that tell.
+/// Returns how many views begin while a client waits for its reply. Returns `None` if no reply
+/// came, or if the run has not kept the necessary events.
 pub(super) fn view_changes(world: &dyn World, request: &RequestRecord) -> Option<u32> {
     let wait = request.at..request.response?.0;
     let mut opened = sent(world, kinds::NEW_VIEW.name, &|_| true);
-    // A primary repeats its NEW-VIEW for a replica that has missed it.
+    // A primary repeats its NEW-VIEW for a replica that has missed it, so count each view only
+    // once.
     let mut newest = 0;
     opened.retain(|sent| {
         let is_new = sent.label.view > newest;
@@ -130,7 +136,8 @@ pub(super) fn view_changes(world: &dyn World, request: &RequestRecord) -> Option
     (is_whole || count(world, kinds::NEW_VIEW.name) == 0).then_some(opened.len() as u32)
 }
 
-/// The latency of a request in the same run without faults, and its view changes there.
+/// Simulates the same scenario without faults, and returns the request's latency and number of view
+/// changes there. Returns `None` if the request is not answered within `MAX_BASELINE_STEPS`.
 pub(super) fn without_faults(world: &dyn World, op: Op) -> Option<(Span, u32)> {
     let mut calm = open(&world.scenario().baseline());
     calm.record(true);
@@ -144,7 +151,8 @@ pub(super) fn without_faults(world: &dyn World, op: Op) -> Option<(Span, u32)> {
     None
 }
 
-/// When the last request is executed and answered, and soon after that no message is in flight.
+/// Returns the time for a closing caption, when the last request has been executed and answered. If
+/// the network falls quiet soon afterwards, returns that later time instead.
 pub(super) fn settled(world: &dyn World) -> Time {
     let entries = honest(world)
         .into_iter()
@@ -171,12 +179,12 @@ pub(super) fn settled(world: &dyn World) -> Time {
     done
 }
 
-/// The stage's name for a request.
+/// Returns the name that the stage shows for a request.
 pub(super) fn name(world: &dyn World, op: Op) -> String {
     batch_name(world, &[op])
 }
 
-/// What a replica has executed, in a sentence.
+/// Returns the words for an executed batch, which may be the null request, for use in a sentence.
 pub(super) fn described(world: &dyn World, batch: &[Op]) -> String {
     match batch {
         [] => t(world.scenario().spec.sentences.null).into(),
@@ -184,7 +192,8 @@ pub(super) fn described(world: &dyn World, batch: &[Op]) -> String {
     }
 }
 
-/// The one request that a proposal or a vote is for.
+/// Returns the request that a proposal or vote is for, or `None` unless the batch has exactly one
+/// request.
 pub(super) fn request_of(world: &dyn World, label: Label) -> Option<Op> {
     match world.event_log().value(label.digest)?[..] {
         [op] => Some(op),
@@ -192,7 +201,8 @@ pub(super) fn request_of(world: &dyn World, label: Label) -> Option<Op> {
     }
 }
 
-/// The fields that any sentence may use: `n`, `quorum` and the view-change `timeout`.
+/// Returns the template fields that any sentence may use: `n`, `quorum` and the view-change
+/// `timeout`.
 pub(super) fn fields(world: &dyn World) -> Fields<'_> {
     let scenario = world.scenario();
     let timeout = spec::settings(&scenario.settings).view_timeout;
@@ -202,7 +212,8 @@ pub(super) fn fields(world: &dyn World) -> Fields<'_> {
         .text("timeout", duration(timeout))
 }
 
-/// A step about the nodes that its sentence names, and about these messages and their senders.
+/// Builds a step from a template. The step is about the nodes that its sentence names, and about
+/// `messages` and their senders.
 pub(super) fn step(
     world: &dyn World,
     at: Time,
@@ -222,7 +233,7 @@ pub(super) fn step(
     step
 }
 
-/// The same step, also about nodes that its sentence names as a group, such as "the backups".
+/// Adds `nodes` to a step whose sentence names them only as a group, such as "the backups".
 pub(super) fn including(mut step: AccountStep, nodes: &[NodeId]) -> AccountStep {
     step.nodes.retain(|node| !nodes.contains(node));
     step.nodes.extend(nodes);
