@@ -1,6 +1,14 @@
-//! A pBFT replica: its state, and the dispatch of its inputs to the parts of the protocol.
+//! Defines the state of a pBFT replica, and dispatches its inputs to the parts of the protocol.
 //!
-//! Each submodule adds the methods of one part. `lib.rs` maps the paper's steps to them.
+//! The replicas move through numbered *views*. In each view, one replica is the *primary*, which
+//! gives each request a sequence number, and the others are *backups*. All replicas vote on each
+//! proposal in two rounds, PREPARE and COMMIT, and then execute the requests in order. If the
+//! primary fails, the backups replace it in a *view change*.
+//!
+//! A replica is a state machine without I/O. [`Replica::step`] takes one message or timer, and
+//! writes the resulting messages and timers to `out`. Each submodule adds the methods for one part
+//! of the protocol. Read `request`, `normal` and `execution` first, and then `view_change` and
+//! `new_view`. `lib.rs` maps the paper's steps to these methods.
 
 pub(super) mod catch_up;
 pub(super) mod checkpoint;
@@ -32,16 +40,19 @@ use quorumscope_engine::skips;
 use request::Route;
 use std::rc::Rc;
 
-/// The primary of a view: replica v mod n (section 4).
+/// Returns the primary of a view, which is replica v mod n (section 4).
 #[inline(always)]
 #[must_use]
 pub(super) const fn primary(view: u32, n: u32) -> NodeId {
-    // Every PREPARE asks this, and most runs end within n views, which need no division.
+    // This runs for every PREPARE. Most runs end within n views, and so can skip the division.
     let index = if view < n { view } else { view % n };
     NodeId(index as u16)
 }
 
-/// The state of one replica. The paper's is the service, the message log and the view (section 4.2).
+/// The state of one replica.
+///
+/// In the paper, the state consists of the service, the message log and the view (section 4.2). The
+/// other fields are grouped by the part of the protocol that uses them.
 #[derive(Clone, Debug)]
 pub struct Replica {
     pub(super) context: NodeContext,
@@ -49,7 +60,7 @@ pub struct Replica {
     // The normal case (section 4.2).
     /// The view v that the replica is in, or is changing to.
     pub(super) view: u32,
-    /// False during the view change to `view`.
+    /// Whether the replica has entered `view`. False during the view change.
     pub(super) active: bool,
     pub(super) log: Log,
     /// The last sequence number executed.
@@ -57,12 +68,13 @@ pub struct Replica {
     pub(super) service: Service,
     /// Received requests that are not executed yet, oldest first.
     pub(super) pending: Vec<Op>,
-    /// Each client's last request that it has sent here while this replica could not order it. The
-    /// client then sends to all, so a new primary has it too.
+    /// The last request that each client sent directly while this replica could not order it. Such
+    /// a client is sending to all replicas, so a new primary has the request too.
     pub(super) from_clients: Vec<Op>,
-    /// As primary: the next sequence number to propose at.
+    /// The next sequence number that this replica will assign as primary.
     pub(super) next_sequence: u64,
-    /// As primary: each client's highest request timestamp proposed in this view.
+    /// The highest request timestamp of each client that has been proposed in this view. The
+    /// primary uses it to propose each request only once.
     pub(super) proposed: Vec<u32>,
 
     // Garbage collection (section 4.3).
@@ -71,17 +83,19 @@ pub struct Replica {
     // View changes (section 4.4).
     /// The VIEW-CHANGE of the highest view from each replica.
     pub(super) view_changes: LiteMap<NodeId, Signed<ViewChange>>,
-    /// The NEW-VIEW that opened the present view.
+    /// The NEW-VIEW that opened the current view.
     pub(super) new_view: Option<Signed<NewView>>,
-    /// The last NEW-VIEW that it rejected. Only observers read it.
+    /// The last NEW-VIEW that this replica rejected. Only observers read this field.
     pub(super) rejected_view: Option<Signed<NewView>>,
-    /// The last view for which it has had a quorum of VIEW-CHANGEs. Only observers read it.
+    /// The last view for which this replica had a quorum of VIEW-CHANGEs. Only observers read this
+    /// field.
     pub(super) view_with_quorum: Option<u32>,
-    /// Each replica's last VIEW-CHANGE that arrived after its view had begun: sender and view.
+    /// The sender and view of each replica's last VIEW-CHANGE that arrived after its view had
+    /// begun.
     pub(super) late_view_changes: Vec<(NodeId, u32)>,
-    /// The count behind both backoffs of retransmission. During a view change, it counts expiries of
-    /// the retransmission timer. At the new primary, it then counts the repeated VIEW-CHANGEs that
-    /// were left unanswered.
+    /// The counter for backing off retransmissions. During a view change, it counts expiries of the
+    /// retransmission timer. Afterwards, at the new primary, it counts the repeated VIEW-CHANGEs
+    /// that were left unanswered.
     pub(super) backoff_count: u32,
 
     // The view-change timer (sections 4.4, 4.5.2).
@@ -89,7 +103,8 @@ pub struct Replica {
     pub(super) timed_request: Option<Op>,
     /// Whether the timer is running for a NEW-VIEW.
     pub(super) awaiting_new_view: bool,
-    /// View changes since the last execution; each further one doubles the timeout.
+    /// The number of view changes since the last execution. Each further view change doubles the
+    /// timeout.
     pub(super) view_change_attempts: u32,
     /// Unexecuted requests that were pending here before the primary proposed them.
     pub(super) queued_before_proposal: Vec<Op>,
@@ -99,7 +114,7 @@ pub struct Replica {
     /// How often the timer was extended for `timed_request`.
     pub(super) timer_extensions: u16,
 
-    // The optimizations (section 5.1).
+    // The optimisations (section 5.1).
     pub(super) pending_reads: Vec<PendingRead>,
     /// The last proposal executed tentatively.
     pub(super) tentative: Option<Label>,
@@ -113,25 +128,27 @@ pub struct Replica {
     /// Whether the watermarks advanced, so that buffered messages must be retried.
     pub(super) window_advanced: bool,
     pub(super) catch_up_timer_set: bool,
-    /// The senders of STATE-REPLYs during recovery from a restart. Recovery needs f + 1, so that
-    /// one is honest.
+    /// The senders of STATE-REPLYs while recovering from a restart, or `None` when not recovering.
+    /// Recovery needs f + 1 senders, so that at least one is honest.
     pub(super) recovery_replies: Option<Voters>,
     /// `last_executed` as of the last STATUS message.
     pub(super) last_status: u64,
-    /// STATE-REQUESTs sent since it fell behind; selects the next peer.
+    /// The number of STATE-REQUESTs sent since the replica fell behind, which selects the next peer
+    /// to ask.
     pub(super) state_requests: u32,
 
     // The simulation of faults, which is no part of the protocol.
     /// An undo log of disk writes since the last stable checkpoint, to simulate a restart that
     /// loses the latest ones.
     pub(super) journal: Vec<Write>,
-    /// After a restart that lost executed requests: the new `last_executed`, to report to the
-    /// checkers.
+    /// The new `last_executed` after a restart that lost executed requests, until it is reported to
+    /// the checkers.
     pub(super) rolled_back_to: Option<u64>,
-    /// The Byzantine behaviour `two-faced` runs a second copy (twin) of a replica. In that copy:
-    /// the last view in which it equivocated.
+    /// The last view in which this replica equivocated as a *twin*. A twin is the second copy of a
+    /// replica that the Byzantine behaviour `two-faced` runs.
     pub(super) equivocated_view: Option<u32>,
-    /// Byzantine twins only: whether each serves other clients, so that none needs a null request.
+    /// Whether the two copies of a two-faced replica serve different clients. Their proposals then
+    /// conflict without an extra null request.
     pub(super) splits_clients: bool,
 }
 
@@ -179,7 +196,7 @@ impl Replica {
         }
     }
 
-    /// Handles one input. All that the replica does in return goes to `out`.
+    /// Handles one input, and writes the resulting messages and timers to `out`.
     #[inline(always)]
     pub(super) fn step(&mut self, input: Input<'_, Pbft>, out: &mut Out<Pbft>) {
         match input {
@@ -188,13 +205,15 @@ impl Replica {
             Input::Start => self.on_start(out),
             Input::Request(_) | Input::Done(_) | Input::Event { .. } | Input::Command(_) => {}
         }
-        // The watermarks can move in the middle of an execution, so the retry waits until here.
+        // The watermarks can move in the middle of an execution, so buffered messages are retried
+        // only here, at the end of the step.
         if self.window_advanced {
             self.on_window_advanced(out);
         }
     }
 
-    /// Handles a message. A request costs about 2n² PREPAREs and COMMITs, so those come first.
+    /// Handles a message. A request costs about 2n² PREPAREs and COMMITs, so these two kinds are
+    /// checked first.
     #[inline(always)]
     pub(super) fn receive(&mut self, from: AuthenticatedSender, msg: &Msg, out: &mut Out<Pbft>) {
         match msg {
@@ -229,10 +248,11 @@ impl Replica {
         }
     }
 
-    /// Whether a message of the three phases is for the active view, and not above the high
-    /// watermark (section 4.2). `Log::slot` checks the low watermark.
+    /// Returns whether a PRE-PREPARE, PREPARE or COMMIT is for the active view, and not above the
+    /// high watermark (section 4.2). `Log::slot` checks the low watermark.
     ///
-    /// During a view change none is, so a replica votes no more after its VIEW-CHANGE (section 4.4).
+    /// No message is current during a view change, so a replica stops voting once it has sent
+    /// VIEW-CHANGE (section 4.4).
     #[inline(always)]
     fn is_current(&self, label: &Label) -> bool {
         if label.sequence > self.log.high_watermark() {
@@ -257,7 +277,7 @@ impl Replica {
             Timer::Retransmit => self.retransmit_view_change(out),
             Timer::CatchUp => self.on_catch_up_timeout(out),
             Timer::Status => self.send_status(out),
-            // Only clients set it.
+            // Only clients set this timer.
             Timer::Retry => {}
         }
     }
@@ -274,7 +294,7 @@ impl Replica {
         self.start_status_timer(out);
     }
 
-    /// The approximate memory use.
+    /// Returns the replica's approximate memory use in bytes.
     pub(super) fn bytes(&self) -> usize {
         size_of::<Self>()
             + self.log.bytes(self.context.quorums.n)
@@ -287,12 +307,12 @@ impl Replica {
         self.context.id()
     }
 
-    /// The quorum size Q, which is the paper's 2f + 1.
+    /// Returns the quorum size Q, which is the paper's 2f + 1.
     pub(super) const fn quorum(&self) -> u32 {
         self.context.quorums.quorum
     }
 
-    /// The primary of the present view.
+    /// Returns the primary of the current view.
     #[inline(always)]
     pub(super) const fn primary(&self) -> NodeId {
         primary(self.view, self.context.quorums.n)
@@ -302,12 +322,12 @@ impl Replica {
         self.primary() == self.id()
     }
 
-    /// Whether a sender is one of the replicas.
+    /// Returns whether a node is a replica rather than a client.
     pub(super) const fn is_replica(&self, node: NodeId) -> bool {
         (node.0 as u32) < self.context.quorums.n
     }
 
-    /// The paper's (v, n, d), with this replica's view as v.
+    /// Builds the paper's (v, n, d), with this replica's view as v.
     pub(super) const fn label(&self, sequence: u64, digest: u64) -> Label {
         Label {
             view: self.view,

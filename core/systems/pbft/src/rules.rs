@@ -1,4 +1,9 @@
-//! The named rules of pBFT, as traces and narration cite them.
+//! Declares the named rules of pBFT, which traces and narration cite.
+//!
+//! Whenever a node applies a rule, the protocol's code calls `out.record_rule` with one of these
+//! constants. Each has a sentence for the reader, its source in the paper and a short term. Some
+//! also have a `Cue`, which words the caption for the moment when a failure is detected or
+//! repaired. Rules only describe steps, and do not affect the protocol.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::{Number, Request, State, View};

@@ -1,4 +1,9 @@
-//! The specification of pBFT: roles, message kinds, settings and properties.
+//! Declares pBFT's `Spec`, the data that the engine needs to run the protocol and to describe a
+//! run.
+//!
+//! The `Spec` lists the roles, message kinds, settings, Byzantine behaviours and properties, most
+//! of which are defined in the submodules. This file adds pBFT's terminology, the sentence
+//! templates for narration, and the choices open to a visitor who plays a traitor.
 
 mod behaviours;
 mod metrics;
@@ -19,10 +24,10 @@ use quorumscope_engine::text;
 pub use settings::Settings;
 pub(super) use settings::{MACS, read as settings};
 
-/// The key of the stable checkpoint in a replica's details (§4.3).
+/// The key under which a replica's details list its stable checkpoint (section 4.3).
 pub(super) const STABLE: &str = "stable checkpoint";
 
-/// Practical Byzantine fault tolerance.
+/// The specification of Practical Byzantine Fault Tolerance.
 pub const SPEC: &Spec = &Spec::bare::<Pbft>("pbft")
     .title("Practical Byzantine Fault Tolerance (pBFT)")
     .description(
@@ -81,7 +86,8 @@ pub const SPEC: &Spec = &Spec::bare::<Pbft>("pbft")
     .values(&stage::VALUES)
     .labels(LABELS);
 
-/// A run that measures the cost of one request (OSDI 1999, section 4).
+/// A scenario that measures the cost of one request, and the number of messages to expect (OSDI
+/// 1999, section 4).
 const DECISION: Decision = Decision {
     run: |nodes, decides| {
         Some(format!(
@@ -96,6 +102,7 @@ const DECISION: Decision = Decision {
     formula: "2n² − n + 1",
 };
 
+/// The templates with which narration describes claims and labels in pBFT's terms.
 const SENTENCES: Sentences = Sentences {
     asked: "{Who} submits {op}.",
     applied: "{Who} {who:executes|execute} {value} at sequence number {slot}.",
@@ -113,6 +120,8 @@ const SENTENCES: Sentences = Sentences {
     ..Sentences::PLAIN
 };
 
+/// The ways in which a traitor can alter or withhold a message. `replica::lies` builds the altered
+/// messages.
 const CHOICES: &[Choice] = &[
     Choice::new("genuine", "the truth"),
     Choice::new("withhold", text!("nothing")),
@@ -141,7 +150,7 @@ const CHOICES: &[Choice] = &[
     Choice::new("old-state", "the initial state"),
 ];
 
-/// How sentences word the arguments of its Byzantine behaviours.
+/// The phrases with which sentences describe the arguments of pBFT's Byzantine behaviours.
 pub(crate) const PHRASES: &[(&str, &str)] = &[
     ("every_ms", text!("every {value}")),
     ("false-view-change.ahead", text!("views skipped: {value}")),

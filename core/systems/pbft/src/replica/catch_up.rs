@@ -1,7 +1,13 @@
-//! Falling behind and catching up: early messages, state transfer (sections 4.3, 4.4).
+//! Lets a replica that has fallen behind catch up (sections 4.3, 4.4).
 //!
-//! The paper says that a replica obtains a missing request or checkpoint from another, and checks it
-//! against its proof. The messages for that, STATE-REQUEST and STATE-REPLY, and their timing are ours.
+//! A message that arrives early, for a later view or above the high watermark, is buffered and
+//! retried later. If there is evidence that other replicas are ahead (`is_behind`), the replica
+//! starts a timer, and then asks one peer after another for what it lacks. The answer carries
+//! certificates, so the replica need not trust the peer.
+//!
+//! The paper only says that a replica obtains a missing request or checkpoint from another, and
+//! checks it against its proof. The messages STATE-REQUEST and STATE-REPLY, and their timing, are
+//! this implementation's own.
 
 use super::Replica;
 use super::checkpoint::StableCheckpoint;
@@ -31,7 +37,8 @@ impl Replica {
         if !(is_for_future_view || is_in_next_window) || !self.is_replica(from.sender()) {
             return;
         }
-        // A message of each phase for a whole window. A faulty sender gets no more room.
+        // Allow one message of each phase for a whole window, so that a faulty sender cannot fill
+        // the memory.
         let limit = 3 * self.context.settings.window as usize;
         let from_sender = self.buffered.iter().filter(|(sender, _)| *sender == from);
         if from_sender.count() < limit {
@@ -48,8 +55,8 @@ impl Replica {
         self.update_catch_up_timer(out);
     }
 
-    /// Retries buffered messages after the watermarks advanced. It loops, because those messages
-    /// may advance the watermarks again.
+    /// Retries buffered messages after the watermarks have advanced. The loop is needed because
+    /// those messages may advance the watermarks again.
     #[cold]
     pub(crate) fn on_window_advanced(&mut self, out: &mut Out<Pbft>) {
         while std::mem::take(&mut self.window_advanced) && !self.buffered.is_empty() {
@@ -57,12 +64,12 @@ impl Replica {
         }
     }
 
-    /// Runs the catch-up timer exactly while this replica is behind.
+    /// Starts or cancels the catch-up timer, so that it runs exactly while this replica is behind.
     pub(crate) fn update_catch_up_timer(&mut self, out: &mut Out<Pbft>) {
         let is_behind = self.is_behind();
         if is_behind && !self.catch_up_timer_set {
-            // What is missing may only be late, so it waits. It asks before it would suspect the
-            // primary.
+            // The missing messages may only be late, so wait before asking. Half the timeout lets
+            // the replica ask before it would suspect the primary.
             let half_timeout = Span(self.context.settings.view_timeout.0 / 2);
             out.set_timer(Timer::CatchUp, half_timeout);
         } else if !is_behind && self.catch_up_timer_set {
@@ -72,7 +79,8 @@ impl Replica {
         self.catch_up_timer_set = is_behind;
     }
 
-    /// Whether it is recovering, or has evidence that other replicas are ahead.
+    /// Returns whether this replica is recovering from a restart, or has evidence that other
+    /// replicas are ahead.
     pub(crate) fn is_behind(&self) -> bool {
         let executed = self.last_executed;
         let weak_quorum = self.context.quorums.weak();
@@ -86,14 +94,15 @@ impl Replica {
             || unexecuted.iter().any(|slot| self.shows_lag(slot))
     }
 
-    /// Whether an unexecuted slot waits for an earlier one, lacks its batch, or is being committed
-    /// without this replica.
+    /// Returns whether an unexecuted slot waits for an earlier slot, lacks its batch, or is being
+    /// committed without this replica.
     #[inline]
     fn shows_lag(&self, slot: &Slot) -> bool {
         slot.committed.is_some()
             || slot.missing().is_some()
             || slot.commits.all().any(|(digest, voters)| {
-                // If one correct replica has prepared another digest, its own never will be.
+                // Among f + 1 COMMITs for another digest, one is from a correct replica. The digest
+                // accepted here can then never be prepared.
                 let conflicts = slot.digest().is_some_and(|accepted| accepted != *digest);
                 let needed = if conflicts {
                     self.context.quorums.weak()
@@ -104,7 +113,8 @@ impl Replica {
             })
     }
 
-    /// Whether f + 1 replicas sent messages for a higher view, or above the high watermark.
+    /// Returns whether f + 1 replicas have sent messages for a higher view, or above the high
+    /// watermark.
     fn others_ahead(&self) -> bool {
         if self.buffered.is_empty() {
             return false;
@@ -120,7 +130,7 @@ impl Replica {
         senders as u32 >= self.context.quorums.weak()
     }
 
-    /// Requests state from the next peer if it is still behind.
+    /// Requests state from the next peer, if this replica is still behind.
     pub(crate) fn on_catch_up_timeout(&mut self, out: &mut Out<Pbft>) {
         self.catch_up_timer_set = false;
         if !self.is_behind() {
@@ -153,7 +163,7 @@ impl Replica {
         out.send(peer, self.state_request());
     }
 
-    /// After a restart: requests state from all replicas.
+    /// Requests state from all replicas, after a restart.
     pub(crate) fn broadcast_state_request(&mut self, out: &mut Out<Pbft>) {
         out.record_rule(
             rules::BEHIND,
@@ -171,6 +181,7 @@ impl Replica {
         Msg::StateRequest(self.progress())
     }
 
+    /// Describes how far this replica has got, for a STATE-REQUEST or STATUS.
     pub(crate) fn progress(&self) -> Progress {
         Progress {
             executed: self.last_executed,
@@ -206,7 +217,7 @@ impl Replica {
         out.send(from.sender(), Msg::StateReply(Rc::new(reply)));
     }
 
-    /// Whether this replica is active in a view that `other` has not entered.
+    /// Returns whether this replica is active in a view that `other` has not entered.
     pub(crate) const fn in_newer_view(&self, other: &Progress) -> bool {
         self.active && (self.view > other.view || (self.view == other.view && !other.active))
     }
@@ -241,12 +252,13 @@ impl Replica {
         }
     }
 
-    /// Installs a checkpoint whose digest a quorum has certified.
+    /// Adopts the stable checkpoint of a STATE-REPLY, if a quorum has certified its digest.
     fn install_checkpoint(&mut self, reply: &StateReply, out: &mut Out<Pbft>) {
         let (proof, snapshot) = &reply.stable;
         if proof.sequence() < self.log.low_watermark() || !proof.is_valid(self.context.quorums) {
             return;
         }
+        // A replica that has already reached this state needs only the proof.
         if self.last_executed >= proof.sequence() {
             if let Some(own) = self.matching_snapshot(proof) {
                 self.make_stable(proof.clone(), own, out);
@@ -256,6 +268,7 @@ impl Replica {
         let Some(snapshot) = snapshot else {
             return;
         };
+        // A faulty sender can attach a false snapshot to a valid proof.
         if snapshot.sequence != proof.sequence() || snapshot.digest() != proof.digest() {
             let label = self.label(snapshot.sequence, snapshot.digest());
             out.record_rule(rules::REFUSE_STATE, label);
@@ -266,7 +279,7 @@ impl Replica {
         self.last_executed = snapshot.sequence;
         snapshot.restore(&mut self.service);
         self.pending.retain(|op| self.service.is_unexecuted(*op));
-        // Tells the checkers of the state transfer, since it skips executions.
+        // Tell the checkers about the state transfer, because it skips executions.
         out.claim(Claim::StateTransferred { label });
         self.make_stable(proof.clone(), snapshot.clone(), out);
         self.view_change_attempts = 0;

@@ -1,8 +1,13 @@
-//! Checkpoints: a stable checkpoint lets a replica garbage-collect its log (section 4.3).
+//! Takes checkpoints, which let a replica discard the old part of its log (section 4.3).
 //!
-//! A replica may discard a request only once it can prove to others that the state after it is
-//! correct. `take_checkpoint` announces a state, `on_checkpoint` collects the votes, `try_stable`
-//! finds a quorum of them, and `advance_watermarks` discards the log.
+//! A replica may discard a request only once it can prove to others that the state after that
+//! request is correct. At regular intervals, each replica therefore announces the digest of its
+//! state. A checkpoint becomes *stable* when a quorum has announced the same digest. The stable
+//! checkpoint also sets the *watermarks* h and H, between which the replica accepts sequence
+//! numbers.
+//!
+//! `take_checkpoint` announces a state, `on_checkpoint` collects the votes, `try_stable` looks for
+//! a quorum, and `advance_watermarks` discards the log.
 
 use super::log::Tally;
 use super::{LastReply, Replica};
@@ -19,7 +24,7 @@ use std::rc::Rc;
 /// The state of the service after a sequence number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
-    /// The sequence number.
+    /// The last sequence number that the state includes.
     pub sequence: u64,
     /// The hash chain of the executed writes.
     pub state: u64,
@@ -30,7 +35,7 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// The state before anything was executed.
+    /// Returns the state before any request is executed.
     pub(crate) fn initial(clients: usize) -> Self {
         Self {
             sequence: 0,
@@ -40,7 +45,7 @@ impl Snapshot {
         }
     }
 
-    /// The digest that CHECKPOINT messages carry.
+    /// Returns the digest that CHECKPOINT messages carry.
     #[must_use]
     pub fn digest(&self) -> u64 {
         let mut hash = mix(self.state ^ self.sequence);
@@ -68,17 +73,17 @@ pub(crate) struct StableCheckpoint {
 /// A replica's checkpoints, and the CHECKPOINT votes that it has received.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoints {
-    /// The last stable checkpoint whose state it has.
+    /// The last stable checkpoint whose state the replica has.
     pub(crate) stable: StableCheckpoint,
     /// The proof of the checkpoint at the low watermark. The replica may still lack that
     /// checkpoint's state.
     pub(crate) latest_proof: CheckpointProof,
-    /// Its own checkpoints that are not stable yet, oldest first.
+    /// The replica's own checkpoints that are not stable yet, oldest first.
     unstable: Vec<Rc<Snapshot>>,
     /// The CHECKPOINTs for each sequence number, up to `Log::horizon`.
     votes: LiteMap<u64, Tally>,
-    /// Each replica's highest vote above `Log::horizon`: sequence number and digest. One for each
-    /// replica shows a lag, and a faulty one cannot fill the memory.
+    /// The sequence number and digest of each replica's highest vote above `Log::horizon`. One vote
+    /// per replica is enough to reveal a lag, and keeps a faulty replica from filling the memory.
     far_votes: LiteMap<NodeId, (u64, u64)>,
 }
 
@@ -96,7 +101,7 @@ impl Checkpoints {
         }
     }
 
-    /// A copy with only the stable checkpoint.
+    /// Returns a copy that has only the stable checkpoint.
     pub(crate) fn stable_only(&self) -> Self {
         Self {
             stable: self.stable.clone(),
@@ -105,8 +110,8 @@ impl Checkpoints {
         }
     }
 
-    /// The part that survives a restart: the stable checkpoint, and unstable ones up to `executed`
-    /// with the replica's own votes.
+    /// Returns the part that survives a restart: the stable checkpoint, and the unstable
+    /// checkpoints up to `executed` with the replica's own votes.
     pub(crate) fn persisted(&self, executed: u64, replica: AuthenticatedSender) -> Self {
         let mut kept = self.stable_only();
         kept.latest_proof = self.latest_proof.clone();
@@ -123,8 +128,8 @@ impl Checkpoints {
         self.votes.entry(sequence).or_default().add(digest, voter);
     }
 
-    /// Whether at least `weak` (f + 1) replicas sent matching CHECKPOINTs for a sequence number
-    /// above `executed`. One of them is correct, so that state exists.
+    /// Returns whether at least `weak` (f + 1) replicas sent matching CHECKPOINTs for a sequence
+    /// number above `executed`. At least one of them is correct, so that state really exists.
     pub(crate) fn has_weak_certificate_above(&self, executed: u64, weak: u32) -> bool {
         let has_near_certificate = self
             .votes
@@ -184,7 +189,8 @@ impl Replica {
         }
     }
 
-    /// Logs a CHECKPOINT. It belongs to no view, so it counts during a view change too.
+    /// Logs a CHECKPOINT. Checkpoints belong to no view, so the vote also counts during a view
+    /// change.
     pub(crate) fn on_checkpoint(
         &mut self,
         from: AuthenticatedSender,
@@ -206,14 +212,14 @@ impl Replica {
             self.checkpoints.add_vote(sequence, digest, from);
             self.try_stable(sequence, digest, out);
         }
-        // The sender is more than a checkpoint ahead.
+        // The sender is more than one checkpoint ahead, so this replica may be behind.
         if sequence > self.last_executed + interval {
             self.update_catch_up_timer(out);
         }
     }
 
     /// Makes a checkpoint stable once Q (the paper's 2f + 1) CHECKPOINTs match this replica's own
-    /// snapshot. They are its proof.
+    /// snapshot. The matching votes become the checkpoint's proof.
     fn try_stable(&mut self, sequence: u64, digest: u64, out: &mut Out<Pbft>) {
         let tally = self.checkpoints.votes.get(&sequence);
         let Some(voters) = tally.and_then(|tally| tally.of(digest)) else {
@@ -224,14 +230,14 @@ impl Replica {
         }
         let proof = CheckpointProof::new(sequence, digest, voters);
         if self.last_executed < sequence {
-            // It keeps its log, since it may yet reach that state by itself.
+            // Keep the log, because this replica may yet reach that state by itself.
             self.update_catch_up_timer(out);
         } else if let Some(snapshot) = self.matching_snapshot(&proof) {
             self.make_stable(proof, snapshot, out);
         }
     }
 
-    /// Moves the window to a stable checkpoint.
+    /// Records a checkpoint as stable, and moves the watermarks to it.
     pub(crate) fn make_stable(
         &mut self,
         proof: CheckpointProof,
@@ -251,10 +257,11 @@ impl Replica {
         self.advance_watermarks(proof, out);
     }
 
-    /// Discards the log and the older checkpoints up to a stable one, and moves h and H.
+    /// Discards the log and the older checkpoints up to a stable checkpoint, and moves the
+    /// watermarks h and H.
     ///
-    /// It does so even if that state is missing: a replica votes in a new view at once, and catches
-    /// up meanwhile (section 4.4).
+    /// The watermarks move even if this replica lacks the checkpoint's state. The replica can then
+    /// vote in a new view at once, and catch up meanwhile (section 4.4).
     pub(crate) fn advance_watermarks(&mut self, proof: CheckpointProof, out: &mut Out<Pbft>) {
         if proof.sequence() <= self.log.low_watermark() {
             return;
@@ -268,7 +275,7 @@ impl Replica {
         self.propose_pending(out);
     }
 
-    /// Its own unstable checkpoint that matches `proof`, if any.
+    /// Returns this replica's own unstable checkpoint that matches `proof`, if there is one.
     pub(crate) fn matching_snapshot(&self, proof: &CheckpointProof) -> Option<Rc<Snapshot>> {
         let own = &self.checkpoints.unstable;
         let found = own

@@ -1,6 +1,11 @@
-//! Restarts: the disk keeps everything, all but the last writes, a checkpoint, or nothing.
+//! Simulates what a replica's disk keeps across a restart.
 //!
-//! The paper's section 4 leaves recovery out.
+//! The scenario chooses a `DiskState`: the disk keeps everything, all but the last few writes, only
+//! the last stable checkpoint, or nothing. To be able to lose writes, the replica records how to
+//! undo each write in a *journal*, which is cleared at every stable checkpoint. `rebooted` rolls
+//! the state back as needed, and then drops everything that was only in memory.
+//!
+//! Section 4 of the paper leaves recovery out.
 
 use super::log::{Log, Stage};
 use super::{LastReply, Replica};
@@ -14,15 +19,16 @@ use quorumscope_engine::model::protocol::{DiskState, Voters};
 pub(crate) enum Write {
     /// A proposal was accepted at this sequence number.
     Accepted(u64),
-    /// A sequence number became prepared; holds the previous certificate.
+    /// A sequence number became prepared. Holds the previous certificate.
     Prepared(u64, Option<Prepared>),
     /// A sequence number was committed.
     Committed(u64),
-    /// A client's previous reply. It forms one atomic write with the next `Executed`.
+    /// A client's last reply was replaced. Holds the previous reply, and forms one atomic write
+    /// with the next `Executed`.
     LastReply(u16, LastReply),
-    /// A batch was executed; holds the previous state and values.
+    /// A batch was executed. Holds the previous state and values.
     Executed(u64, Store),
-    /// The view changed; holds the previous `view` and `active`.
+    /// The view changed. Holds the previous `view` and `active`.
     View(u32, bool),
 }
 
@@ -34,13 +40,13 @@ impl Replica {
         self.journal.push(write);
     }
 
-    /// Records the present view, before it changes.
+    /// Records the current view in the journal. Call this before changing the view.
     pub(crate) fn journal_view(&mut self) {
         self.journal_write(Write::View(self.view, self.active));
     }
 }
 
-/// The replica after a restart, without its volatile state.
+/// Returns the replica as it is after a restart in which the disk has retained `kept`.
 pub(crate) fn rebooted(before: &Replica, kept: DiskState) -> Replica {
     let mut replica = match kept {
         DiskState::Nothing => Replica::new(before.context.clone()),
@@ -59,7 +65,7 @@ pub(crate) fn rebooted(before: &Replica, kept: DiskState) -> Replica {
     replica
 }
 
-/// The replica as it was at its last stable checkpoint.
+/// Returns the replica as it was at its last stable checkpoint.
 fn at_checkpoint(before: &Replica) -> Replica {
     let snapshot = &before.checkpoints.stable.snapshot;
     let mut replica = Replica::new(before.context.clone());
@@ -69,7 +75,7 @@ fn at_checkpoint(before: &Replica) -> Replica {
     snapshot.restore(&mut replica.service);
     replica.checkpoints = before.checkpoints.stable_only();
     replica.next_sequence = snapshot.sequence + 1;
-    // The journal begins at the checkpoint, so its first change of view holds the view of that time.
+    // The journal begins at the checkpoint, so its first `View` record holds the view of that time.
     let view_then = before.journal.iter().find_map(|write| match write {
         Write::View(view, active) => Some((*view, *active)),
         _ => None,
@@ -107,6 +113,7 @@ fn undo(replica: &mut Replica, lost: u32) {
                     slot.committed = None;
                 }
             }
+            // A `LastReply` record is undone together with its `Executed`, below.
             Write::LastReply(..) => {}
             Write::Executed(state, store) => {
                 replica.last_executed -= 1;
@@ -125,9 +132,11 @@ fn undo(replica: &mut Replica, lost: u32) {
     }
 }
 
-/// Keeps the persistent state, including the log with other replicas' votes. Pending requests,
-/// timers, buffered messages, and others' VIEW-CHANGEs and votes for unstable checkpoints are
-/// volatile.
+/// Returns the replica with only its persistent state, which includes the log with other replicas'
+/// votes.
+///
+/// Pending requests, timers and buffered messages are lost. So are other replicas' VIEW-CHANGEs,
+/// and their votes for unstable checkpoints.
 fn persistent_part(replica: Replica) -> Replica {
     let own = replica.id();
     let view = replica.view;

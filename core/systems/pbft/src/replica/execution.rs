@@ -1,4 +1,8 @@
-//! Executing committed requests in order, and sending REPLY (sections 4.1, 4.2).
+//! Executes committed requests in order, and replies to their clients (sections 4.1, 4.2).
+//!
+//! This is the last step of the normal case. `execute_ready` runs whenever a batch commits or
+//! missing state arrives. Execution also drives the rest of the replica: it takes checkpoints,
+//! updates the view-change timer, and lets the primary propose waiting requests.
 
 use super::Replica;
 use super::disk::Write;
@@ -22,7 +26,8 @@ impl Replica {
             self.execute(certificate.label(), &ops, out);
         }
         if self.last_executed > executed_before {
-            // The service makes progress, so the timeout returns to its first length.
+            // The service is making progress, so the view-change timeout returns to its initial
+            // length.
             self.view_change_attempts = 0;
             self.update_view_timer(out);
             self.propose_pending(out);
@@ -32,7 +37,7 @@ impl Replica {
     }
 
     /// Applies the requests of the next sequence number to the service, and replies to their
-    /// clients. The null request has none, and only uses up its number.
+    /// clients. The null request has an empty batch, and only uses up its sequence number.
     fn execute(&mut self, label: Label, ops: &Batch, out: &mut Out<Pbft>) {
         debug_assert!(
             label.sequence == self.last_executed + 1,
@@ -41,6 +46,7 @@ impl Replica {
         out.record_rule(rules::EXECUTED, label);
         let undo = Write::Executed(self.service.state, self.service.store.clone());
         self.last_executed = label.sequence;
+        // If this proposal was executed tentatively, its clients have had their replies.
         let already_replied = self.context.settings.tentative && self.tentative == Some(label);
         let mut results = Results::new();
         for op in ops.iter() {
@@ -67,8 +73,10 @@ impl Replica {
         self.take_checkpoint(out);
     }
 
-    /// Replies before commit (section 5.1). The paper changes the state, and rolls it back if a view
-    /// change aborts the request. Here the results are computed on a copy.
+    /// Replies to the clients of a batch that has not committed yet (section 5.1).
+    ///
+    /// The paper changes the state, and rolls it back if a view change aborts the request. This
+    /// implementation computes the results on a copy instead.
     pub(super) fn execute_tentatively(&mut self, label: Label, batch: &Batch, out: &mut Out<Pbft>) {
         out.record_rule(rules::TENTATIVE, label);
         for (op, result) in self.service.preview(&self.service.unexecuted(batch)) {
@@ -88,7 +96,8 @@ impl Replica {
         out.send(op.client, reply);
     }
 
-    /// Sends a REPLY that no commit backs, so the client needs Q that match (section 5.1).
+    /// Sends a REPLY that no commit backs. The client needs Q such replies that match (section
+    /// 5.1).
     pub(super) fn reply_tentatively(&self, op: Op, result: u64, out: &mut Out<Pbft>) {
         let reply = Msg::Reply {
             view: self.view,

@@ -1,8 +1,11 @@
-//! Fetching requests: VIEW-CHANGE and NEW-VIEW carry only their digests (sections 4.2, 4.4).
+//! Fetches requests that a replica knows only by their digest (sections 4.2, 4.4).
 //!
-//! A replica votes on a digest at once, but executes only a batch that it has received. A quorum
-//! stored that batch before it was first prepared, so a correct replica can supply it or a later
-//! checkpoint.
+//! VIEW-CHANGE and NEW-VIEW carry only digests, so a replica can enter a view without having the
+//! batches that are proposed in it. The replica votes on such a digest at once, but cannot execute
+//! until it has received the batch. It asks for the batch in a STATE-REQUEST (see `catch_up.rs`).
+//!
+//! A quorum stored the batch before it was first prepared, so some correct replica can supply
+//! either the batch or a later checkpoint.
 
 use super::Replica;
 use crate::Pbft;
@@ -11,7 +14,8 @@ use crate::message::{Batch, Inventory, NewView, Progress, digest};
 use quorumscope_engine::model::protocol::{Label, Op, Out};
 
 impl Replica {
-    /// The batch with this digest, if it is in the log, is a pending request or is the null request.
+    /// Returns the batch with this label's digest, if it is in the log, is a pending request or is
+    /// the null request.
     pub(crate) fn find_batch(&self, label: Label) -> Option<Batch> {
         if let Some(batch) = self.log.batch(label) {
             return Some(batch.clone());
@@ -23,7 +27,7 @@ impl Replica {
         found.map(Batch::from)
     }
 
-    /// Which of the unexecuted batches it has received, and which not.
+    /// Lists the unexecuted batches that this replica holds, and those that it lacks.
     pub(crate) fn inventory(&self) -> Inventory {
         let mut inventory = Inventory::default();
         for (sequence, slot) in self.log.iter_after(self.last_executed) {
@@ -36,8 +40,10 @@ impl Replica {
         inventory
     }
 
-    /// Asks a replica that prepared the first missing batch of a NEW-VIEW. It prefers a backup, whose
-    /// uplink is less busy. If no answer comes, the catch-up timer asks the others.
+    /// Requests the first missing batch of a NEW-VIEW from a replica that has prepared it.
+    ///
+    /// Backups are preferred, because their uplinks are less busy than the primary's. If no answer
+    /// comes, the catch-up timer asks the other replicas.
     pub(crate) fn fetch_missing(&self, new_view: &NewView, out: &mut Out<Pbft>) {
         let Some(&first) = self.inventory().missing.first() else {
             return;
@@ -46,14 +52,16 @@ impl Replica {
             let mut labels = change.body().prepared.iter().map(Prepared::label);
             change.by() != self.id() && labels.any(|label| (label.sequence, label.digest) == first)
         });
-        // The next backup after this one, so that the replicas do not all ask the same.
+        // Choose the next backup after this replica, so that the replicas do not all ask the same
+        // peer.
         let rank = |peer| (peer == self.primary(), peer < self.id());
         if let Some(holder) = holders.min_by_key(|change| rank(change.by())) {
             self.request_state_from(holder.by(), out);
         }
     }
 
-    /// The batches that the requester asks for, and the committed ones that it does not hold.
+    /// Returns the batches that the requester asks for, and the committed batches that it does not
+    /// hold.
     pub(crate) fn batches_for(&self, requester: &Progress) -> Vec<(u64, Batch)> {
         let Inventory { held, missing } = &*requester.batches;
         let mut batches = Vec::new();
@@ -69,7 +77,7 @@ impl Replica {
         batches
     }
 
-    /// Stores each batch that matches a missing digest.
+    /// Stores each fetched batch whose digest the log is missing, and ignores the rest.
     pub(crate) fn store_fetched(&mut self, batches: &[(u64, Batch)], out: &mut Out<Pbft>) {
         for (sequence, batch) in batches {
             let label = self.label(*sequence, digest(batch));

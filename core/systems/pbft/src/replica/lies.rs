@@ -1,4 +1,11 @@
-//! How a Byzantine replica falsifies pBFT's messages without forging a signature.
+//! Builds the false messages of Byzantine replicas and clients.
+//!
+//! A traitor runs the same code as a correct node. The engine passes its outgoing messages through
+//! this module, which replaces them according to the traitor's behaviour. The protocol's own code
+//! therefore needs no Byzantine branch.
+//!
+//! `alternative` makes one named change to a message, and `lie` maps each scripted behaviour to
+//! such changes. No lie forges a signature: a traitor can sign only in its own name.
 
 use super::Replica;
 use super::checkpoint::Snapshot;
@@ -12,7 +19,9 @@ use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::protocol::{Input, Label, Op, Out, Voters};
 use std::rc::Rc;
 
-/// The messages that a Byzantine replica sends instead of `msg`.
+/// Returns the messages that a Byzantine replica sends instead of `msg`. `name` selects the lie,
+/// and `bits` is its parameter, such as the bits to flip in a digest. A message that the lie does
+/// not concern is sent unchanged.
 pub(crate) fn lie(liar: &Replica, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
     let other = match name {
         "lying-new-view" => alternative(liar, "empty-view", msg),
@@ -30,7 +39,7 @@ pub(crate) fn lie(liar: &Replica, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> 
     vec![other.unwrap_or_else(|| msg.clone())]
 }
 
-/// The messages that a Byzantine client sends instead of `msg`.
+/// Returns the messages that a Byzantine client sends instead of `msg`.
 pub(crate) fn client_lie(liar: &Client, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
     let other = match name {
         "unverifiable" => altered(msg, |op| op.unverified_by = bits as u16),
@@ -39,7 +48,8 @@ pub(crate) fn client_lie(liar: &Client, name: &str, msg: &Msg, bits: u64) -> Vec
     vec![other.unwrap_or_else(|| msg.clone())]
 }
 
-/// Another request under the same timestamp that a client could sign.
+/// Returns a different request that the client could sign with the same timestamp, or `None` if
+/// `choice` does not apply.
 pub(crate) fn another_request(liar: &Client, choice: &str, msg: &Msg) -> Option<Msg> {
     match choice {
         "other-request" => altered(msg, |op| op.variant = 1),
@@ -50,7 +60,8 @@ pub(crate) fn another_request(liar: &Client, choice: &str, msg: &Msg) -> Option<
     }
 }
 
-/// A copy of a request message with `change` applied to its operation.
+/// Returns a copy of a request message with `change` applied to its operation, or `None` for any
+/// other message.
 fn altered(msg: &Msg, change: impl Fn(&mut Op)) -> Option<Msg> {
     let mut altered = msg.clone();
     match &mut altered {
@@ -60,13 +71,14 @@ fn altered(msg: &Msg, change: impl Fn(&mut Op)) -> Option<Msg> {
     Some(altered)
 }
 
-/// A bit mask of half of the replicas, from replica 1 up to at most replica 15.
+/// Returns a bit mask that selects half of the replicas, from replica 1 up to at most replica 15.
 pub(crate) const fn half_mask(replicas: u32) -> u64 {
     let count = if replicas < 30 { replicas / 2 } else { 15 };
     ((1 << count) - 1) << 1
 }
 
-/// A message and a contradiction of it, in either order.
+/// Returns `msg` together with the message that contradicts it, in the order that `other_first`
+/// selects.
 fn with_conflicting(msg: &Msg, other: Option<Msg>, other_first: bool) -> Vec<Msg> {
     let mut both: Vec<Msg> = std::iter::once(msg.clone()).chain(other).collect();
     if other_first {
@@ -75,7 +87,8 @@ fn with_conflicting(msg: &Msg, other: Option<Msg>, other_first: bool) -> Vec<Msg
     both
 }
 
-/// Another message that this replica could sign in place of `msg`.
+/// Returns another message that this replica could sign in place of `msg`, or `None` if `choice`
+/// does not apply to the message.
 pub(crate) fn alternative(liar: &Replica, choice: &str, msg: &Msg) -> Option<Msg> {
     match (choice, msg) {
         ("null-proposal", Msg::PrePrepare(label, batch)) if !batch.is_empty() => {
@@ -135,7 +148,8 @@ pub(crate) fn alternative(liar: &Replica, choice: &str, msg: &Msg) -> Option<Msg
     }
 }
 
-/// Reports a wrong checkpoint digest, and withholds every proof of the correct one.
+/// Falsifies a message so that it reports a wrong checkpoint digest, or omits the proof of the
+/// correct digest. Returns `None` if the message must be withheld.
 fn deny_checkpoint(liar: &Replica, msg: &Msg) -> Option<Msg> {
     match msg {
         Msg::Checkpoint { .. } => alternative(liar, "other-state", msg),
@@ -153,11 +167,17 @@ fn deny_checkpoint(liar: &Replica, msg: &Msg) -> Option<Msg> {
     }
 }
 
-/// The VIEW-CHANGE with a certificate for a null request in place of its last one. The liar can
-/// sign only its own vote. `None` if that is enough: the certificate would forge the PRE-PREPARE.
+/// Returns the VIEW-CHANGE with its last certificate replaced by a false certificate for the null
+/// request.
+///
+/// The liar can sign only its own vote. Returns `None` if that one vote would be enough, because
+/// the certificate would then forge the primary's PRE-PREPARE.
 fn false_prepared(liar: &Replica, change: &ViewChange) -> Option<Msg> {
     let mut change = change.clone();
-    let last = change.prepared.pop().map(|it| it.label().sequence);
+    let last = change
+        .prepared
+        .pop()
+        .map(|certificate| certificate.label().sequence);
     let label = Label {
         view: change.view.saturating_sub(1),
         sequence: last.unwrap_or(change.stable.sequence() + 1),
@@ -174,7 +194,7 @@ fn false_prepared(liar: &Replica, change: &ViewChange) -> Option<Msg> {
 /// How much the Byzantine choices `far-view` and `far-number` add to a view or sequence number.
 const FAR_AHEAD: u64 = 1000;
 
-/// The same VIEW-CHANGE for a later view.
+/// Returns the same VIEW-CHANGE for a view that is `ahead` views later.
 fn far_view(liar: &Replica, msg: &Msg, ahead: u64) -> Option<Msg> {
     let Msg::ViewChange(change) = msg else {
         return None;
@@ -186,7 +206,7 @@ fn far_view(liar: &Replica, msg: &Msg, ahead: u64) -> Option<Msg> {
     })))
 }
 
-/// The same PRE-PREPARE at a higher sequence number, which leaves a gap.
+/// Returns the same PRE-PREPARE at a higher sequence number, which leaves a gap.
 fn far_number(msg: &Msg, ahead: u64) -> Option<Msg> {
     let Msg::PrePrepare(label, batch) = msg else {
         return None;
@@ -195,7 +215,8 @@ fn far_number(msg: &Msg, ahead: u64) -> Option<Msg> {
     Some(Msg::PrePrepare(Label { sequence, ..*label }, batch.clone()))
 }
 
-/// The reply with a valid proof but a wrong snapshot; `None` if it has no snapshot.
+/// Returns the reply with its valid proof but a wrong snapshot, or `None` if the reply has no
+/// snapshot.
 fn corrupt_state(reply: &StateReply) -> Option<StateReply> {
     let (proof, snapshot) = &reply.stable;
     let snapshot = Snapshot {
@@ -208,7 +229,7 @@ fn corrupt_state(reply: &StateReply) -> Option<StateReply> {
     })
 }
 
-/// A STATE-REPLY with the initial state and no certificates.
+/// Returns a STATE-REPLY with the initial state and no certificates.
 fn initial_state(liar: &Replica) -> StateReply {
     let snapshot = Snapshot::initial(liar.service.last_replies.len());
     StateReply {
@@ -219,7 +240,7 @@ fn initial_state(liar: &Replica) -> StateReply {
     }
 }
 
-/// The same vote for another digest.
+/// Returns the same vote for another digest, or `None` if the message is no vote.
 const fn vote_for_other(msg: &Msg, bits: u64) -> Option<Msg> {
     match msg {
         Msg::Prepare(label) => Some(Msg::Prepare(other(*label, bits))),
@@ -228,7 +249,7 @@ const fn vote_for_other(msg: &Msg, bits: u64) -> Option<Msg> {
     }
 }
 
-/// The null request at the same view and sequence number.
+/// Returns the label of the null request at the same view and sequence number.
 const fn null_at(label: Label) -> Label {
     Label {
         digest: NULL,
@@ -236,7 +257,8 @@ const fn null_at(label: Label) -> Label {
     }
 }
 
-/// Another digest at the same view and sequence number.
+/// Returns the label with a different digest. The lowest bit is always flipped, so the digest
+/// changes even if `bits` is 0.
 const fn other(label: Label, bits: u64) -> Label {
     Label {
         digest: label.digest ^ (bits | 1),
@@ -244,7 +266,7 @@ const fn other(label: Label, bits: u64) -> Label {
     }
 }
 
-/// The NEW-VIEW with each of its PRE-PREPAREs changed to the null request.
+/// Returns the NEW-VIEW with each of its PRE-PREPAREs changed to the null request.
 fn with_null_requests(new: &NewView) -> NewView {
     let empty = |proposal: &Proposal| Proposal::null(proposal.sequence);
     NewView {
@@ -254,9 +276,11 @@ fn with_null_requests(new: &NewView) -> NewView {
     }
 }
 
-/// The behaviour `two-faced` runs a second copy (twin) of a replica. As primary, the twin first
-/// proposes a null request, so the two copies conflict at every later sequence number of the view.
-/// With `split_clients`, the copies conflict without it: each proposes its own clients' requests.
+/// Makes the second copy (*twin*) of a two-faced primary contradict the first copy.
+///
+/// The twin proposes a null request before its first real request, so the two copies conflict at
+/// every later sequence number of the view. With `split_clients` this is unnecessary, because each
+/// copy proposes the requests of different clients.
 pub(crate) fn equivocate_as_twin(
     replica: &mut Replica,
     input: &Input<'_, Pbft>,

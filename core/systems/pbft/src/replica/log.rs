@@ -1,7 +1,13 @@
-//! A replica's message log: one slot for each sequence number between the watermarks.
+//! Stores a replica's message log, which has one slot for each sequence number between the
+//! watermarks.
+//!
+//! The low watermark h is the last stable checkpoint, and the high watermark H lies a fixed window
+//! above h (section 4.3). A [`Slot`] holds the proposal accepted for its sequence number, a
+//! [`Tally`] of votes for each of the two rounds, and the certificates formed from those votes. A
+//! view change clears the proposals and votes, but keeps the certificates.
 //!
 //! The paper logs whole messages (section 4.2). The simulator authenticates every sender, so a slot
-//! needs only who voted for which digest.
+//! only needs to record who voted for which digest.
 
 use crate::certificate::{Committed, Prepared};
 use crate::message::Batch;
@@ -12,7 +18,8 @@ use smallvec::SmallVec;
 /// Votes grouped by digest. A voter counts once per digest.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tally {
-    /// The votes for the digest that came first, inline because it is usually the only one.
+    /// The votes for the digest that came first. They are stored inline, because there is usually
+    /// no other digest.
     first: Option<(u64, Voters)>,
     /// Votes for conflicting digests; empty unless a replica is faulty.
     others: Vec<(u64, Voters)>,
@@ -34,7 +41,8 @@ impl Tally {
         }
     }
 
-    /// The voters for `digest`, or `None` unless the first vote in this tally was for that digest.
+    /// Returns the voters for `digest`, or `None` unless the first vote in this tally was for that
+    /// digest.
     #[inline(always)]
     pub(crate) fn first_for(&mut self, digest: u64) -> Option<&mut Voters> {
         match &mut self.first {
@@ -43,14 +51,14 @@ impl Tally {
         }
     }
 
-    /// The voters for a digest.
+    /// Returns the voters for a digest, or `None` if it has no votes.
     pub(crate) fn of(&self, digest: u64) -> Option<&Voters> {
         self.all()
             .find(|(known, _)| *known == digest)
             .map(|(_, voters)| voters)
     }
 
-    /// How many votes a digest has.
+    /// Returns how many votes a digest has.
     #[inline]
     pub(crate) fn count(&self, digest: u64) -> u32 {
         match &self.first {
@@ -59,7 +67,7 @@ impl Tally {
         }
     }
 
-    /// All digests with their voters.
+    /// Returns all digests with their voters.
     pub(crate) fn all(&self) -> impl Iterator<Item = &(u64, Voters)> {
         self.first.iter().chain(&self.others)
     }
@@ -70,7 +78,8 @@ impl Tally {
     }
 }
 
-/// The voters for a digest other than the first, added if it is new.
+/// Returns the voters for a digest other than the first, and adds an empty entry if the digest is
+/// new.
 #[cold]
 fn conflicting_voters(others: &mut Vec<(u64, Voters)>, digest: u64) -> &mut Voters {
     let found = others.iter().position(|(known, _)| *known == digest);
@@ -91,8 +100,8 @@ pub(crate) enum Stage {
     Committed,
 }
 
-/// The quorums that a replica has seen for a proposal, in the present view and since its last
-/// restart. Only observers read this.
+/// The quorums that a replica has seen for a proposal, in the current view and since its last
+/// restart. Only observers read this record.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Witnessed {
     pub(crate) label: Label,
@@ -117,11 +126,11 @@ pub(crate) struct Slot {
     pub(crate) stage: Stage,
     /// The digest accepted in the current view and, for observers, the batch that it stands for.
     pub(crate) accepted: Option<(u64, Batch)>,
-    /// The quorums for the accepted proposal.
+    /// The quorums seen for the accepted proposal, for observers.
     pub(crate) witnessed: Option<Witnessed>,
     pub(crate) prepares: Tally,
     pub(crate) commits: Tally,
-    /// The prepared certificate of the highest view; it survives view changes (section 4.4).
+    /// The prepared certificate of the highest view, which survives view changes (section 4.4).
     pub(crate) prepared: Option<Prepared>,
     /// The commit certificate, which survives view changes.
     pub(crate) committed: Option<Committed>,
@@ -130,25 +139,26 @@ pub(crate) struct Slot {
 }
 
 impl Slot {
-    /// The received batch with this digest.
+    /// Returns the batch with this digest, if it has been received.
     pub(crate) fn batch(&self, digest: u64) -> Option<&Batch> {
         let found = self.batches.iter().find(|(known, _)| *known == digest);
         found.map(|(_, batch)| batch)
     }
 
-    /// The digest to execute: the committed one, or else the accepted one.
+    /// Returns the digest that this slot is expected to execute: the committed digest, or else the
+    /// accepted digest.
     pub(crate) fn candidate(&self) -> Option<u64> {
         let committed = self.committed.as_ref().map(Committed::label);
         committed.map(|label| label.digest).or(self.digest())
     }
 
-    /// The candidate, if its batch has not been received.
+    /// Returns the digest to execute, if its batch has not been received yet.
     pub(crate) fn missing(&self) -> Option<u64> {
         self.candidate()
             .filter(|digest| self.batch(*digest).is_none())
     }
 
-    /// The digest accepted in the present view.
+    /// Returns the digest accepted in the current view.
     pub(crate) fn digest(&self) -> Option<u64> {
         self.accepted.as_ref().map(|(digest, _)| *digest)
     }
@@ -167,11 +177,12 @@ impl Slot {
 pub(crate) struct Log {
     /// The low watermark h.
     low: u64,
-    /// The paper's k, with H = h + k.
+    /// The distance between the watermarks: the paper's k, with H = h + k.
     window: u64,
     /// The slots from h + 1 on. They are allocated on demand, so that snapshots stay small.
     slots: Vec<Slot>,
-    /// The quorums of the slot at h, which a picture still shows after that slot is discarded.
+    /// The quorums of the slot at h, which the stage still shows after that slot has been
+    /// discarded.
     discarded: Option<Witnessed>,
 }
 
@@ -185,28 +196,31 @@ impl Log {
         }
     }
 
-    /// The approximate memory use with `n` replicas; each slot has two sets of voters.
+    /// Returns the approximate memory use in bytes with `n` replicas. Each slot has two sets of
+    /// voters.
     pub(crate) const fn bytes(&self, n: u32) -> usize {
         self.slots.capacity() * size_of::<Slot>() + self.slots.len() * 2 * Voters::bytes_among(n)
     }
 
-    /// The low watermark h: the last stable checkpoint.
+    /// Returns the low watermark h, which is the sequence number of the last stable checkpoint.
     pub(crate) const fn low_watermark(&self) -> u64 {
         self.low
     }
 
-    /// The high watermark H. It keeps a faulty primary from using up the sequence numbers.
+    /// Returns the high watermark H. This limit keeps a faulty primary from using up the sequence
+    /// numbers.
     pub(crate) const fn high_watermark(&self) -> u64 {
         self.low + self.window
     }
 
-    /// The highest sequence number for which messages are buffered: the high watermark of a replica
-    /// whose stable checkpoint is at this one's high watermark.
+    /// Returns the highest sequence number for which messages are buffered. This is the high
+    /// watermark of a replica that is one full window ahead.
     pub(crate) const fn horizon(&self) -> u64 {
         self.high_watermark() + self.window
     }
 
-    /// The slot of a sequence number in (h, H]; `None` outside.
+    /// Returns the slot of a sequence number, and allocates the slot if necessary. Returns `None`
+    /// outside (h, H].
     #[inline(always)]
     pub(crate) fn slot(&mut self, sequence: u64) -> Option<&mut Slot> {
         // A number up to h wraps around to a huge index, so it fails here and in `grow_to`.
@@ -227,19 +241,21 @@ impl Log {
         }
     }
 
-    /// The received batch with this sequence number and digest.
+    /// Returns the received batch with this label's sequence number and digest.
     pub(crate) fn batch(&self, label: Label) -> Option<&Batch> {
         self.get(label.sequence)?.batch(label.digest)
     }
 
-    /// Like `slot`, but never allocates one.
+    /// Returns the slot of a sequence number, if it is allocated. Unlike `slot`, this never
+    /// allocates.
     #[inline(always)]
     pub(crate) fn get_mut(&mut self, sequence: u64) -> Option<&mut Slot> {
         let index = sequence.wrapping_sub(self.low + 1);
         self.slots.get_mut(usize::try_from(index).ok()?)
     }
 
-    /// Allocates slots up to `index`, if it is within the window.
+    /// Allocates slots up to `index` and returns the last, or `None` if `index` is outside the
+    /// window.
     #[cold]
     fn grow_to(&mut self, index: u64) -> Option<&mut Slot> {
         if index >= self.window {
@@ -250,7 +266,7 @@ impl Log {
         self.slots.last_mut()
     }
 
-    /// The slots after a sequence number.
+    /// Returns the allocated slots after a sequence number.
     pub(crate) fn after(&self, sequence: u64) -> &[Slot] {
         let passed = sequence
             .saturating_sub(self.low)
@@ -258,18 +274,18 @@ impl Log {
         &self.slots[passed as usize..]
     }
 
-    /// The slot of a sequence number, if it is allocated.
+    /// Returns the slot of a sequence number, if it is allocated.
     pub(crate) fn get(&self, sequence: u64) -> Option<&Slot> {
         let index = sequence.checked_sub(self.low + 1)?;
         self.slots.get(usize::try_from(index).ok()?)
     }
 
-    /// All slots with their sequence numbers.
+    /// Returns all allocated slots with their sequence numbers.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, &Slot)> {
         (self.low + 1..).zip(&self.slots)
     }
 
-    /// The slots after a sequence number, with their own.
+    /// Returns the allocated slots after `last`, with their sequence numbers.
     pub(crate) fn iter_after(&self, last: u64) -> impl Iterator<Item = (u64, &Slot)> {
         self.iter().filter(move |(sequence, _)| *sequence > last)
     }

@@ -1,7 +1,12 @@
-//! Completing a view change: sending, validating and processing NEW-VIEW (section 4.4).
+//! Completes a view change by sending, validating and processing NEW-VIEW (section 4.4).
+//!
+//! The new primary must carry over every request that may have committed in an earlier view. It
+//! collects a quorum of VIEW-CHANGEs, proposes again what they report as prepared, and fills any
+//! gaps with null requests.
 //!
 //! As in the paper, V is a NEW-VIEW's set of VIEW-CHANGEs (`changes`), and O is its set of
-//! PRE-PREPAREs (`proposals`). O follows from V alone, so a backup need not trust the new primary.
+//! PRE-PREPAREs (`proposals`). O follows from V alone, so each backup recomputes O and need not
+//! trust the new primary. `view_change.rs` covers the steps that come before.
 
 use super::view_change::is_valid_view_change;
 use super::{Replica, primary};
@@ -14,10 +19,12 @@ use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::sorted::distinct;
 use quorumscope_engine::model::protocol::{Claim, Op, Out, Signed};
 
-/// Computes min-s and the PRE-PREPAREs O from the VIEW-CHANGEs V.
+/// Computes the PRE-PREPAREs O from the VIEW-CHANGEs V, and returns them together with min-s, the
+/// latest stable checkpoint in V.
 ///
 /// A request that has committed anywhere is prepared at a correct sender in V, and no higher view
-/// has prepared another at its number. So O keeps it there (section 4.5.1).
+/// has prepared another request at its sequence number. O therefore keeps the request at that
+/// number (section 4.5.1).
 fn compute_pre_prepares(changes: &[Signed<ViewChange>]) -> (u64, Vec<Proposal>) {
     // Step 1: min-s is the latest stable checkpoint, and max-s the highest prepared number.
     let checkpoints = changes.iter().map(|change| change.body().stable.sequence());
@@ -38,7 +45,7 @@ fn compute_pre_prepares(changes: &[Signed<ViewChange>]) -> (u64, Vec<Proposal>) 
     (min_s, proposals.collect())
 }
 
-/// For each sequence number, the prepared certificate of the highest view in V.
+/// Returns, for each sequence number, the prepared certificate of the highest view in V.
 fn highest_certificates(changes: &[Signed<ViewChange>]) -> LiteMap<u64, &Prepared> {
     let mut highest: LiteMap<u64, &Prepared> = LiteMap::new();
     for certificate in changes.iter().flat_map(|change| &change.body().prepared) {
@@ -51,7 +58,8 @@ fn highest_certificates(changes: &[Signed<ViewChange>]) -> LiteMap<u64, &Prepare
     highest
 }
 
-/// Whether V is a quorum of valid VIEW-CHANGEs for the view, and O is exactly what follows from V.
+/// Returns whether V is a quorum of valid VIEW-CHANGEs for the view, and O is exactly what follows
+/// from V.
 pub(crate) fn is_valid_new_view(new_view: &NewView, quorums: Quorums, window: u64) -> bool {
     let changes = &new_view.changes;
     let signers = distinct(changes.iter().map(|change| change.by().0.into()));
@@ -69,8 +77,8 @@ pub(crate) fn is_valid_new_view(new_view: &NewView, quorums: Quorums, window: u6
 }
 
 impl Replica {
-    /// As the new primary: multicasts NEW-VIEW(v + 1, V, O), and enters the view. V has Q
-    /// VIEW-CHANGEs or more: the paper's 2f from others, and its own.
+    /// Multicasts NEW-VIEW(v + 1, V, O) as the new primary, and enters the view. V has at least Q
+    /// VIEW-CHANGEs: the paper's 2f from other replicas, and the primary's own.
     pub(crate) fn send_new_view(&mut self, out: &mut Out<Pbft>) {
         let changes: Vec<_> = self
             .view_changes
@@ -101,14 +109,16 @@ impl Replica {
         self.enter_view(&new_view, out);
     }
 
-    /// As backup: enters a view if its primary has signed the NEW-VIEW, and V and O are valid.
+    /// Handles a NEW-VIEW at a backup, which enters the view if the view's primary has signed the
+    /// message, and V and O are valid.
     pub(crate) fn on_new_view(&mut self, new_view: &Signed<NewView>, out: &mut Out<Pbft>) {
         let body = new_view.body();
         let quorums = self.context.quorums;
         let is_newer = body.view > self.view || (body.view == self.view && !self.active);
         let is_from_its_primary = new_view.by() == primary(body.view, quorums.n);
-        // A STATE-REPLY can bring a primary its own NEW-VIEW, after it has lost its disk. It no
-        // longer knows what it proposed in that view, so it must not lead it again.
+        // After a primary has lost its disk, a STATE-REPLY can bring back its own NEW-VIEW. The
+        // primary no longer knows what it proposed in that view, so it must not lead the view
+        // again.
         let is_own = new_view.by() == self.id();
         if !is_newer || !is_from_its_primary || is_own {
             return;
@@ -118,13 +128,14 @@ impl Replica {
             self.journal_view();
             self.enter_view(new_view, out);
         } else {
-            // If the timer waits for this view, it runs on, and replaces this primary too.
+            // If the timer is waiting for this view, it keeps running, and its expiry replaces this
+            // primary too.
             out.record_rule(rules::REJECT_VIEW, view_label(body.view));
             self.rejected_view = Some(new_view.clone());
         }
     }
 
-    /// Enters the view, as its primary or as a backup.
+    /// Enters the view that a valid NEW-VIEW opens, as the primary or as a backup.
     fn enter_view(&mut self, new_view: &Signed<NewView>, out: &mut Out<Pbft>) {
         let body = new_view.body();
         debug_assert!(
@@ -152,7 +163,7 @@ impl Replica {
             leader: Some(self.primary()),
         });
 
-        // Take over what the NEW-VIEW carries.
+        // Adopt the checkpoint and the proposals that the NEW-VIEW carries.
         self.adopt_checkpoint(body, out);
         let max_s = body.proposals.last().map_or(0, |last| last.sequence);
         self.next_sequence = max_s.max(self.log.low_watermark()) + 1;
@@ -171,8 +182,9 @@ impl Replica {
         }
     }
 
-    /// The pending requests that the new primary may lack: they were not carried over, and their
-    /// clients have not sent them to all.
+    /// Returns the pending requests that the new primary may lack, because they were not carried
+    /// over and their clients have not sent them to all replicas. `was_primary` says whether this
+    /// replica led the view that it last entered.
     fn unknown_to_primary(&self, was_primary: bool) -> Vec<Op> {
         let may_be_unknown = |op: &Op| {
             let client = self.service.client_index(*op);
@@ -182,10 +194,12 @@ impl Replica {
         Vec::from_iter(self.pending.iter().copied().filter(may_be_unknown))
     }
 
-    /// As backup: relays those requests that are still pending. This is not in the paper.
+    /// Relays to the new primary each of `requests` that is still pending. This step is not in the
+    /// paper.
     ///
-    /// A client sends to the primary alone at first, and a faulty one passes the request on to only
-    /// some backups. Their timers would depose the new primary for a request that it never got.
+    /// A client first sends its request only to the primary, and a faulty primary may pass it on to
+    /// only some backups. Without the relay, their timers would depose the new primary over a
+    /// request that it never received.
     fn relay_pending(&self, requests: &[Op], out: &mut Out<Pbft>) {
         for op in requests.iter().filter(|op| self.pending.contains(op)) {
             out.record_rule(rules::RELAY, request_label(*op));
@@ -193,8 +207,8 @@ impl Replica {
         }
     }
 
-    /// Adopts the stable checkpoint at min-s, if it is newer than its own. A replica that lacks that
-    /// state gets it by a state transfer.
+    /// Adopts the stable checkpoint at min-s, if it is newer than this replica's own. A replica
+    /// that lacks the checkpoint's state gets it later by a state transfer.
     fn adopt_checkpoint(&mut self, new_view: &NewView, out: &mut Out<Pbft>) {
         let proofs = new_view.changes.iter().map(|change| &change.body().stable);
         let Some(newest) = proofs.max_by_key(|proof| proof.sequence()) else {
@@ -218,7 +232,8 @@ impl Replica {
                 self.mark_proposed(&batch);
                 self.log.store(label, &batch);
             }
-            // Its own stable checkpoint may be newer than min-s.
+            // This replica's own stable checkpoint may be newer than min-s, in which case the slot
+            // is already discarded.
             if self.log.slot(label.sequence).is_none() {
                 continue;
             }

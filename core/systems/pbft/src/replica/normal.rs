@@ -1,7 +1,18 @@
-//! Normal-case operation: the phases pre-prepare, prepare and commit (section 4.2).
+//! Implements normal-case operation, in which the replicas agree on the order of requests (section
+//! 4.2).
+//!
+//! A request passes through three phases:
+//! - *Pre-prepare*: the primary assigns a sequence number, and sends the proposal to all backups.
+//! - *Prepare*: the backups tell each other which proposal they received. With a quorum of matching
+//!   votes, a replica is *prepared*.
+//! - *Commit*: the replicas tell each other that they are prepared. With a quorum of these votes, a
+//!   replica may execute the request.
 //!
 //! The first two phases order requests within a view, even if the primary is faulty. The last two
-//! keep that order across views. The handlers get only messages for which `is_current` holds.
+//! keep that order across views.
+//!
+//! In the comments, v is a view, n a sequence number, d a digest, i a replica and Q the quorum
+//! size. The handlers receive only messages that have passed `is_current`.
 
 use super::Replica;
 use super::disk::Write;
@@ -17,7 +28,8 @@ use smallvec::SmallVec;
 
 /// The pre-prepare phase.
 impl Replica {
-    /// As primary: proposes pending requests, as far as the window and batching allow.
+    /// Proposes pending requests, as far as the window and batching allow. Does nothing unless this
+    /// replica is the active primary.
     pub(crate) fn propose_pending(&mut self, out: &mut Out<Pbft>) {
         if self.context.settings.without_pre_prepare {
             return self.sequence_locally(out);
@@ -39,15 +51,15 @@ impl Replica {
         }
     }
 
-    /// Whether a request of a known client has yet to be proposed in this view.
+    /// Returns whether a request is from a known client and has not yet been proposed in this view.
     #[inline]
     fn is_unproposed(&self, op: Op) -> bool {
         let client = self.service.client_index(op);
         client.is_some_and(|client| self.proposed[client] < op.number)
     }
 
-    /// As primary: assigns the next sequence number n to a batch, and multicasts
-    /// PRE-PREPARE(v, n, d) with it.
+    /// Assigns the next sequence number to a batch, and multicasts the batch in PRE-PREPARE(v, n,
+    /// d). Only the active primary may call this.
     pub(crate) fn propose(&mut self, batch: Batch, out: &mut Out<Pbft>) {
         debug_assert!(
             self.active && self.is_primary(),
@@ -93,8 +105,11 @@ impl Replica {
         }
     }
 
-    /// As backup: accepts a PRE-PREPARE on the paper's four conditions. It is authentic and matches
-    /// its digest; it is for this view; no other digest was accepted for (v, n); and h < n ≤ H.
+    /// Handles a PRE-PREPARE at a backup, which accepts it on the paper's four conditions:
+    /// - The message is authentic, and its batch matches its digest.
+    /// - The message is for the current view.
+    /// - No other digest has been accepted for (v, n).
+    /// - The sequence number is between the watermarks: h < n ≤ H.
     pub(crate) fn on_pre_prepare(
         &mut self,
         from: AuthenticatedSender,
@@ -113,12 +128,13 @@ impl Replica {
                 self.accept_pre_prepare(label, batch, out);
             }
             None => out.record_rule(rules::UNPROVED, label),
-            // A duplicate.
+            // A duplicate of the accepted proposal needs no action.
             Some(accepted) if accepted == label.digest => {}
             Some(accepted) if self.ignores_digest(flaw::TAKES_SECOND, from, label, accepted) => {
                 self.accept_pre_prepare(label, batch, out);
             }
-            // The primary equivocates. Safety within a view rests on this refusal (section 4.5.1).
+            // The primary has proposed two digests for (v, n). Safety within a view rests on
+            // refusing the second (section 4.5.1).
             Some(_) => out.record_rule(rules::CONFLICT, label),
         }
     }
@@ -131,7 +147,8 @@ impl Replica {
 
 /// The prepare phase.
 impl Replica {
-    /// As backup: multicasts PREPARE(v, n, d, i), and logs it with its PRE-PREPARE.
+    /// Accepts a proposal as a backup: logs the PRE-PREPARE and this replica's own vote, and
+    /// multicasts PREPARE(v, n, d, i).
     pub(crate) fn send_prepare(&mut self, label: Label, batch: &Batch, out: &mut Out<Pbft>) {
         self.log_pre_prepare(label, batch.clone());
         out.record_rule(rules::PRE_PREPARED, label);
@@ -153,6 +170,8 @@ impl Replica {
     pub(crate) fn await_execution(&mut self, batch: &Batch) {
         for op in batch.iter() {
             if self.pending.contains(op) {
+                // The request was already waiting here, so its execution will be evidence of a
+                // backlog (see `may_extend_timer`).
                 let queued = &mut self.queued_before_proposal;
                 queued.retain(|older| older.session() != op.session());
                 queued.push(*op);
@@ -162,8 +181,8 @@ impl Replica {
         }
     }
 
-    /// Logs a PREPARE, even before its PRE-PREPARE. One from the primary is ignored: its vote is
-    /// the PRE-PREPARE, and must not count twice.
+    /// Logs a PREPARE, even if its PRE-PREPARE has not arrived yet. A PREPARE from the primary is
+    /// ignored, because the PRE-PREPARE is already the primary's vote.
     #[inline(always)]
     pub(crate) fn on_prepare(
         &mut self,
@@ -195,8 +214,8 @@ impl Replica {
         }
     }
 
-    /// Multicasts COMMIT(v, n, d, i) if the predicate *prepared* holds: the log has the PRE-PREPARE,
-    /// and Q - 1 (the paper's 2f) matching PREPAREs from different backups.
+    /// Multicasts COMMIT(v, n, d, i) if the predicate *prepared* holds: the log has the
+    /// PRE-PREPARE, and Q - 1 (the paper's 2f) matching PREPAREs from different backups.
     ///
     /// Any two quorums share a correct replica, so no other digest can be prepared at (v, n).
     pub(crate) fn check_prepared(&mut self, label: Label, out: &mut Out<Pbft>) {
@@ -220,6 +239,7 @@ impl Replica {
         let voters = slot.prepares.of(label.digest).unwrap_or(&nobody);
         // The PRE-PREPARE is the primary's vote.
         let votes = voters.count() + 1;
+        // Only the broken variants treat a prepared request as committed.
         let skip_commit = self.context.settings.without_commit
             || skips!(
                 self.context,
@@ -287,7 +307,8 @@ impl Replica {
             self.check_committed_local(label, out);
             return;
         }
-        // Not in the paper: two signs that this replica has been left out, and must catch up.
+        // Not in the paper: check for two signs that this replica has been left out, and must catch
+        // up.
         let others_commit_without_it = count == quorum && slot.stage < Stage::Prepared;
         let is_other_digest = |accepted| accepted != label.digest;
         let others_prepared_another =
@@ -297,11 +318,13 @@ impl Replica {
         }
     }
 
-    /// Executes what it can if the predicate *committed-local* holds: the request is prepared, and
-    /// the log has Q (the paper's 2f + 1) matching COMMITs, its own among them.
+    /// Commits a request and executes what is ready, if the predicate *committed-local* holds: the
+    /// request is prepared, and the log has Q (the paper's 2f + 1) matching COMMITs, including this
+    /// replica's own.
     ///
-    /// Then f + 1 correct replicas are prepared, which is the predicate *committed*. One of them is
-    /// in every quorum of VIEW-CHANGEs, so the request keeps its number (section 4.5.1).
+    /// At least f + 1 correct replicas are then prepared, which is the predicate *committed*. Every
+    /// quorum of VIEW-CHANGEs includes one of them, so the request keeps its sequence number
+    /// (section 4.5.1).
     fn check_committed_local(&mut self, label: Label, out: &mut Out<Pbft>) {
         let quorum = self.quorum();
         let Some(slot) = self.log.slot(label.sequence) else {
@@ -336,10 +359,12 @@ impl Replica {
     }
 }
 
-/// A shortcut of the simulator, which changes no behaviour.
+/// A fast path for the simulator, which does not change the protocol's behaviour.
 impl Replica {
-    /// Counts a matching PREPARE or COMMIT that completes no quorum. Most votes are such, and need
-    /// no step with effects. Returns false if the message needs its full handler.
+    /// Counts a matching PREPARE or COMMIT that completes no quorum. Most votes are of this kind,
+    /// and need no full step because they have no other effect.
+    ///
+    /// Returns false, without counting the vote, if the message needs its full handler.
     #[inline(always)]
     pub(crate) fn absorb(&mut self, from: AuthenticatedSender, msg: &Msg) -> bool {
         let (label, is_commit) = match msg {
@@ -362,7 +387,8 @@ impl Replica {
         } else {
             (&mut slot.prepares, Stage::Prepared)
         };
-        // The tally lacks this vote and, for a PREPARE, the PRE-PREPARE as the primary's vote.
+        // The tally does not yet include this vote. For a PREPARE, it also omits the primary's
+        // vote, which is the PRE-PREPARE.
         let uncounted = if is_commit { 1 } else { 2 };
         match tally.first_for(label.digest) {
             Some(voters) if voters.count() + uncounted < quorum || slot.stage >= goal => {
@@ -376,8 +402,8 @@ impl Replica {
 
 /// Broken variants, which show what a rule is for. Correct pBFT needs none of this.
 impl Replica {
-    /// The variant without PRE-PREPARE: gives pending requests the next locally free sequence
-    /// numbers.
+    /// Gives each pending request the next sequence number that is free at this replica. Only the
+    /// variant without PRE-PREPARE does this.
     pub(super) fn sequence_locally(&mut self, out: &mut Out<Pbft>) {
         for op in self.pending.clone() {
             let batch: Batch = [op].into();
@@ -402,7 +428,8 @@ impl Replica {
         }
     }
 
-    /// The label under which a vote counts: its own, except with the flaw `IGNORES_DIGESTS`.
+    /// Returns the label under which a vote is counted. This is the vote's own label, except with
+    /// the deliberate bug `IGNORES_DIGESTS`.
     #[inline]
     fn vote_label(&self, from: AuthenticatedSender, label: Label) -> Label {
         if !self.context.flawed(flaw::IGNORES_DIGESTS) {
@@ -417,8 +444,8 @@ impl Replica {
         }
     }
 
-    /// Whether the deliberate bug `rule` lets a message count although its digest is not the
-    /// accepted one.
+    /// Returns whether the deliberate bug `rule` lets a message count although its digest differs
+    /// from `accepted`.
     #[cold]
     fn ignores_digest(
         &self,

@@ -1,4 +1,9 @@
-//! The read-only optimization: reads that bypass ordering (section 5.1).
+//! Implements the read-only optimisation, in which reads bypass ordering (section 5.1).
+//!
+//! The client sends a read to all replicas, and each answers from its own state. The client then
+//! needs a quorum of matching replies. A replica normally answers at once. With tentative
+//! execution, a client may already have seen the result of a request that has not committed, so the
+//! read waits until that request has executed.
 
 use super::Replica;
 use crate::{Pbft, flaw, rules};
@@ -9,12 +14,13 @@ use quorumscope_engine::model::protocol::{Op, Out};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PendingRead {
     op: Op,
-    /// The sequence number that must execute first.
+    /// The sequence number that must execute before the read is answered.
     barrier: u64,
 }
 
 impl Replica {
-    /// Queues a read-only request until the tentative state has committed.
+    /// Handles a read-only request. The read is answered at once, or queued until the tentative
+    /// state has committed.
     pub(crate) fn on_read(&mut self, op: Op, out: &mut Out<Pbft>) {
         if self.service.client_index(op).is_none() || !op.verified_by(self.id()) {
             return;
@@ -26,9 +32,10 @@ impl Replica {
         self.serve_reads(out);
     }
 
-    /// The sequence number that must execute before a read is answered. With tentative execution,
-    /// this includes the next sequence number if that is prepared in any view, since a client may
-    /// have its tentative result.
+    /// Returns the sequence number that must execute before a new read is answered.
+    ///
+    /// With tentative execution, this is the next sequence number if that is prepared in any view,
+    /// because a client may already have its tentative result.
     fn read_barrier(&self) -> u64 {
         let next = self.last_executed + 1;
         let is_prepared = self

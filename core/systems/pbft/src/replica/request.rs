@@ -1,4 +1,8 @@
-//! What a replica does with a client's REQUEST (section 4.1).
+//! Handles a client's REQUEST at a replica (section 4.1).
+//!
+//! This is where a request enters the protocol. A new request joins the replica's pending requests,
+//! from which the primary proposes (see `normal.rs`). A request that has already been executed is
+//! answered again from the stored reply.
 
 use super::Replica;
 use crate::message::Msg;
@@ -11,9 +15,9 @@ use quorumscope_engine::skips;
 /// How a request has reached a replica.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Route {
-    /// From its client.
+    /// The client sent the request to this replica.
     Direct,
-    /// From another replica.
+    /// Another replica passed the request on.
     Relayed,
 }
 
@@ -41,7 +45,8 @@ impl Replica {
             return;
         }
 
-        // A request executes at most once. A client that repeats its last one has missed the reply.
+        // A request executes at most once. A client that repeats its last request has missed the
+        // reply.
         let last_reply = self.service.last_replies[client];
         if op.number <= last_reply.number {
             if op.number == last_reply.number && from_client {
@@ -53,8 +58,8 @@ impl Replica {
 
         let is_retransmission = !enqueue(&mut self.pending, op);
         if is_retransmission && from_client && self.active {
-            // Not in the paper: the client still waits, and others may have executed the request
-            // without this replica.
+            // Not in the paper: the client is still waiting, so other replicas may have executed
+            // the request without this replica.
             self.request_state(out);
         }
 

@@ -1,6 +1,9 @@
-//! STATUS messages: a replica that was partitioned catches up even when no requests arrive.
+//! Sends periodic STATUS messages, so that a replica that was cut off catches up even when no
+//! requests arrive.
 //!
-//! They are off by default (Castro's thesis, Practical Byzantine fault tolerance, MIT 2001).
+//! Each replica reports its progress to all others, and a replica that is ahead answers as it would
+//! answer a STATE-REQUEST. The idea is from Castro's thesis (Practical Byzantine fault tolerance,
+//! MIT 2001). STATUS messages are off by default.
 
 use super::Replica;
 use crate::message::{Msg, Progress};
@@ -16,6 +19,7 @@ impl Replica {
         }
     }
 
+    /// Multicasts this replica's progress, and schedules the next STATUS.
     pub(crate) fn send_status(&mut self, out: &mut Out<Pbft>) {
         self.last_status = self.last_executed;
         out.record_rule(
@@ -26,8 +30,10 @@ impl Replica {
         self.start_status_timer(out);
     }
 
-    /// Sends state to a lagging replica. It compares with this replica's progress at its last
-    /// STATUS, since newer messages may still be in flight.
+    /// Handles a STATUS, and sends state if the sender lags behind.
+    ///
+    /// The sender is compared with this replica's progress at its own last STATUS, because newer
+    /// messages may still be in flight.
     pub(crate) fn on_status(
         &self,
         from: AuthenticatedSender,

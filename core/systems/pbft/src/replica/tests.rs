@@ -46,7 +46,7 @@ fn a_proposal_of_a_future_view_gets_no_prepare() {
     assert!(receive(&mut backup, 1, &proposal).kinds().is_empty());
 }
 
-/// The primary of view 0 is that of view 4 too.
+/// The primary of view 0 is also the primary of view 4.
 #[test]
 fn another_view_of_the_same_primary_gets_no_prepare() {
     let mut backup = replica(3);
@@ -54,7 +54,7 @@ fn another_view_of_the_same_primary_gets_no_prepare() {
     assert!(receive(&mut backup, 0, &proposal).kinds().is_empty());
 }
 
-/// The first request of `client`.
+/// Returns the first request of `client`.
 fn request_of(client: u16) -> Op {
     Op {
         client: NodeId(client),

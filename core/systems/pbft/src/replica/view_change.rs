@@ -1,11 +1,17 @@
-//! Starting a view change: timeouts, VIEW-CHANGE and the f + 1 join rule (sections 4.4, 4.5.2).
+//! Starts a view change, in which the replicas replace a primary that they suspect (sections 4.4,
+//! 4.5.2).
 //!
-//! `update_view_timer` starts the timer, and `on_view_timeout` calls `start_view_change`.
-//! `on_view_change` collects the messages until `check_view_change_quorums` lets the new primary
-//! call `send_new_view`. Backups accept that in `on_new_view`; both are in `new_view.rs`.
+//! A backup whose timer expires stops voting, and multicasts a VIEW-CHANGE with the requests that
+//! it has prepared. A replica also joins in without a timeout, once f + 1 others have asked. When
+//! the next primary has a quorum of VIEW-CHANGEs, it opens the new view.
 //!
-//! Section 6.1 repeats VIEW-CHANGE until a NEW-VIEW arrives. That is at the end of this file, with
-//! our backoff and our repetition of NEW-VIEW.
+//! In the code, `update_view_timer` starts the timer, and `on_view_timeout` calls
+//! `start_view_change`. `on_view_change` collects the messages until `check_view_change_quorums`
+//! lets the new primary call `send_new_view`. Backups accept the result in `on_new_view`. The last
+//! two are in `new_view.rs`.
+//!
+//! The end of this file handles lost messages. Section 6.1 repeats VIEW-CHANGE until a NEW-VIEW
+//! arrives. The backoff and the repetition of NEW-VIEW are additions to the paper.
 
 use super::Replica;
 use super::log::Stage;
@@ -18,20 +24,21 @@ use quorumscope_engine::model::omission::OmissionDetail;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Out, Signed};
 use quorumscope_engine::skips;
 
-/// For how many rounds of retransmitted VIEW-CHANGEs a new primary may hold back its NEW-VIEW.
+/// The number of rounds of retransmitted VIEW-CHANGEs that a new primary may leave unanswered
+/// before it resends its NEW-VIEW.
 const PATIENT_ROUNDS: u32 = 4;
 
 /// Why a replica leaves its view.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Trigger {
-    /// Its own timer has expired (section 4.4).
+    /// The replica's own timer has expired (section 4.4).
     Timeout,
-    /// It joins f + 1 others (section 4.5.2).
+    /// The replica joins f + 1 others that ask for a higher view (section 4.5.2).
     Join,
 }
 
-/// Whether a VIEW-CHANGE proves its checkpoint and each prepared certificate. A certificate must be
-/// from an earlier view, and between the sender's watermarks.
+/// Returns whether a VIEW-CHANGE proves its checkpoint and each prepared certificate. A certificate
+/// must be from an earlier view, and lie between the sender's watermarks.
 pub(super) fn is_valid_view_change(change: &ViewChange, quorums: Quorums, window: u64) -> bool {
     let low_watermark = change.stable.sequence();
     change.stable.is_valid(quorums)
@@ -46,8 +53,8 @@ pub(super) fn is_valid_view_change(change: &ViewChange, quorums: Quorums, window
 
 /// Sending VIEW-CHANGE.
 impl Replica {
-    /// A request or the NEW-VIEW is overdue: starts a view change to v + 1, unless the timer is
-    /// extended (sections 4.4, 4.5.2).
+    /// Handles an overdue request or NEW-VIEW by starting a view change to v + 1, unless the timer
+    /// may be extended (sections 4.4, 4.5.2).
     pub(crate) fn on_view_timeout(&mut self, out: &mut Out<Pbft>) {
         if self.may_extend_timer() {
             self.extend_timer(out);
@@ -59,7 +66,7 @@ impl Replica {
             rules::NEW_VIEW_TIMEOUT
         };
         out.record_rule(rule, self.label(self.last_executed, 0));
-        // For the audit, not for other replicas.
+        // Record the suspicion for the audit. No other replica receives this notice.
         out.inform(&Suspects {
             node: self.primary(),
             view: self.view,
@@ -69,8 +76,9 @@ impl Replica {
 
     /// Leaves the current view, and multicasts VIEW-CHANGE for `view` (section 4.4).
     ///
-    /// `self.view` advances at once, and `active` is false until NEW-VIEW. The replica thus prepares
-    /// nothing more, and its VIEW-CHANGE stays a complete account.
+    /// `self.view` advances at once, and `active` stays false until the NEW-VIEW arrives. The
+    /// replica therefore prepares nothing more, and its VIEW-CHANGE remains a complete record of
+    /// what it has prepared.
     fn start_view_change(&mut self, view: u32, trigger: Trigger, out: &mut Out<Pbft>) {
         debug_assert!(view > self.view, "a view change moves to a higher view");
         self.journal_view();
@@ -79,7 +87,8 @@ impl Replica {
         self.active = false;
         self.view_change_attempts += 1;
         self.backoff_count = 0;
-        // Tells the checkers that it asks for this view, and whether its own timer made it.
+        // Tell the checkers that this replica asks for the view, and whether its own timer was the
+        // cause.
         out.claim(Claim::RoundChangeRequested {
             round: view,
             timed_out: trigger == Trigger::Timeout,
@@ -88,7 +97,7 @@ impl Replica {
         self.view_changes.insert(self.id(), change.clone());
         out.multicast(Msg::ViewChange(change));
         out.set_timer(Timer::Retransmit, self.context.settings.view_timeout);
-        // Its own VIEW-CHANGE may complete a quorum.
+        // This replica's own VIEW-CHANGE may complete a quorum.
         self.check_view_change_quorums(out);
     }
 
@@ -102,7 +111,8 @@ impl Replica {
         }
     }
 
-    /// P: the latest prepared certificate of each sequence number above the stable checkpoint.
+    /// Returns the set P: the latest prepared certificate of each sequence number above the stable
+    /// checkpoint.
     fn prepared_certificates(&self) -> Vec<Prepared> {
         self.log
             .iter()
@@ -111,7 +121,7 @@ impl Replica {
             .collect()
     }
 
-    /// Whether a deliberate bug omits this certificate from the VIEW-CHANGE.
+    /// Returns whether a deliberate bug omits this certificate from the VIEW-CHANGE.
     fn omits_certificate(&self, label: Label) -> bool {
         let omits = |rule: &str| {
             skips!(
@@ -132,7 +142,8 @@ impl Replica {
 
 /// Collecting VIEW-CHANGEs.
 impl Replica {
-    /// Keeps a valid VIEW-CHANGE for a view that has not begun here (section 4.4).
+    /// Handles a VIEW-CHANGE, and keeps it if it is valid and its view has not begun at this
+    /// replica (section 4.4).
     pub(crate) fn on_view_change(&mut self, change: &Signed<ViewChange>, out: &mut Out<Pbft>) {
         let sender = change.by();
         let view = change.body().view;
@@ -148,6 +159,7 @@ impl Replica {
             }
             return;
         }
+        // The view has already begun, so the sender may have missed the NEW-VIEW.
         if view <= self.view && self.active {
             let is_retransmission = self.record_late_view_change(sender, view);
             if is_retransmission {
@@ -155,7 +167,7 @@ impl Replica {
             }
             return;
         }
-        // Only each sender's highest view is kept, so a faulty one cannot fill the memory.
+        // Keep only each sender's highest view, so that a faulty sender cannot fill the memory.
         let known = self.view_changes.get(&sender);
         let known_view = known.map(|known| known.body().view);
         if known_view.is_some_and(|known_view| known_view > view) {
@@ -163,14 +175,17 @@ impl Replica {
         }
         self.view_changes.insert(sender, change.clone());
         if !self.awaiting_new_view && known_view != Some(view) {
-            // The sender may need this replica's VIEW-CHANGE for a quorum.
+            // The sender may need this replica's VIEW-CHANGE for a quorum, so reset the backoff.
             self.backoff_count = 0;
         }
         self.check_view_change_quorums(out);
     }
 
-    /// Acts on the VIEW-CHANGEs so far. It joins f + 1 replicas in a higher view. With a quorum, the
-    /// new primary sends NEW-VIEW (section 4.4), and a backup starts its timer for it (4.5.2).
+    /// Acts on the VIEW-CHANGEs received so far.
+    ///
+    /// If f + 1 replicas ask for higher views, this replica joins them. With a quorum for its own
+    /// view, the new primary sends NEW-VIEW (section 4.4), and a backup starts its timer for that
+    /// message (section 4.5.2).
     fn check_view_change_quorums(&mut self, out: &mut Out<Pbft>) {
         let requested = self.requested_views();
         if let Some(view) = self.view_to_join(requested) {
@@ -198,10 +213,10 @@ impl Replica {
         }
     }
 
-    /// The smallest higher view, if f + 1 replicas ask for higher views (section 4.5.2).
+    /// Returns the smallest higher view, if f + 1 replicas ask for higher views (section 4.5.2).
     ///
-    /// One of them is correct, so this replica need not wait for its own timer. The faulty ones
-    /// alone are too few to force a view change.
+    /// At least one of those replicas is correct, so this replica need not wait for its own timer.
+    /// The faulty replicas alone are too few to force a view change.
     fn view_to_join(&self, requested: RequestedViews) -> Option<u32> {
         let count = requested.for_higher_views;
         if count == 0 {
@@ -218,8 +233,8 @@ impl Replica {
         joins.then_some(smallest)
     }
 
-    /// Counts the highest view that each replica has asked for. Each of a view change's n² messages
-    /// leads here, so all counts come from one pass.
+    /// Counts the replicas by the highest view that each has asked for. This runs for each of a
+    /// view change's n² messages, so one pass computes all the counts.
     fn requested_views(&self) -> RequestedViews {
         let mut requested = RequestedViews {
             for_this_view: 0,
@@ -249,8 +264,8 @@ struct RequestedViews {
 
 /// Retransmission.
 impl Replica {
-    /// Retransmits VIEW-CHANGE in case it or the NEW-VIEW was lost. With a request pending, also
-    /// requests state, since the others may have stayed in the old view.
+    /// Retransmits VIEW-CHANGE, in case that message or the NEW-VIEW was lost. If a request is
+    /// pending, also requests state, because the other replicas may have stayed in the old view.
     pub(crate) fn retransmit_view_change(&mut self, out: &mut Out<Pbft>) {
         if skips!(self.context, flaw::NEVER_REPEATS, [view = self.view]) {
             return;
@@ -288,10 +303,11 @@ impl Replica {
         false
     }
 
-    /// As primary: resends NEW-VIEW to a replica that missed it.
+    /// Resends NEW-VIEW to a replica that missed it, if this replica is the primary.
     ///
-    /// Until a carried-over proposal is prepared, the first copies may still be queued on the uplink.
-    /// It then waits for a few rounds of retransmissions, since more copies would delay its proposals.
+    /// Until a carried-over proposal is prepared, the first copies may still be queued on the
+    /// primary's uplink. The primary then lets a few rounds of retransmissions pass, because more
+    /// copies would delay its proposals.
     fn resend_new_view(&mut self, to: NodeId, view: u32, out: &mut Out<Pbft>) {
         let Some(new_view) = self.new_view.as_ref().filter(|_| self.is_primary()) else {
             return;

@@ -1,33 +1,41 @@
-//! The view-change timer, which gives the protocol its liveness (sections 4.4, 4.5.2).
+//! Manages the view-change timer, which gives the protocol its liveness (sections 4.4, 4.5.2).
 //!
-//! One timer serves two waits. In an active view, a backup waits for a request to execute. During a
-//! view change, a replica waits for NEW-VIEW. Either expiry calls `on_view_timeout`.
+//! A replica cannot tell a faulty primary from a slow one, so it gives the primary a deadline. The
+//! timeout doubles with each view change that fails, until some view lasts long enough to make
+//! progress.
+//!
+//! A single timer serves two purposes. In an active view, a backup waits for a request to execute.
+//! During a view change, a replica waits for NEW-VIEW. Either expiry calls `on_view_timeout` in
+//! `view_change.rs`.
 
 use super::Replica;
 use crate::{Pbft, Timer, rules};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{Op, Out};
 
-/// The timeout stops growing at about a million times its first length, so it cannot overflow.
+/// The most times that the timeout doubles. Stopping at about a million times its initial length
+/// prevents an overflow.
 const MAX_DOUBLINGS: u32 = 20;
 
 impl Replica {
-    /// The timeout: T, 2T, 4T and so on in consecutive view changes. It thus outgrows any bound on
-    /// message delays, and some view lasts long enough to execute a request (section 4.5.2).
+    /// Returns the current timeout, which is T, 2T, 4T and so on in consecutive view changes. The
+    /// timeout thus outgrows any bound on message delays, and some view lasts long enough to
+    /// execute a request (section 4.5.2).
     pub(crate) fn view_timeout(&self) -> Span {
         let failed_view_changes = self.view_change_attempts.saturating_sub(1);
         let doublings = failed_view_changes.min(MAX_DOUBLINGS);
         self.context.settings.view_timeout.times(1 << doublings)
     }
 
-    /// Runs the timer while a backup has a pending request (section 4.4).
+    /// Starts, restarts or cancels the timer, so that it runs while a backup has a pending request
+    /// (section 4.4).
     ///
-    /// The timer tracks one request. Executing others does not reset it, or a faulty primary could
-    /// starve one client by serving the rest. Once that request executes, the timer restarts for
-    /// the oldest pending one.
+    /// The timer tracks one request. Executing other requests does not reset the timer, because a
+    /// faulty primary could then starve one client by serving the rest. Once the tracked request
+    /// executes, the timer restarts for the oldest pending request.
     pub(crate) fn update_view_timer(&mut self, out: &mut Out<Pbft>) {
         if !self.active {
-            // The timer waits for NEW-VIEW instead.
+            // During a view change, the timer waits for NEW-VIEW instead.
             return;
         }
         let awaited = self
@@ -48,8 +56,10 @@ impl Replica {
         }
     }
 
-    /// Starts the timer for NEW-VIEW. The caller has seen a quorum leave the previous view, so a
-    /// replica that timed out alone waits for the others, and does not run ahead (section 4.5.2).
+    /// Starts the timer for NEW-VIEW.
+    ///
+    /// The caller must have seen a quorum leave the previous view. A replica that timed out alone
+    /// therefore waits for the others, and does not run ahead (section 4.5.2).
     pub(super) fn start_new_view_timer(&mut self, out: &mut Out<Pbft>) {
         self.awaiting_new_view = true;
         out.record_rule(rules::WAIT_VIEW, self.label(0, 0));
@@ -65,12 +75,13 @@ impl Replica {
         self.awaiting_new_view = false;
     }
 
-    /// Whether to extend the timer, because the primary may just be working through a backlog. This
-    /// rule is not in the paper.
+    /// Returns whether to extend the timer, because the primary may just be working through a
+    /// backlog. This rule is not in the paper.
     ///
-    /// The evidence is that another request that was pending here has executed meanwhile. A FIFO
-    /// primary has at most one request per client ahead of the timed one, so the number of clients
-    /// limits the extensions, and no request starves.
+    /// The evidence of a backlog is that another request that was pending here has executed
+    /// meanwhile. A primary that serves requests in order has at most one request per client ahead
+    /// of the timed request. The number of clients therefore limits the extensions, and no request
+    /// starves.
     pub(super) fn may_extend_timer(&self) -> bool {
         let clients = self.service.last_replies.len();
         self.active && self.queue_advanced && usize::from(self.timer_extensions) < clients

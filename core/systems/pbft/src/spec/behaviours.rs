@@ -1,4 +1,7 @@
-//! The list of Byzantine behaviours; each of pBFT's own has a file.
+//! Lists the Byzantine behaviours that a scenario can give to a pBFT node.
+//!
+//! General behaviours, such as staying silent, are shared with other systems. Each behaviour that
+//! is specific to pBFT has its own submodule.
 
 mod false_view_change;
 mod hiding_view_change;

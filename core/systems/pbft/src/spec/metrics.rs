@@ -1,4 +1,5 @@
-//! The metrics that are measured in a run of pBFT, and the closed form of its message count.
+//! Lists the metrics that are measured in a run of pBFT, and gives a formula that predicts the
+//! number of messages per request.
 
 use super::settings;
 use quorumscope_engine::audit;
@@ -29,15 +30,17 @@ pub(crate) const ALL: &[&Metric] = &[
     &BYTES_PER_ANSWER,
 ];
 
+/// The metrics that a formula can predict without running the scenario.
 pub(crate) const CLOSED_FORMS: &[ClosedForm] =
     &[ClosedForm::new(MESSAGES_PER_ANSWER.name, messages).written(|_| "2n² − n + 1")];
 
-/// The expected number of messages per request, if the run has only the normal case: no fault,
-/// timeout or checkpoint.
+/// Returns the expected number of messages per request, or `None` unless the run stays in the
+/// normal case, without any fault, timeout or checkpoint.
 fn messages(scenario: &Scenario) -> Option<f64> {
     let spec = scenario.spec;
     let workload = &scenario.workload;
     let own = settings(&scenario.settings);
+    // Only these settings may differ from their defaults.
     let free = [
         "view_timeout_ms",
         "client_timeout_ms",
@@ -51,6 +54,7 @@ fn messages(scenario: &Scenario) -> Option<f64> {
         && free.into_iter().fold(scenario.settings.clone(), reset) == spec.defaults()
         && workload.name("arrivals") == Some("closed");
     let requests = workload.number("requests")?.unsigned_abs();
+    // An answer takes five message delays, from REQUEST to REPLY.
     let answer = scenario.latency.upper_bound()?.times(5);
     let all = requests * u64::from(scenario.clients());
     let is_calm = (1..own.checkpoint_interval).contains(&all)

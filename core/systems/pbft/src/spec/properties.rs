@@ -1,6 +1,13 @@
-//! pBFT's safety and liveness properties, with the invariants of prepared and committed requests.
+//! Declares pBFT's safety and liveness properties, and checks the invariants of prepared and
+//! committed requests.
 //!
-//! The properties of reads and of view changes have their own files.
+//! Each property has a *guarantee*, which says under which faults the protocol promises it, and a
+//! *checker*, which watches the claims that nodes make during a run. Most properties are shared
+//! with other systems, and only get a citation here. This file implements the two invariants of
+//! section 4.2: prepared certificates never conflict, and a committed request is prepared at f + 1
+//! honest replicas.
+//!
+//! The properties of reads and of view changes have their own submodules.
 
 mod reads;
 mod unmoved;
@@ -103,7 +110,8 @@ declare!(
         .guarantee(progress);
 );
 
-/// A tentative result survives a view change only if two quorums share a reliable replica.
+/// Returns whether correct replies are guaranteed. Tentative execution also requires agreement,
+/// because a tentative result survives a view change only if two quorums share a reliable replica.
 fn correct_replies(assumptions: &FaultAssumptions) -> Guarantee {
     match assumptions.reply_guarantee() {
         Guarantee::Promised if assumptions.settings.flag(settings::TENTATIVE.name) => {
@@ -113,7 +121,8 @@ fn correct_replies(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// Liveness is not guaranteed if a Byzantine client sends unverifiable requests.
+/// Returns whether liveness is guaranteed, which it is not if a Byzantine client sends unverifiable
+/// requests.
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     if !assumptions.client_behaviours.contains(&UNVERIFIABLE.name) {
         return assumptions.liveness_guarantee();
@@ -123,10 +132,11 @@ fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     Guarantee::NotNow(t(why).into())
 }
 
-/// Above this limit, the older half of the certificates is dropped and no longer checked.
+/// The most certificates that a checker remembers. Above this limit, the older half is dropped and
+/// no longer checked.
 const MAX_CERTIFICATES: usize = 4096;
 
-/// Who holds a prepared certificate, by sequence number, view and digest.
+/// The replicas that hold each prepared certificate, keyed by sequence number, view and digest.
 #[derive(Clone, Debug, Default)]
 struct CertificateHolders {
     certificates: PersistentMap<(u64, u32, u64), Voters>,
@@ -149,7 +159,8 @@ impl CertificateHolders {
         holders.count() == 1
     }
 
-    /// A conflicting digest prepared at the same view and sequence number, with its holders.
+    /// Returns a different digest that was prepared at the same view and sequence number, with its
+    /// holders.
     fn other(&self, label: Label) -> Option<(u64, &Voters)> {
         let slot = (label.sequence, label.view);
         let here = self.certificates.since((slot.0, slot.1, 0));
@@ -186,6 +197,7 @@ impl Checker for PreparedUniqueness {
         }
         let node = context.node;
         let first = self.prepared.record(*label, context.sender());
+        // Until a conflict has been seen, only the first holder of a certificate can create one.
         if !first && !self.contested {
             return;
         }
@@ -260,6 +272,8 @@ impl Checker for CommittedLocal {
 }
 
 impl CommittedLocal {
+    /// Reports a violation if fewer than f + 1 reliable replicas have prepared the committed
+    /// request.
     fn committed(&self, label: Label, context: &mut CheckContext<'_>) {
         let node = context.node;
         let weak = self.quorums.weak();

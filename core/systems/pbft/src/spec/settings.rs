@@ -1,4 +1,8 @@
-//! The settings of pBFT: their definitions and their parsed values.
+//! Declares the settings of pBFT, and parses their values.
+//!
+//! `PARAMETERS` describes each setting for forms and scenario files, and `read` turns the chosen
+//! values into the [`Settings`] that nodes use. The functions at the end validate the settings, and
+//! derive the quorum sizes and the liveness bound from them.
 
 use super::behaviours::UNVERIFIABLE;
 use quorumscope_engine::base::quorum::Quorums;
@@ -26,11 +30,12 @@ pub struct Settings {
     pub window: u64,
     /// How many requests the primary may put under one sequence number.
     pub batch: u32,
-    /// Execute when prepared, before commit (section 5.1).
+    /// Whether replicas execute a request as soon as it is prepared, before it commits (section
+    /// 5.1).
     pub tentative: bool,
-    /// Answer reads without ordering them (section 5.1).
+    /// Whether replicas answer reads without ordering them (section 5.1).
     pub read_only: bool,
-    /// Clients wait for Q matching replies instead of f + 1.
+    /// Whether clients wait for a full quorum of matching replies instead of f + 1.
     pub reply_quorum: bool,
     /// The interval of STATUS messages; zero disables them.
     pub status: Span,
@@ -169,12 +174,14 @@ declare!(
     pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
 );
 
-/// The default window: twice the checkpoint interval (section 4.3).
+/// Returns the default window, which is twice the checkpoint interval (section 4.3).
 fn twice_the_interval(args: &Args) -> Value {
     let interval = args.number(CHECKPOINT_INTERVAL.name).unwrap_or(10);
     Value::Number((2 * interval).min(MAX_COUNT))
 }
 
+/// Returns the default of `reply_quorum`, which is on if read-only requests are.
+///
 /// Read-only requests are linearizable only if every result needs a quorum of replies (Berger,
 /// Reiser & Bessani, Making reads in BFT state machine replication fast, linearizable, and live,
 /// SRDS 2021).
@@ -221,10 +228,11 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     Err(ValidationError::new(WINDOW.name, message))
 }
 
-/// The liveness bound with a quorum: four client timeouts, plus the doubling view-change
-/// timeouts of f consecutive faulty primaries (section 4.5.2).
+/// Returns the time within which a request must be answered while a quorum is available. The bound
+/// is four client timeouts, plus the doubling view-change timeouts of f consecutive faulty
+/// primaries (section 4.5.2).
 ///
-/// There is no bound if delays are long relative to the view-change timeout, or if a client sends
+/// Returns `None` if delays are long relative to the view-change timeout, or if a client sends
 /// requests that only some replicas can verify.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = read(&scenario.settings);
@@ -238,7 +246,7 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     in_time.then(|| settings.client_timeout.times(4) + views.min(Span::MAX))
 }
 
-/// The quorum sizes.
+/// Returns the quorum sizes for the number of replicas, unless the setting `quorum` overrides them.
 pub(super) fn quorums(args: &Args, membership: &Membership) -> Quorums {
     let set = args.number(QUORUM.name).map(|quorum| quorum as u32);
     Quorums::byzantine(membership.servers().into()).overridden(set)

@@ -1,10 +1,11 @@
-//! The stages that nodes report, in the order in which traces number them.
+//! Declares the stages that a request passes through at a replica: pre-prepared, prepared,
+//! committed and executed. Traces refer to a stage by its position in this list.
 
 use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::{declare, text};
 
 declare!(
-    /// All stages.
+    /// All stages, in the order in which a request reaches them.
     pub(crate) const STAGES: &[Stage];
     type Index = u8;
 

@@ -16,7 +16,7 @@ fn prepare(view: u32) -> Msg {
     Msg::Prepare(label(view, 1, &batch(1)))
 }
 
-/// The number of buffered messages, as shown in the replica's details.
+/// Returns the number of buffered messages, as shown in the replica's details.
 fn buffered_count(replica: &Replica) -> String {
     let facts = details(replica).facts;
     let fact = facts.iter().find(|fact| fact.0 == "messages set aside");
@@ -37,7 +37,7 @@ fn only_messages_of_future_views_are_buffered() {
     assert_eq!(buffered_count(&backup), "2");
 }
 
-/// One PRE-PREPARE, PREPARE and COMMIT for each slot of the window.
+/// A sender gets room for one PRE-PREPARE, one PREPARE and one COMMIT for each slot of the window.
 #[test]
 fn the_buffer_holds_three_windows_per_sender() {
     let mut backup = replica_with(3, short_checkpoints());
@@ -98,7 +98,7 @@ fn awaiting_new_view_is_not_lagging() {
     assert!(!backup.is_behind());
 }
 
-/// The replica's reply to a STATE-REQUEST.
+/// Returns the replica's reply to a STATE-REQUEST.
 fn state_reply(replica: &mut Replica, executed: u64, view: u32, active: bool) -> Rc<StateReply> {
     let request = Msg::StateRequest(Progress {
         executed,
@@ -195,7 +195,7 @@ fn an_uncertified_or_mismatched_snapshot_is_rejected() {
     exchanged.stable.1 = Some(Rc::new(other));
     let mut missing = state_reply_with(&image(2));
     missing.stable.1 = None;
-    // Another sequence number, with a state chosen so that the digests collide.
+    // Build a snapshot at another sequence number, with a state chosen so that the digests collide.
     let mut elsewhere = (*image(2)).clone();
     (elsewhere.sequence, elsewhere.state) = (6, elsewhere.state ^ 2 ^ 6);
     assert_eq!(elsewhere.digest(), image(2).digest());

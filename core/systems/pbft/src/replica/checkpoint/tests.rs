@@ -9,7 +9,7 @@ use crate::tests::{
 use quorumscope_engine::model::protocol::Input;
 use std::collections::BTreeSet;
 
-/// A backup that takes a checkpoint at every second sequence number.
+/// Returns a backup that takes a checkpoint at every second sequence number.
 fn backup() -> Replica {
     replica_with(1, short_checkpoints())
 }
@@ -19,7 +19,7 @@ fn receive_checkpoint(replica: &mut Replica, from: u16, sequence: u64, digest: u
     after.sets(Timer::CatchUp).is_some()
 }
 
-/// The backup's own checkpoint digest at a sequence number that is not stable.
+/// Returns the digest of the backup's own checkpoint at a sequence number that is not stable yet.
 fn own(replica: &Replica, sequence: u64) -> u64 {
     let mut own = replica.checkpoints.unstable.iter();
     let found = own.find(|image| image.sequence == sequence);
@@ -123,7 +123,7 @@ fn lagging_one_checkpoint_needs_a_quorum_to_start_catch_up() {
     );
 }
 
-/// One COMMIT, or f + 1 for the accepted digest, is no evidence of lag.
+/// Neither a single COMMIT nor f + 1 COMMITs for the accepted digest are evidence of a lag.
 #[test]
 fn timely_commits_do_not_start_catch_up() {
     let mut replica = backup();

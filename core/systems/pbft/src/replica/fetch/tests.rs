@@ -1,4 +1,4 @@
-//! A replica executes only the requests that it has received.
+//! Tests that a replica executes only the requests that it has received, and fetches the others.
 
 use crate::message::{Msg, Proposal, digest};
 use crate::replica::Replica;

@@ -131,8 +131,8 @@ fn a_lying_new_view_has_null_where_requests_must_carry_over() {
     assert_eq!(new.body().proposals, [Proposal::null(1)]);
 }
 
-/// Whether this message makes the second instance (twin) of a `two-faced` replica propose a null
-/// request.
+/// Returns whether this message makes the second copy (twin) of a `two-faced` replica propose a
+/// null request.
 fn equivocates(replica: &mut Replica, from: AuthenticatedSender, msg: &Msg) -> bool {
     let mut out = Vec::new();
     equivocate_as_twin(replica, &Input::Message { from, msg }, &mut out);

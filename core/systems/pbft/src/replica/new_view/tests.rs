@@ -129,7 +129,8 @@ fn view_changes_for_later_views_still_count_and_earlier_ones_are_forgotten() {
     assert_eq!(backup.view, 2, "f + 1 want it");
 }
 
-/// A NEW-VIEW for view 1, in which replica 0's VIEW-CHANGE carries the checkpoint proof `stable`.
+/// Returns a NEW-VIEW for view 1, in which replica 0's VIEW-CHANGE carries the checkpoint proof
+/// `stable`.
 fn view_one_with(stable: CheckpointProof) -> Signed<NewView> {
     let proved = context(0, Settings::default()).sign(ViewChange {
         view: 1,
@@ -230,7 +231,7 @@ fn a_backup_relays_what_it_knows_only_from_an_old_pre_prepare() {
     }
 }
 
-/// Replica 0's VIEW-CHANGE for view 1, with a prepared certificate for the first request.
+/// Returns replica 0's VIEW-CHANGE for view 1, with a prepared certificate for the first request.
 fn prepared_once() -> Signed<ViewChange> {
     context(0, Settings::default()).sign(ViewChange {
         view: 1,

@@ -15,7 +15,7 @@ use quorumscope_engine::model::protocol::{Effect, NodeId};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The timestamps of the executed requests.
+/// Returns the timestamps of the executed requests.
 fn executed(effects: &[Effect<Pbft>]) -> Vec<u32> {
     let ops = effects.iter().filter_map(|effect| match effect {
         Effect::Claim(Claim::Applied { ops, .. }) => Some(ops),
@@ -129,7 +129,8 @@ fn a_proposed_request_is_queued_once_until_it_executes() {
     assert!(details(&again).waiting.is_empty());
 }
 
-/// Backup 1 executes one request at sequence number 1, then the batch `ops` at 2.
+/// Has backup 1 execute one request at sequence number 1, and then the batch `ops` at sequence
+/// number 2.
 fn executes(ops: &[u32]) -> Vec<u32> {
     let mut backup = replica(1);
     execute(&mut backup, 1, &batch(1));
@@ -210,7 +211,7 @@ fn requests_with_a_wrong_client_have_no_effect() {
     assert_eq!(backup.service.state, 0);
 }
 
-/// A request that the replicas in `mask` cannot verify.
+/// Returns a request that the replicas in `mask` cannot verify.
 fn unverifiable(mask: u16) -> Op {
     Op {
         unverified_by: mask,

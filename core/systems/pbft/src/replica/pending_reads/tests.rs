@@ -1,4 +1,4 @@
-//! When a read is answered, and from which state.
+//! Tests when a read-only request is answered, and from which state.
 
 use super::*;
 use crate::message::Msg;

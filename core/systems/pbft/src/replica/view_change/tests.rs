@@ -1,4 +1,4 @@
-//! Which VIEW-CHANGEs count, and when a replica joins or waits.
+//! Tests which VIEW-CHANGEs count, and when a replica joins a view change or waits.
 
 use super::*;
 use crate::Settings;
@@ -10,7 +10,7 @@ use crate::tests::{
 };
 use quorumscope_engine::base::time::Span;
 
-/// A VIEW-CHANGE to view 3 with a stable checkpoint at 2 and one certificate.
+/// Returns a VIEW-CHANGE to view 3, with a stable checkpoint at 2 and one certificate.
 fn with(certificate: Prepared) -> ViewChange {
     ViewChange {
         view: 3,
@@ -49,7 +49,7 @@ fn the_stable_checkpoint_of_a_view_change_must_be_proved() {
     assert!(!is_valid_view_change(&change, quorums, window));
 }
 
-/// A VIEW-CHANGE whose prepared certificate is one PREPARE short.
+/// Returns a VIEW-CHANGE whose prepared certificate is one PREPARE short.
 fn unproved(by: u16) -> Signed<ViewChange> {
     let few = Prepared::new(label(0, 1, &batch(1)), batch(1), &voters(&[2]));
     let body = ViewChange {

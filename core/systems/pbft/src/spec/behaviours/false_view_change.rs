@@ -1,4 +1,6 @@
-//! A Byzantine replica sends VIEW-CHANGE although the primary works.
+//! Defines the behaviour in which a Byzantine replica repeatedly sends VIEW-CHANGE although the
+//! primary works. A correct replica joins only when f + 1 replicas ask, so f traitors cannot force
+//! a view change.
 
 use crate::kinds;
 use quorumscope_engine::base::time::Span;

@@ -1,4 +1,5 @@
-//! A Byzantine replica omits its prepared certificates from its VIEW-CHANGE.
+//! Defines the behaviour in which a Byzantine replica omits its prepared certificates from its
+//! VIEW-CHANGE. `replica::lies` builds the false message.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};

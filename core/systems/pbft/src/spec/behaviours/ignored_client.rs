@@ -1,4 +1,4 @@
-//! A Byzantine replica ignores one client and serves the others.
+//! Defines the behaviour in which a Byzantine replica ignores one client and serves the others.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};

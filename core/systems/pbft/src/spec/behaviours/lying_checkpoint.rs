@@ -1,4 +1,5 @@
-//! A Byzantine replica sends CHECKPOINTs with the digest of a wrong state.
+//! Defines the behaviour in which a Byzantine replica sends CHECKPOINTs with the digest of a wrong
+//! state. `replica::lies` builds the false messages.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};

@@ -1,4 +1,5 @@
-//! A Byzantine primary omits prepared requests from its NEW-VIEW.
+//! Defines the behaviour in which a Byzantine primary omits prepared requests from its NEW-VIEW.
+//! Backups detect the lie when they recompute the proposals from the enclosed VIEW-CHANGEs.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};

@@ -1,4 +1,5 @@
-//! A Byzantine replica sends a wrong or stale state during state transfer.
+//! Defines the behaviour in which a Byzantine replica sends a wrong or stale state during a state
+//! transfer.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};

@@ -1,4 +1,5 @@
-//! A Byzantine primary skips sequence numbers.
+//! Defines the behaviour in which a Byzantine primary skips sequence numbers. Requests execute in
+//! order, so the gap blocks everything after it.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};

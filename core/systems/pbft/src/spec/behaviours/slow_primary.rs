@@ -1,4 +1,5 @@
-//! A Byzantine primary delays its proposals to just under the view-change timeout.
+//! Defines the behaviour in which a Byzantine primary delays its proposals to just under the
+//! view-change timeout, so that the backups do not replace it.
 
 use crate::kinds;
 use quorumscope_engine::base::time::Span;

@@ -1,4 +1,5 @@
-//! A Byzantine client sends two different requests with the same timestamp.
+//! Defines the behaviour in which a Byzantine client sends two different requests with the same
+//! timestamp, each to some of the replicas.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::PER_MILLE;

@@ -1,4 +1,5 @@
-//! A client whose requests only some replicas can verify.
+//! Defines the behaviour in which a Byzantine client sends requests that only some replicas can
+//! verify. The lie's parameter is a bit mask of the replicas that cannot.
 
 use crate::replica::lies::half_mask;
 use quorumscope_engine::fault::Behaviour;

@@ -1,4 +1,13 @@
-//! Linearizable reads: a read reflects every request that completed before it began.
+//! Checks that reads are linearizable: a read reflects every request that completed before the read
+//! began.
+//!
+//! In a key-value workload, the shared atomicity checker does the work. Otherwise each reply is a
+//! digest of the service's state, and [`Reads`] gives each digest a position in the order of
+//! execution. The newest position that any client has seen is the *floor*, and a read that begins
+//! later must not return a state below it.
+//!
+//! A reply can reach its client before the checker knows the position of its state. Checks that
+//! involve such a reply are deferred until the position is known.
 
 use crate::spec::settings;
 use quorumscope_engine::base::time::Time;
@@ -27,7 +36,7 @@ pub(super) const READS: Declared<Property> = Property::builder(text!("reads"))
     ])
     .checker(|scenario| {
         if scenario.stores_keys() {
-            // A read then returns a value, and no state digest.
+            // In a key-value workload, a read returns a value rather than a state digest.
             (ATOMIC.checker)(scenario)
         } else {
             Box::new(Reads::default())
@@ -35,7 +44,8 @@ pub(super) const READS: Declared<Property> = Property::builder(text!("reads"))
     })
     .violation(text!("Stale read"));
 
-/// The replies to a request and the quorum that answers a later read must share an honest replica.
+/// Returns whether fresh reads are guaranteed. The replicas that answered a request and the quorum
+/// that answers a later read must share an honest replica.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let quorums = assumptions.quorums;
     let settings = &assumptions.settings;
@@ -51,6 +61,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         return safe;
     }
     let replies = quorums.weak();
+    // The smallest possible overlap between the f + 1 replies to a write and a read quorum.
     let shared = i64::from(replies + quorums.quorum) - i64::from(quorums.n);
     if shared > i64::from(assumptions.unreliable()) {
         return Guarantee::Promised;
@@ -92,11 +103,15 @@ struct OutstandingRead {
     unordered: Vec<Response>,
 }
 
-/// The checker. It orders responses by the state digest that each returns.
+/// Checks for stale reads, by ordering the responses according to the state digest that each
+/// returns.
 #[derive(Clone, Debug, Default)]
 struct Reads {
+    /// The digests of recent states with their positions, oldest first.
     states: VecDeque<(u64, Position)>,
+    /// The latest state that has been returned to any client.
     floor: Option<(Position, Response)>,
+    /// The responses whose position is not known yet.
     unordered: Vec<Response>,
     open: Vec<OutstandingRead>,
     /// Completed reads, each with an earlier response whose position is not known yet.
@@ -119,7 +134,8 @@ impl Checker for Reads {
     }
 
     fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
-        // The claim that places such a read marks the property as checked again.
+        // The property counts as unchecked while a read's position is unknown. The claim that
+        // places the read marks the property as checked again.
         self.has_unplaced_read().then(Evaluation::default)
     }
 
@@ -187,6 +203,7 @@ impl Reads {
         }
     }
 
+    /// Checks a completed read against its floor, and records the response for later reads.
     fn answered(&mut self, response: Response, context: &mut CheckContext<'_>) {
         let place = self.position_of(response.result);
         let open = self.open.iter().position(|open| open.op == response.op);
@@ -228,7 +245,8 @@ impl Reads {
         }
     }
 
-    /// The position of the state with this digest; 0 is the initial state.
+    /// Returns the position of the state with this digest, if it is known. The digest 0 stands for
+    /// the initial state.
     fn position_of(&self, result: u64) -> Option<Position> {
         if result == 0 {
             return Some((0, 0));
@@ -238,12 +256,14 @@ impl Reads {
     }
 }
 
+/// Moves `floor` up to `place`, unless the floor is already at least as late.
 fn raise_floor(floor: &mut Option<(Position, Response)>, place: Position, response: Response) {
     if floor.is_none_or(|(known, _)| known < place) {
         *floor = Some((place, response));
     }
 }
 
+/// Builds the witness for a `read` that returned an older state than the earlier response `before`.
 fn stale(
     read: Response,
     before: Response,

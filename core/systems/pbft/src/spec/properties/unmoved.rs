@@ -1,4 +1,9 @@
-//! No forced view change: the view changes only after a correct replica's own timeout.
+//! Checks that Byzantine replicas cannot force a view change (section 4.5.2).
+//!
+//! A view is *justified* once some replica has asked for it after a real timeout. An honest replica
+//! that moves beyond the highest justified view must have been pushed there by traitors, which
+//! violates the property. A traitor's timeout also counts as real, unless that traitor has fired a
+//! timer early or equivocated.
 
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
@@ -20,8 +25,8 @@ pub(super) const UNMOVED: Declared<Property> = Property::builder(text!("unmoved"
     .checker(|_| Box::new(NoForcedViewChange::default()))
     .violation(text!("Forced view change"));
 
-/// Whether the property is guaranteed. Joining a view change takes f + 1 VIEW-CHANGEs, and starting
-/// the new view takes a quorum; each set must include an honest replica.
+/// Returns whether the property is guaranteed. Joining a view change takes f + 1 VIEW-CHANGEs, and
+/// starting the new view takes a quorum. Each of these sets must include an honest replica.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let enough = assumptions.quorums.weak().min(assumptions.quorums.quorum);
     if assumptions.active_byzantine < enough {
@@ -38,9 +43,10 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
 #[derive(Clone, Debug, Default)]
 struct NoForcedViewChange {
     justified_view: u32,
-    /// The traitors whose timeouts are of their own making.
+    /// The traitors that have fired a timer early or equivocated. Their timeouts justify no view.
     provokers: Voters,
-    /// Whether a view was asked for. A traitor's request tests the property even if nobody follows.
+    /// Whether any replica has asked for a view. A traitor's request tests the property even if
+    /// nobody follows.
     is_tested: bool,
 }
 
