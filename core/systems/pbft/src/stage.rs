@@ -1,5 +1,10 @@
-//! The visualization of pBFT: a ring of replicas with their votes and the requests in their recent
-//! slots.
+//! Describes how the stage shows pBFT: as a ring of replicas, each with its votes and the requests
+//! in its recent slots.
+//!
+//! This code draws nothing itself. It reads the nodes' state and returns plain data, which the
+//! front ends turn into shapes. The submodules supply the status cards, the headline, the rings of
+//! votes and the names of values. This file ties them together in `STAGING`, and labels the
+//! messages in flight.
 
 mod cards;
 mod headline;
@@ -48,7 +53,7 @@ pub(crate) const OPENING: Opening = Opening {
 
 type Run<'a> = Observer<'a, Pbft>;
 
-/// See [`batch_name`].
+/// Returns the short name of a batch in this run. See [`batch_name`].
 fn request_name(run: &Run<'_>, batch: &[Op]) -> String {
     batch_name(run.world, batch)
 }
@@ -56,19 +61,19 @@ fn request_name(run: &Run<'_>, batch: &[Op]) -> String {
 /// The name of the empty batch. The paper's "null" would read as a missing value.
 pub(crate) const EMPTY: &str = "no-op";
 
-/// A request or a batch in a few characters: `m3`.
+/// Returns the short name of a request or a batch, such as `m3`.
 pub(crate) fn batch_name(world: &dyn World, batch: &[Op]) -> String {
     quorumscope_bft::stage::batch_name(world, batch, EMPTY)
 }
 
-/// The message's type and what it is about: `PREPARE m3`.
+/// Returns the label of a message in flight: its kind and its subject, such as `PREPARE m3`.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let label = transit.label;
     let about = match msg {
         Msg::Request(op) | Msg::Read(op) | Msg::Relay(op) | Msg::Reply { op, .. } => {
             request_name(run, &[*op])
         }
-        // The number matters only if it is the lie.
+        // Show the sequence number only if the primary lies about it.
         Msg::PrePrepare(_, batch) if is_above_window(run, transit) => {
             t!(
                 "{request} at sequence number {slot}",
@@ -91,14 +96,14 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     }
 }
 
-/// Whether a message's sequence number exceeds its own sender's high watermark.
+/// Returns whether a message's sequence number exceeds its own sender's high watermark.
 fn is_above_window(run: &Run<'_>, transit: &Transit) -> bool {
     matches!(run.node(transit.from), Pbft::Replica(sender)
         if transit.label.sequence > sender.log.high_watermark())
 }
 
-/// The name of the request that a vote is for, or `?` if that is not known. The sender's log is
-/// tried first, because it is available even when events are not recorded.
+/// Returns the name of the request that a vote is for, or `?` if the request is unknown. The
+/// sender's log is tried first, because it is available even when events are not recorded.
 fn voted_for(run: &Run<'_>, transit: &Transit) -> String {
     let digest = transit.label.digest;
     if let Pbft::Replica(sender) = run.node(transit.from)

@@ -1,4 +1,5 @@
-//! Unit test helpers: drive a single node, inspect its effects, and build other nodes' messages.
+//! Helpers for pBFT's unit tests, which drive a single node, inspect its effects, and build the
+//! messages of other nodes.
 
 use super::certificate::{CheckpointProof, Prepared};
 use super::message::{Batch, Msg, NewView, Proposal, StateReply, ViewChange, digest};
@@ -13,7 +14,7 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::shared::identities::Sequential;
 use std::rc::Rc;
 
-/// One of four replicas (f = 1, Q = 3) that serve one client, node 4.
+/// Returns one of four replicas (f = 1, Q = 3) that serve a single client, node 4.
 pub(super) fn replica(id: u16) -> Replica {
     replica_with(id, Settings::default())
 }
@@ -22,7 +23,7 @@ pub(super) fn replica_with(id: u16, settings: Settings) -> Replica {
     Replica::new(context(id, settings))
 }
 
-/// One of four replicas, with `clients` clients from node 4 on.
+/// Returns one of four replicas that serve `clients` clients, numbered from node 4 on.
 pub(super) fn replica_serving(clients: u16, id: u16) -> Replica {
     let mut context = context(id, Settings::default());
     context.membership = context.membership.with(1, clients);
@@ -33,7 +34,7 @@ pub(super) fn context(id: u16, settings: Settings) -> NodeContext {
     NodeContext::among(id, 4, settings)
 }
 
-/// A checkpoint at every second sequence number, so that tests stay short.
+/// Returns settings with a checkpoint at every second sequence number, so that tests stay short.
 pub(super) fn short_checkpoints() -> Settings {
     Settings {
         checkpoint_interval: 2,
@@ -78,7 +79,7 @@ impl Effects {
         &self.0
     }
 
-    /// The names of the rules applied, in order.
+    /// Returns the names of the rules applied, in order.
     pub(super) fn rules(&self) -> Vec<&'static str> {
         let rule = |effect: &Effect<Pbft>| match effect {
             Effect::RecordRule(rule, _) => Some(rule.name),
@@ -87,14 +88,14 @@ impl Effects {
         self.0.iter().filter_map(rule).collect()
     }
 
-    /// The kinds of the messages sent, in order.
+    /// Returns the kinds of the messages sent, in order.
     pub(super) fn kinds(&self) -> Vec<&'static str> {
         use quorumscope_engine::model::protocol::Message;
         let kinds = self.messages().into_iter().map(Message::kind);
         kinds.map(|kind| super::kinds::KINDS[kind].name).collect()
     }
 
-    /// The messages sent.
+    /// Returns the messages sent.
     pub(super) fn messages(&self) -> Vec<&Msg> {
         let sent = self.0.iter().filter_map(|effect| match effect {
             Effect::Send(_, msg) => Some(msg),
@@ -103,7 +104,7 @@ impl Effects {
         sent.collect()
     }
 
-    /// The duration that `timer` was set to, if it was set.
+    /// Returns the duration that `timer` was set to, if it was set.
     pub(super) fn sets(&self, timer: Timer) -> Option<Span> {
         self.0.iter().find_map(|effect| match effect {
             Effect::SetTimer(set, span) if *set == timer => Some(*span),
@@ -111,7 +112,7 @@ impl Effects {
         })
     }
 
-    /// Whether `timer` was cancelled.
+    /// Returns whether `timer` was cancelled.
     pub(super) fn stops(&self, timer: Timer) -> bool {
         let stops = |effect: &Effect<Pbft>| matches!(effect, Effect::CancelTimer(t) if *t == timer);
         self.0.iter().any(stops)
@@ -160,13 +161,13 @@ pub(super) fn execute(replica: &mut Replica, sequence: u64, batch: &Batch) -> Ef
     Effects(commits.into_iter().flat_map(|after| after.0).collect())
 }
 
-/// The IDs of the three other replicas.
+/// Returns the IDs of the three other replicas.
 pub(super) fn others(replica: &Replica) -> [u16; 3] {
     let id = replica.id().0;
     [1, 2, 3].map(|step| (id + step) % 4)
 }
 
-/// A snapshot at `sequence`, with one request executed per sequence number.
+/// Returns a snapshot at `sequence`, with one request executed per sequence number.
 pub(super) fn image(sequence: u64) -> Rc<Snapshot> {
     let mut image = Snapshot::initial(1);
     image.sequence = sequence;
@@ -175,12 +176,12 @@ pub(super) fn image(sequence: u64) -> Rc<Snapshot> {
     Rc::new(image)
 }
 
-/// A stable-checkpoint proof for the snapshot.
+/// Returns a proof that the snapshot is a stable checkpoint.
 pub(super) fn proof(image: &Snapshot) -> CheckpointProof {
     CheckpointProof::new(image.sequence, image.digest(), &voters(&[0, 2, 3]))
 }
 
-/// A STATE-REPLY with this snapshot as its stable checkpoint.
+/// Returns a STATE-REPLY with this snapshot as its stable checkpoint.
 pub(super) fn state_reply_with(image: &Rc<Snapshot>) -> StateReply {
     StateReply {
         stable: (proof(image), Some(image.clone())),
@@ -192,22 +193,22 @@ pub(super) fn state_reply_with(image: &Rc<Snapshot>) -> StateReply {
 
 /// Delivers a STATE-REPLY together with the batches of its commit certificates.
 pub(super) fn receive_state(replica: &mut Replica, mut reply: StateReply) -> Effects {
-    for it in &reply.committed {
+    for certificate in &reply.committed {
         reply
             .batches
-            .push((it.label().sequence, it.batch().clone()));
+            .push((certificate.label().sequence, certificate.batch().clone()));
     }
     receive(replica, 2, &Msg::StateReply(Rc::new(reply)))
 }
 
-/// A prepared certificate from two backups of `view`.
+/// Returns a prepared certificate from two backups of `view`.
 pub(super) fn prepared(view: u32, sequence: u64, number: u32) -> Prepared {
     let batch = batch(number);
     let backups = if view % 4 < 2 { [2, 3] } else { [0, 1] };
     Prepared::new(label(view, sequence, &batch), batch, &voters(&backups))
 }
 
-/// A VIEW-CHANGE of a replica that has prepared nothing.
+/// Returns the VIEW-CHANGE of a replica that has prepared nothing.
 pub(super) fn change(by: u16, view: u32) -> Signed<ViewChange> {
     let body = ViewChange {
         view,
@@ -222,7 +223,7 @@ pub(super) fn receive_view_change(replica: &mut Replica, change: &Signed<ViewCha
     receive(replica, from, &Msg::ViewChange(change.clone()))
 }
 
-/// A NEW-VIEW that `by` signs.
+/// Returns a NEW-VIEW signed by the replica `by`.
 pub(super) fn new_view(
     by: u16,
     view: u32,
@@ -237,7 +238,7 @@ pub(super) fn new_view(
     context(by, Settings::default()).sign(body)
 }
 
-/// The NEW-VIEW for view 1, without PRE-PREPAREs.
+/// Returns the NEW-VIEW for view 1, without PRE-PREPAREs.
 pub(super) fn view_one() -> Signed<NewView> {
     new_view(1, 1, &[change(0, 1), change(1, 1), change(2, 1)], &[])
 }

@@ -1,4 +1,8 @@
-//! The status cards that the visualization shows for replicas and clients.
+//! Builds the status cards that the stage shows for replicas and clients.
+//!
+//! A replica's card has a tag with its role, and three rows: a gauge of the votes that it is
+//! collecting, the recent slots of its log, and its phase with the time left on its timer.
+//! `main_value` gives the single value that sums up a node.
 
 use super::rings::has_caught_up;
 use super::{Run, request_name};
@@ -16,7 +20,8 @@ use quorumscope_engine::model::protocol::{Claim, NodeId, Op, value_name};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 
-/// A card shows `BEHIND` slots up to the last executed one, and `AHEAD` slots after it.
+/// The number of executed slots that a card shows. `AHEAD` more slots follow the last executed
+/// slot.
 const BEHIND: u64 = 10;
 const AHEAD: u64 = 3;
 
@@ -27,8 +32,11 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     }
 }
 
-/// The request in the slot that a replica works on, or else in its last: empty once proposed, half
-/// full once prepared, and full once committed.
+/// Returns the value that sums up a node.
+///
+/// For a replica, this is the request in the slot that it is working on, or else in its last
+/// executed slot. The level is empty once the request is proposed, half full once it is prepared,
+/// and full once it is committed.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let Pbft::Replica(replica) = run.node(node) else {
         return client_main_value(run.world, node);
@@ -58,12 +66,13 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
         .unwrap_or_default()
 }
 
-/// The name of a stable checkpoint. Its short form is the range of sequence numbers that it covers.
+/// Returns the name of a stable checkpoint. The short form is the range of sequence numbers that
+/// the checkpoint covers.
 fn checkpoint_name(sequence: u64) -> Text {
     Text::from(t!("checkpoint {sequence}", sequence)).or(format!("1–{sequence}"))
 }
 
-/// A replica's role, and its view once that has changed.
+/// Returns a replica's role, together with its view once that is no longer 0.
 fn role(replica: &Replica) -> Text {
     let view = replica.view;
     let in_view = t!("view {view}", view);
@@ -117,8 +126,9 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
     }
 }
 
-/// The full gauge, at the instant in which the replica becomes prepared. It then counts COMMITs at
-/// once, so its quorum of PREPAREs would never be seen.
+/// Returns a full gauge of PREPAREs at the instant when the replica becomes prepared, and `None` at
+/// any other time. The replica starts counting COMMITs at once, so its quorum of PREPAREs would
+/// otherwise never be seen.
 fn completed_prepares(run: &Run<'_>, node: NodeId, replica: &Replica) -> Option<Row> {
     let world = run.world;
     let working = replica.last_executed + 1;
@@ -148,10 +158,15 @@ fn completed_prepares(run: &Run<'_>, node: NodeId, replica: &Replica) -> Option<
     })
 }
 
-/// The name of the last executed request, or its sequence number if the slot was garbage-collected.
+/// Returns the name of the last executed request, or its sequence number if the slot has been
+/// discarded.
 fn last_executed(run: &Run<'_>, replica: &Replica) -> Text {
     let slot = replica.last_executed;
-    match replica.log.get(slot).and_then(|it| it.committed.as_ref()) {
+    match replica
+        .log
+        .get(slot)
+        .and_then(|entry| entry.committed.as_ref())
+    {
         Some(proof) => {
             let request = request_name(run, proof.batch());
             Text::from(t!("executed {request}", request)).or(format!("✓ {request}"))
@@ -161,8 +176,8 @@ fn last_executed(run: &Run<'_>, replica: &Replica) -> Text {
     }
 }
 
-/// The recent slots: each shows its request, and is solid once committed.
-/// The row ends at most `ahead` slots after the last executed one.
+/// Returns a row of the replica's recent slots. Each cell shows its request, and is solid once
+/// committed. The row ends at most `ahead` slots after the last executed slot.
 pub(super) fn log(run: &Run<'_>, replica: &Replica, ahead: u64) -> Row {
     let low = replica.log.low_watermark();
     let hidden = replica.last_executed.saturating_sub(BEHIND).max(low);
@@ -195,6 +210,8 @@ pub(super) fn log(run: &Run<'_>, replica: &Replica, ahead: u64) -> Row {
     })
 }
 
+/// Returns the cell of one slot, flagged if another correct replica executed a different request
+/// there.
 fn slot_cell(run: &Run<'_>, replica: &Replica, sequence: u64, slot: &Slot) -> Cell {
     let (digest, batch, phase) = match (&slot.committed, &slot.accepted, &slot.prepared) {
         (Some(proof), ..) if sequence <= replica.last_executed => {
@@ -229,8 +246,8 @@ fn slot_cell(run: &Run<'_>, replica: &Replica, sequence: u64, slot: &Slot) -> Ce
     }
 }
 
-/// Finds a correct replica whose executed request at this sequence number differs from that of the
-/// correct replica `node`. Both are marked, since neither is authoritative.
+/// Finds a correct replica that executed a different request at this sequence number than the
+/// correct replica `node`. Both replicas get a flag, because neither is authoritative.
 fn conflict<'a>(
     run: &Run<'a>,
     node: NodeId,
@@ -255,7 +272,8 @@ fn conflict<'a>(
     None
 }
 
-/// A request's cell. Each request has one colour on all cards; the null request is grey.
+/// Returns a request's cell. Each request has the same colour on all cards, and the null request is
+/// grey.
 fn request_cell(run: &Run<'_>, batch: &[Op], committed: bool, description: String) -> Cell {
     let hue = batch_hue(run.world, batch);
     let fill = if committed {

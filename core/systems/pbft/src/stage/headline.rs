@@ -1,4 +1,8 @@
-//! The headline: view, executed requests and quorum, and the cause of a stall.
+//! Builds the headline above the stage.
+//!
+//! The headline shows the current view, the last executed sequence number and the quorum size. If
+//! clients are waiting in vain, it adds an alert that names the cause, such as a crashed primary or
+//! an unfinished view change.
 
 use super::Run;
 use crate::Pbft;
@@ -10,6 +14,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stage::{Connectivity, followed};
 use quorumscope_engine::t;
 
+/// Returns the headline for the present instant of the run.
 pub(super) fn headline(run: &Run<'_>) -> Headline {
     let is_followed = followed(run.world);
     let mut replicas = Vec::new();
@@ -68,16 +73,20 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// The last view that a replica has entered.
+/// Returns the last view that a replica has entered, ignoring a view change in progress.
 fn last_entered(replica: &Replica) -> u32 {
     if replica.active {
         replica.view
     } else {
-        replica.new_view.as_ref().map_or(0, |it| it.body().view)
+        replica
+            .new_view
+            .as_ref()
+            .map_or(0, |signed| signed.body().view)
     }
 }
 
-/// The cause of a stall in this primary's view. `next` is the target of a view change in progress.
+/// Returns why requests are stalled in this primary's view, or `None` if they are not or the cause
+/// is unknown. `next` is the target of a view change in progress.
 fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
     let world = run.world;
     let membership = run.membership();

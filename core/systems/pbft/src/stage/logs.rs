@@ -1,4 +1,5 @@
-//! The replicas' transcripts as tables: one for each view, sequence number and kind of message.
+//! Formats the signed statements that replicas have received as tables, with one table for each
+//! view, sequence number and kind of message.
 
 use super::EMPTY;
 use crate::audit::COMMIT;
@@ -13,10 +14,11 @@ use quorumscope_engine::world::World;
 pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
     heading,
     value,
-    settles: |it| (it.kind == COMMIT).then_some(it.sequence),
+    settles: |statement| (statement.kind == COMMIT).then_some(statement.sequence),
     ..LogFormat::PLAIN
 };
 
+/// Returns the heading of the table that a statement belongs to.
 fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
     let kind = audit.kind(statement).title;
     let view = statement.view;
@@ -43,10 +45,15 @@ fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
     }
 }
 
-/// The request of a vote, or the requests in a VIEW-CHANGE or a NEW-VIEW.
+/// Returns the rank and name of the request that a statement is about. For a VIEW-CHANGE or
+/// NEW-VIEW with several requests, the name gives the first and the last.
 fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, Text) {
     let digests = match (statement.body::<ViewChange>(), statement.body::<NewView>()) {
-        (Some(change), _) => change.prepared.iter().map(|it| it.label().digest).collect(),
+        (Some(change), _) => change
+            .prepared
+            .iter()
+            .map(|certificate| certificate.label().digest)
+            .collect(),
         (_, Some(new)) => new
             .proposals
             .iter()

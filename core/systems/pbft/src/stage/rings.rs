@@ -1,5 +1,8 @@
-//! The rings around pBFT's nodes: the PREPAREs and COMMITs of one request, the VIEW-CHANGEs for a
-//! new view, and a client's replies.
+//! Computes the rings of votes that the stage draws around pBFT's nodes.
+//!
+//! A ring fills as matching votes arrive, and closes at a quorum. A replica normally has two rings,
+//! for the PREPAREs and COMMITs of one request. During a view change it has one ring of
+//! VIEW-CHANGEs instead. A client's ring counts replies.
 
 use super::{Run, cards};
 use crate::certificate::Committed;
@@ -14,7 +17,8 @@ use quorumscope_bft::stage::rings::{
 use quorumscope_engine::drawing::stage::{Ring, RingSource, Rings};
 use quorumscope_engine::model::protocol::NodeId;
 
-/// How many unexecuted entries the log beside a replica shows. The rest of it are executed ones.
+/// The number of unexecuted entries that the log beside a replica shows. The other entries shown
+/// are executed.
 const AHEAD: u64 = 2;
 
 pub(crate) const RINGS: RingSource<Pbft> = RingSource {
@@ -27,6 +31,8 @@ pub(crate) const RINGS: RingSource<Pbft> = RingSource {
     of_node,
 };
 
+/// Returns the rings of a node. `slot` selects a sequence number to show, if the replica knows a
+/// request for it.
 fn of_node(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Rings {
     match run.node(node) {
         Pbft::Replica(replica) => {
@@ -60,13 +66,14 @@ fn of_replica(run: &Run<'_>, replica: &Replica) -> Rings {
     if is_view_new {
         return of_view_change(replica);
     }
-    // A replica that waits for the proposal of its next request has left the last one behind.
+    // A replica that is waiting for the proposal of its next request no longer shows the previous
+    // request.
     let finished = of_request(run, replica, last).filter(|_| replica.pending.is_empty());
     finished.unwrap_or_default()
 }
 
-/// Returns whether a replica has asked for a new view in vain, and has executed everything since.
-/// Such a replica is as far as the others, so its lone VIEW-CHANGE is no longer worth a ring.
+/// Returns whether a replica that asked for a new view in vain has since executed everything. Such
+/// a replica is level with the others, so its lone VIEW-CHANGE is no longer shown.
 pub(super) fn has_caught_up(replica: &Replica) -> bool {
     replica.last_executed > 0
         && replica.pending.is_empty()
@@ -74,6 +81,7 @@ pub(super) fn has_caught_up(replica: &Replica) -> bool {
         && replica.view_with_quorum != Some(replica.view)
 }
 
+/// Returns the ring of VIEW-CHANGEs for the replica's view.
 fn of_view_change(replica: &Replica) -> Rings {
     let changes = replica.view_changes.values();
     let held = changes.filter(|change| change.body().view == replica.view);
@@ -114,6 +122,7 @@ fn of_request(run: &Run<'_>, replica: &Replica, sequence: u64) -> Option<Rings> 
     Some(rings)
 }
 
+/// Returns the ring of PREPAREs and, unless that phase is switched off, the ring of COMMITs.
 fn rounds(replica: &Replica, witnessed: Witnessed, slot: &Slot) -> Vec<Ring> {
     let label = witnessed.label;
     let ring = |kind| Ring::new(kind, label, replica.quorum());

@@ -1,4 +1,4 @@
-//! The state of replicas and clients in reports.
+//! Reports the state of a replica or client as a JSON object.
 
 use super::Run;
 use crate::Pbft;
@@ -7,6 +7,7 @@ use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::protocol::NodeId;
 use serde_json::Value;
 
+/// Returns the state of `node`. A client reports only its view and its number of answered requests.
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     let sketch = run.world.summary(node);
     let Pbft::Replica(replica) = run.node(node) else {

@@ -1,4 +1,9 @@
-//! The requests that proposals and votes are for, so that the stage can show conflicting ones.
+//! Tells the stage which request each proposal or vote is for, so that it can show conflicting
+//! values.
+//!
+//! The stage identifies a *value* by a number, which in pBFT is the digest of a batch. This module
+//! finds the value of a message, gives it a name, and describes what each of two replicas decided
+//! when they disagree.
 
 use super::{EMPTY, batch_name};
 use crate::Pbft;
@@ -14,7 +19,7 @@ use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::trace::event_log::{EventLog, Executed};
 use quorumscope_engine::world::World;
 
-/// A value is the digest of a batch of requests.
+/// The hooks through which the stage reads pBFT's values, which are digests of batches.
 pub(crate) const VALUES: Values = Values {
     stated,
     name,
@@ -22,7 +27,8 @@ pub(crate) const VALUES: Values = Values {
     decision,
 };
 
-/// PRE-PREPARE, PREPARE and COMMIT state the digest in their label.
+/// Returns the value that a PRE-PREPARE, PREPARE or COMMIT states in its label, or `None` for any
+/// other kind.
 fn stated(log: &EventLog, kind: u8, label: Label) -> Option<u64> {
     let is_slot = KINDS.get(usize::from(kind))?.about == About::Number;
     is_slot.then(|| match unproposed(log, label.digest) {
@@ -31,6 +37,7 @@ fn stated(log: &EventLog, kind: u8, label: Label) -> Option<u64> {
     })
 }
 
+/// Returns a value's rank among conflicting values, and its name.
 fn name(world: &dyn World, digest: u64) -> (u64, Text) {
     let Some(op) = unproposed(world.event_log(), digest) else {
         return ranked_name(world, digest, EMPTY);
@@ -40,8 +47,8 @@ fn name(world: &dyn World, digest: u64) -> (u64, Text) {
     (rank, batch_name(world, &[op]).into())
 }
 
-/// The request with this digest, if no proposal has carried it. Without the PRE-PREPARE phase,
-/// honest replicas vote for such requests, so the digest is not forged.
+/// Returns the request with this digest, if no proposal has carried it. Without the PRE-PREPARE
+/// phase, honest replicas vote for such requests, so the digest must not be shown as forged.
 fn unproposed(log: &EventLog, digest: u64) -> Option<Op> {
     if digest == NULL || log.value(digest).is_some() {
         return None;
@@ -50,16 +57,17 @@ fn unproposed(log: &EventLog, digest: u64) -> Option<Op> {
     requests.find(|op| request::digest(&[*op]) == digest)
 }
 
-/// What one of two replicas executed, or else prepared, at the sequence number of a violation.
+/// Returns what the witness's replica at `index` executed, or else prepared, at the sequence number
+/// of a violation.
 fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDecision> {
     let node = witness.nodes[index];
     let slot = witness.sequence;
-    if let Some(it) = execution(world.event_log(), witness, index) {
-        let request = batch_name(world, &it.ops);
+    if let Some(executed) = execution(world.event_log(), witness, index) {
+        let request = batch_name(world, &executed.ops);
         return Some(NodeDecision {
-            value: it.digest,
+            value: executed.digest,
             text: t!("position {slot}: {request}", slot, request),
-            votes: commits(world, node, it),
+            votes: commits(world, node, executed),
         });
     }
     let value = prepared(world.event_log(), witness, index)?;
@@ -72,7 +80,8 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
     })
 }
 
-/// The quorum of COMMITs behind an execution, while the replica still holds it.
+/// Returns a gauge of the quorum of COMMITs behind an execution, if the replica still holds those
+/// votes.
 fn commits(world: &dyn World, node: NodeId, executed: &Executed) -> Option<Row> {
     let Pbft::Replica(replica) = &world.node_states::<Pbft>()?[node.index()] else {
         return None;
@@ -90,8 +99,11 @@ fn commits(world: &dyn World, node: NodeId, executed: &Executed) -> Option<Row> 
     })
 }
 
-/// The digest that one of two replicas prepared. The witness lists the replicas by number, but the
-/// digests by time: the second is the one that was prepared at the moment of the violation.
+/// Returns the digest that the witness's replica at `index` prepared.
+///
+/// The witness lists the replicas by number, but the digests by time: the second digest was
+/// prepared at the moment of the violation. The events of that moment tell which replica prepared
+/// it.
 fn prepared(log: &EventLog, witness: &Witness, index: usize) -> Option<u64> {
     let digest = |index: usize| u64::from_str_radix(&witness.values[index], 16).ok();
     let earlier = digest(0)?;
