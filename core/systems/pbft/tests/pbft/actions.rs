@@ -1,5 +1,5 @@
-//! Script actions that target one message still find it after earlier events change, or report that
-//! they had no effect.
+//! Tests script actions that target a single message. Such an action must still find its message
+//! after earlier events change, or else report that it had no effect.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
@@ -24,7 +24,7 @@ fn run(script: &[Value]) -> Box<dyn World> {
     world
 }
 
-/// The messages that a `tamper` action dropped.
+/// Returns the messages that a `tamper` action dropped.
 fn dropped(world: &dyn World) -> Vec<Transit> {
     let events = world.event_log().events.iter();
     events
@@ -35,7 +35,7 @@ fn dropped(world: &dyn World) -> Vec<Transit> {
         .collect()
 }
 
-/// A COMMIT from replica 2 to replica 3 that is under way at 170 ms.
+/// Returns a COMMIT from replica 2 to replica 3 that is in flight at 170 ms.
 fn commit() -> Transit {
     let world = run(&[]);
     let kinds = world.kinds();
@@ -63,7 +63,7 @@ fn drop_with_fields(transit: &Transit) -> Value {
     action
 }
 
-/// An earlier fault that shifts later message IDs: replica 1 is silent for a while.
+/// Returns an earlier fault that shifts later message IDs: replica 1 is silent for a while.
 fn silence() -> Value {
     json!({ "do": "silence", "node": 1, "until_ms": 100 })
 }

@@ -1,4 +1,4 @@
-//! What the audit finds in the presets, and in runs that isolate one of its rules.
+//! Tests what the audit finds in pBFT's presets, and in runs that isolate one of the audit's rules.
 
 use quorumscope_engine::registry::presets::find;
 use quorumscope_testkit::channels::with;
@@ -14,7 +14,7 @@ fn preset(name: &str, macs: bool) -> Value {
     audited(find(name).expect("a preset").scenario().to_value(), macs)
 }
 
-/// For each correct replica whose list is not empty, its number and that list.
+/// Returns the number and the named list of each correct replica whose list is not empty.
 fn opinions(report: &Value, list: &str) -> Value {
     let nodes = report["accountability"]["nodes"]
         .as_array()
@@ -33,7 +33,9 @@ fn verdict(report: &Value, name: &str) -> Value {
         .as_array()
         .expect("part of a report")
         .iter();
-    let property = all.find(|it| it["name"] == name).expect("part of a report");
+    let property = all
+        .find(|property| property["name"] == name)
+        .expect("part of a report");
     json!([property["status"], property["guaranteed"]])
 }
 
@@ -134,7 +136,7 @@ fn a_transcript_outlives_checkpoints_and_a_restart_without_a_disk() {
     };
     let report = audited(document(&script), false);
     assert_eq!(opinions(&report, "proves")[2], json!([3, [2]]));
-    // A replica that is Byzantine by the end hands in nothing.
+    // A replica that is Byzantine by the end of the run gives the auditor no evidence.
     script.push(json!({ "at_ms": 9500, "do": "corrupt", "node": 3, "behaviour": "silent" }));
     let report = audited(document(&script), false);
     assert_eq!(

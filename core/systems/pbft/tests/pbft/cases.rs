@@ -1,5 +1,5 @@
-//! Published bugs, exam questions and worked examples of pBFT, as scenarios in `tests/cases`. The
-//! expected results are derived by hand from the paper (OSDI 1999).
+//! Tests pBFT against published bugs, exam questions and worked examples, which are scenarios in
+//! `tests/cases`. The expected results are derived by hand from the paper (OSDI 1999).
 
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::model::protocol::NodeId;
@@ -28,12 +28,12 @@ fn checked_report(document: &Value) -> Value {
     report
 }
 
-/// How long a client waited for its answer, in milliseconds.
+/// Returns how long a client waited for its answer, in milliseconds.
 fn latency(report: &Value, client: usize, request: usize) -> Option<f64> {
     report["clients"][client]["requests"][request]["latency_ms"].as_f64()
 }
 
-/// The views that replicas are in at the end.
+/// Returns the view that each replica is in at the end.
 fn views(report: &Value) -> Vec<u64> {
     let replicas = report["replicas"].as_array().into_iter().flatten();
     replicas
@@ -175,7 +175,7 @@ fn fault_free(clients: u64, settings: &Value, seed: u64) -> Value {
         "workload": { "requests": 3, "gap_ms": 0 }, "until_ms": 600_000 })
 }
 
-/// Combinations of window and batch size; the first is the default.
+/// Returns combinations of window and batch size, of which the first is the default.
 fn window_settings() -> Vec<Value> {
     let smallest = |batch| json!({ "checkpoint_interval": 1, "window": 1, "batch": batch });
     let small = |interval, window, batch| {
@@ -208,7 +208,7 @@ fn calm_runs_change_no_view() {
     }
 }
 
-/// These take minutes, so only `cargo xtask weekly tests` runs them.
+/// Tests that take minutes, so only `cargo xtask weekly tests` runs them.
 mod weekly {
     use super::*;
 
@@ -216,7 +216,7 @@ mod weekly {
     #[expect(clippy::disallowed_methods, reason = "the task sets the size of a run")]
     fn assert_calm(documents: &[Value]) {
         let percent =
-            std::env::var("WEEKLY_PERCENT").map_or(100, |it| it.parse().expect("a number"));
+            std::env::var("WEEKLY_PERCENT").map_or(100, |text| text.parse().expect("a number"));
         for (index, document) in documents.iter().enumerate() {
             if index * percent % 100 < percent {
                 assert_eq!(anomaly(document), None);
@@ -335,7 +335,7 @@ fn primaries_that_are_down_in_a_row_cost_timeouts_that_double() {
     }
 }
 
-/// Whether liveness was checked against a time bound.
+/// Returns whether liveness was checked against a time bound.
 fn progress_is_checked(report: &Value) -> bool {
     let mut properties = report["properties"].as_array().into_iter().flatten();
     properties.any(|one| one["name"] == "progress" && one["judged"] == true)
@@ -385,7 +385,7 @@ fn a_gap_that_a_primary_leaves_is_filled_with_null() {
     assert_eq!(views(&report)[1..], [1, 1, 1]);
 }
 
-/// The node and the sequence number of each application of a rule in a scenario's run.
+/// Returns the node and the sequence number of each application of a rule in a scenario's run.
 fn applications(document: &Value, name: &str) -> Vec<(u16, u64)> {
     let world = recorded(&read(document));
     let events = world.event_log().events.iter();
@@ -398,7 +398,8 @@ fn applications(document: &Value, name: &str) -> Vec<(u16, u64)> {
     applications.collect()
 }
 
-/// The example of ByzzFuzz. Votes must match the digest, so the shifted proposals gain none.
+/// This example is from ByzzFuzz. Votes must match the digest, so the shifted proposals gain no
+/// votes.
 #[test]
 fn one_backup_that_gets_each_proposal_under_the_next_number_does_no_harm() {
     let mut document = case("next-number");
@@ -479,7 +480,7 @@ fn a_tentative_result_leaves_answer_unchecked_until_its_request_commits() {
     }
 }
 
-/// One batch gives nearly every request a tentative result before any of them commits.
+/// A single batch gives nearly every request a tentative result before any of them commits.
 #[test]
 fn answer_stays_unchecked_if_tentative_results_were_too_many_to_keep() {
     for (concurrency, status) in [(3, "holds"), (5, "not-checked")] {

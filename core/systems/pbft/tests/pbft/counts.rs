@@ -1,6 +1,7 @@
-//! Message counts and delays, worked out by hand from the paper (OSDI 1999, sections 4.1 to 5.1).
+//! Tests pBFT's message counts and delays against values worked out by hand from the paper (OSDI
+//! 1999, sections 4.1 to 5.1).
 //!
-//! Every message takes 1 ms, so that times count one-way delays.
+//! Every message takes 1 ms, so a time in milliseconds counts one-way delays.
 
 use quorumscope_testkit::report_on;
 use serde_json::{Value, json};
@@ -9,7 +10,7 @@ const SIZES: [u64; 18] = [
     1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 31, 64,
 ];
 
-/// The report of a run with 1 ms latency and, by default, one request from one client.
+/// Returns the report of a run with 1 ms latency and, by default, one request from one client.
 fn report(mut document: Value) -> Value {
     document["latency"] = json!({ "model": "constant", "ms": 1 });
     if document["workload"].is_null() {
@@ -22,7 +23,7 @@ fn report(mut document: Value) -> Value {
     report
 }
 
-/// When each request of the first client was answered.
+/// Returns when each request of the first client was answered.
 fn reply_times(report: &Value) -> Vec<f64> {
     let requests = report["clients"][0]["requests"].as_array();
     let times = requests.into_iter().flatten();
@@ -31,7 +32,7 @@ fn reply_times(report: &Value) -> Vec<f64> {
         .collect()
 }
 
-/// What a replica executed: sequence numbers with their values and times.
+/// Returns the sequence numbers that a replica executed, with their values and times.
 fn executed(report: &Value, replica: usize) -> Vec<(u64, String, f64)> {
     let list = report["replicas"][replica]["executed"].as_array();
     let entry = |entry: &Value| {
@@ -45,7 +46,7 @@ fn executed(report: &Value, replica: usize) -> Vec<(u64, String, f64)> {
     list.into_iter().flatten().map(entry).collect()
 }
 
-/// A field of each replica.
+/// Returns the given field of each replica.
 fn each<'a>(report: &'a Value, field: &'a str) -> Vec<&'a Value> {
     let replicas = report["replicas"].as_array();
     replicas
@@ -55,7 +56,7 @@ fn each<'a>(report: &'a Value, field: &'a str) -> Vec<&'a Value> {
         .collect()
 }
 
-/// Counts by kind; kinds that were not sent are not listed.
+/// Builds the expected message counts by kind, leaving out the kinds that were not sent.
 fn counts(of: &[(&str, u64)]) -> Value {
     let sent = of.iter().filter(|(_, count)| *count > 0);
     sent.map(|(kind, count)| ((*kind).to_owned(), json!(count)))
@@ -188,8 +189,9 @@ fn a_crashed_primary_is_replaced_after_both_timeouts() {
     );
 }
 
-/// 1 + n requests, n-1 relays, (n-1)^2 VIEW-CHANGEs, n-1 NEW-VIEWs, n-1 PRE-PREPAREs, (n-2)(n-1)
-/// PREPAREs, (n-1)^2 COMMITs and n-1 replies. With n = 2, the surviving replica is not a quorum.
+/// The messages are 1 + n requests, n-1 relays, (n-1)^2 VIEW-CHANGEs, n-1 NEW-VIEWs, n-1
+/// PRE-PREPAREs, (n-2)(n-1) PREPAREs, (n-1)^2 COMMITs and n-1 replies. With n = 2, the surviving
+/// replica is not a quorum.
 #[test]
 fn a_crashed_primary_costs_3_n_squared_less_2_n_plus_1_messages() {
     for n in SIZES.into_iter().filter(|n| *n >= 3) {

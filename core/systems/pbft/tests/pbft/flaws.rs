@@ -1,4 +1,5 @@
-//! Each planted bug violates a property, in a run in which the correct protocol violates none.
+//! Tests that each deliberate bug of pBFT violates a property, in a run in which the correct
+//! protocol violates none.
 
 use quorumscope_engine::audit;
 use quorumscope_engine::scenario::Scenario;
@@ -183,9 +184,17 @@ fn each_offence_exposes_a_planted_bug_of_a_replica_that_is_not_byzantine() {
         ("invalid-new-view", flaw::OWN_START),
     ];
     let declared = quorumscope_pbft::SYSTEM.accountability.unwrap().offences;
-    assert!(declared.iter().map(|it| it.name).eq(bugs.map(|it| it.0)));
+    assert!(
+        declared
+            .iter()
+            .map(|offence| offence.name)
+            .eq(bugs.map(|bug| bug.0))
+    );
     for (offence, flaw) in bugs {
-        let fixture = FIXTURES.iter().find(|it| it.flaw == flaw).unwrap();
+        let fixture = FIXTURES
+            .iter()
+            .find(|fixture| fixture.flaw == flaw)
+            .unwrap();
         let mut scenario = audit::enabled(&Scenario::parse(fixture.document).unwrap()).unwrap();
         assert_flaw_detected(REMOVABLE, flaw, "no-false-accusation", &scenario);
         scenario.flaw = Some(flaw);
@@ -193,7 +202,9 @@ fn each_offence_exposes_a_planted_bug_of_a_replica_that_is_not_byzantine() {
         let audit = audit::run_audit(&*world).unwrap();
         let mut proofs = audit.proofs(audit.correct()).into_iter();
         assert!(
-            proofs.any(|it| it.offence.name == offence && audit.correct().contains(it.culprit)),
+            proofs
+                .any(|proof| proof.offence.name == offence
+                    && audit.correct().contains(proof.culprit)),
             "{flaw} is no {offence}"
         );
     }

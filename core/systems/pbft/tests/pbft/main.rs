@@ -1,4 +1,5 @@
-//! pBFT: its view timer, its state in reports, and its properties in random scenarios.
+//! Integration tests of pBFT. This file tests the view-change timer, the state in reports, and the
+//! properties in random scenarios.
 
 mod actions;
 mod audit;
@@ -35,7 +36,7 @@ fn a_quorum_of_one_promises_no_correct_reply_over_a_corrupting_link() {
     }
 }
 
-/// The final view of replica 1 under a primary that delays each PRE-PREPARE.
+/// Returns the final view of replica 1 under a primary that delays each PRE-PREPARE.
 fn view_after_delay(clients: u16, delay: u32) -> Value {
     let report = report_on(&json!({
         "nodes": 4, "clients": clients, "latency": { "model": "constant", "ms": 1 },

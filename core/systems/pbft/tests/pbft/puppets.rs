@@ -1,5 +1,4 @@
-//! Puppets: a user-controlled Byzantine node holds each message until the user chooses its
-//! contents.
+//! Tests puppets: Byzantine nodes that hold each message until the user chooses its contents.
 
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::FaultInjection;

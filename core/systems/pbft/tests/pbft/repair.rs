@@ -1,4 +1,5 @@
-//! Costs on real networks: measured latencies, and repair over a limited uplink.
+//! Tests pBFT's costs on realistic networks: against measured latencies, and when repairing faults
+//! over a limited uplink.
 
 use quorumscope_testkit::report_on;
 use serde_json::{Value, json};
@@ -18,7 +19,7 @@ fn latencies_match_those_of_bft_smart() {
     for (client, measured) in [353.9, 415.9, 414.5, 437.6].into_iter().enumerate() {
         let latency = report["clients"][client]["requests"][0]["latency_ms"].as_f64();
         assert!(
-            latency.is_some_and(|it| (it / measured - 1.0).abs() < 0.01),
+            latency.is_some_and(|latency| (latency / measured - 1.0).abs() < 0.01),
             "{latency:?} for {measured}"
         );
     }

@@ -10,14 +10,15 @@ use quorumscope_testkit::replicas;
 use quorumscope_testkit::stage::{alert, at, slots, watch};
 use std::collections::BTreeSet;
 
-/// The labels of all messages in flight.
+/// Returns the labels of all messages in flight.
 fn labels(world: &dyn World) -> Vec<String> {
     let mut labels = Vec::new();
     world.in_flight(&mut |flight| labels.push(world.visuals().label(&flight.transit).text.full));
     labels
 }
 
-/// Whether a replica has become prepared for the slot that it works on, at the present instant.
+/// Returns whether a replica becomes prepared, at the present instant, for the slot that it is
+/// working on.
 fn prepares_now(world: &dyn World, node: NodeId) -> bool {
     world.event_log().events.iter().any(|event| {
         (event.node, event.at) == (node, world.now())
