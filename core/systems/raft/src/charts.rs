@@ -1,4 +1,5 @@
-//! Raft's charts: logs, terms, votes, cost and latency.
+//! Lists Raft's charts. The submodules define the charts of logs, terms and votes, and the charts
+//! of cost and latency are shared with other systems.
 
 mod logs;
 mod terms;

@@ -1,4 +1,8 @@
-//! A client: sends one command at a time to the presumed leader, and retries [30, 31].
+//! Implements the Raft client, which sends one command at a time to the leader [30, 31].
+//!
+//! The client does not know which server leads, so it guesses. A server that is not the leader
+//! redirects the client to the leader that it knows. If no answer comes in time, the client tries
+//! the next server.
 
 use super::message::Msg;
 use super::spec::Reads;
@@ -11,18 +15,18 @@ use quorumscope_engine::shared::leader_search::LeaderSearch;
 use quorumscope_engine::text;
 use std::collections::VecDeque;
 
-/// A client.
+/// A client of the replicated service, with its current request and the requests queued behind it.
 #[derive(Clone, Debug)]
 pub struct Client {
     context: NodeContext,
     leader: LeaderSearch,
     pub(super) current: Option<Op>,
     queue: VecDeque<Op>,
-    /// Redirects followed for this request since the last timeout.
+    /// The number of redirects followed for this request since the last timeout.
     redirects: u16,
     answered: u64,
     requests_sent: u64,
-    /// Whether it has restarted, and has to send its current request again.
+    /// Whether the client has restarted, and must send its current request again.
     restarted: bool,
 }
 
@@ -40,7 +44,7 @@ impl Client {
         }
     }
 
-    /// A client keeps its pending requests across a restart.
+    /// Returns the client as it is after a restart, which keeps its pending requests.
     pub(super) fn rebooted(&self) -> Self {
         Self {
             restarted: true,
@@ -48,6 +52,7 @@ impl Client {
         }
     }
 
+    /// Sends the next queued request, if there is one.
     fn send_next(&mut self, out: &mut Out<Raft>) {
         self.current = self.queue.pop_front();
         if let Some(op) = self.current {
@@ -63,7 +68,8 @@ impl Client {
         out.set_timer(Timer::Retry, self.context.settings.client_timeout);
     }
 
-    /// Follows a redirect from the presumed leader [30].
+    /// Follows a redirect from the presumed leader [30]. The client follows at most as many
+    /// redirects as there are servers, and then waits for its timeout.
     fn on_redirect(&mut self, from: NodeId, leader: NodeId, out: &mut Out<Raft>) {
         let should_follow = from == self.leader.presumed()
             && leader != from
@@ -75,6 +81,7 @@ impl Client {
         }
     }
 
+    /// Completes the current request, and sends the next.
     fn on_reply(&mut self, op: Op, result: u64, out: &mut Out<Raft>) {
         self.answered += 1;
         out.cancel_timer(Timer::Retry);
@@ -82,7 +89,7 @@ impl Client {
             op,
             result,
             by: 1,
-            // ReadIndex and local reads have no log entry.
+            // ReadIndex and local reads have no log entry, so the checkers must not expect one.
             early: op.read && self.context.settings.reads != Reads::Log,
         });
         self.send_next(out);

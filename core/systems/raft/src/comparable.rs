@@ -1,4 +1,5 @@
-//! How Raft compares with other systems.
+//! Declares what comparisons with other systems need to know about Raft: the general attack that
+//! each Byzantine behaviour stands for, and how to measure a failover.
 
 use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
@@ -22,7 +23,8 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
     pairings: &[("same-liar-raft-and-pbft", "pbft")],
 };
 
-/// The servers elect another leader while the client waits for the dead one.
+/// The timeouts that determine how long a failover takes. The servers elect a new leader while the
+/// client is still waiting for the crashed leader.
 pub(crate) const FAILOVER: Failover = Failover::new(&[
     settings::CLIENT_TIMEOUT_MS.name,
     settings::ELECTION_MIN_MS.name,
@@ -31,10 +33,11 @@ pub(crate) const FAILOVER: Failover = Failover::new(&[
 ])
 .after_election(elected, REQUEST_MS);
 
-/// When the client asks: after the first election, which takes two message delays.
+/// The time of the client's request. The first election takes two message delays, and is over by
+/// then.
 const REQUEST_MS: u64 = 30;
 
-/// A run in which server 0 is elected at once, and then gets one request.
+/// Returns a scenario, as JSON, in which server 0 is elected at once and then gets one request.
 fn elected(nodes: u16) -> String {
     format!(
         r#"{{"protocol":"raft","nodes":{nodes},"until_ms":3000,

@@ -1,4 +1,8 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Labels the servers that are involved in a violated property of Raft.
+//!
+//! A *fact* is a short text that the stage shows beside a node, such as "leader of term 2". A
+//! violation is usually shown as two facts that contradict each other. Properties that Raft shares
+//! with other systems are left to `common::facts`.
 
 use crate::spec::properties;
 use crate::spec::stages::index::WRITTEN;
@@ -6,7 +10,7 @@ use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, common, fa
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts to show for a violation, or `None` if there are none to show.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let slot = violation.witness.sequence;
     let deleted = || {
@@ -30,14 +34,15 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     }
 }
 
-/// The server that first applied the entry of the witness.
+/// Returns the fact that the entry in question was committed, placed at the server that first
+/// applied it.
 fn committed(violation: &Violation<'_>) -> Option<Fact> {
     let slot = violation.witness.sequence;
     let first = violation.world.event_log().decided.get(&slot)?;
     Some(fact(first.node, t!("committed entry {slot}", slot)).or(t!("committed")))
 }
 
-/// The term in which a server makes a claim, if the claim tells it.
+/// Returns the term in which a server makes a claim, if the claim has a term.
 const fn term_of(claim: &Claim) -> Option<u32> {
     match claim {
         Claim::Voted { round, .. }
@@ -47,6 +52,8 @@ const fn term_of(claim: &Claim) -> Option<u32> {
     }
 }
 
+/// Returns the facts for two leaders in one term, two votes in one term, or a term that went
+/// backwards.
 fn of_election(violation: &Violation<'_>) -> Option<Facts> {
     let (node, claim) = violation.cause()?;
     let round = term_of(claim)?;
@@ -69,19 +76,22 @@ fn of_election(violation: &Violation<'_>) -> Option<Facts> {
     })
 }
 
-/// An entry, and the entry of a later term before it, or the first entry of its index and term.
+/// Returns the facts for a violation of log matching. Either an entry follows an entry of a later
+/// term, or another log already had an entry with the same index and term.
 fn mismatch(violation: &Violation<'_>) -> Option<Facts> {
     let (node, label) = violation.cause_label()?;
     let entry = |node, slot: u64, round: u32| {
         fact(node, t!("entry {slot} of term {round}", slot, round)).or(t!("entry {slot}", slot))
     };
     let written = || violation.reached(WRITTEN);
-    let before = written().find(|it| it.0.node == node && it.1.sequence + 1 == label.sequence);
-    if let Some((_, before)) = before.filter(|it| it.1.view > label.view) {
+    let before =
+        written().find(|write| write.0.node == node && write.1.sequence + 1 == label.sequence);
+    if let Some((_, before)) = before.filter(|write| write.1.view > label.view) {
         let later = entry(node, label.sequence, label.view);
         return Some(entry(node, before.sequence, before.view).and(later));
     }
-    let same = written().filter(|it| (it.1.sequence, it.1.view) == (label.sequence, label.view));
+    let same =
+        written().filter(|write| (write.1.sequence, write.1.view) == (label.sequence, label.view));
     let other = fact(node, t!("has it in a different log")).or(t!("other log"));
     Some(entry(same.last()?.0.node, label.sequence, label.view).but(other))
 }

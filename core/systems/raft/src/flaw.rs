@@ -1,6 +1,12 @@
-//! Deliberate bugs of Raft. At most one is enabled in a run.
+//! Declares deliberate bugs, each of which removes one rule from Raft to show why the rule is
+//! needed.
 //!
-//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `REMOVABLE`.
+//! At most one bug is enabled in a run. Users choose among those in `REMOVABLE` with the setting
+//! `broken`. Each of these names the property that it breaks, and comes with a counterexample and a
+//! hint for finding one. Many also link to the same bug in a real implementation. Tests can inject
+//! any bug in `ALL`, with the Cargo feature `flaws`.
+//!
+//! The bugs themselves stand in the server's code, behind `skips!` and `flawed`.
 
 use crate::spec::{properties, settings};
 use quorumscope_engine::declare;
@@ -54,7 +60,7 @@ declare!(
              has heard from the winner.",
         );
 
-    /// Votes of an earlier term count.
+    /// A candidate counts votes that were cast in an earlier term.
     pub const STALE_VOTES: RemovableRule =
         RemovableRule::new("stale-votes", properties::ONE_LEADER)
             .term("Stale term check")
@@ -90,7 +96,7 @@ declare!(
                  a vote for the candidate that would lose.",
             );
 
-    /// Logs are compared by their length alone.
+    /// A voter compares logs by their length alone.
     pub const LONGER_WINS: RemovableRule =
         RemovableRule::new("longer-wins", properties::COMPLETENESS)
             .term("Election restriction")

@@ -1,7 +1,8 @@
-//! The election history that servers record for charts and metrics.
+//! Defines the election events that servers record for charts and metrics.
 //!
-//! The engine stores an [`Annotation`], which is common to all systems. Only this module knows how an
-//! [`ElectionEvent`] is encoded as one.
+//! A server records an event with `out.note`, and observers read it back from the run's history.
+//! The engine stores each event as an [`Annotation`], a type that all systems share. Only this
+//! module knows how an [`ElectionEvent`] is encoded as an annotation.
 
 use crate::rules;
 use quorumscope_engine::model::protocol::{NodeId, Rule};
@@ -30,7 +31,7 @@ pub(crate) enum ElectionEvent {
     },
 }
 
-/// A vote, or the reason why it was denied.
+/// A server's answer to a candidate: a granted vote, or the reason why the vote was denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum VoteOutcome {
     Granted,
@@ -49,7 +50,7 @@ impl VoteOutcome {
         Self::LeaderAlive,
     ];
 
-    /// The rule that gives this outcome.
+    /// Returns the rule that leads to this outcome.
     pub(crate) const fn rule(self) -> &'static Rule {
         match self {
             Self::Granted => rules::VOTE,
@@ -61,11 +62,14 @@ impl VoteOutcome {
     }
 }
 
+/// The kinds of `Task` under which events are encoded.
 const CANDIDACY: u8 = 0;
 const LEADERSHIP: u8 = 1;
 const VOTE: u8 = 2;
 
 impl ElectionEvent {
+    /// Encodes the event as the beginning or end of a `Task`, whose `job` is the term. A vote also
+    /// stores its candidate in `number`, and its outcome in `attempt`.
     pub(crate) fn encode(self) -> Annotation {
         let task = |kind, job| Task {
             job,
@@ -93,7 +97,7 @@ impl ElectionEvent {
         }
     }
 
-    /// `None` for the engine's own annotations, such as a crash.
+    /// Decodes an annotation. Returns `None` for the engine's own annotations, such as a crash.
     pub(crate) fn decode(annotation: Annotation) -> Option<Self> {
         let (task, result) = match annotation {
             Annotation::Began(task) => (task, None),

@@ -1,15 +1,16 @@
-//! The message kinds of Raft, as the page, reports and narration name them.
+//! Declares the kinds of Raft message, with the names, letters and sentences that the page, reports
+//! and narration use for them. The messages themselves are in `message.rs`.
 
 use quorumscope_engine::declarations::overview::Brief;
 use quorumscope_engine::model::protocol::About::{Number, Request, View};
 use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::{declare, t, text};
 
-/// The message kinds of a request in the normal case.
+/// The kinds of message that a request passes through in the normal case, in order.
 pub(super) const PATH: &[&str] = &[REQUEST.name, APPEND.name, APPENDED.name, REPLY.name];
 
 declare!(
-    /// All kinds.
+    /// All kinds of message, in the order of the indices that `Msg::kind` returns.
     pub(crate) const KINDS: &[Kind];
     type Index = usize;
 

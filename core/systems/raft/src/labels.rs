@@ -1,8 +1,11 @@
-//! How steps and messages are encoded in the labels of the trace.
+//! Builds the labels under which Raft's steps and messages appear in the trace.
+//!
+//! All systems share one `Label` type, with a view, a sequence number and a digest. Raft stores the
+//! term as the view.
 
 use quorumscope_engine::model::protocol::{Label, Op};
 
-/// The trace label of an operation.
+/// Returns the label of a client's operation, with the request number as the sequence number.
 pub(crate) fn label(op: Op) -> Label {
     Label {
         view: 0,
@@ -11,7 +14,7 @@ pub(crate) fn label(op: Op) -> Label {
     }
 }
 
-/// The trace label of a step that concerns a term but no entry.
+/// Returns the label of a step that concerns a term but no log entry.
 pub(crate) const fn term_label(term: u32) -> Label {
     Label {
         view: term,

@@ -1,10 +1,17 @@
-//! Raft consensus: leader election and log replication among servers that may crash and restart.
+//! Implements Raft consensus: leader election and log replication among servers that may crash and
+//! restart.
 //!
-//! No server is assumed to be Byzantine. `server` holds elections, replication, reads, snapshots
-//! and membership changes; `client` sends the commands. Start reading at `Server::step`.
+//! Time is divided into numbered *terms*, each with at most one leader. A follower that hears from
+//! no leader becomes a candidate, and asks the others for their votes. The elected leader appends
+//! clients' commands to its log, and copies them to the followers. An entry of the leader's term is
+//! *committed* once a majority has stored it, and every server applies committed entries in order.
+//! Raft assumes that no server is Byzantine.
+//!
+//! Start reading at `Server::step`. The module `server` holds elections, replication, reads,
+//! snapshots and membership changes, and `client` sends the commands. Most other modules display or
+//! explain runs.
 //!
 //! Besides sending messages and setting timers, handlers make calls that are not part of Raft:
-//!
 //! - `out.claim` reports a state change to the property checkers, which call a term a round.
 //!   `Claim::RoundChangeRequested` reports a new candidacy.
 //! - `out.record_rule` names the rule behind a step, for the trace. `rules.rs` describes each rule.
@@ -47,7 +54,8 @@ pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of Raft: its `Spec`, together with the presets, metrics, charts and explanations
+/// that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

@@ -1,4 +1,13 @@
-//! Raft's messages: RequestVote, AppendEntries, InstallSnapshot, TimeoutNow and client traffic.
+//! Defines Raft's messages.
+//!
+//! Servers exchange the paper's remote procedure calls (RPCs): RequestVote for elections,
+//! AppendEntries for replication and heartbeats, InstallSnapshot for a follower that is far behind,
+//! and TimeoutNow for a leadership transfer. A call and its reply are separate messages here. The
+//! remaining messages pass between clients and servers.
+//!
+//! The `Message` implementation at the end is not part of the protocol. It tells the simulator how
+//! to label, display and measure each message. Bracketed numbers refer to the rules in
+//! `docs/systems/raft.md`.
 
 use super::kinds;
 use super::server::Snapshot;
@@ -27,7 +36,7 @@ pub struct RequestVote {
 /// The reply to RequestVote or PreVote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RequestVoteReply {
-    /// The voter's term; in a granted PreVote, the proposed term.
+    /// The voter's term, except that a granted PreVote carries the proposed term.
     pub term: u32,
     /// Whether the vote is granted.
     pub granted: bool,
@@ -35,7 +44,7 @@ pub struct RequestVoteReply {
     pub pre_vote: bool,
 }
 
-/// The arguments of AppendEntries; without entries, a heartbeat [10].
+/// The arguments of AppendEntries. A message without entries is a heartbeat [10].
 #[derive(Clone, Debug)]
 pub struct AppendEntries {
     /// The leader's term.
@@ -50,7 +59,7 @@ pub struct AppendEntries {
     pub leader_commit: u64,
     /// The RPC's sequence number within the term.
     pub number: u32,
-    /// Whether it follows entries that are still unacknowledged [16].
+    /// Whether the message follows entries that are still unacknowledged [16].
     pub(crate) pipelined: bool,
 }
 
@@ -64,19 +73,19 @@ pub struct AppendEntriesReply {
     /// On failure, the term of the conflicting entry (0 if it is missing) and the index to try
     /// next.
     pub conflict: (u32, u64),
-    /// The sequence number of the RPC.
+    /// The sequence number of the RPC that this reply answers.
     pub number: u32,
 }
 
 impl AppendEntriesReply {
-    /// Whether the sender of the request was not accepted as leader, usually for a stale term.
-    /// A failed consistency check differs in that it names an index to try next.
+    /// Returns whether the follower refused to accept the RPC's sender as leader, usually because
+    /// of a stale term. A failed consistency check is different, and names an index to try next.
     pub(super) const fn rejects_sender(&self) -> bool {
         self.match_index.is_none() && self.conflict.1 == 0
     }
 }
 
-/// Messages.
+/// A message of Raft.
 #[derive(Clone, Debug)]
 #[repr(u8)] // An explicit tag is faster to match than a niche-encoded one.
 pub enum Msg {
@@ -86,11 +95,11 @@ pub enum Msg {
     Reply(Op, u64),
     /// Redirects a client to the leader, if one is known [30].
     Redirect(Op, Option<NodeId>),
-    /// RequestVote or PreVote.
+    /// A candidate asks for a vote, or a pre-candidate asks whether it would get one.
     RequestVote(RequestVote),
     /// The reply to RequestVote or PreVote.
     RequestVoteReply(RequestVoteReply),
-    /// AppendEntries.
+    /// The leader replicates entries to a follower, or sends a heartbeat.
     AppendEntries(AppendEntries),
     /// The reply to AppendEntries or InstallSnapshot.
     AppendEntriesReply(AppendEntriesReply),
@@ -213,7 +222,7 @@ impl Message for Msg {
             Self::Request(_) => sizes.requests(1),
             Self::AppendEntries(append) => {
                 let entries = (append.prev_log_index + 1..=append.log.last_index())
-                    .filter_map(|it| append.log.get(it));
+                    .filter_map(|index| append.log.get(index));
                 entries
                     .map(|entry| RECORD + sizes.requests(entry.ops.len()))
                     .sum()
@@ -232,9 +241,10 @@ impl Message for Msg {
     }
 }
 
+/// The most entries that the displayed contents of a message list.
 const MAX_LISTED_ENTRIES: u64 = 20;
 
-/// The first entries of a message, as JSON.
+/// Returns the first entries that a message carries, as JSON.
 fn entries(append: &AppendEntries) -> Vec<Value> {
     let first = append.prev_log_index + 1;
     let last = append

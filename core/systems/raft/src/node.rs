@@ -1,4 +1,11 @@
-//! The state machine of a node.
+//! Connects Raft to the simulation engine.
+//!
+//! [`Raft`] is the state of one node, which is either a server or a client. Its `Protocol`
+//! implementation mostly delegates: to `server` and `client` for the protocol, to `stage` for
+//! display, and to `server::lies` for Byzantine behaviour. The state is held in an `Rc`, so copies
+//! of a run share a node until that node changes.
+//!
+//! This module also lists the protocol's timers.
 
 use crate::client::Client;
 use crate::message::Msg;
@@ -24,13 +31,13 @@ pub(crate) type NodeContext = quorumscope_engine::model::protocol::NodeContext<R
 /// A server or a client.
 #[derive(Clone, Debug)]
 pub enum Raft {
-    /// Keeps the log.
+    /// A server, which keeps a copy of the log.
     Server(Rc<Server>),
-    /// Submits commands.
+    /// A client, which submits commands.
     Client(Rc<Identities<Client>>),
 }
 
-/// Timers.
+/// The timers of Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
     /// The election timeout [2].

@@ -1,4 +1,8 @@
-//! A server as observers see it: its log, its commit index and what it knows of its peers.
+//! Describes a Raft server's state for display.
+//!
+//! `summary` gives the few values that overviews show, such as the role, the term and the commit
+//! index. `details` adds the end of the log and, for a leader, each follower's progress. Both only
+//! read the server, and play no part in the protocol.
 
 use super::server::{Role, Server};
 use crate::spec::stages::index::{APPLIED, WRITTEN};
@@ -9,7 +13,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::{t, text};
 
-/// Only the last entries of a log are shown.
+/// The most entries shown, counted from the end of the log.
 const MAX_ENTRIES: u64 = 64;
 
 /// The label of the list of servers that store an entry.
@@ -38,7 +42,7 @@ impl Server {
             },
             votes: votes.map(|(kind, voters)| Votes {
                 kind,
-                // A removed server does not count its own vote [38].
+                // A removed server does not count its own vote [38, 40].
                 held: voters.count() - u32::from(!self.is_member()),
                 needed: self.members().quorum(),
             }),
@@ -80,7 +84,8 @@ impl Server {
         }
     }
 
-    /// A leader's match index and next index for each follower [12].
+    /// Returns a leader's match index and next index for each follower [12]. The list is empty for
+    /// any other role.
     fn follower_progress(&self) -> Vec<FollowerProgress> {
         let Role::Leader(lead) = &self.role else {
             return Vec::new();
@@ -103,6 +108,8 @@ impl Server {
         )
     }
 
+    /// Describes the log entry at `index`. A leader also lists the servers that it knows to store
+    /// the entry.
     fn cell(&self, index: u64) -> Option<LogSlot> {
         let entry = self.log.get(index)?;
         let digest = entry.digest;

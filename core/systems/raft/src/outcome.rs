@@ -1,4 +1,8 @@
-//! Why a run of Raft ended as it did.
+//! Explains why a run of Raft ended as it did.
+//!
+//! The shared explanation code calls the hooks in `EXPLAINER`. For a run that is stuck, `awaited`
+//! says why no leader is making progress. For two leaders in one term, or two entries applied at
+//! one index, `violated` replays the run and sets the two quorums side by side.
 
 use crate::spec::stages::index::WRITTEN;
 use crate::spec::{properties, settings};
@@ -27,7 +31,8 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     ..Explainer::PLAIN
 };
 
-/// A candidate's timer runs for one round trip. The other timeouts only keep their proportion to it.
+/// The timeouts, each with the number of message delays that it must cover. A candidate's timer
+/// must last for one round trip. The other timeouts only keep their proportion to that timer.
 pub(crate) const TIMEOUTS: &[Timeout] = &[
     Timeout::new(settings::ELECTION_MIN_MS.name, 2),
     Timeout::new(settings::ELECTION_MAX_MS.name, 0),
@@ -35,7 +40,8 @@ pub(crate) const TIMEOUTS: &[Timeout] = &[
     Timeout::new(settings::CLIENT_TIMEOUT_MS.name, 0),
 ];
 
-/// Each configuration in use; during joint consensus there are two.
+/// Returns the members and quorum size of each configuration in use. During joint consensus there
+/// are two.
 pub(crate) fn electorates(world: &dyn World) -> Vec<Electorate> {
     let groups = Raft::configurations(world.node_states().unwrap_or_default());
     if groups.is_empty() {
@@ -48,7 +54,8 @@ pub(crate) fn electorates(world: &dyn World) -> Vec<Electorate> {
     }
 }
 
-/// The election that has not ended, if no server leads.
+/// Returns a sentence about the election that has not ended, or about a traitor whose heartbeats
+/// prevent an election. Returns `None` if a correct server leads.
 fn awaited(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let working = (0..scenario.servers()).map(NodeId);
@@ -61,7 +68,7 @@ fn awaited(world: &dyn World) -> Option<String> {
     let leader = servers.find(|node| {
         let status = world.node_status(*node);
         let sketch = world.summary(*node);
-        // A traitor of an earlier term has prevented no election.
+        // A traitor that leads an earlier term has not prevented any election.
         status.up && sketch.leads && (status.honest || sketch.round >= term)
     });
     if let Some(leader) = leader {
@@ -70,18 +77,24 @@ fn awaited(world: &dyn World) -> Option<String> {
         return is_traitor.then(|| say(template, &fields(world).node("who", leader)).text);
     }
     let timeout = scenario.settings.span(settings::ELECTION_MIN_MS.name)?;
-    // A traitor can prevent elections at any latency.
+    // A traitor can prevent elections at any latency, so blame the latency only if there is no
+    // traitor.
     let is_attacked = scenario.byzantine_by(world.now()).next().is_some();
     let round_trip =
         (scenario.latency.upper_bound().filter(|_| !is_attacked)).map(|bound| bound.times(2));
     let fields = (fields(world).number("round", term))
         .text("timeout", duration(timeout))
-        .maybe("trip", round_trip.filter(|it| *it > timeout).map(duration));
+        .maybe(
+            "trip",
+            round_trip.filter(|trip| *trip > timeout).map(duration),
+        );
     let template = "The servers wait for a leader in term {round}[: votes take up to {trip} to \
         return, and a candidate may give up after {timeout}].";
     Some(say(template, &fields).text)
 }
 
+/// Explains a violation of Election Safety or State Machine Safety. Returns `None` for any other
+/// property.
 async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
     let nodes: [NodeId; 2] = witness.nodes[..].try_into().ok()?;
     let table = match property.name {
@@ -93,12 +106,12 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
     Some(Reason::two_quorums(world, fact, table))
 }
 
-/// Reads the events up to the first violation of a property.
+/// Replays the run, and passes each event to `read` until the property is first violated.
 async fn read_until_violated(world: &dyn World, property: &Property, mut read: impl FnMut(&Event)) {
     replay(world, &mut |past, events| {
         events.iter().for_each(&mut read);
         let mut properties = past.properties().iter();
-        until(properties.any(|it| it.promise.name == property.name && !it.holds()))
+        until(properties.any(|status| status.promise.name == property.name && !status.holds()))
     })
     .await;
 }
@@ -107,7 +120,7 @@ fn distinct(nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
     BTreeSet::from_iter(nodes).into_iter().collect()
 }
 
-/// The votes that made two servers leader of one term.
+/// Reconstructs the votes that made two servers leader of the same term.
 async fn two_leaders(
     world: &dyn World,
     property: &Property,
@@ -122,16 +135,16 @@ async fn two_leaders(
         EventKind::Claimed(Claim::Voted { round, candidate }) if leaders.contains(&candidate) => {
             granted.insert((round, event.node, candidate));
         }
-        EventKind::Delivered(it) if usize::from(it.kind) == kinds::index::VOTE => {
-            let vote = (it.label.view, it.from, it.to);
-            counted.extend((it.forged || granted.contains(&vote)).then_some(vote));
+        EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::index::VOTE => {
+            let vote = (reply.label.view, reply.from, reply.to);
+            counted.extend((reply.forged || granted.contains(&vote)).then_some(vote));
         }
         EventKind::Claimed(Claim::Entered { round, leader }) if leader == Some(event.node) => {
             if let Some(side) = leaders.iter().position(|leader| *leader == event.node) {
                 let own = counted
                     .iter()
-                    .filter(|it| (it.0, it.2) == (round, event.node));
-                quorums[side] = Some(distinct(own.map(|it| it.1).chain([event.node])));
+                    .filter(|vote| (vote.0, vote.2) == (round, event.node));
+                quorums[side] = Some(distinct(own.map(|vote| vote.1).chain([event.node])));
                 term = round;
             }
         }
@@ -153,7 +166,8 @@ async fn two_leaders(
     Some(VoteCounts::new(world, heading, names.into(), rows))
 }
 
-/// The servers that had stored or acknowledged each of two entries that were applied at one index.
+/// Reconstructs which servers had stored or acknowledged each of two entries that were applied at
+/// the same index.
 async fn two_entries(
     world: &dyn World,
     property: &Property,
@@ -169,20 +183,20 @@ async fn two_entries(
             ..
         }) if label.sequence == index => stored.push((label.digest, event.node)),
         // A Byzantine leader vouches for an entry that it has not stored.
-        EventKind::Delivered(it) if it.forged && it.label.sequence == index => {
-            stored.push((it.label.digest, it.from));
+        EventKind::Delivered(transit) if transit.forged && transit.label.sequence == index => {
+            stored.push((transit.label.digest, transit.from));
         }
         // An acknowledgement counts for the entry that the leader has, whatever its sender stores.
-        EventKind::Delivered(it) if usize::from(it.kind) == kinds::index::APPENDED => {
-            let own = stored.iter().rfind(|(_, node)| *node == it.to);
-            let vote = own.map(|(digest, _)| (*digest, it.from));
-            let vote = vote.filter(|vote| it.label.sequence >= index && !stored.contains(vote));
+        EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::index::APPENDED => {
+            let own = stored.iter().rfind(|(_, node)| *node == reply.to);
+            let vote = own.map(|(digest, _)| (*digest, reply.from));
+            let vote = vote.filter(|vote| reply.label.sequence >= index && !stored.contains(vote));
             stored.extend(vote);
         }
         EventKind::Claimed(Claim::Applied { label, ops, .. })
             if label.sequence == index && appliers.contains(&event.node) =>
         {
-            let holders = stored.iter().filter(|it| it.0 == label.digest);
+            let holders = stored.iter().filter(|holder| holder.0 == label.digest);
             let name = if ops.is_empty() {
                 t!("no-op").into()
             } else {
@@ -201,7 +215,7 @@ async fn two_entries(
     let second = applied.pop()?;
     let first = applied
         .into_iter()
-        .rfind(|it| it.1.digest != second.1.digest)?;
+        .rfind(|application| application.1.digest != second.1.digest)?;
     let both = [first, second];
     let row = |side: usize| {
         let (applier, label, _, holders) = &both[side];
@@ -216,7 +230,7 @@ async fn two_entries(
     Some(VoteCounts::new(
         world,
         heading,
-        both.map(|it| it.2).into(),
+        both.map(|application| application.2).into(),
         rows,
     ))
 }

@@ -1,4 +1,8 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! Declares how the page introduces Raft: the phases of a request, and the one-click experiments
+//! such as "Crash the leader".
+//!
+//! The submodules hold the step-by-step explanation of a failover (`accounts`), the set-up for each
+//! attack (`attacks`), and the rules for displaying votes (`voting`).
 
 mod accounts;
 mod attacks;
@@ -28,12 +32,15 @@ pub(super) const PHASES: &[Phase] = &[
     .occurs(Occurs::LeaderChange),
 ];
 
+/// Returns the fault bound that the page shows: how many of the servers a quorum needs.
 pub(super) fn bound(scenario: &Scenario) -> Option<Bound> {
     let votes = scenario.quorums()?;
     Some(Bound::quorum("servers", votes.quorum, votes.n))
 }
 
-/// A fault of the leader. Another server is elected, unless that fault is the third among five.
+/// Completes an experiment that harms the leader. The experiment is offered only while there is an
+/// unharmed leader, and promises that another server is elected, unless this fault is the third
+/// among five servers.
 const fn of_leader(experiment: Experiment) -> Experiment {
     experiment.when(has_unharmed_leader).promises(
         "elected(time_ms > at_ms, node != target) and count(elected) > before.count(elected) \
@@ -55,7 +62,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("answered == before.answered + 1"),
 ];
 
-/// Whether a server leads that the script neither has isolated, nor is going to crash or isolate.
+/// Returns whether a running leader can reach a majority, and the script is not about to crash or
+/// isolate it.
 fn has_unharmed_leader(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let servers = (0..scenario.servers()).map(NodeId);

@@ -1,10 +1,14 @@
-//! The named rules of Raft, as traces and narration cite them.
+//! Declares the named rules of Raft, which traces and narration cite.
 //!
-//! Bracketed numbers in comments refer to the rules in `docs/systems/raft.md`.
+//! Whenever a node applies a rule, the protocol's code calls `out.record_rule` with one of these
+//! constants. Each has a sentence for the reader, a source and a short term. Some also have a
+//! `Cue`, which words the caption for the moment when a failure is detected or repaired. The
+//! bracketed numbers in this crate's comments refer to a different list, the rules in
+//! `docs/systems/raft.md`.
 //!
-//! "Raft" is Ongaro & Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014),
-//! whose §7 and §8 on compaction and clients are only in the extended version. "Raft thesis" is
-//! Ongaro, *Consensus: Bridging Theory and Practice* (2014).
+//! In the sources, "Raft" is Ongaro & Ousterhout, *In Search of an Understandable Consensus
+//! Algorithm* (2014), whose §7 and §8 on compaction and clients are only in the extended version.
+//! "Raft thesis" is Ongaro, *Consensus: Bridging Theory and Practice* (2014).
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::{Number, Request, View};

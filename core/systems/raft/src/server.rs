@@ -1,4 +1,13 @@
-//! A Raft server: its state, its role and term changes, and the dispatch of its inputs.
+//! Defines the state of a Raft server, and dispatches its inputs.
+//!
+//! A server is a follower, a candidate or the leader of its current term. It is a state machine
+//! without I/O: [`Server::step`] takes one message, timer or command, and writes the resulting
+//! messages and timers to `out`. This file also holds what all roles share, such as the election
+//! timer and the rule that a higher term turns any server into a follower.
+//!
+//! The submodules add the rest. Read `election`, `leader` and `follower` first, because they are
+//! the core of Raft. `reads`, `snapshot` and `reconfiguration` are extensions. Bracketed numbers
+//! refer to the rules in `docs/systems/raft.md`.
 
 pub(super) mod election;
 pub(super) mod follower;
@@ -27,9 +36,10 @@ use std::rc::Rc;
 /// A snapshot of the state machine, which replaces a prefix of the log [25].
 #[derive(Debug)]
 pub struct Snapshot {
-    /// `lastIncludedIndex`; 0 for the initial state.
+    /// `lastIncludedIndex`: the index of the last entry that the snapshot replaces, or 0 for the
+    /// initial state.
     pub(super) last_index: u64,
-    /// `lastIncludedTerm`.
+    /// `lastIncludedTerm`: the term of the entry at `last_index`.
     pub(super) term: u32,
     /// The digest of the log up to `last_index`.
     pub(super) digest: u64,
@@ -41,24 +51,25 @@ pub struct Snapshot {
 #[derive(Clone, Debug)]
 pub(super) enum Role {
     Follower,
-    /// Runs PreVote, and holds the pre-votes granted so far [35].
+    /// The server is running PreVote. Holds the pre-votes granted so far [35].
     PreCandidate(Voters),
-    /// Runs an election, and holds the votes granted so far.
+    /// The server is standing for election. Holds the votes granted so far.
     Candidate(Voters),
     Leader(Box<LeaderState>),
 }
 
-/// A server.
+/// The state of one Raft server.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) context: NodeContext,
     /// `currentTerm`: the highest term seen [1].
     pub(super) term: u32,
-    /// The candidate that got its vote in the current term [3].
+    /// `votedFor`: the candidate that got this server's vote in the current term [3].
     pub(super) voted_for: Option<NodeId>,
     pub(super) log: Log,
     pub(super) snapshot: Rc<Snapshot>,
-    /// Configurations with their log indexes; the last one is in effect [38].
+    /// The cluster's configurations, each with its log index. The last configuration is in effect
+    /// [38].
     pub(super) configurations: Vec<(u64, Rc<Configuration>)>,
     pub(super) role: Role,
     /// The leader of the current term, if known.
@@ -69,8 +80,8 @@ pub struct Server {
     pub(super) commit_index: u64,
     /// When the last message from a leader arrived, by the monotonic clock.
     pub(super) last_leader_contact: Option<i64>,
-    /// The present leader's messages that came before their predecessors, in log order and with
-    /// their arrival times [16].
+    /// Pipelined messages from the current leader that overtook their predecessors, in log order
+    /// and with their arrival times [16].
     held: VecDeque<(i64, AppendEntries)>,
     pub(super) startup: StartupClaims,
 }
@@ -80,13 +91,14 @@ pub struct Server {
 pub(super) struct StartupClaims {
     /// Whether the initial log from the scenario is still to be reported.
     pub(super) initial_log: bool,
-    /// The first entry that its log lost in a restart.
+    /// The first entry that the server's log lost in a restart.
     pub(super) first_lost: Option<Label>,
     /// Whether a restart rolled the state machine back to the snapshot.
     pub(super) rolled_back: bool,
 }
 
 impl Server {
+    /// Creates a follower with the term, vote and log that the scenario gives it.
     pub(super) fn new(context: NodeContext) -> Self {
         let me = context.id();
         let settings = Rc::clone(&context.settings);
@@ -123,6 +135,7 @@ impl Server {
         }
     }
 
+    /// Handles one input, and writes the resulting messages and timers to `out`.
     pub(super) fn step(&mut self, input: Input<'_, Raft>, moment: &Moment, out: &mut Out<Raft>) {
         debug_assert!(
             self.log.snapshot_index() == self.snapshot.last_index
@@ -163,6 +176,8 @@ impl Server {
         }
     }
 
+    /// Starts or restarts the server: reports its initial or lost state to the checkers, and sets
+    /// the election timer.
     fn start(&mut self, moment: &Moment, out: &mut Out<Raft>) {
         let startup = std::mem::take(&mut self.startup);
         if startup.rolled_back {
@@ -188,7 +203,7 @@ impl Server {
         });
     }
 
-    /// The latest configuration in the log, committed or not [38].
+    /// Returns the latest configuration in the log, whether or not it is committed [38].
     pub(super) fn members(&self) -> &Rc<Configuration> {
         &self.configurations[self.configurations.len() - 1].1
     }
@@ -197,9 +212,11 @@ impl Server {
         self.members().contains(self.context.id())
     }
 
-    /// Whether this server may start an election: it is a member, or its removal is not known to be
-    /// committed. Until then it may be the only electable server: the others may need its vote,
-    /// which it denies to less up-to-date logs [38].
+    /// Returns whether this server may start an election: it is a member, or its removal is not
+    /// known to be committed [38, 40].
+    ///
+    /// Until the removal commits, this may be the only server that can be elected. The other
+    /// servers may need its vote, which it denies to any log that is less up to date than its own.
     pub(super) fn can_campaign(&self) -> bool {
         self.is_member()
             || matches!(&self.configurations[..], [.., (_, before), (since, _)]
@@ -222,7 +239,8 @@ impl Server {
         }
     }
 
-    /// Starts or stops the election timer if a leader's message has changed `can_campaign` [38].
+    /// Starts or stops the election timer if a leader's message has changed the result of
+    /// `can_campaign` [38]. `could_campaign` is the result from before the message.
     pub(super) fn update_election_timer(
         &self,
         could_campaign: bool,
@@ -236,7 +254,7 @@ impl Server {
         }
     }
 
-    /// Adopts `term` and becomes a follower if it is higher than the current term [1].
+    /// Adopts `term` and becomes a follower, if `term` is higher than the current term [1].
     pub(super) fn observe_term(&mut self, term: u32, moment: &Moment, out: &mut Out<Raft>) {
         if term > self.term {
             out.record_rule(rules::HIGHER_TERM, term_label(term));
@@ -246,7 +264,7 @@ impl Server {
         }
     }
 
-    /// Becomes a follower in the current term, of `leader` if one is known.
+    /// Becomes a follower in the current term. `leader` is that term's leader, if known.
     pub(super) fn become_follower(
         &mut self,
         leader: Option<NodeId>,
@@ -265,7 +283,7 @@ impl Server {
                 );
                 out.cancel_timer(Timer::Heartbeat);
                 out.cancel_timer(Timer::CheckQuorum);
-                // A leader has no election timer running.
+                // A leader has no election timer running, so start one.
                 self.reset_election_timer(moment, out);
             }
             Role::Candidate(_) => {

@@ -1,4 +1,9 @@
-//! The specification of Raft: roles, message kinds, settings and properties.
+//! Declares Raft's `Spec`, the data that the engine needs to run the protocol and to describe a
+//! run.
+//!
+//! The `Spec` lists the roles, message kinds, settings, Byzantine behaviours and properties, most
+//! of which are defined in the submodules. This file adds Raft's terminology, the sentence
+//! templates for narration, and the choices open to a visitor who plays a traitor.
 
 mod behaviours;
 mod metrics;
@@ -21,7 +26,7 @@ use quorumscope_engine::text;
 pub use settings::Settings;
 pub(super) use settings::{Reads, read as settings};
 
-/// Raft.
+/// The specification of Raft.
 pub const SPEC: &Spec = &Spec::bare::<Raft>("raft")
     .title("Raft consensus")
     .description(
@@ -78,7 +83,9 @@ pub const SPEC: &Spec = &Spec::bare::<Raft>("raft")
     .with_votings()
     .members_setting(Some("voters"))
     .labels_positions(true)
-    .value_hue(|_, _, it| (it.label.view > 0).then(|| Hue::nth(it.label.view.into())))
+    .value_hue(|_, _, transit| {
+        (transit.label.view > 0).then(|| Hue::nth(transit.label.view.into()))
+    })
     .phrases(crate::spec::PHRASES)
     .node_panel(NodePanel::Logs(stage::logs::grid))
     .labels(LABELS);
@@ -94,8 +101,8 @@ const ROLES: &[Role] = &[
     Role::CLIENT,
 ];
 
-/// A run that measures the cost of one command under an elected leader. It ends before the next
-/// heartbeat.
+/// A scenario that measures the cost of one command under an elected leader, and the number of
+/// messages to expect. The run ends before the next heartbeat.
 const DECISION: Decision = Decision {
     run: |nodes, decides| {
         let ask = if decides {
@@ -114,6 +121,7 @@ const DECISION: Decision = Decision {
     formula: "2n",
 };
 
+/// The templates with which narration describes claims and labels in Raft's terms.
 const SENTENCES: Sentences = Sentences {
     asked: "{Who} submits {op}.",
     applied: "{Who} {who:applies|apply} {value}, committed at index {slot}.",
@@ -136,6 +144,8 @@ const SENTENCES: Sentences = Sentences {
     ..Sentences::PLAIN
 };
 
+/// The ways in which a traitor can alter or withhold a message. `server::lies` builds the altered
+/// messages.
 const CHOICES: &[Choice] = &[
     Choice::new("genuine", "the correct message"),
     Choice::new("withhold", text!("nothing")),
@@ -148,7 +158,7 @@ const CHOICES: &[Choice] = &[
     Choice::new("false-answer", "a wrong result"),
 ];
 
-/// How sentences word the arguments of its Byzantine behaviours.
+/// The phrases with which sentences describe the arguments of Raft's Byzantine behaviours.
 pub(crate) const PHRASES: &[(&str, &str)] = &[("every_ms", text!("every {value}"))];
 
 /// The standard terms for the identifiers of timers, kinds of work and facts.

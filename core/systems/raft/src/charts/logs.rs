@@ -1,4 +1,7 @@
-//! The logs of all servers side by side.
+//! Builds the chart that shows the logs of all servers side by side.
+//!
+//! Each server has a row and each log index has a column, so missing and conflicting entries stand
+//! out. A follower's row also shows the match index and next index that the leader keeps for it.
 
 use crate::stage::logs::grid;
 use quorumscope_engine::declarations::chart::{Chart, ChartShape, ChartSource, Head, Logs, Plot};
@@ -11,7 +14,7 @@ pub(super) const LOGS: Chart = Chart::new("logs", ChartSource::Run(plot))
     .title("Logs")
     .question("Which entries does each server store, and which are committed?");
 
-/// Short logs have this many columns, so that their entries stay narrow.
+/// The minimum number of columns, which keeps the entries of short logs narrow.
 const MIN_COLUMNS: usize = 8;
 
 fn plot(world: &dyn World) -> Plot {
@@ -21,7 +24,7 @@ fn plot(world: &dyn World) -> Plot {
     let LogGrid { first, rows, .. } = grid(world, &servers);
     let last = rows.iter().map(|row| row.last_index).max().unwrap_or(0);
     let count = ((last + 1 - first) as usize).max(MIN_COLUMNS);
-    // Of two leaders, use the one with the higher term.
+    // If several servers believe that they lead, use the leader with the highest term.
     let leaders = rows.iter().filter(|row| world.summary(row.node).leads);
     let leader = leaders.max_by_key(|row| row.round);
     let progress = leader.map(|row| world.details(row.node).follower_progress);
@@ -58,8 +61,8 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The caption when every index is committed, although a server may store another entry there, or
-/// may not have learned of the commit.
+/// Returns the caption for when every index is committed. A server may still store a conflicting
+/// entry, or may not have learned of the commit.
 fn committed(last: u64, rows: &[(Head, Log)]) -> String {
     let records = |log: &'_ Log| -> Vec<(usize, u32, bool)> {
         let all = log.records.iter().enumerate();
@@ -69,6 +72,8 @@ fn committed(last: u64, rows: &[(Head, Log)]) -> String {
         .collect()
     };
     let logs: Vec<_> = rows.iter().map(|(_, log)| records(log)).collect();
+    // An uncommitted entry conflicts if some server has committed another term's entry at its
+    // index.
     let conflicts = |(position, term, is_committed): &(usize, u32, bool)| {
         let mut all = logs.iter().flatten();
         !is_committed && all.any(|other| other.0 == *position && other.1 != *term && other.2)
@@ -96,6 +101,7 @@ fn committed(last: u64, rows: &[(Head, Log)]) -> String {
     }
 }
 
+/// Returns the note beside a server's name: its term and whether it leads, or that it is down.
 fn note(world: &dyn World, row: &LogRow) -> String {
     let term = t!("term {term}", term = row.round);
     if !world.node_status(row.node).up {

@@ -1,4 +1,8 @@
-//! A timeline of terms, with each server's role in them.
+//! Builds the chart that shows a timeline of terms.
+//!
+//! The top lane shows each term, and whether it found a leader. Each server then has a lane that
+//! shows when it was a leader, a candidate or down. The data comes from the `ElectionEvent`s in the
+//! run's history.
 
 use super::key;
 use crate::history::ElectionEvent;
@@ -15,6 +19,7 @@ pub(super) const TERMS: Chart = Chart::new("terms", ChartSource::Run(plot))
     .title("Terms")
     .question("Who was leader in each term, and which terms had none?");
 
+/// The states of a lane, as indices into `STATES`.
 const LEADER: u8 = 0;
 const CANDIDATE: u8 = 1;
 const NO_LEADER: u8 = 2;
@@ -26,6 +31,7 @@ const STATES: &[Key] = &[
     key(text!("down"), Look::Bad),
 ];
 
+/// The most servers that get a lane.
 const MAX_LANES: u16 = 20;
 
 /// A term's start time, and when its leader was elected.
@@ -79,7 +85,7 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// All terms that had a candidate, in ascending order.
+/// Returns all terms that had a candidate, in ascending order.
 fn terms(world: &dyn World) -> Vec<Term> {
     let mut terms: Vec<Term> = Vec::new();
     for past in world.history() {
@@ -107,7 +113,7 @@ fn terms(world: &dyn World) -> Vec<Term> {
     terms
 }
 
-/// A term lasts until the next one begins.
+/// Returns the lane of terms, in which each term lasts until the next term begins.
 fn term_lane(terms: &[Term], now: Time) -> Vec<Piece> {
     let segment = |(position, term): (usize, &Term)| Piece {
         from: term.began,
@@ -125,7 +131,7 @@ fn term_lane(terms: &[Term], now: Time) -> Vec<Piece> {
     terms.iter().enumerate().map(segment).collect()
 }
 
-/// The periods in which a server was leader, candidate or down.
+/// Returns the periods in which a server was a leader, a candidate or down.
 fn lane(world: &dyn World, server: NodeId) -> Vec<Piece> {
     let mut segments: Vec<Piece> = Vec::new();
     let mut open: Option<Piece> = None;

@@ -1,4 +1,7 @@
-//! The chart of elections: who voted for whom, and why votes were denied.
+//! Builds the chart that shows who voted for whom, and why votes were denied.
+//!
+//! The chart is a matrix with a row for each voter, and a column for each *candidacy*, which is one
+//! candidate in one term. The data comes from the `ElectionEvent`s in the run's history.
 
 use super::key;
 use crate::history::{ElectionEvent, VoteOutcome};
@@ -22,13 +25,13 @@ const STATES: &[Key] = &[
     key("denied: leader is alive", Look::Good),
 ];
 
-/// The chart is limited to the last candidacies and the first servers.
+/// The number of most recent candidacies shown. Likewise, only the first `ROWS` servers are shown.
 const COLUMNS: usize = 12;
 const ROWS: u16 = 31;
 
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
-    // Each candidate of each term, and the answers that it got.
+    // Collect the candidacies, and each answer with its candidacy's column and its voter.
     let mut candidacies: Vec<(u32, NodeId)> = Vec::new();
     let mut replies: Vec<(usize, NodeId, VoteOutcome)> = Vec::new();
     for past in world.history() {

@@ -1,4 +1,9 @@
-//! The account of a leader that crashes, is replaced and comes back.
+//! Explains step by step how a leader crashes, is replaced and comes back.
+//!
+//! An *account* is a series of captions for a whole run. Each step in `FAILOVER` waits for an
+//! event, such as a candidacy, and words a caption for it. `caught_up` gives the closing caption.
+//! Visitors can edit the scenario, so each step checks its sentence against the recorded run, and
+//! returns `None` if the sentence would be false.
 
 use crate::rules;
 use quorumscope_engine::declarations::account::{
@@ -46,7 +51,8 @@ const FAILOVER: &[WrittenStep] = &[
     }),
 ];
 
-/// The crash and the restart of one server, if nothing else fails and quorums are majorities.
+/// Returns the crash and the restart of one server, provided that nothing else fails and quorums
+/// are majorities.
 fn outage(world: &dyn World) -> Option<[&FaultInjection; 2]> {
     let scenario = world.scenario();
     let script = scenario.script.iter();
@@ -66,7 +72,7 @@ fn outage(world: &dyn World) -> Option<[&FaultInjection; 2]> {
     is_plain.then_some([crash, restart])
 }
 
-/// The label under which an event applies this rule.
+/// Returns the event's label, if the event is an application of `rule`.
 fn applied(event: &Event, rule: &Rule) -> Option<Label> {
     match event.kind {
         EventKind::RuleApplied(own, label) if own.name == rule.name => Some(label),
@@ -74,7 +80,7 @@ fn applied(event: &Event, rule: &Rule) -> Option<Label> {
     }
 }
 
-/// The winners of the run's two elections, each with its term.
+/// Returns the winner and term of each election, or `None` unless exactly two elections were won.
 fn leaders(world: &dyn World) -> Option<[(NodeId, u32); 2]> {
     let events = world.event_log().events.iter();
     let winners = events.filter_map(|event| {
@@ -83,7 +89,8 @@ fn leaders(world: &dyn World) -> Option<[(NodeId, u32); 2]> {
     Vec::from_iter(winners).try_into().ok()
 }
 
-/// A step about all servers, if the leader with this index acts in the term that it wins.
+/// Returns a step about all servers, if the event is by the first (`index` 0) or second (`index` 1)
+/// leader, in the term that this leader wins.
 fn by_leader(
     StepContext {
         world, event, at, ..
@@ -105,6 +112,7 @@ fn by_leader(
     (leaders(world)?[index] == (event.node, label.view)).then_some(step)
 }
 
+/// Returns the step for the crash, if the crashed server is the first leader.
 fn leader_crashes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [(leader, _), _] = leaders(world)?;
     let [crash, _] = outage(world)?;
@@ -118,7 +126,8 @@ fn leader_crashes(StepContext { world, at, .. }: StepContext<'_>) -> Option<Acco
     (crash.args.node("node") == Some(leader)).then_some(step)
 }
 
-/// The first leader ends with the same committed log as its successor, and no request waits.
+/// Returns the closing step, if the first leader ends with the same committed log as its successor,
+/// and every request is answered.
 fn caught_up(world: &dyn World) -> Option<AccountStep> {
     let [(old, _), (new, _)] = leaders(world)?;
     let [_, restart] = outage(world)?;

@@ -1,4 +1,8 @@
-//! The occasion that each Byzantine behaviour needs in order to act.
+//! Describes how to set up a run of Raft so that each Byzantine behaviour gets a chance to act.
+//!
+//! Some lies are possible only for a leader, and others only for a follower or a voter. An
+//! `Occasion` arranges this by forcing the right servers to time out first. The texts in `needs`
+//! tell the user what a behaviour requires.
 
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::text;
@@ -43,7 +47,7 @@ const OCCASIONS: &[Occasion] = &[
     },
 ];
 
-/// Makes a server a candidate at the start.
+/// Returns a script action that makes a server a candidate at the start of the run.
 fn time_out(server: u16) -> Value {
     json!({ "do": "time-out", "node": server })
 }

@@ -1,4 +1,8 @@
-//! The steps in which votes are counted.
+//! Tells the page what counts as a vote in Raft, so that it can count and display votes.
+//!
+//! Raft collects two kinds of majority: votes for a candidate, and copies of a log entry. The
+//! shared counting code reads votes from the labels of messages. Raft's labels do not say enough,
+//! so each kind has a `correction` that completes or discards a vote.
 
 use crate::kinds;
 use crate::outcome::electorates;
@@ -11,19 +15,22 @@ use quorumscope_engine::{t, text};
 
 pub(crate) const ALL: &[Voting] = &[
     Voting {
-        subject: VoteSubject::Named(text!("Votes"), |world, it| {
-            let candidate = world.scenario().membership.short(NodeId(it.digest as u16));
-            (candidate, Hue::nth(it.view.into()))
+        subject: VoteSubject::Named(text!("Votes"), |world, label| {
+            let candidate = world
+                .scenario()
+                .membership
+                .short(NodeId(label.digest as u16));
+            (candidate, Hue::nth(label.view.into()))
         }),
         electorate: Some(electorate),
         correction: Some(granted),
         ..Voting::new(&[kinds::VOTE.name], &[kinds::REQUEST_VOTE.name])
     },
     Voting {
-        subject: VoteSubject::Named(text!("Copies"), |_, it| {
+        subject: VoteSubject::Named(text!("Copies"), |_, label| {
             (
-                t!("entry {index}", index = it.sequence),
-                Hue::nth(it.view.into()),
+                t!("entry {index}", index = label.sequence),
+                Hue::nth(label.view.into()),
             )
         }),
         electorate: Some(electorate),
@@ -33,20 +40,23 @@ pub(crate) const ALL: &[Voting] = &[
     },
 ];
 
-/// A change of membership has two quorums, and so no single count.
+/// Returns the voters and their quorum size. Returns `None` during a membership change, which has
+/// two quorums and so no single count.
 fn electorate(world: &dyn World) -> Option<(Vec<NodeId>, usize)> {
     let mut all = electorates(world);
     all.pop().filter(|_| all.is_empty())
 }
 
-/// The leader has the entry that it sends, and a refusal names no entry.
+/// Corrects a vote that stands for a stored entry. An AppendEntries counts as the leader's own
+/// copy. A refusal names no entry, and is discarded.
 fn stored(_: &dyn World, _: &Event, vote: Option<Vote>) -> Option<Vote> {
-    let mut vote = vote.filter(|it| it.label.sequence > 0)?;
+    let mut vote = vote.filter(|vote| vote.label.sequence > 0)?;
     vote.label.digest = 0;
     Some(vote)
 }
 
-/// The label of a reply does not say whether it grants the vote, but its sender's claim does.
+/// Returns the vote that an event casts or delivers, if the vote is granted. A reply's label does
+/// not say that, so this looks for the `Voted` claim of the reply's sender.
 fn granted(world: &dyn World, event: &Event, _: Option<Vote>) -> Option<Vote> {
     let claimed = |event: &Event| match event.kind {
         EventKind::Claimed(Claim::Voted { round, candidate }) => Some(Vote {
@@ -67,7 +77,7 @@ fn granted(world: &dyn World, event: &Event, _: Option<Vote>) -> Option<Vote> {
                 earlier.filter(|event| event.node == reply.from && event.at <= reply.sent);
             let wanted = (reply.label.view, u64::from(reply.to.0));
             own.find_map(claimed)
-                .filter(|it| (it.label.view, it.label.digest) == wanted)
+                .filter(|vote| (vote.label.view, vote.label.digest) == wanted)
         }
         _ => claimed(event),
     }

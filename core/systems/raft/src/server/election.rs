@@ -1,8 +1,16 @@
-//! Leader election [2-6] and PreVote [35].
+//! Implements leader election [2-6] and PreVote [35].
 //!
-//! `on_election_timeout` calls `start_election`, after PreVote if that is on. Voters handle
-//! RequestVote (`Msg::RequestVote`) in `on_request_vote`. `on_vote_reply` counts the votes, and calls
-//! `become_leader` in `leader.rs` once it has a quorum.
+//! A server that hears from no leader starts a new term, votes for itself and asks the others for
+//! their votes. Each server votes at most once per term, and only for a candidate whose log is at
+//! least as up to date as its own. A term therefore has at most one leader, and that leader has
+//! every committed entry.
+//!
+//! PreVote is an optional trial round. A server first asks whether it could win, without raising
+//! its term, so that a hopeless candidacy does not disturb the others.
+//!
+//! In the code, `on_election_timeout` calls `start_election`, after PreVote if that is on. Voters
+//! answer in `on_request_vote`. `on_vote_reply` counts the votes, and calls `become_leader` in
+//! `leader.rs` once it has a quorum.
 
 use super::{Role, Server};
 use crate::history::{ElectionEvent, VoteOutcome};
@@ -14,6 +22,7 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::skips;
 
 impl Server {
+    /// Starts PreVote or an election, because no leader has been heard from in time.
     pub(crate) fn on_election_timeout(&mut self, moment: &Moment, out: &mut Out<Raft>) {
         if self.context.settings.pre_vote && !self.is_leader() {
             self.start_pre_vote(moment, out)
@@ -22,6 +31,7 @@ impl Server {
         }
     }
 
+    /// Returns a set of voters that contains only this server.
     fn own_vote(&self) -> Voters {
         let mut voters = Voters::default();
         voters.insert(self.context.sender());
@@ -61,7 +71,8 @@ impl Server {
         }
     }
 
-    /// Becomes a candidate in the next term [2]. `is_transfer` is set after TimeoutNow.
+    /// Becomes a candidate in the next term, and asks the other members for their votes [2].
+    /// `is_transfer` is true if TimeoutNow started the election.
     pub(crate) fn start_election(
         &mut self,
         is_transfer: bool,
@@ -97,7 +108,7 @@ impl Server {
         }
     }
 
-    /// Whether `voters` are a quorum of the current configuration.
+    /// Returns whether `voters` are a quorum of the current configuration.
     fn is_quorum(&self, voters: &Voters) -> bool {
         self.members().has_quorum(|node| voters.contains(node))
     }
@@ -121,8 +132,10 @@ impl Server {
         out.note(vote.encode());
     }
 
-    /// Handles RequestVote [3] and PreVote. With CheckQuorum, a server that has a live leader
-    /// ignores RequestVote, except in a leadership transfer (`request.told`).
+    /// Handles RequestVote [3] and PreVote.
+    ///
+    /// With CheckQuorum, a server that has a live leader ignores RequestVote, except in a
+    /// leadership transfer (`request.is_transfer`).
     pub(crate) fn on_request_vote(
         &mut self,
         from: NodeId,
@@ -132,6 +145,7 @@ impl Server {
     ) {
         let settings = &self.context.settings;
         let now = moment.monotonic();
+        // A leader counts as alive if it was heard from within the minimum election timeout.
         let recent = |at: i64| now < at.saturating_add_unsigned(settings.election.0.0);
         let has_live_leader = self.is_leader() || self.last_leader_contact.is_some_and(recent);
         if request.pre_vote {
@@ -177,7 +191,9 @@ impl Server {
         out.send(from, Msg::RequestVoteReply(vote));
     }
 
-    /// The election restriction: whether the candidate's log is at least as up to date [3].
+    /// Returns whether the candidate's log is at least as up to date as this server's. This is the
+    /// election restriction [3]: the later last term wins, and with equal terms the longer log
+    /// wins.
     fn is_up_to_date(&self, from: NodeId, request: &RequestVote) -> bool {
         let last = self.log.last_index();
         let term = self.log.last_term();
@@ -202,7 +218,8 @@ impl Server {
         (request.last_log_term, request.last_log_index) >= (term, last)
     }
 
-    /// Handles a reply to RequestVote or PreVote.
+    /// Handles a reply to RequestVote or PreVote. A quorum of pre-votes starts an election, and a
+    /// quorum of votes makes this server the leader.
     pub(crate) fn on_vote_reply(
         &mut self,
         from: AuthenticatedSender,
@@ -210,6 +227,7 @@ impl Server {
         moment: &Moment,
         out: &mut Out<Raft>,
     ) {
+        // A granted PreVote carries the proposed term, which must not be adopted yet.
         if vote.pre_vote && vote.granted {
             let next = self.term.saturating_add(1);
             if let Role::PreCandidate(voters) = &mut self.role

@@ -1,4 +1,13 @@
-//! The follower: AppendEntries, the consistency check, and applying committed entries [11, 14].
+//! Implements the follower's side of log replication [11, 14].
+//!
+//! Each AppendEntries names the index and term of the entry before the new entries. The follower
+//! accepts the message only if its own log has that entry, which is the *consistency check*. It
+//! then replaces any conflicting entries, appends the rest, and applies whatever the leader has
+//! committed. After a failed check, the leader tries again from an earlier index.
+//!
+//! A leader may *pipeline* messages, which means sending new entries before the earlier entries are
+//! acknowledged. Such messages can overtake each other, so the follower holds an early message
+//! briefly instead of rejecting it [16].
 
 use super::{Role, Server};
 use crate::message::{AppendEntries, AppendEntriesReply, Msg};
@@ -39,7 +48,8 @@ impl Server {
         true
     }
 
-    /// Handles AppendEntries [11].
+    /// Handles AppendEntries: checks the term and the preceding entry, stores the new entries, and
+    /// replies [11].
     pub(crate) fn on_append_entries(
         &mut self,
         from: NodeId,
@@ -65,6 +75,8 @@ impl Server {
             if append.pipelined && self.hold(append, moment.monotonic()) {
                 return;
             }
+            // Tell the leader where to try next: at the first entry of the conflicting term, or at
+            // the end of a log that is too short.
             let conflict = match self.log.term(prev_index) {
                 Some(term) => (term, self.log.first_of_term(prev_index)),
                 None => (0, self.log.last_index() + 1),
@@ -77,17 +89,19 @@ impl Server {
         self.acknowledge(from, upto, append.number, could_campaign, moment, out);
     }
 
-    /// Keeps a pipelined message until its predecessors arrive. Returns false if they are overdue,
-    /// so that the leader must be told [16].
+    /// Holds a pipelined message until its predecessors arrive [16]. Returns false if they are
+    /// overdue, in which case the caller must tell the leader.
     fn hold(&mut self, append: &AppendEntries, now: i64) -> bool {
         let place = self
             .held
-            .partition_point(|(_, it)| it.prev_log_index <= append.prev_log_index);
+            .partition_point(|(_, held)| held.prev_log_index <= append.prev_log_index);
+        // Measure the wait from the arrival of the first held message, unless the new message goes
+        // before it.
         let since = self
             .held
             .front()
             .filter(|_| place > 0)
-            .map_or(now, |it| it.0);
+            .map_or(now, |oldest| oldest.0);
         let waits = now.abs_diff(since) < self.context.settings.rpc_timeout.0 / 2;
         if waits || append.log.last_index() > append.prev_log_index {
             self.held.insert(place, (now, append.clone()));
@@ -95,7 +109,11 @@ impl Server {
         waits
     }
 
-    /// Accepts the held messages that continue the log from `upto`, and sends one reply for all [16].
+    /// Accepts the held messages that continue the log from `upto`, and sends one reply for all of
+    /// them [16].
+    ///
+    /// `number` is the number of the RPC to acknowledge. `could_campaign` is the result of
+    /// `can_campaign` before the log changed.
     pub(super) fn acknowledge(
         &mut self,
         leader: NodeId,
@@ -108,7 +126,7 @@ impl Server {
         while self
             .held
             .front()
-            .is_some_and(|(_, it)| it.prev_log_index <= upto.min(self.log.last_index()))
+            .is_some_and(|(_, held)| held.prev_log_index <= upto.min(self.log.last_index()))
             && let Some((_, append)) = self.held.pop_front()
         {
             upto = upto.max(self.accept_entries(leader, &append, out));
@@ -124,12 +142,15 @@ impl Server {
         out.send(leader, Msg::AppendEntriesReply(reply));
     }
 
-    /// Stores and commits what a consistent message brings. Returns the index to acknowledge.
+    /// Stores and commits the entries of a message that has passed the consistency check. Returns
+    /// the index to acknowledge.
     fn accept_entries(&mut self, from: NodeId, append: &AppendEntries, out: &mut Out<Raft>) -> u64 {
         self.merge_entries(append, out);
         let length = self.log.last_index();
         let covered = append.log.last_index();
         let commit = append.leader_commit;
+        // Only the entries that the message covers are known to match the leader's log. In correct
+        // Raft, `matched` always returns `covered`.
         let matched = |rule, matters| {
             let is_skipped = skips!(
                 self.context,
@@ -151,6 +172,7 @@ impl Server {
     /// Truncates the log at the first conflict, and appends the missing entries.
     fn merge_entries(&mut self, append: &AppendEntries, out: &mut Out<Raft>) {
         let last = append.log.last_index();
+        // Skip the entries that the log already has.
         let mut first = append.prev_log_index.max(self.log.snapshot_index()) + 1;
         while first <= last
             && self.log.term(first).is_some()
@@ -174,11 +196,12 @@ impl Server {
             length > last,
             [
                 first,
-                term = append.log.get(first).map_or(0, |it| it.term),
+                term = append.log.get(first).map_or(0, |entry| entry.term),
                 next = last + 1,
                 old = self.log.term(last + 1).unwrap_or(0)
             ]
         );
+        // The tail is empty, unless a deliberate bug keeps the entries after a conflict.
         let tail = if keeps_tail {
             self.log.upto(self.log.last_index())
         } else {
@@ -198,6 +221,7 @@ impl Server {
         }
     }
 
+    /// Deletes the entries from index `first` on, together with any configurations among them.
     fn truncate_from(&mut self, first: u64, out: &mut Out<Raft>) {
         debug_assert!(!self.is_leader(), "a leader never truncates its log");
         debug_assert!(
@@ -211,7 +235,8 @@ impl Server {
         self.configurations.retain(|(index, _)| *index < first);
     }
 
-    /// A configuration takes effect as soon as its entry is appended [38].
+    /// Records the configuration in the entry at `index`, if there is one. A configuration takes
+    /// effect as soon as its entry is appended [38].
     fn track_configuration(&mut self, index: u64) {
         let members = self.log.get(index).and_then(|entry| entry.members.as_ref());
         if let Some(members) = members {
@@ -219,7 +244,8 @@ impl Server {
         }
     }
 
-    /// Commits and applies entries up to `upto`, in order [14]. A leader replies to their clients.
+    /// Commits and applies the entries up to `upto`, in order [14]. Servers of every role call
+    /// this, and a leader also replies to the clients.
     pub(crate) fn commit_and_apply(&mut self, upto: u64, out: &mut Out<Raft>) {
         while self.commit_index < upto {
             let index = self.commit_index + 1;
@@ -237,7 +263,8 @@ impl Server {
                 skips!(
                     self.context,
                     flaw::RUNS_AGAIN,
-                    ops.iter().any(|it| self.machine.has_executed(*it)),
+                    ops.iter()
+                        .any(|command| self.machine.has_executed(*command)),
                     [op, index]
                 )
             });

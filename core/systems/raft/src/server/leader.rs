@@ -1,4 +1,13 @@
-//! The leader: appends commands, replicates its log and advances the commit index [10, 12-15].
+//! Implements the leader, which appends commands, replicates its log and advances the commit index
+//! [10, 12-15].
+//!
+//! A client's command enters in `on_client_request`, which appends it to the log and sends it to
+//! the followers. `on_append_reply` records how far each follower's log matches, or steps back to
+//! an earlier index after a rejection. `advance_commit_index` commits an entry of the leader's own
+//! term once a quorum stores it, and that also commits all earlier entries.
+//!
+//! A single timer drives both heartbeats and retransmissions. `progress.rs` decides which entries
+//! each message carries.
 
 use super::members::Configuration;
 use super::progress::{CHEAP_REPEATS, Extent, FollowerProgress, Occasion, Payload, SMALL_BACKLOG};
@@ -14,14 +23,14 @@ use quorumscope_engine::model::sizes::RECORD;
 use quorumscope_engine::skips;
 use std::rc::Rc;
 
-/// No timer is shorter than this.
+/// The shortest delay for which the leader sets a timer.
 pub(crate) const MIN_TIMER: Span = Span::from_ms(1);
 
-/// A leader's volatile state, reinitialized after each election.
+/// A leader's volatile state, which is reinitialised after each election.
 #[derive(Clone, Debug)]
 pub(crate) struct LeaderState {
     pub(crate) term: u32,
-    /// The other members of the configuration.
+    /// The members of the configuration other than the leader.
     pub(crate) others: Rc<[NodeId]>,
     /// Replication progress, indexed by node ID.
     pub(crate) peers: Vec<FollowerProgress>,
@@ -38,13 +47,15 @@ pub(crate) struct LeaderState {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Transferee {
     pub(crate) node: NodeId,
-    /// When the transfer expires, and the leader accepts requests again.
+    /// The time at which the transfer expires and the leader accepts requests again, by the
+    /// monotonic clock.
     pub(crate) deadline: i64,
     pub(crate) timeout_now_sent: bool,
 }
 
 impl Server {
-    /// Addresses all other members of the configuration. `To::Role(0)` means all other servers.
+    /// Returns the address of all other members of the configuration. `To::Role(0)` means all other
+    /// servers.
     pub(crate) fn broadcast_target(&self) -> To {
         let members = self.members();
         if members.next.is_none()
@@ -61,8 +72,10 @@ impl Server {
         all.filter(|node| *node != me).collect()
     }
 
-    /// Takes over as leader after winning an election [4]. With the setting `no_op` it appends a
-    /// no-op entry, which is the first of its term to commit [15].
+    /// Takes over as leader after winning an election [4].
+    ///
+    /// With the setting `no_op`, the leader appends a no-op entry, which is the first entry of its
+    /// term to commit [15].
     pub(crate) fn become_leader(&mut self, moment: &Moment, out: &mut Out<Raft>) {
         let me = self.context.id();
         let now = moment.monotonic();
@@ -103,7 +116,7 @@ impl Server {
         self.advance_commit_index(moment, out);
     }
 
-    /// The term and index of the next entry, for the trace.
+    /// Returns the term and index of the next entry, for the trace.
     pub(crate) fn next_label(&self) -> Label {
         Label {
             view: self.term,
@@ -112,7 +125,8 @@ impl Server {
         }
     }
 
-    /// Appends an entry of the current term to the leader's log [10].
+    /// Appends an entry of the current term to the leader's log [10]. `members` is the new
+    /// configuration, if the entry changes the membership.
     pub(crate) fn append_entry(
         &mut self,
         ops: Rc<[Op]>,
@@ -131,7 +145,10 @@ impl Server {
         self.claim_appended(index, out);
     }
 
-    /// Redirects, deduplicates or appends a client's request [30, 31].
+    /// Handles a client's request [30, 31].
+    ///
+    /// A server that does not lead redirects the client. The leader answers a duplicate from its
+    /// stored result, and appends a new command to its log.
     pub(crate) fn on_client_request(
         &mut self,
         from: NodeId,
@@ -139,8 +156,8 @@ impl Server {
         moment: &Moment,
         out: &mut Out<Raft>,
     ) {
-        // Non-members and pre-candidates give no leader hint: it may stay stale, and cause a
-        // redirect loop.
+        // Non-members and pre-candidates do not name a leader, because their knowledge may stay
+        // stale and cause a redirect loop.
         let hint_is_fresh = self.is_member() && !matches!(self.role, Role::PreCandidate(_));
         let leader = self.leader.filter(|_| hint_is_fresh);
         let leader_state = match &mut self.role {
@@ -158,6 +175,7 @@ impl Server {
                 return out.send(from, Msg::Redirect(op, leader));
             }
         };
+        // Any leadership transfer has expired by now.
         leader_state.transferee = None;
         if let Some(result) = self.machine.cached_result(op) {
             out.record_rule(rules::DUPLICATE_REQUEST, crate::label(op));
@@ -171,7 +189,7 @@ impl Server {
             .get(&op.session())
             .copied()
             .unwrap_or(0);
-        // A duplicate of an appended command gets its reply when that commits.
+        // A duplicate of an appended command gets its reply when the original commits.
         if last_appended >= op.number || self.machine.has_executed(op) {
             return;
         }
@@ -192,6 +210,8 @@ impl Server {
         self.send_append(others, Occasion::Update, moment, out);
     }
 
+    /// Returns the sizes of the log and snapshot, from which `FollowerProgress` decides what to
+    /// send.
     fn extent(&self) -> Extent {
         let repeats =
             CHEAP_REPEATS * SMALL_BACKLOG * u64::from(self.context.membership.servers() - 1);
@@ -205,7 +225,8 @@ impl Server {
         }
     }
 
-    /// Sends AppendEntries. A follower whose next entry is compacted gets InstallSnapshot instead.
+    /// Sends AppendEntries to the followers in `to`. A follower whose next entry is compacted gets
+    /// InstallSnapshot instead.
     fn send_append(
         &mut self,
         to: Rc<[NodeId]>,
@@ -247,6 +268,7 @@ impl Server {
                 number,
             },
         };
+        // If all recipients need the same entries, send a single multicast.
         if let [first @ Payload::Entries { .. }, rest @ ..] = &payloads[..]
             && rest.iter().all(|payload| payload == first)
         {
@@ -289,7 +311,7 @@ impl Server {
         out.set_timer(Timer::Heartbeat, self.next_heartbeat_delay(now));
     }
 
-    /// The time until the next heartbeat or retransmission may be due.
+    /// Returns the time until the next heartbeat or retransmission may be due.
     fn next_heartbeat_delay(&self, now: i64) -> Span {
         let settings = &self.context.settings;
         let Role::Leader(leader_state) = &self.role else {
@@ -303,7 +325,7 @@ impl Server {
             peer.retransmit_at(settings)
                 .min(peer.heartbeat_at(settings))
         });
-        // Capped, because entries sent in the meantime may need an earlier retransmission.
+        // Cap the delay, because entries sent in the meantime may need an earlier retransmission.
         let max = settings.tick_interval().0;
         let next = due.min().map_or(max, |due| due.abs_diff(now));
         Span(next.min(max).max(MIN_TIMER.0))
@@ -335,6 +357,8 @@ impl Server {
         if !reply.rejects_sender() {
             peer.acked_rpc = peer.acked_rpc.max(reply.number);
         }
+        // A reply to an RPC from before the last change of nextIndex says nothing about the current
+        // nextIndex.
         let is_current = reply.number > peer.outdated_rpc && !reply.rejects_sender();
         match reply.match_index {
             Some(upto) => {
@@ -352,7 +376,8 @@ impl Server {
                 if advanced || waits {
                     self.advance_commit_index(moment, out);
                 }
-                // The batch follows the commit, so that it carries the new commit index.
+                // Send the next batch after committing, so that the batch carries the new commit
+                // index.
                 if let Role::Leader(state) = &self.role
                     && state.peers[from.index()].awaits_batch(self.extent())
                     && state.others.contains(&from)
@@ -365,6 +390,8 @@ impl Server {
                 peer.rewind(peer.next_index, leader_state.last_rpc);
                 self.send_append(Rc::new([from]), Occasion::Update, moment, out);
             }
+            // The consistency check failed, so step back: by one entry or, with fast backtracking,
+            // by a whole term.
             None if is_current => {
                 let (term, index) = reply.conflict;
                 let last_of_term = settings
@@ -383,8 +410,12 @@ impl Server {
         }
     }
 
-    /// Commits up to the highest entry of the current term that a quorum stores [13], then resumes
-    /// pending membership changes, reads and transfers.
+    /// Commits up to the highest entry of the current term that a quorum stores [13], and then
+    /// resumes pending membership changes, reads and transfers.
+    ///
+    /// An entry of an earlier term is never committed by counting its copies, because a later
+    /// leader could still overwrite it (§5.4.2 of the paper). It commits together with a later
+    /// entry of the current term.
     ///
     /// `half_is_enough` and `skips_rule` inject deliberate bugs, and are false in correct Raft.
     pub(crate) fn advance_commit_index(&mut self, moment: &Moment, out: &mut Out<Raft>) {
@@ -464,7 +495,7 @@ impl Server {
     }
 }
 
-/// A copy of `members` whose quorum is half of the servers, for the deliberate bug
+/// Returns a copy of `members` whose quorum is half of the servers, for the deliberate bug
 /// `HALF_IS_ENOUGH`.
 fn with_half_quorum(members: &Configuration) -> Configuration {
     Configuration {

@@ -1,4 +1,8 @@
-//! How a Byzantine server falsifies Raft's messages.
+//! Builds the false messages of a Byzantine Raft server.
+//!
+//! Raft tolerates no traitors, and these lies show what a single traitor can do. A Byzantine server
+//! runs the same code as a correct server, but its outgoing messages pass through `lie`.
+//! `spec/behaviours.rs` describes each lie for users.
 
 use super::log::SharedLog;
 use crate::message::{AppendEntries, AppendEntriesReply, Msg, RequestVote, RequestVoteReply};
@@ -8,7 +12,8 @@ use std::rc::Rc;
 /// How much a Byzantine server adds to a term or log index.
 const INFLATION: u32 = 1000;
 
-/// The falsified version of `msg`, or `None` if the named lie does not apply to it.
+/// Returns the falsified version of `msg` for the recipient `to`, or `None` if the named lie does
+/// not apply to the message. `bits` varies a false result.
 pub(crate) fn lie(name: &str, msg: &Msg, to: NodeId, bits: u64) -> Option<Msg> {
     Some(match (name, msg) {
         ("usurp", Msg::RequestVote(request)) if !request.pre_vote => {
@@ -60,8 +65,8 @@ pub(crate) fn lie(name: &str, msg: &Msg, to: NodeId, bits: u64) -> Option<Msg> {
     })
 }
 
-/// Every second server gets an empty entry in place of the last one, and all are told that it is
-/// committed.
+/// Returns a version of an AppendEntries in which every second server gets an empty entry in place
+/// of the last entry. All recipients are told that their version is committed.
 fn equivocate(append: &AppendEntries, to: NodeId) -> AppendEntries {
     let last = append.log.last_index();
     let other = to.0 % 2 == 1 && last > append.prev_log_index;

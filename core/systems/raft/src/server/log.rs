@@ -1,7 +1,11 @@
-//! A server's replicated log: its entries, each with its term [10-11].
+//! Stores a server's copy of the replicated log [10-11].
 //!
-//! Each entry carries a digest of the log up to it, so observers can compare prefixes in constant
-//! time. Servers compare only indexes and terms, as in the paper.
+//! Entries are numbered from 1, and each records the term in which a leader created it. The entries
+//! form a `Chain` whose prefixes can be shared, so a message can refer to the sender's log
+//! ([`SharedLog`]) without copying any entries.
+//!
+//! Each entry also carries a digest of the log up to that entry, so that observers can compare
+//! prefixes in constant time. Servers compare only indexes and terms, as in the paper.
 
 use super::members::Configuration;
 use quorumscope_engine::base::rng::mix;
@@ -10,10 +14,10 @@ use quorumscope_engine::model::protocol::{Label, Op};
 use quorumscope_engine::shared::chain::Chain;
 use std::rc::Rc;
 
-/// One entry.
+/// An entry of the log.
 #[derive(Clone, Debug)]
 pub struct Entry {
-    /// The term of the leader that made it.
+    /// The term of the leader that created the entry.
     pub term: u32,
     /// The digest of the log up to and including this entry.
     pub digest: u64,
@@ -23,7 +27,8 @@ pub struct Entry {
     pub members: Option<Rc<Configuration>>,
 }
 
-/// Entries by index, from 1 on; those up to the last snapshot are gone [25].
+/// A server's log. Entries are indexed from 1, and those up to the last snapshot can no longer be
+/// read [25].
 #[derive(Clone, Debug)]
 pub(crate) struct Log {
     entries: Chain<Entry>,
@@ -39,7 +44,7 @@ impl Log {
         }
     }
 
-    /// An empty log that follows a snapshot with this last index, term and digest.
+    /// Returns an empty log that follows a snapshot with this last index, term and digest.
     pub(crate) fn after_snapshot(index: u64, term: u32, digest: u64) -> Self {
         let entry = Entry {
             term,
@@ -57,28 +62,30 @@ impl Log {
         }
     }
 
-    /// The index of the last entry; 0 where there is none.
+    /// Returns the index of the last entry, or 0 if there is none.
     pub(crate) fn last_index(&self) -> u64 {
         self.entries.len()
     }
 
-    /// The last compacted index.
+    /// Returns the last compacted index.
     pub(crate) const fn snapshot_index(&self) -> u64 {
         self.snapshot_index
     }
 
-    /// The last term of the log; 0 where it is empty.
+    /// Returns the term of the last entry, or 0 if there is none.
     pub(crate) fn last_term(&self) -> u32 {
         self.entries.last().map_or(0, |entry| entry.term)
     }
 
+    /// Returns the entry at `index`, unless it is compacted or beyond the end of the log.
     pub(crate) fn get(&self, index: u64) -> Option<&Entry> {
         self.entries
             .get(index)
             .filter(|_| index > self.snapshot_index)
     }
 
-    /// The term of a stored entry or of the last compacted one; 0 at index 0.
+    /// Returns the term of a stored entry or of the last compacted entry, and `None` for any other
+    /// entry. Index 0 has term 0.
     pub(crate) fn term(&self, index: u64) -> Option<u32> {
         match index {
             0 => Some(0),
@@ -87,12 +94,12 @@ impl Log {
         }
     }
 
-    /// The digest of the log up to an index.
+    /// Returns the digest of the log up to `index`, or 0 if there is no such entry.
     pub(crate) fn digest(&self, index: u64) -> u64 {
         self.entries.get(index).map_or(0, |entry| entry.digest)
     }
 
-    /// The term, index and digest of an entry, for traces and checkers.
+    /// Returns the term, index and digest of an entry, for traces and checkers.
     pub(crate) fn label(&self, index: u64) -> Label {
         Label {
             view: self.term(index).unwrap_or(0),
@@ -101,7 +108,8 @@ impl Log {
         }
     }
 
-    /// Adds an entry.
+    /// Appends an entry, whose digest is computed from its contents and the previous entry's
+    /// digest.
     pub(crate) fn push(&mut self, term: u32, ops: Rc<[Op]>, members: Option<Rc<Configuration>>) {
         let before = self.entries.last().map_or(0, |entry| entry.digest);
         let of_members = members.as_ref().map_or(0, |members| members.digest());
@@ -139,12 +147,12 @@ impl Log {
         self.entries = self.entries.upto(last).clone();
     }
 
-    /// Drops all entries up to an index.
+    /// Marks all entries up to `upto` as compacted, so that `get` no longer returns them.
     pub(crate) fn compact(&mut self, upto: u64) {
         self.snapshot_index = upto;
     }
 
-    /// The first index with the same term as the entry at `index`.
+    /// Returns the first stored index that has the same term as the entry at `index`.
     pub(crate) fn first_of_term(&self, index: u64) -> u64 {
         let term = self.term(index).unwrap_or(0);
         let before = self
@@ -154,13 +162,13 @@ impl Log {
         before.max(self.snapshot_index) + 1
     }
 
-    /// The index of the last entry of this term; none if there is no such entry.
+    /// Returns the index of the last entry of this term, or `None` if there is no such entry.
     pub(crate) fn last_of_term(&self, term: u32) -> Option<u64> {
         let last = self.entries.last_before(|entry| entry.term > term);
         (last > 0 && self.term(last) == Some(term)).then_some(last)
     }
 
-    /// The log up to an index, to be sent.
+    /// Returns the log up to `last`, in the form that a message carries.
     pub(crate) fn upto(&self, last: u64) -> SharedLog {
         SharedLog(self.entries.upto(last).clone())
     }
@@ -176,19 +184,19 @@ impl SharedLog {
         Self(Chain::new())
     }
 
-    /// The index of its last entry.
+    /// Returns the index of the last entry.
     #[must_use]
     pub fn last_index(&self) -> u64 {
         self.0.len()
     }
 
-    /// The entry at `index`.
+    /// Returns the entry at `index`, if there is one.
     #[must_use]
     pub fn get(&self, index: u64) -> Option<&Entry> {
         self.0.get(index)
     }
 
-    /// The prefix up to `upto`, followed by one forged entry.
+    /// Returns the prefix up to `upto`, followed by one forged entry.
     #[must_use]
     pub(crate) fn forged(&self, upto: u64, term: u32, ops: Rc<[Op]>) -> Self {
         let mut log = Log {
@@ -199,7 +207,7 @@ impl SharedLog {
         Self(log.entries)
     }
 
-    /// The same log up to an index.
+    /// Returns the prefix up to `upto`.
     #[must_use]
     pub(crate) fn prefix(&self, upto: u64) -> Self {
         Self(self.0.upto(upto).clone())

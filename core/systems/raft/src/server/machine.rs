@@ -1,4 +1,10 @@
-//! The replicated state machine: a key-value map, and client sessions for deduplication [31].
+//! Implements the state machine that Raft replicates: a key-value map with client sessions [31].
+//!
+//! A client that retries can get the same command into the log twice. The machine therefore keeps a
+//! *session* for each client, with the number and result of its last command, and executes no
+//! command a second time.
+//!
+//! A write stores its own ID as the value, so the result of a read shows which write it has seen.
 
 use litemap::LiteMap;
 use quorumscope_engine::check::consistency::write_id;
@@ -7,33 +13,35 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StateMachine {
+    /// The ID of the last write to each key.
     values: LiteMap<u32, u64>,
+    /// The number and result of each session's last executed command.
     sessions: LiteMap<u32, (u32, u64)>,
 }
 
 impl StateMachine {
-    /// The ID of the last write to `key`; 0 if there is none.
+    /// Returns the ID of the last write to `key`, or 0 if there is none.
     pub(crate) fn read(&self, key: u32) -> u64 {
         self.values.get(&key).copied().unwrap_or(0)
     }
 
-    /// Each written key, with the ID of its last write.
+    /// Returns each written key, with the ID of its last write.
     pub(crate) fn values(&self) -> impl Iterator<Item = (u32, u64)> {
         self.values.iter().map(|(key, write)| (*key, *write))
     }
 
-    /// The number of its keys and sessions.
+    /// Returns the number of keys and sessions, which determines the size of a snapshot.
     pub(crate) fn records(&self) -> u64 {
         (self.values.len() + self.sessions.len()) as u64
     }
 
-    /// The stored result of `op`, if it is its client's last executed command.
+    /// Returns the stored result of `op`, if `op` is its client's last executed command.
     pub(crate) fn cached_result(&self, op: Op) -> Option<u64> {
         let (number, result) = *self.sessions.get(&op.session())?;
         (number == op.number).then_some(result)
     }
 
-    /// Whether a command, or a later one of its client, was run.
+    /// Returns whether this command, or a later command of the same client, has been executed.
     pub(crate) fn has_executed(&self, op: Op) -> bool {
         let last = self.sessions.get(&op.session());
         last.is_some_and(|(number, _)| *number >= op.number)
@@ -53,7 +61,10 @@ impl StateMachine {
         result
     }
 
-    /// Executes `ops` unless one is a duplicate. Returns the executed commands and their results.
+    /// Executes `ops`, or nothing if any of them is a duplicate. Returns the executed commands and
+    /// their results.
+    ///
+    /// `reexecute` turns off the check for duplicates, for a deliberate bug.
     pub(crate) fn execute_batch(&mut self, ops: &Rc<[Op]>, reexecute: bool) -> (Rc<[Op]>, Results) {
         if reexecute || ops.iter().all(|op| !self.has_executed(*op)) {
             let mut results = Results::new();

@@ -1,14 +1,19 @@
-//! Cluster configurations and their majorities, including joint consensus [38].
+//! Defines cluster configurations, and decides what counts as a quorum [38].
+//!
+//! A *configuration* is the set of servers that vote, and a quorum is normally a majority of that
+//! set. While the membership changes by *joint consensus*, the old and the new set are both in
+//! force. Every decision then needs a majority of each, so the two sets can never decide
+//! separately.
 
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::sorted::ascending;
 use quorumscope_engine::model::protocol::NodeId;
 use std::rc::Rc;
 
-/// A cluster configuration; during joint consensus, both the old and the new one.
+/// A cluster configuration, which has both the old and the new members during joint consensus.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Configuration {
-    /// The members; during joint consensus, the old ones.
+    /// The members, or the old members during joint consensus.
     pub current: Rc<[NodeId]>,
     /// The new members, during joint consensus.
     pub next: Option<Rc<[NodeId]>>,
@@ -17,11 +22,13 @@ pub struct Configuration {
 }
 
 impl Configuration {
+    /// Returns the sets of members that each need a quorum: one normally, and two during joint
+    /// consensus.
     pub(crate) fn groups(&self) -> impl Iterator<Item = &Rc<[NodeId]>> {
         std::iter::once(&self.current).chain(&self.next)
     }
 
-    /// The members of the old and the new configuration, without duplicates.
+    /// Returns the members of the old and the new configuration, without duplicates.
     pub(crate) fn all(&self) -> Vec<NodeId> {
         let mut all = self.current.to_vec();
         let next = self.next.iter().flat_map(|next| next.iter());
@@ -35,6 +42,7 @@ impl Configuration {
             || self.groups().any(|group| group.contains(&node))
     }
 
+    /// Returns the size of a majority of `group`, unless a fixed quorum size overrides it.
     pub(crate) fn quorum_size(&self, group: &[NodeId]) -> usize {
         let majority = group.len() / 2 + 1;
         self.quorum_override.map_or(majority, |quorum_override| {
@@ -42,12 +50,13 @@ impl Configuration {
         })
     }
 
-    /// The quorum size of the current members.
+    /// Returns the quorum size of the current members.
     pub(crate) fn quorum(&self) -> u32 {
         self.quorum_size(&self.current) as u32
     }
 
-    /// Whether a quorum satisfies `predicate`; during joint consensus, in both configurations.
+    /// Returns whether the members that satisfy `predicate` form a quorum. During joint consensus,
+    /// they must do so in both configurations.
     pub(crate) fn has_quorum(&self, predicate: impl Fn(NodeId) -> bool) -> bool {
         self.groups().all(|group| {
             let count = group.iter().filter(|node| predicate(**node)).count();
@@ -55,8 +64,8 @@ impl Configuration {
         })
     }
 
-    /// The highest value, such as a match index, that a quorum has reached; during joint consensus,
-    /// in both configurations.
+    /// Returns the highest value, such as a match index, that a quorum has reached. During joint
+    /// consensus, a quorum of both configurations must have reached it.
     pub(crate) fn quorum_value(&self, number: impl Fn(NodeId) -> u64) -> u64 {
         let of = |group: &Rc<[NodeId]>| {
             let all = ascending(group.iter().map(|node| number(*node)));

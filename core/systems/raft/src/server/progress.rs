@@ -1,12 +1,24 @@
-//! What a leader knows of a follower's log, and what it sends to it next [10, 12, 16, 17].
+//! Tracks what a leader knows of one follower's log, and decides what to send to that follower next
+//! [10, 12, 16, 17].
+//!
+//! As in the paper, the leader keeps a nextIndex and a matchIndex for each follower. The entries
+//! from nextIndex on are the follower's *backlog*. How they are sent depends on the backlog's size:
+//! - A small backlog is repeated in full in each AppendEntries, other than a heartbeat [10].
+//! - With a larger backlog, each new command is *pipelined*: it is sent once, without waiting for
+//!   earlier entries to be acknowledged [16].
+//! - A follower that is behind gets one *batch* at a time, and the size of the batches adapts to
+//!   their round-trip time [17].
+//!
+//! Times are readings of the leader's monotonic clock.
 
 use crate::Settings;
 
-/// Unacknowledged data up to this many bytes is repeated in every AppendEntries [10].
+/// The largest backlog, in bytes, that is repeated in every AppendEntries [10].
 pub(crate) const SMALL_BACKLOG: u64 = 256;
-/// Repeating it to all is cheap if the uplink could do so this often between two heartbeats [10].
+/// Repeating a small backlog to all followers counts as cheap if the uplink could do so this many
+/// times between two heartbeats [10].
 pub(crate) const CHEAP_REPEATS: u64 = 500;
-/// The bytes of the first batch to a follower that is behind [17].
+/// The size in bytes of the first batch to a follower that is behind [17].
 const FIRST_BATCH: u64 = 4096;
 /// The most entries in one AppendEntries [17].
 const MAX_BATCH: u64 = 1024;
@@ -15,7 +27,7 @@ const MAX_BATCH: u64 = 1024;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Occasion {
     Heartbeat,
-    /// It has appended a client's command.
+    /// The leader has appended a client's command.
     Command,
     /// Any other reason, such as a timeout or a reply.
     Update,
@@ -24,7 +36,7 @@ pub(crate) enum Occasion {
 /// What a message to a follower carries.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Payload {
-    /// The entries after `before` up to `last`; none if the two are equal.
+    /// The entries after `before` up to `last`. There are none if the two are equal.
     Entries {
         before: u64,
         last: u64,
@@ -33,7 +45,7 @@ pub(crate) enum Payload {
     Snapshot,
 }
 
-/// The extent of the leader's snapshot and log.
+/// The last indexes and the sizes of the leader's snapshot and log.
 #[derive(Clone, Copy)]
 pub(crate) struct Extent {
     pub(crate) snapshot_index: u64,
@@ -55,15 +67,17 @@ struct Batch {
 /// The leader's replication state for one follower.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct FollowerProgress {
-    /// The index of the first entry that the follower is not assumed to store.
+    /// `nextIndex`: the index of the first entry that the follower is not assumed to store.
     pub(crate) next_index: u64,
-    /// The highest index known to be replicated on the follower.
+    /// `matchIndex`: the highest index known to be replicated on the follower.
     pub(crate) match_index: u64,
-    /// The entries from nextIndex up to this one are in flight.
+    /// The index of the last entry sent. The entries from nextIndex up to this index are in flight.
     sent_index: u64,
-    /// The sequence number of the last RPC before nextIndex changed. Replies to later ones are about
-    /// the present nextIndex, even if further heartbeats have left meanwhile.
+    /// The sequence number of the last RPC sent before nextIndex changed. Replies to later RPCs are
+    /// about the current nextIndex, even if further heartbeats have been sent meanwhile.
     pub(crate) outdated_rpc: u32,
+    /// The highest RPC that the follower has answered while accepting this leader, which ReadIndex
+    /// relies on.
     pub(crate) acked_rpc: u32,
     last_sent_at: i64,
     pub(crate) last_reply_at: i64,
@@ -79,6 +93,8 @@ pub(crate) struct FollowerProgress {
 }
 
 impl FollowerProgress {
+    /// Returns the progress of a follower that is assumed to have the leader's whole log, as after
+    /// an election.
     pub(crate) fn new(log: Extent, now: i64) -> Self {
         Self {
             next_index: log.last_index + 1,
@@ -126,7 +142,10 @@ impl FollowerProgress {
         let unsent = log.last_index - before;
         let is_compacted = before < log.snapshot_index;
         let is_silent = now.abs_diff(self.last_reply_at) > settings.election.0.0;
+        // Send no large backlog to a follower that has fallen silent, or while still searching for
+        // the index at which the logs match.
         let is_paused = is_silent || self.is_backtracking && !is_compacted;
+        // Decide how many entries to send. A snapshot counts as one entry.
         let entries = match occasion {
             Occasion::Heartbeat if is_small && !is_compacted => 0,
             _ if is_small => unsent,
@@ -160,6 +179,8 @@ impl FollowerProgress {
         }
     }
 
+    /// Returns whether the unacknowledged data is small enough to be repeated in every
+    /// AppendEntries.
     fn has_small_backlog(&self, log: Extent) -> bool {
         let entries = log.last_index - log.snapshot_index.max(self.next_index - 1);
         let snapshots = u64::from(self.next_index <= log.snapshot_index);
@@ -167,7 +188,7 @@ impl FollowerProgress {
             && (entries <= 1 || !log.is_repeating_costly)
     }
 
-    /// Whether the follower is behind, and no batch is on its way [17].
+    /// Returns whether the follower is behind, and no batch is on its way [17].
     pub(crate) fn awaits_batch(&self, log: Extent) -> bool {
         self.sent_index < log.last_index
             && self.batch.is_none()
@@ -175,7 +196,8 @@ impl FollowerProgress {
             && !self.has_small_backlog(log)
     }
 
-    /// Moves nextIndex past an acknowledged entry; if that changes it, the RPCs so far are outdated.
+    /// Moves nextIndex past the acknowledged entry `upto`. If nextIndex changes, all RPCs up to
+    /// `last_rpc` become outdated.
     pub(crate) fn advance(&mut self, upto: u64, last_index: u64, last_rpc: u32) {
         if upto + 1 != self.next_index {
             (self.next_index, self.outdated_rpc) = (upto + 1, last_rpc);
@@ -185,8 +207,10 @@ impl FollowerProgress {
         self.is_backtracking = false;
     }
 
-    /// Ends the batch if the success of `rpc` covers it. Batches grow until they delay other
-    /// messages by a quarter of the election timeout [17].
+    /// Ends the batch in flight if the successful reply to `rpc` covers it, and adapts the size of
+    /// the next batch.
+    ///
+    /// Batches grow until they delay other messages by a quarter of the election timeout [17].
     pub(crate) fn end_batch(&mut self, rpc: u32, now: i64, settings: &Settings) {
         let Some(batch) = self.batch.take_if(|batch| batch.rpc <= rpc) else {
             return;
@@ -200,20 +224,21 @@ impl FollowerProgress {
         };
     }
 
-    /// After a rejection, considers everything from `next_index` on as lost [12, 16].
+    /// Treats everything from `next_index` on as lost, after a rejection [12, 16].
     pub(crate) const fn rewind(&mut self, next_index: u64, last_rpc: u32) {
         self.is_backtracking = next_index < self.next_index;
         (self.next_index, self.sent_index) = (next_index, next_index - 1);
         (self.outdated_rpc, self.batch) = (last_rpc, None);
     }
 
-    /// When unacknowledged entries are due for retransmission; `i64::MAX` if there are none.
+    /// Returns when the unacknowledged entries are due for retransmission, or `i64::MAX` if there
+    /// are none.
     pub(crate) fn retransmit_at(&self, settings: &Settings) -> i64 {
         let after = |sent: i64| sent.saturating_add_unsigned(settings.rpc_timeout.0);
         self.unacked_since.map_or(i64::MAX, after)
     }
 
-    /// When the next heartbeat is due.
+    /// Returns when the next heartbeat is due.
     pub(crate) const fn heartbeat_at(&self, settings: &Settings) -> i64 {
         self.last_sent_at
             .saturating_add_unsigned(settings.heartbeat.0)

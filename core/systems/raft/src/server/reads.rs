@@ -1,4 +1,9 @@
-//! Reads that bypass the log: ReadIndex and local reads [32].
+//! Serves reads without writing them to the log [32].
+//!
+//! A leader may have been deposed without knowing it, so its own state can be stale. With
+//! *ReadIndex*, the leader therefore sends a round of AppendEntries after a read arrives, and
+//! answers only once a quorum has acknowledged that round. A *local* read skips this check. It is
+//! faster, but can return a stale value.
 
 use super::{Role, Server};
 use crate::message::Msg;
@@ -12,7 +17,8 @@ use std::rc::Rc;
 pub(crate) struct PendingRead {
     op: Op,
     /// The first RPC whose acknowledgement by a quorum confirms leadership for this read. `None`
-    /// until the leader has committed an entry of its term, since its commit index may be stale.
+    /// until the leader has committed an entry of its term, because its commit index may be stale
+    /// before that.
     confirming_rpc: Option<u32>,
 }
 

@@ -1,4 +1,12 @@
-//! Leadership transfer [37], membership changes [38] and CheckQuorum [36].
+//! Implements three extensions that change who leads or who votes.
+//!
+//! - *Leadership transfer* [37]: the leader stops accepting requests, waits until a chosen follower
+//!   has its whole log, and then tells that follower to start an election.
+//! - *Membership change* [38]: the leader appends the new configuration to the log. It either
+//!   passes through joint consensus, or adds or removes a single server.
+//! - *CheckQuorum* [36]: a leader that no longer hears from a quorum steps down.
+//!
+//! The first two start with an operator's command, in `on_command`.
 
 use super::leader::{MIN_TIMER, Transferee};
 use super::members::Configuration;
@@ -36,7 +44,8 @@ impl Server {
         }
     }
 
-    /// Sends TimeoutNow once the transferee's log is up to date [37].
+    /// Sends TimeoutNow to the target of a leadership transfer, once that server's log is up to
+    /// date [37].
     pub(crate) fn maybe_send_timeout_now(&mut self, out: &mut Out<Raft>) {
         let Role::Leader(leader_state) = &mut self.role else {
             return;
@@ -53,7 +62,8 @@ impl Server {
         }
     }
 
-    /// Starts a membership change, unless it is unsafe now [38].
+    /// Starts a membership change to `nodes` [38]. The change is refused while another is in
+    /// progress, or before an entry of the current term has committed.
     fn propose_configuration(
         &mut self,
         nodes: &Rc<[NodeId]>,
@@ -119,7 +129,8 @@ impl Server {
         self.advance_commit_index(moment, out);
     }
 
-    /// Once the latest configuration commits, leaves joint consensus, or steps down if removed.
+    /// Continues a membership change once its latest configuration has committed. The leader leaves
+    /// joint consensus, or steps down if it has been removed.
     pub(crate) fn advance_reconfiguration(&mut self, moment: &Moment, out: &mut Out<Raft>) {
         let (since, members) = self.configurations[self.configurations.len() - 1].clone();
         if since == 0 || since > self.commit_index || !self.is_leader() {
@@ -141,8 +152,8 @@ impl Server {
         }
     }
 
-    /// CheckQuorum: steps down, keeping term and vote, if no quorum has replied within the minimum
-    /// election timeout [36].
+    /// Steps down if no quorum has replied within the minimum election timeout, and otherwise
+    /// schedules the next check [36]. The server keeps its term and vote.
     pub(crate) fn check_quorum(&mut self, moment: &Moment, out: &mut Out<Raft>) {
         let me = self.context.id();
         let now = moment.monotonic();
@@ -151,8 +162,9 @@ impl Server {
             return;
         };
         let members = self.members();
-        // For a follower that has never replied, this counts from the election.
+        // For a follower that has never replied, the silence counts from the election.
         let silence = |node: NodeId| now.abs_diff(leader_state.peers[node.index()].last_reply_at);
+        // Find how long it will be until less than a quorum has replied recently enough.
         let remaining = members.quorum_value(|node| {
             if node == me {
                 timeout.0
@@ -168,9 +180,10 @@ impl Server {
     }
 }
 
-/// The member sets and quorum sizes that liveness depends on: the newest committed configuration,
-/// and any later one in any log. `None` if that is just the initial configuration, with all servers
-/// as members.
+/// Returns the member sets and quorum sizes that liveness depends on: the newest committed
+/// configuration, and any later configuration in any log.
+///
+/// Returns `None` if that is just the initial configuration, with all servers as members.
 pub(crate) fn configurations(nodes: &[Raft]) -> Option<Vec<(Rc<[NodeId]>, usize)>> {
     let servers = nodes.iter().map_while(|node| match node {
         Raft::Server(server) => Some(server),
@@ -197,7 +210,8 @@ pub(crate) fn configurations(nodes: &[Raft]) -> Option<Vec<(Rc<[NodeId]>, usize)
     (!fixed).then(|| groups.collect())
 }
 
-/// The new configuration, if it adds or removes exactly one server.
+/// Returns the configuration with `nodes` as members, or `None` unless that adds or removes exactly
+/// one server.
 fn single_server_change(now: &Configuration, nodes: &Rc<[NodeId]>) -> Option<Configuration> {
     let added = nodes
         .iter()

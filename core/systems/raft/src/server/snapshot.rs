@@ -1,4 +1,12 @@
-//! Persistence across restarts [20], log compaction and InstallSnapshot [25].
+//! Implements restarts [20], log compaction and InstallSnapshot [25].
+//!
+//! To keep its log from growing without limit, a server can replace the applied entries with a
+//! *snapshot* of its state machine. A follower that needs entries which the leader has already
+//! discarded gets the leader's snapshot instead.
+//!
+//! After a restart, a server's state machine returns to its last snapshot, and later entries are
+//! applied again as the server learns that they are committed. A scenario can also make a restart
+//! lose persistent state, which Raft assumes never happens.
 
 use super::log::Log;
 use super::{Role, Server, Snapshot, StartupClaims};
@@ -9,12 +17,14 @@ use quorumscope_engine::skips;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The disk state of a restart that loses only `votedFor`.
+/// The name of the disk state in which a restart loses only `votedFor`.
 pub(crate) const NO_VOTE: &str = "no-vote";
 
 impl Server {
-    /// The server after a restart. Term, vote, log and snapshot are persisted before any reply; all
-    /// other state is volatile [20].
+    /// Returns the server as it is after a restart in which the disk has retained `kept`.
+    ///
+    /// The term, vote, log and snapshot are persisted before any reply, and all other state is
+    /// volatile [20].
     pub(crate) fn rebooted(&self, kept: DiskState) -> Self {
         let mut server = match kept {
             DiskState::Nothing => Self::new(self.context.clone()).with_empty_disk(),
@@ -49,7 +59,7 @@ impl Server {
         }
     }
 
-    /// An empty disk: no term, no vote, no log.
+    /// Returns the server with no term, no vote and no log.
     fn with_empty_disk(self) -> Self {
         Self {
             term: 0,
@@ -80,7 +90,8 @@ impl Server {
         self.log.compact(self.commit_index);
     }
 
-    /// Handles InstallSnapshot [25].
+    /// Handles InstallSnapshot [25]. A snapshot that covers only committed entries is acknowledged,
+    /// but not installed.
     pub(crate) fn on_install_snapshot(
         &mut self,
         from: NodeId,
@@ -123,6 +134,8 @@ impl Server {
         out.send(from, Msg::AppendEntriesReply(reply));
     }
 
+    /// Replaces the state machine with a snapshot. If the log contains the snapshot's last entry,
+    /// the later entries are kept. Otherwise the whole log is discarded.
     fn restore_snapshot(&mut self, snapshot: &Rc<Snapshot>, out: &mut Out<Raft>) {
         let last = snapshot.last_index;
         if self.log.term(last) == Some(snapshot.term) {

@@ -1,4 +1,8 @@
-//! Byzantine behaviours against Raft, which tolerates none.
+//! Lists the Byzantine behaviours that a scenario can give to a Raft server.
+//!
+//! Raft tolerates only crashes, so these behaviours show what a single traitor can break. Each of
+//! Raft's own behaviours names a lie, which `server/lies.rs` applies to the server's outgoing
+//! messages. General behaviours, such as staying silent, are shared with other systems.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::behaviours::{DELAY, PER_MILLE, PUPPET, SILENT, TO, WITHHOLD, rule};
@@ -26,8 +30,8 @@ const EVERY: Parameter = Parameter::new("every_ms", ParameterType::Period)
     .description("How often it starts a new term. Default: every 1000 ms.")
     .default_value(DefaultValue::Nothing);
 
-/// Makes a Byzantine server falsify its messages in the way named `lie`, and start elections
-/// periodically.
+/// Returns a plan in which a Byzantine server starts elections periodically, and falsifies its
+/// messages with the named `lie`.
 fn with_repeated_elections(scope: &Scope<'_>, lie: &'static str) -> ByzantinePlan {
     ByzantinePlan {
         disruption_period: Some(scope.args.span("every_ms").unwrap_or(Span::from_ms(1000))),

@@ -1,4 +1,6 @@
-//! The metrics that are measured in a run of Raft.
+//! Lists the metrics that are measured in a run of Raft. Most are shared with other systems. The
+//! three that are defined here describe elections, and are computed from the `ElectionEvent`s in
+//! the run's history.
 
 use crate::history::ElectionEvent;
 use quorumscope_engine::base::time::Time;
@@ -29,7 +31,7 @@ pub(crate) const ALL: &[&Metric] = &[
     &BYTES_PER_ANSWER,
 ];
 
-/// The term and time of each election that a server won.
+/// Returns the term and time of each election that a server won.
 fn elections_won(world: &dyn World) -> impl Iterator<Item = (u32, Time)> {
     let history = world.history().iter();
     history.filter_map(|entry| match ElectionEvent::decode(entry.annotation)? {
@@ -38,7 +40,7 @@ fn elections_won(world: &dyn World) -> impl Iterator<Item = (u32, Time)> {
     })
 }
 
-/// The term of each candidacy.
+/// Returns the term of each candidacy.
 fn candidacies(world: &dyn World) -> impl Iterator<Item = u32> {
     let history = world.history().iter();
     history.filter_map(|entry| match ElectionEvent::decode(entry.annotation)? {

@@ -1,4 +1,12 @@
-//! The properties of Raft, which are checked as a run proceeds.
+//! Declares the properties of Raft, and the conditions under which each is guaranteed.
+//!
+//! The list includes the five properties of the paper's Figure 3, such as Election Safety and
+//! Leader Completeness, together with properties that clients can observe. Checkers, most of them
+//! in the submodules, test these properties as a run proceeds.
+//!
+//! A property's *guarantee* says whether Raft promises it under the scenario's faults and settings.
+//! A violation outside the guarantee, for example with a Byzantine server, is no bug in the
+//! protocol.
 
 mod completeness;
 mod durability;
@@ -72,13 +80,14 @@ declare!(
         .guarantee(liveness_guarantee);
 );
 
-/// Withdraws the guarantee if any server is Byzantine.
+/// Returns a withdrawn guarantee if any server is Byzantine, and `None` otherwise.
 fn voided_by_byzantine(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     let why = "Raft tolerates only crashes: a single Byzantine server can violate this property.";
     (assumptions.active_byzantine > 0).then(|| Guarantee::NotNow(t(why).into()))
 }
 
-/// Safety is guaranteed if any two quorums share a correct server that has kept its state.
+/// Returns whether safety is guaranteed, which requires that any two quorums share a correct server
+/// that has kept its state.
 fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let state_lost = "A server has lost persistent state, and the cluster membership has changed.";
     let disjoint =
@@ -96,7 +105,7 @@ fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// Guaranteed unless a server has lost persistent state.
+/// Guarantees a property unless a server has lost persistent state.
 fn if_state_persists(assumptions: &FaultAssumptions) -> Guarantee {
     let why = "A server has lost persistent state.";
     if assumptions.lost {
@@ -106,7 +115,8 @@ fn if_state_persists(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// Liveness needs safety, a connected quorum, and elections that terminate.
+/// Returns whether liveness is guaranteed, which requires safety, a connected quorum, and elections
+/// that terminate.
 fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let safe = safety_guarantee(assumptions);
     let quorate = assumptions.liveness_guarantee();

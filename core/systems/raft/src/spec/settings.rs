@@ -1,4 +1,9 @@
-//! The settings of Raft: their definitions and their parsed values.
+//! Declares the settings of Raft, and parses and validates their values.
+//!
+//! `PARAMETERS` describes each setting for forms and scenario files, and `read` turns the chosen
+//! values into the [`Settings`] that nodes use. Besides timeouts and optional features, a scenario
+//! can set each server's initial log, term and vote, so that a run starts in the middle of an
+//! interesting situation. `check` rejects initial logs that Raft could not have produced.
 
 use crate::server::members::Configuration;
 use quorumscope_engine::base::quorum::Quorums;
@@ -16,11 +21,11 @@ use std::rc::Rc;
 /// How a leader answers reads [32].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reads {
-    /// Through the log, like writes.
+    /// The leader commits a read through the log, like a write.
     Log,
-    /// ReadIndex: from its state, once a quorum has confirmed its leadership.
+    /// ReadIndex: the leader answers from its state, once a quorum has confirmed its leadership.
     Index,
-    /// From the leader's state machine at once, without confirming its leadership.
+    /// The leader answers from its state at once, without confirming its leadership.
     Local,
 }
 
@@ -29,7 +34,7 @@ pub enum Reads {
 pub struct Settings {
     /// The minimum and maximum election timeout.
     pub election: (Span, Span),
-    /// Each server's election timeout, if it is not randomized.
+    /// Each server's fixed election timeout. A server without an entry uses a random timeout.
     fixed_timeouts: Vec<Span>,
     /// The heartbeat interval.
     pub heartbeat: Span,
@@ -55,7 +60,7 @@ pub struct Settings {
     pub joint: bool,
     /// The initial configuration.
     pub members: Rc<Configuration>,
-    /// The size of a command, from the workload.
+    /// The size of a command in bytes, taken from the workload.
     pub(crate) request_bytes: u64,
     logs: Vec<Vec<u32>>,
     terms: Vec<u32>,
@@ -63,25 +68,26 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// The longest interval between a leader's checks for due heartbeats and retransmissions.
+    /// Returns the longest interval between a leader's checks for due heartbeats and
+    /// retransmissions.
     #[must_use]
     pub(crate) fn tick_interval(&self) -> Span {
         self.heartbeat.min(self.rpc_timeout)
     }
 
-    /// A server's election timeout, if it is not randomized.
+    /// Returns a server's fixed election timeout, or `None` if its timeout is random.
     #[must_use]
     pub(crate) fn fixed_timeout_of(&self, node: NodeId) -> Option<Span> {
         self.fixed_timeouts.get(node.index()).copied()
     }
 
-    /// The terms of the entries that a server begins with.
+    /// Returns the terms of the entries in a server's initial log.
     #[must_use]
     pub fn log_of(&self, node: NodeId) -> &[u32] {
         self.logs.get(node.index()).map_or(&[], Vec::as_slice)
     }
 
-    /// A server's initial term; by default, the highest in any log.
+    /// Returns a server's initial term, which defaults to the highest term in any log.
     #[must_use]
     pub(crate) fn term_of(&self, node: NodeId) -> u32 {
         let highest = || {
@@ -94,13 +100,14 @@ impl Settings {
             .unwrap_or_else(highest)
     }
 
-    /// A server's initial `votedFor`.
+    /// Returns a server's initial `votedFor`.
     #[must_use]
     pub(crate) fn vote_of(&self, node: NodeId) -> Option<NodeId> {
         self.votes.get(node.index()).copied().flatten()
     }
 }
 
+/// Declares a setting that is either on or off.
 const fn flag(
     name: &'static str,
     title: &'static str,
@@ -113,6 +120,7 @@ const fn flag(
         .default_value(DefaultValue::Flag(default))
 }
 
+/// Declares a duration, with a default of `ms` milliseconds.
 const fn period(
     name: &'static str,
     title: &'static str,
@@ -278,7 +286,8 @@ declare!(
         "A fixed election timeout for each server, in milliseconds. Default: all are randomized.",
     )
     .default_value(DefaultValue::Nothing)
-    // A shorter list leaves the other default servers as they are.
+    // A list of six or more entries also sets the number of servers, if the scenario leaves that
+    // out. A shorter list leaves the other default servers as they are.
     .means(Meaning::PerNode(6));
 
     pub(crate) const LOGS: Parameter = Parameter::new("logs", ParameterType::SEQUENCES)
@@ -368,10 +377,11 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
 /// The settings that list one value per server.
 const LISTS: &[&str] = &[TIMEOUTS_MS.name, LOGS.name, TERMS.name, VOTES.name];
 
-/// Shorter periods would flood the network.
+/// The shortest timeout or interval allowed. Shorter periods would flood the network.
 const MIN_PERIOD: Span = Span::from_ms(1);
 
-/// Validates the settings.
+/// Rejects settings with impossible timeouts, lists that name too many servers, or inconsistent
+/// initial logs.
 pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let min = args.span(ELECTION_MIN_MS.name);
     let max = args.span(ELECTION_MAX_MS.name);
@@ -453,8 +463,11 @@ fn check_logs(settings: &Settings, membership: &Membership) -> Result<(), Valida
     Ok(())
 }
 
-/// The liveness bound with a quorum, if delays are short relative to the timeouts: twelve
-/// elections, to allow for split votes, plus the client's search for the leader (§5.6).
+/// Returns the time within which a request must be answered while a quorum is available. The bound
+/// is twelve elections, to allow for split votes, plus the client's search for the leader (§5.6).
+///
+/// Returns `None` unless the election timeouts are random, and delays are short relative to the
+/// timeouts.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = read(&scenario.settings, &scenario.membership);
     let delay = scenario.latency.p999();
@@ -468,7 +481,7 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
         .then(|| max.times(12) + settings.client_timeout.times(2 * servers))
 }
 
-/// The quorum sizes of the initial configuration.
+/// Returns the quorum sizes of the initial configuration.
 pub(super) fn quorums(args: &Args, membership: &Membership) -> Quorums {
     let voters = args.number(VOTERS.name).map(|voters| voters as u32);
     let set = args.number(QUORUM.name).map(|quorum| quorum as u32);

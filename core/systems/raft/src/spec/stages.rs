@@ -1,10 +1,11 @@
-//! The stages that nodes report, in the order in which traces number them.
+//! Declares the two stages that a log entry passes through at a server: appended, and then applied.
+//! Traces refer to a stage by its position in this list.
 
 use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::{declare, text};
 
 declare!(
-    /// All stages.
+    /// All stages, in the order in which an entry reaches them.
     pub(crate) const STAGES: &[Stage];
     type Index = u8;
 

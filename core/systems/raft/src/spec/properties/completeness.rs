@@ -1,4 +1,9 @@
-//! Leader Completeness: a committed entry is in the log of every later leader.
+//! Checks Leader Completeness: a committed entry is in the log of every leader of a later term.
+//!
+//! The checker follows every server's log, and remembers each leader's log at the time of its
+//! election. With delayed messages, an entry can commit after a leader of a later term has already
+//! been elected. The check therefore runs in both directions: each new leader against earlier
+//! commits, and each new commit against later leaders.
 
 use super::histories::{EntryId, Histories};
 use super::safety_guarantee;
@@ -42,12 +47,12 @@ pub(super) const COMPLETENESS: Property = Property::builder(text!("leader-comple
 #[derive(Clone, Debug)]
 struct Completeness {
     logs: Histories,
-    /// The term of each server.
+    /// The last term that each server has entered.
     terms: Vec<u32>,
     /// For each term, the last entry that was committed in it. With delayed messages, a leader can
     /// be elected or commit after the leader of a later term.
     committed: LiteMap<u32, EntryId>,
-    /// Each leader so far, by term: its term, its ID and its last entry when it was elected.
+    /// All leaders so far, sorted by term.
     leaders: Vec<Leader>,
 }
 
@@ -79,7 +84,8 @@ impl Checker for Completeness {
 }
 
 impl Completeness {
-    /// An entry counts as committed when the first server applies it.
+    /// Records a commit, and checks it against the leaders of later terms. An entry counts as
+    /// committed when the first server applies it.
     fn on_applied(&mut self, index: u64, context: &mut CheckContext<'_>) {
         let term = self.terms.get(context.node.index()).copied().unwrap_or(0);
         let known = self.committed_by(term).map_or(0, |(_, entry)| entry);
@@ -95,6 +101,7 @@ impl Completeness {
         }
     }
 
+    /// Records a new leader, and checks it against the commits of earlier terms.
     fn on_elected(&mut self, term: u32, context: &mut CheckContext<'_>) {
         let leader = Leader {
             term,
@@ -111,13 +118,15 @@ impl Completeness {
         }
     }
 
-    /// The latest term up to this one that has committed an entry, and its last such entry.
+    /// Returns the latest term up to `term` in which an entry was committed, and the last entry
+    /// committed in it.
     fn committed_by(&self, term: u32) -> Option<(u32, EntryId)> {
         let mut commits = self.committed.iter().map(|(term, entry)| (*term, *entry));
         commits.rfind(|(in_term, _)| *in_term <= term)
     }
 
-    /// Checks that the leader of a later term had all committed entries when it was elected.
+    /// Checks that `leader`, when it was elected, had the entry `committed` from the earlier term
+    /// `in_term`, and all entries before it.
     fn check_leader(
         &self,
         leader: Leader,

@@ -1,4 +1,8 @@
-//! Leader Append-Only and durable commits: the entries that must never be deleted.
+//! Checks the two properties that forbid deleting log entries.
+//!
+//! Leader Append-Only says that a leader never deletes entries from its own log. Durable commits
+//! says that no server ever deletes a committed entry. Both checkers watch for `Claim::Truncated`,
+//! which a server reports whenever its log loses entries.
 
 use super::{if_state_persists, safety_guarantee};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
@@ -23,12 +27,13 @@ pub(super) const APPENDS_ONLY: Property = Property::builder(text!("leader-append
     ])
     .checker(|scenario| Box::new(LeaderAppendOnly(vec![false; scenario.servers().into()])));
 
-/// Each server enforces this property locally.
+/// Guarantees a property under any faults, because each server enforces it locally.
 const fn always_guaranteed(_: &FaultAssumptions) -> Guarantee {
     Guarantee::Promised
 }
 
-/// The checker of Leader Append-Only. It tracks whether each server is a leader.
+/// Checks Leader Append-Only. Holds a flag for each server that says whether the server is a
+/// leader.
 #[derive(Clone, Debug)]
 struct LeaderAppendOnly(Vec<bool>);
 
@@ -37,7 +42,7 @@ impl Checker for LeaderAppendOnly {
         Box::new(self.clone())
     }
 
-    /// A server restarts as a follower.
+    /// Clears the server's flag, because a server restarts as a follower.
     fn restarted(&mut self, node: NodeId) {
         if let Some(leads) = self.0.get_mut(node.index()) {
             *leads = false;

@@ -1,4 +1,8 @@
-//! Election Safety, and what it rests on: one vote per term and monotonic terms.
+//! Checks Election Safety, and the two invariants that it rests on.
+//!
+//! Election Safety says that a term has at most one leader. It holds because any two majorities
+//! overlap, provided that each server votes at most once per term and never returns to an earlier
+//! term. Each of the three properties has its own checker, so a report shows which of them failed.
 
 use super::{if_state_persists, safety_guarantee, settings};
 use litemap::LiteMap;
@@ -19,7 +23,7 @@ pub(super) const ONE_LEADER: Declared<Property> = Property::builder(text!("elect
     .checker(|_| Box::new(ElectionSafety::default()))
     .violation(text!("Two leaders in one term"));
 
-/// The leader of each term.
+/// Checks Election Safety. Holds the first leader of each term.
 #[derive(Clone, Debug, Default)]
 struct ElectionSafety(LiteMap<u32, NodeId>);
 
@@ -47,6 +51,7 @@ impl Checker for ElectionSafety {
     }
 }
 
+/// Reports a violation in the term `round` that involves the servers `first` and `second`.
 fn report_violation(
     template: &'static str,
     round: u32,
@@ -131,7 +136,7 @@ pub(super) const MONOTONIC_TERMS: Property = Property::builder(text!("terms-rise
         Box::new(MonotonicTerms(terms.collect()))
     });
 
-/// The term of each server.
+/// Checks that no server's term decreases. Holds the last term seen of each server.
 #[derive(Clone, Debug)]
 struct MonotonicTerms(Vec<u32>);
 

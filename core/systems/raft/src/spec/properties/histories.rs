@@ -1,16 +1,21 @@
-//! A prefix tree of every log that a server has had, for the property checkers.
+//! Records every log that any server has had, as a prefix tree, for the property checkers.
 //!
-//! Two logs that are equal up to an entry share the path to it. Checkers see more than any server:
-//! every append and every truncation.
+//! Each node of the tree is a log entry, and the path from the root to that node is a whole log.
+//! Logs that are equal up to an entry share the path to that entry. A single [`EntryId`] therefore
+//! stands for a log, and comparing two IDs compares two logs. Nothing is ever removed, so a checker
+//! can still inspect a log that its server has since truncated.
+//!
+//! The checkers see every append and every truncation, which is more than any one server sees.
 
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::model::protocol::{Label, NodeId};
 
-/// An index into the tree's entries; 0 is the empty log.
+/// An index into the tree's entries, which also stands for the log that ends at that entry. The ID
+/// 0 is the empty log.
 pub(super) type EntryId = u32;
 
-/// An entry of some log.
+/// A node of the tree: an entry that some server has had in its log.
 #[derive(Clone, Copy, Debug)]
 struct ObservedEntry {
     label: Label,
@@ -35,13 +40,13 @@ const EMPTY: ObservedEntry = ObservedEntry {
     prev_sibling: 0,
 };
 
-/// The logs of all servers.
+/// The tree of all logs so far, and where each server's current log ends.
 #[derive(Clone, Debug)]
 pub(super) struct Histories {
     entries: PersistentList<ObservedEntry>,
     /// The last entry of each server's log.
     ends: Vec<EntryId>,
-    /// The first entry with each term and index.
+    /// The first entry seen with each term and index.
     known: PersistentMap<(u32, u64), EntryId>,
 }
 
@@ -66,12 +71,12 @@ impl Histories {
         self.label(id).sequence
     }
 
-    /// The last entry of a server's log.
+    /// Returns the last entry of a server's current log.
     pub(super) fn end(&self, server: NodeId) -> EntryId {
         self.ends.get(server.index()).copied().unwrap_or(0)
     }
 
-    /// The last entry at or below `index` in the log that ends at `id`.
+    /// Returns the last entry at or below `index` in the log that ends at `id`.
     pub(super) fn upto(&self, mut id: EntryId, index: u64) -> EntryId {
         while self.index(id) > index {
             let entry = self.entry(id);
@@ -81,9 +86,11 @@ impl Histories {
         id
     }
 
-    /// Records an append. Returns a different entry with the same term and index, if one exists.
+    /// Records that a server appended an entry. If the entry is new, and a different entry with the
+    /// same term and index exists, returns that earlier entry.
     pub(super) fn append(&mut self, server: NodeId, label: Label) -> Option<EntryId> {
         let before = self.end(server);
+        // Reuse the entry if some log has already continued in the same way.
         let mut id = self.entry(before).last_child;
         while id != 0 && self.label(id) != label {
             id = self.entry(id).prev_sibling;
@@ -102,10 +109,13 @@ impl Histories {
         conflict
     }
 
+    /// Adds an entry as a child of `before`, and returns its ID.
     fn add(&mut self, before: EntryId, label: Label) -> EntryId {
         let id = self.entries.len() as EntryId;
         let parent = self.entry(before);
         let skip = self.entry(parent.skip);
+        // Merge two consecutive skips of equal length into one longer skip. This keeps `upto`
+        // logarithmic.
         let equal_skips =
             self.index(before) - skip.label.sequence == skip.label.sequence - self.index(skip.skip);
         let entry = ObservedEntry {
@@ -145,6 +155,8 @@ impl Histories {
             // The log matches the snapshot, so later entries are retained.
             return;
         }
+        // Otherwise adopt the same prefix from another server's log, or start a new branch at the
+        // root.
         let ends = self.ends.iter();
         let mut at = ends.map(|end| self.upto(*end, label.sequence));
         let found = at.find(|id| self.label(*id) == label);

@@ -1,4 +1,9 @@
-//! Log Matching: logs with an entry of the same index and term are identical up to that entry.
+//! Checks Log Matching: two logs that have an entry with the same index and term are identical up
+//! to that entry.
+//!
+//! The checker records every append in [`Histories`], a prefix tree of all logs. The property is
+//! violated if the same index and term appear at two places in that tree, or if the terms within a
+//! log decrease.
 
 use super::histories::Histories;
 use super::safety_guarantee;
@@ -42,6 +47,8 @@ impl Checker for Matching {
 }
 
 impl Matching {
+    /// Records an appended entry, and reports it if it conflicts with another log or follows an
+    /// entry of a later term.
     fn written(&mut self, label: Label, context: &mut CheckContext<'_>) {
         let before = self.0.label(self.0.end(context.node));
         let conflict = self.0.append(context.node, label);
