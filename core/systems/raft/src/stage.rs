@@ -1,4 +1,10 @@
-//! The visualization of Raft: round servers with rings of votes and of copies, beside their logs.
+//! Describes how the stage shows Raft: as round servers beside their logs, with rings that count a
+//! candidate's votes or a leader's copies of an entry.
+//!
+//! This code draws nothing itself. It reads the nodes' state and returns plain data, which the
+//! front ends turn into shapes. The submodules supply the cards, the headline, the message labels,
+//! the logs and the rings. This file ties them together in `STAGING`, and holds the helpers that
+//! they share.
 
 mod cards;
 pub(crate) mod conclusion;
@@ -30,7 +36,7 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("raft-failover"),
     speed: Some(70.0),
     thumbnail_ms: 1160,
-    // The stage has the logs already, so the chart below it is that of the terms.
+    // The stage already shows the logs, so open the chart of terms below it.
     panel: OpeningPanel::Chart(1),
     settings: &[
         "servers",
@@ -44,7 +50,7 @@ pub(crate) const OPENING: Opening = Opening {
 
 type Run<'a> = Observer<'a, Raft>;
 
-/// All servers, crashed ones included.
+/// Returns all servers, including crashed servers.
 fn servers<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Server> + use<'a> {
     run.nodes.iter().map_while(|node| match node {
         Raft::Server(server) => Some(&**server),
@@ -52,7 +58,7 @@ fn servers<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Server> + use<'a> {
     })
 }
 
-/// The servers that the headline follows.
+/// Returns the servers whose state the headline reflects.
 fn followed_servers<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Server> + use<'a> {
     let is_followed = followed(run.world);
     servers(run).filter(move |server| is_followed(server.context.id()))
@@ -62,10 +68,12 @@ fn is_up(run: &Run<'_>, node: NodeId) -> bool {
     run.world.node_status(node).up
 }
 
-/// The running leader with the highest term. A traitor leads only in a correct server's term.
+/// Returns the running leader with the highest term. A traitor counts as leader only in a term that
+/// a correct server is in.
 fn leader<'a>(run: &Run<'a>) -> Option<&'a Server> {
     let leaders =
         servers(run).filter(|server| server.is_leader() && is_up(run, server.context.id()));
-    let is_current = |leader: &&Server| followed_servers(run).any(|it| it.term == leader.term);
+    let is_current =
+        |leader: &&Server| followed_servers(run).any(|server| server.term == leader.term);
     leaders.filter(is_current).max_by_key(|server| server.term)
 }

@@ -1,4 +1,8 @@
-//! The card that opens when a server or a client is selected. Screen readers hear it too.
+//! Builds the card that opens when a server or a client is selected. Screen readers read the same
+//! card.
+//!
+//! A server's card shows its role and term, the end of its log, and the votes or copies that it is
+//! counting. A client's card shows its pending request or its last response.
 
 use super::labels::outcome;
 use super::{Run, is_up, leader, rings};
@@ -38,12 +42,13 @@ fn server_card(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
     }
 }
 
-/// Whether servers join or leave in this run.
+/// Returns whether servers join or leave in this run.
 fn changes_members(run: &Run<'_>) -> bool {
     let mut script = run.world.scenario().script.iter();
     script.any(|action| action.fault.name == names::MEMBERS)
 }
 
+/// Returns a server's role and term, for the card's tag.
 fn role(server: &Server) -> Text {
     let (role, tone) = match server.role {
         Role::Leader(_) => (t!("leader"), Tone::Good),
@@ -56,7 +61,8 @@ fn role(server: &Server) -> Text {
     Text::from(format!("{role}, {term}")).or(term).toned(tone)
 }
 
-/// The log: each entry shows its term, and is solid once it is committed.
+/// Returns the row for the end of a server's log. Each entry shows its term, is solid once
+/// committed, and is flagged if it conflicts with the leader's log.
 fn log(run: &Run<'_>, server: &Server) -> Row {
     let base = server.log.snapshot_index();
     let last = server.log.last_index();
@@ -127,7 +133,8 @@ fn activity(run: &Run<'_>, server: &Server, is_up: bool) -> Text {
         .unwrap_or_default()
 }
 
-/// The members as a server knows them; both configurations during joint consensus.
+/// Returns the row with the number of members as a server knows them. During joint consensus, the
+/// row shows both configurations.
 fn configuration(server: &Server) -> Row {
     let members = server.members();
     let now = members.current.len();
@@ -141,7 +148,8 @@ fn configuration(server: &Server) -> Row {
     })
 }
 
-/// A client's pending request and the server that it went to, or the last response.
+/// Returns a client's card, with its pending request and the server that it went to, or else the
+/// last response.
 fn client_card(run: &Run<'_>, node: NodeId, client: &Identities<Client>) -> Card {
     let mut card = run.world.default_card(node);
     let summary = client.summary();

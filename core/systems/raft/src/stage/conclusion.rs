@@ -1,10 +1,10 @@
-//! The outcome of a run, for the caption at rest.
+//! Words the closing caption of a run that has no requests, and so consists only of elections.
 
 use super::{Run, leader};
 use quorumscope_engine::t;
 use quorumscope_engine::world::issued_requests;
 
-/// Who leads, in a run without requests.
+/// Returns a sentence that says which server leads, or `None` if the run has requests.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     if issued_requests(run.world).next().is_some() {
         return None;

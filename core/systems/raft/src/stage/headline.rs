@@ -1,4 +1,8 @@
-//! The headline: term, commit index and quorum, and the cause of a stall.
+//! Builds the headline above the stage.
+//!
+//! The headline shows the highest term, the highest commit index and the quorum size. If the
+//! cluster cannot make progress, it adds an alert that names the cause, such as a crashed leader or
+//! a missing quorum.
 
 use super::{Run, followed_servers, is_up, leader, servers};
 use crate::outcome::electorates;
@@ -10,6 +14,8 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
 
+/// Returns the headline for the present instant. The quorum is that of the leader's configuration
+/// or, without a leader, that of the most up-to-date log.
 pub(super) fn headline(run: &Run<'_>) -> Headline {
     let term = followed_servers(run)
         .map(|server| server.term)
@@ -31,7 +37,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
         followed_servers(run).max_by_key(|server| (server.log.last_term(), server.log.last_index()))
     };
     if let Some(members) = leader(run).or_else(newest).map(Server::members) {
-        // A change of members is about its quorum.
+        // During a membership change the quorum matters most, so it comes before the commit index.
         let place = if members.next.is_some() { 1 } else { 2 };
         headline.figures.insert(place, quorum(members));
         headline.alert = no_quorum(run, members).or_else(|| no_leader(run, members, term));
@@ -39,7 +45,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     headline
 }
 
-/// The quorum; during joint consensus, that of each configuration.
+/// Returns the figure for the quorum, which covers both configurations during joint consensus.
 fn quorum(members: &Configuration) -> HeadlineMetric {
     let of = |group: &[NodeId]| {
         let needed = members.quorum_size(group);
@@ -55,6 +61,7 @@ fn quorum(members: &Configuration) -> HeadlineMetric {
     }
 }
 
+/// Returns an alert if some configuration lacks a quorum.
 fn no_quorum(run: &Run<'_>, members: &Configuration) -> Option<Text> {
     let is_short = members
         .groups()
@@ -62,8 +69,8 @@ fn no_quorum(run: &Run<'_>, members: &Configuration) -> Option<Text> {
     is_short.then(|| shortage(run.world, electorates(run.world), None))?
 }
 
-/// The cause of a stall in which a quorum is connected. The initial election does not count as a
-/// stall.
+/// Returns an alert if there is no working leader although a quorum is connected. The initial
+/// election does not count as a stall.
 fn no_leader(run: &Run<'_>, members: &Configuration, term: u32) -> Option<Text> {
     let name = |server: &Server| run.membership().short(server.context.id());
     if let Some(leader) = leader(run) {

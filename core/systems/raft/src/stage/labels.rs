@@ -1,4 +1,7 @@
-//! The labels of Raft's messages in flight.
+//! Labels Raft's messages in flight, for example "AppendEntries 3–5" or "vote denied".
+//!
+//! Routine traffic, such as heartbeats and acknowledgements, is faint, and rejections are red. A
+//! message with entries takes the colour of its last entry's term.
 
 use super::Run;
 use crate::message::{AppendEntries, Msg, RequestVoteReply};
@@ -9,6 +12,7 @@ use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 
+/// Returns the label of a message.
 pub(super) fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     match msg {
         Msg::Request(op) => MessageLabel::new(Operations::of(run.world).name(*op)),
@@ -54,6 +58,7 @@ fn vote_label(vote: RequestVoteReply) -> MessageLabel {
     MessageLabel::new(Text::from(granted).or(t!("yes")))
 }
 
+/// Returns the label of an AppendEntries: the range of its entries, or "heartbeat" if it has none.
 fn append_label(append: &AppendEntries) -> MessageLabel {
     let first = append.prev_log_index + 1;
     let last = append.log.last_index();
@@ -79,13 +84,15 @@ fn rejection(text: Text) -> MessageLabel {
     }
 }
 
-/// The label of a reply: the value written or read. `x = empty` is the initial value, and `x = ?` a
-/// value that was never written.
+/// Returns the text for the result of an operation: the value written or read. `x = empty` is the
+/// initial value, and `x = ?` is a value that was never written.
 pub(super) fn outcome(run: &Run<'_>, op: Op, result: u64) -> String {
     let names = Operations::of(run.world);
     if !op.read {
         return names.name(op);
     }
+    // The result is the ID of a write, with the client in the high 32 bits and the request number
+    // in the low 32 bits.
     let write = value_of(result);
     let client = write >> 32;
     let number = write as u32;

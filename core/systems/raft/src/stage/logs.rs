@@ -1,4 +1,7 @@
-//! The servers' logs, for the grid on the stage and for the chart `logs`.
+//! Describes the servers' logs as a grid, with a row for each server and a column for each index.
+//!
+//! Both the stage and the chart `logs` draw this grid. The grid also comes with a description of
+//! the logs in sentences.
 
 use super::Run;
 use crate::Raft;

@@ -1,7 +1,11 @@
-//! The rings around Raft's nodes: a candidate's votes, a leader's copies, and a client's reply.
+//! Computes the rings that the stage draws around Raft's nodes.
 //!
-//! A server's body has the colour of its term. During joint consensus, each count has two rings: the
-//! inner one for the old members, and the outer one for the new.
+//! A ring fills as a node collects what it is waiting for, and closes at a quorum. A candidate's
+//! ring counts votes, a leader's ring counts the copies of its newest entry, and a client's ring
+//! waits for one reply. A server's body has the colour of its term.
+//!
+//! During joint consensus, each count has two rings: the inner ring for the old members, and the
+//! outer ring for the new members.
 
 use super::Run;
 use super::labels::outcome;
@@ -23,13 +27,15 @@ pub(crate) const RINGS: RingSource<Raft> = RingSource {
         kinds::APPENDED.name,
         kinds::REPLY.name,
     ],
-    // The newest entry commits all earlier ones with it, so a leader never shows another.
+    // The chosen slot is ignored. The newest entry commits all earlier entries with it, so a leader
+    // always shows that entry.
     of_node: |run, node, _| match run.node(node) {
         Raft::Server(server) => of_server(run, server),
         Raft::Client(client) => of_client(run, node, client),
     },
 };
 
+/// Returns a server's rings, heading and note, according to its role.
 pub(super) fn of_server(run: &Run<'_>, server: &Server) -> Rings {
     let term = server.term;
     let mut rings = Rings {
@@ -95,8 +101,8 @@ fn election(server: &Server, kind: &'static Kind, term: u32, voters: &Voters) ->
         let held = if members.next.is_some() {
             group.iter().filter(|node| voters.contains(**node)).count() as u32
         } else {
-            // All servers can be candidates at once, so none walks through all the others. A
-            // removed server does not count its own vote [40].
+            // All servers can be candidates at once, so avoid a loop over the members for each of
+            // them. A removed server does not count its own vote [40].
             voters.count() - u32::from(!server.is_member())
         };
         let ring = ring(server, kind, term_label(term), group);
@@ -155,7 +161,7 @@ fn add_leadership(rings: &mut Rings, server: &Server, lead: &LeaderState) {
     };
 }
 
-/// Returns the count of one ring in the given words, or the counts of the two of joint consensus.
+/// Returns the count of a single ring, phrased by `words`, or both counts during joint consensus.
 fn count(rounds: &[Ring], words: fn(u32, u32) -> String) -> Text {
     let fraction = |ring: &Ring| format!("{}/{}", ring.held, ring.needed);
     match rounds {

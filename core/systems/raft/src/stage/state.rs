@@ -1,4 +1,7 @@
-//! The state of servers and clients in reports.
+//! Reports the state of a server or client as a JSON object.
+//!
+//! A server's report has its role, term and vote, the end of its log, its configuration and the
+//! values in its state machine. A leader's report also has each follower's progress.
 
 use super::Run;
 use crate::Raft;
@@ -11,6 +14,7 @@ use serde_json::{Map, Value, json};
 /// The number of most recent log entries in a report.
 const LISTED: u64 = 1000;
 
+/// Returns the state of `node`.
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     match run.node(node) {
         Raft::Server(server) => server_state(run, server),
@@ -67,7 +71,7 @@ fn entry(index: u64, entry: &Entry) -> Value {
     json!({ "index": index, "term": entry.term, "kind": kind, "command": command })
 }
 
-/// A leader's replication progress for each follower; `null` for any other server.
+/// Returns a leader's replication progress for each follower, or `null` for any other server.
 fn followers(server: &Server) -> Value {
     let Role::Leader(lead) = &server.role else {
         return Value::Null;
