@@ -1,4 +1,4 @@
-//! One Byzantine server is enough to break Raft.
+//! Tests that a single Byzantine server is enough to break Raft.
 
 use super::run;
 use quorumscope_engine::world::World;

@@ -1,4 +1,4 @@
-//! Published bugs and exam questions, with their expected results.
+//! Tests Raft against published bugs and exam questions, each with its expected result.
 
 use super::{run, scenario, with};
 use quorumscope_engine::scenario::Scenario;
@@ -23,8 +23,8 @@ fn terms(report: &Value, server: usize) -> Value {
     entries.map(|entry| entry["term"].clone()).collect()
 }
 
-/// Leader 0 is removed, and the new configuration reaches no other server for a second (thesis,
-/// figure 4.6).
+/// Returns a scenario in which leader 0 is removed, and the new configuration reaches no other
+/// server for a second (thesis, figure 4.6).
 fn leader_removed(change: &str, cut_at: u32) -> Value {
     json!({ "nodes": 2, "workload": { "requests": 0 }, "until_ms": 15_000,
         "settings": { "change": change }, "script": [

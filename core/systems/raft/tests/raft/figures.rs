@@ -22,13 +22,13 @@ fn at(scenario: &Scenario, ms: u64) -> Box<dyn World> {
     world
 }
 
-/// The terms in the log of a server.
+/// Returns the terms of the entries in a server's log.
 fn log(world: &dyn World, server: u16) -> String {
     let log = world.details(NodeId(server)).log;
     log.iter().map(|cell| cell.round.to_string()).collect()
 }
 
-/// The number of AppendEntries that each server rejected.
+/// Returns the number of AppendEntries that each server rejected.
 fn rejections(world: &dyn World) -> Vec<usize> {
     let events = &world.event_log().events;
     let refused = |server| {
@@ -84,7 +84,7 @@ fn figure_7_elects_only_up_to_date_candidates() {
     }
 }
 
-/// The term of each server's entry at `index`; `None` where it is missing.
+/// Returns the term of each server's entry at `index`, or `None` where the entry is missing.
 fn entry(world: &dyn World, index: u64) -> Vec<Option<u32>> {
     let of = |server| {
         let log = world.details(NodeId(server)).log;

@@ -1,4 +1,5 @@
-//! Each planted bug of Raft violates a property in a schedule made for it.
+//! Tests that each deliberate bug of Raft violates a property, in a schedule of events made for
+//! that bug.
 
 use super::{scenario, with};
 use quorumscope_engine::scenario::Scenario;
@@ -9,7 +10,7 @@ use quorumscope_testkit::channels::preset;
 use quorumscope_testkit::read;
 use serde_json::{Value, json};
 
-/// A cluster with only scripted election timeouts, and without no-op entries.
+/// Returns a scenario with only scripted election timeouts, and without no-op entries.
 fn scripted(fields: &Value) -> Scenario {
     let defaults = json!({ "workload": { "requests": 0 }, "until_ms": 3000, "settings": {
         "election_min_ms": 100_000, "election_max_ms": 100_000, "no_op": false } });
@@ -32,7 +33,8 @@ fn loses(from: u16, to: u16, kind: &str) -> Value {
     json!({ "do": "omit", "node": from, "peer": to, "kinds": [kind], "per_mille": 1000 })
 }
 
-/// The scenario that demonstrates the bug `flaw` in Raft's documentation, with the bug disabled.
+/// Returns the scenario that demonstrates the bug `flaw` in Raft's documentation, with the bug
+/// disabled.
 fn documented(flaw: &str) -> Scenario {
     let page = include_str!("../../../../../docs/systems/raft.md");
     let blocks = page

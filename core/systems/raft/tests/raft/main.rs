@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_raft);
 
-/// A Raft scenario with 10 ms latency, overridden by `fields`.
+/// Returns a Raft scenario with 10 ms latency, overridden by `fields`.
 fn scenario(fields: &Value) -> Scenario {
     let mut document = json!({ "protocol": "raft", "latency": { "model": "constant", "ms": 10 } });
     for (name, value) in fields.as_object().into_iter().flatten() {

@@ -1,4 +1,4 @@
-//! Message counts and latencies match the formulas. Each message takes 10 ms.
+//! Tests that Raft's message counts and latencies match the formulas. Each message takes 10 ms.
 
 use super::{run, scenario, with};
 use quorumscope_engine::base::time::{Span, Time};
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 const D: u64 = 10;
 
-/// A cluster in which server 0 times out first, after 300 ms.
+/// Returns a scenario in which server 0 times out first, after 300 ms.
 fn with_leader(nodes: u16, more: &Value) -> Value {
     let timeouts: Vec<u64> = (0..u64::from(nodes)).map(|node| 300 + 200 * node).collect();
     let defaults = json!({ "nodes": nodes, "workload": { "requests": 0 },
@@ -18,7 +18,7 @@ fn with_leader(nodes: u16, more: &Value) -> Value {
     with(defaults, more)
 }
 
-/// The latency of each completed request of a client.
+/// Returns the latency of each completed request of a client.
 fn latencies(world: &dyn World, client: u16) -> Vec<f64> {
     let asked = &world.event_log().requests[usize::from(client)];
     asked
@@ -130,7 +130,7 @@ fn followers_apply_with_the_next_message_or_at_once_if_asked_to() {
     }
 }
 
-/// The fraction of runs whose first election is a split vote.
+/// Returns the fraction of runs whose first election is a split vote.
 fn split_vote_rate(nodes: u16, runs: u64) -> f64 {
     let lost = (0..runs).filter(|seed| {
         let fields = json!({ "nodes": nodes, "seed": seed, "until_ms": 420, "clients": 0,

@@ -1,11 +1,12 @@
-//! Each preset has its expected outcome, with its own seed and with twenty others.
+//! Tests that each of Raft's presets has its expected outcome, with its own seed and with twenty
+//! others.
 
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_raft as raft;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, metric, sent};
 
-/// Whether all running servers have the same applied state.
+/// Returns whether all running servers have the same applied state.
 fn converged(world: &dyn World) -> bool {
     let up = (0..world.scenario().servers()).map(NodeId);
     let up = up.filter(|node| world.node_status(*node).up);
@@ -13,7 +14,7 @@ fn converged(world: &dyn World) -> bool {
     states.windows(2).all(|pair| pair[0] == pair[1])
 }
 
-/// Whether the run has the behaviour that the named preset demonstrates.
+/// Returns whether the run shows the behaviour that the named preset demonstrates.
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     let leads = |node| world.summary(NodeId(node)).leads;

@@ -1,4 +1,5 @@
-//! Guaranteed properties hold in random scenarios, and a withdrawn guarantee states its reason.
+//! Tests that Raft's guaranteed properties hold in random scenarios, and that a withdrawn guarantee
+//! states its reason.
 
 use super::run;
 use proptest::strategy::Strategy;

@@ -1,11 +1,11 @@
-//! Repair traffic leaves room for a light load [16, 17].
+//! Tests that the traffic which repairs a follower's log leaves room for a light load [16, 17].
 
 use super::{run, with};
 use quorumscope_engine::declarations::metric::THROUGHPUT;
 use quorumscope_testkit::assertions::metric;
 use serde_json::{Value, json};
 
-/// 5 kB requests that take `percent` of the leader's uplink.
+/// Returns a scenario with 5 kB requests that take `percent` of the leader's uplink.
 fn load(nodes: u64, percent: u64, requests: u64) -> Value {
     json!({ "nodes": nodes, "latency": { "model": "constant", "ms": 5 },
         "bandwidth_mbit": 10, "until_ms": 40000,

@@ -26,11 +26,11 @@ struct Term {
     number: u32,
     /// The index of the newest entry of this term in the server's log.
     newest: u64,
-    /// The servers that have granted it their vote, or acknowledged that entry.
+    /// The servers that have voted for this server, or have acknowledged its newest entry.
     supporters: BTreeSet<NodeId>,
 }
 
-/// Adds the events from an index on to the terms, and returns the servers that have acted.
+/// Updates `terms` with the events from index `first` on, and returns the servers that have acted.
 fn follow(world: &dyn World, first: usize, terms: &mut [Term]) -> BTreeSet<NodeId> {
     let mut active = BTreeSet::new();
     for event in &world.event_log().events[first..] {

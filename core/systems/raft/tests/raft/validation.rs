@@ -1,4 +1,5 @@
-//! Invalid settings are rejected with the field and the valid values.
+//! Tests that invalid settings of Raft are rejected with a message that names the field and the
+//! valid values.
 
 use quorumscope_engine::scenario::Scenario;
 use serde_json::json;
