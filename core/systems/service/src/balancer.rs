@@ -1,6 +1,12 @@
-//! The load balancer: dispatches client requests to servers [10, 11].
+//! The load balancer, which dispatches client requests to servers [10, 11].
 //!
-//! It counts its outstanding requests, and sees no queue but its own.
+//! Each attempt of a client's request becomes one or more jobs, where a job is the work sent to one
+//! server. Most policies send a single job, fan-out sends one to every server, and hedging adds a
+//! second job when the first is slow. The balancer responds as soon as enough results have arrived.
+//!
+//! The balancer cannot see the servers' queues. It judges their load only by counting its own
+//! outstanding jobs. Health checks and the autoscaler decide which servers are in rotation, that
+//! is, eligible for new jobs.
 
 mod autoscaler;
 mod health_checks;
@@ -31,8 +37,9 @@ struct PendingRequest {
     client: NodeId,
     op: Op,
     attempt: u32,
-    /// How many results are still needed, and how many servers may still send one.
+    /// The number of results that are still needed.
     needed: u16,
+    /// The number of servers that may still send a result.
     in_flight: u16,
     /// Whether any result was a fallback.
     degraded: bool,
@@ -44,11 +51,13 @@ struct PendingRequest {
 #[derive(Clone, Copy, Debug)]
 struct DispatchedJob {
     request: u32,
-    /// The index of the server, and of the fan-out part.
+    /// The index of the server that received the job.
     server: u16,
+    /// The index of the server that first received this part of the request. For a hedged job, it
+    /// differs from `server`.
     part: u16,
     sent_at: i64,
-    /// When the hedged request is due.
+    /// The time at which a hedged copy of the job is due.
     hedge: Option<i64>,
 }
 
@@ -107,7 +116,8 @@ impl Balancer {
         balancer
     }
 
-    /// The state after a restart. Sequence numbers survive, so none is reused or accepted twice.
+    /// Returns the balancer's state after a restart. Sequence numbers survive, so none is reused or
+    /// accepted twice.
     pub(super) fn rebooted(&self) -> Self {
         let mut fresh = Self::new(self.context.clone());
         fresh.dedup = self.dedup.clone();
@@ -119,7 +129,7 @@ impl Balancer {
         fresh
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a result that the balancer still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines
             .awaited()
@@ -356,6 +366,8 @@ impl Balancer {
         Some(job)
     }
 
+    /// Handles the result of job `number`, and responds to the client once enough parts are done. A
+    /// result that is no longer needed counts as wasted.
     fn on_result(&mut self, number: u32, op: Op, degraded: bool, out: &mut Out<Service>) {
         let job = self.remove_job(number);
         let known = job.and_then(|job| Some((job, self.requests.get_mut(job.request)?)));
@@ -394,7 +406,8 @@ impl Balancer {
         }
     }
 
-    /// Counts a lost job; removes and returns its request if too few jobs remain.
+    /// Records that a job of request `number` is lost. If too few jobs remain to complete the
+    /// request, removes and returns the request.
     fn on_job_lost(&mut self, number: u32) -> Option<PendingRequest> {
         let request = self.requests.get_mut(number)?;
         request.in_flight -= 1;
@@ -403,6 +416,8 @@ impl Balancer {
             .flatten()
     }
 
+    /// Sends the client a rejection for the reason `rule`. A rejection passed on from a server does
+    /// not count as the balancer's own.
     fn reject(&mut self, request: &PendingRequest, rule: &'static Rule, out: &mut Out<Service>) {
         self.stats.rejected += u64::from(rule != rules::PASS_BUSY);
         out.record_rule(rule, label(request.op));

@@ -1,4 +1,7 @@
 //! The service's charts: queues, throughput, latency against queueing theory, and uptime.
+//!
+//! This module also holds the M/M/c queueing model. When a scenario meets the model's assumptions,
+//! the model predicts the mean latency and adds a theoretical curve to the latency chart.
 
 mod availability;
 mod layers;
@@ -65,6 +68,7 @@ const KEYS: [Key; 2] = [
     },
 ];
 
+/// Plots a bar for each machine, with its requests in service and its waiting requests.
 fn queues(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let row = |node: NodeId| {
@@ -140,7 +144,7 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
     PARALLEL,
 ];
 
-/// The share of requests, or of their time, that a formula may leave out of account.
+/// The largest share of requests, or of their time, that a formula may ignore.
 pub(crate) const NEGLIGIBLE: f64 = 0.01;
 
 /// An M/M/c queue: Poisson arrivals, exponential service times, and one queue for c cores.
@@ -155,7 +159,8 @@ struct QueueModel {
 }
 
 impl QueueModel {
-    /// The scenario's M/M/c model, if one applies.
+    /// Returns the scenario's M/M/c model, or `None` if the scenario does not meet the model's
+    /// assumptions.
     fn of(scenario: &Scenario) -> Option<Self> {
         let membership = &scenario.membership;
         let settings = settings(&scenario.settings, &scenario.membership);
@@ -192,7 +197,7 @@ impl QueueModel {
             Policy::Central if !settings.by_name => {
                 is_one_queue.then_some(("one queue for all servers (M/M/c)", 1.0, n * cores))?
             }
-            // Any other choice of a server makes its arrivals more regular than Poisson's.
+            // Any other policy makes a server's arrivals more regular than Poisson arrivals.
             policy if policy == Policy::Random || settings.by_name || servers == 1 => {
                 ("a queue for each server (M/M/c)", n, cores)
             }
@@ -205,15 +210,17 @@ impl QueueModel {
             cores,
             round_trip: hop.ms() * if settings.by_name { 2.0 } else { 4.0 },
         };
+        // The queue must be stable, and timeouts so rare that they can be ignored.
         (plain && homogeneous && even && model.arrival_rate < model.service_rate * cores)
             .then_some(model)
             .filter(|model| model.tail_probability(settings.timeout.ms()) <= NEGLIGIBLE)
     }
 
-    /// The probability that an arrival has to wait, by Erlang's formula C.
+    /// Returns the probability that an arrival has to wait, by the Erlang C formula.
     fn wait_probability(&self) -> f64 {
         let load = self.arrival_rate / self.service_rate;
-        // Erlang's formula B, by its recursion: the share that would find all cores busy and leave.
+        // The Erlang B formula, by its recursion, gives the share of arrivals that would find all
+        // cores busy and leave.
         let blocking = (1..=self.cores as u32).fold(1.0, |blocking, core| {
             load * blocking / (f64::from(core) + load * blocking)
         });
@@ -221,14 +228,16 @@ impl QueueModel {
         blocking / (1.0 - utilization * (1.0 - blocking))
     }
 
-    /// The probability that a request takes longer than `ms`. The service time is exponential, and
-    /// so is the queueing delay of a request that has to wait.
+    /// Returns the probability that a request takes longer than `ms`. The service time is
+    /// exponential, and so is the queueing delay of a request that has to wait.
     fn tail_probability(&self, ms: f64) -> f64 {
         let time = (ms - self.round_trip).max(0.0);
         let service_rate = self.service_rate;
         let drain_rate = self.cores * service_rate - self.arrival_rate;
         let decay = |rate: f64| libm::exp(-rate * time);
         let difference = drain_rate - service_rate;
+        // Take the tail of the sum of both delays. Equal rates need the limiting form, to avoid a
+        // division by zero.
         let both = if libm::fabs(difference) < 1e-9 * service_rate {
             decay(service_rate) * (1.0 + service_rate * time)
         } else {
@@ -243,7 +252,7 @@ impl QueueModel {
 mod tests {
     use super::QueueModel;
 
-    /// The mean time in the system, as the integral of the tail probability.
+    /// Returns the mean time in the system, as the integral of the tail probability.
     fn mean(model: &QueueModel) -> f64 {
         let steps = 0..4_000_000;
         steps

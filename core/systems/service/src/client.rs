@@ -1,4 +1,11 @@
-//! A client: sends requests, times out, retries and fails over [10, 12, 13].
+//! A client, which sends requests, times out, retries and fails over [10, 12, 13].
+//!
+//! A client sends to one load balancer, or directly to one server. After a timeout or a rejection
+//! it retries, with optional exponential backoff, until its attempts are used up. A timeout also
+//! makes it switch to the other load balancer, if there are two.
+//!
+//! An optional retry budget limits retries to a share of the requests. Each new request earns a
+//! fraction of a token, and each retry costs a whole token.
 
 mod recent;
 
@@ -15,15 +22,15 @@ use recent::RecentStats;
 
 pub(super) use recent::{Count, MAX_COMPLETED};
 
-/// The retry budget's token bucket, in thousandths: the cost of one retry, and the capacity [13].
+/// The cost of one retry in the retry budget's token bucket, which counts in thousandths [13].
 const TOKEN: u32 = 1000;
 const MAX_TOKENS: u32 = 10 * TOKEN;
 
-/// A client.
+/// The state of a client: its outstanding requests, its retry budget and its statistics.
 #[derive(Clone, Debug)]
 pub struct Client {
     pub(super) context: NodeContext,
-    /// The node that it sends requests to.
+    /// The load balancer or server to which requests go.
     pub(super) target: NodeId,
     pending: SortedMap<u32, Outstanding>,
     deadlines: Deadlines<u32>,
@@ -50,7 +57,7 @@ struct Outstanding {
     attempt: u32,
     /// The target of the latest attempt.
     sent_to: NodeId,
-    /// Whether it is in backoff.
+    /// Whether the request is waiting for its backoff to end, rather than for a response.
     backing_off: bool,
     due: i64,
 }
@@ -88,12 +95,12 @@ impl Client {
         }
     }
 
-    /// The fraction that is left of its most urgent timeout.
+    /// Returns the fraction that is left of the client's most urgent timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         self.deadlines.left(now, |_| true)
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a message that the client still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines.awaited().is_some()
     }
@@ -135,6 +142,7 @@ impl Client {
         self.deadlines.arm(now, Timer::Deadline, out);
     }
 
+    /// Sends one attempt of a request to the current target, and starts its timeout.
     fn send_attempt(&mut self, op: Op, attempt: u32, now: i64, out: &mut Out<Service>) {
         let line = self.dedup.next(self.target);
         out.send(
@@ -192,6 +200,7 @@ impl Client {
         }
     }
 
+    /// Retries or gives up after a rejection. The rejection of an earlier attempt is ignored.
     fn on_rejection(&mut self, op: Op, attempt: u32, now: i64, out: &mut Out<Service>) {
         let pending = self.pending.get(op.number).copied();
         if let Some(pending) =
@@ -202,7 +211,8 @@ impl Client {
         }
     }
 
-    /// Retries, or gives up [13].
+    /// Retries a request, at once or after a backoff, or gives up if the attempts or the budget are
+    /// exhausted [13].
     fn retry_or_fail(&mut self, pending: Outstanding, now: i64, out: &mut Out<Service>) {
         let Outstanding { op, attempt, .. } = pending;
         let settings = &self.context.settings;
@@ -266,12 +276,12 @@ impl Client {
         });
     }
 
-    /// How many requests are outstanding.
+    /// Returns the number of outstanding requests.
     pub(super) const fn pending_count(&self) -> usize {
         self.pending.len()
     }
 
-    /// Whether it would still accept a response to a request.
+    /// Returns whether the client would still accept a response to a request.
     pub(super) fn waits_for(&self, op: Op) -> bool {
         self.pending.get(op.number).is_some()
     }

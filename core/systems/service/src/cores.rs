@@ -27,7 +27,7 @@ impl<T: Copy> Cores<T> {
         self.busy < self.running.len()
     }
 
-    /// The number of busy cores.
+    /// Returns the number of busy cores.
     pub(super) const fn busy(&self) -> usize {
         self.busy
     }
@@ -53,12 +53,12 @@ impl<T: Copy> Cores<T> {
         task
     }
 
-    /// The running tasks.
+    /// Returns the running tasks.
     pub(super) fn running(&self) -> impl Iterator<Item = &T> {
         self.running.iter().flatten()
     }
 
-    /// The running tasks, then the queued ones.
+    /// Returns the running tasks, followed by the queued tasks.
     pub(super) fn tasks(&self) -> impl Iterator<Item = &T> {
         self.running().chain(&self.waiting)
     }

@@ -1,4 +1,4 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Describes a property violation as short facts, which the stage shows beside the nodes involved.
 
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
@@ -6,7 +6,7 @@ use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts that explain a violation of any of the service's properties.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::ONCE => {
@@ -31,7 +31,8 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     }
 }
 
-/// With fan-out every server processes a request, so the same server's earlier work comes first.
+/// Returns the facts of a request that was processed twice. With fan-out, every server processes
+/// each request, so earlier work by the same server is cited if there is any.
 fn processed_twice(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let wanted = violation.op(0)?;

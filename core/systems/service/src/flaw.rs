@@ -53,7 +53,7 @@ declare!(
             .source("Birrell & Nelson, Implementing remote procedure calls, TOCS 1984")
             .hint("Duplicate the messages from the load balancer to a server.")
             .needs(&[When(
-                |it| it.settings.name(settings::POLICY.name) != Some("by-name"),
+                |scenario| scenario.settings.name(settings::POLICY.name) != Some("by-name"),
                 text!("No effect: it needs a policy with a load balancer."),
             )]);
 

@@ -11,7 +11,8 @@ use quorumscope_engine::{declare, t, text};
 pub(super) const PATH: &[&str] = &[REQUEST.name, DISPATCH.name, RESULT.name, ANSWER.name];
 
 declare!(
-    /// All kinds. A request keeps its colour and shape from hop to hop, and so does its response.
+    /// All message kinds of the service. A request keeps its colour and shape from hop to hop, and
+    /// so does its response.
     pub(crate) const KINDS: &[Kind];
     type Index = u8;
 

@@ -3,7 +3,7 @@
 use crate::node::result_of;
 use quorumscope_engine::model::protocol::{Label, Op};
 
-/// An operation's label in traces.
+/// Returns an operation's trace label.
 pub(crate) fn label(op: Op) -> Label {
     Label {
         view: 0,
@@ -19,7 +19,7 @@ pub(crate) const NO_LABEL: Label = Label {
     digest: 0,
 };
 
-/// The label of one attempt at an operation.
+/// Returns the trace label of one attempt at an operation.
 pub(crate) fn attempt_label(op: Op, attempt: u32) -> Label {
     Label {
         view: attempt,
@@ -27,7 +27,7 @@ pub(crate) fn attempt_label(op: Op, attempt: u32) -> Label {
     }
 }
 
-/// The label of a round of health checks.
+/// Returns the trace label of a round of health checks.
 pub(crate) const fn probe_label(beat: u32) -> Label {
     Label {
         view: beat,

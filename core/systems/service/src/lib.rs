@@ -38,7 +38,7 @@ pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The service system, with the presets, metrics, charts and explanations that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

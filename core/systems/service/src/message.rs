@@ -8,7 +8,7 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{Label, Message, Op};
 use serde_json::Value;
 
-/// A message.
+/// A message between two nodes of the service.
 #[derive(Clone, Debug)]
 pub enum Msg {
     /// A client's request to a load balancer, or directly to a server [10].
@@ -24,7 +24,7 @@ pub enum Msg {
     Dispatch {
         /// The load balancer's job number.
         job: u32,
-        /// The request.
+        /// The client's request to process.
         op: Op,
         /// The service time on a server of normal speed.
         work: Span,
@@ -35,21 +35,21 @@ pub enum Msg {
     Result {
         /// The load balancer's job number.
         job: u32,
-        /// The request.
+        /// The request that was processed.
         op: Op,
-        /// Whether it is a fallback response [19].
+        /// Whether the result is a fallback, because no provider replied [19].
         degraded: bool,
     },
     /// The response to a client.
     Response {
         /// The requested operation.
         op: Op,
-        /// Whether it is a fallback response [19].
+        /// Whether the response is a fallback, because no provider replied [19].
         degraded: bool,
     },
     /// A request is rejected [14] or could not be served.
     Rejection {
-        /// The request.
+        /// The request that is rejected.
         op: Op,
         /// Identifies what was rejected: the job number for a load balancer, or the attempt number
         /// for a client.
@@ -62,14 +62,14 @@ pub enum Msg {
     },
     /// A server's reply to a health check.
     Alive {
-        /// The round of health checks.
+        /// The round of the health check that is answered.
         round: u32,
     },
     /// A server's call to an external provider [19].
     Call {
         /// The server's call number.
         call: u32,
-        /// The request.
+        /// The request that needs the provider.
         op: Op,
         /// A sequence number, for deduplication.
         sequence: u32,
@@ -78,12 +78,12 @@ pub enum Msg {
     CallReply {
         /// The server's call number.
         call: u32,
-        /// The request.
+        /// The request for which the call was made.
         op: Op,
     },
     /// A state update for another server [17].
     StateUpdate {
-        /// The request.
+        /// The request that caused the update.
         op: Op,
         /// True if the sender processed the request, false if it relays the update.
         direct: bool,

@@ -1,4 +1,7 @@
-//! The state machine of a node.
+//! The state machine of a node, which passes each input to the node's role: load balancer, server,
+//! provider or client.
+//!
+//! Each role's state is behind an `Rc`, so a cloned node shares the state until its next step.
 
 use crate::balancer::Balancer;
 use crate::client::Client;
@@ -94,7 +97,8 @@ impl Protocol for Service {
         }
     }
 
-    /// A restart loses a machine's work [1]; a client keeps its pending requests.
+    /// Returns the node's state after a restart. A machine loses its work [1], but a client keeps
+    /// its pending requests.
     fn rebooted(&self, disk: DiskState) -> Self {
         match self {
             Self::Balancer(balancer) => Self::Balancer(Rc::new(balancer.rebooted())),
@@ -122,7 +126,8 @@ impl Protocol for Service {
         }
     }
 
-    /// The next health check is the deadline for the replies to the last.
+    /// Returns whether the timer is a timeout for an awaited message. The next health check is the
+    /// deadline for the replies to the previous check.
     fn is_deadline(&self, timer: Timer) -> bool {
         match (self, timer) {
             (Self::Balancer(balancer), Timer::Deadline) => balancer.awaits_message(),
@@ -143,13 +148,13 @@ impl Protocol for Service {
     }
 }
 
-/// An operation's result.
+/// Returns an operation's result, which is a hash of its client and its number.
 pub(crate) fn result_of(op: Op) -> u64 {
     mix(u64::from(op.client.0) << 32 | u64::from(op.number))
 }
 
-/// Random bits for one choice, derived from the random seed that the operation carries
-/// (`op.ticket`) [2].
+/// Returns the random bits for one choice, derived from the seed that the operation carries in
+/// `op.random_bits` [2]. The other arguments distinguish the choices made for the same operation.
 pub(crate) const fn random_bits(op: Op, attempt: u32, part: u16, stream: u16) -> u64 {
     let salt = (attempt as u64) << 32 | (part as u64) << 16 | stream as u64;
     mix(op.random_bits ^ mix(salt.wrapping_add(1)))

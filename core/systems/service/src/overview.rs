@@ -22,11 +22,11 @@ fn is_rpc(scenario: &Scenario) -> bool {
     )
 }
 
-/// The initial view of a run that is not about load balancing: one with remote procedure calls, or
-/// one without a load balancer, which has no use for a policy.
+/// Returns the initial view of a run that is not about load balancing, and so has no use for a
+/// policy. Such a run has remote procedure calls, or has no load balancer.
 pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     if is_rpc(scenario) {
-        // The table has nothing to recognize until a request can arrive twice.
+        // The duplicate table is offered only if a request can arrive twice.
         let mut actions = scenario.script.iter();
         let has_duplicates = scenario.settings.number(settings::ATTEMPTS.name) > Some(1)
             || actions.any(|action| action.fault.name == DUPLICATE);
@@ -49,7 +49,8 @@ pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     })
 }
 
-/// The fields of an experiment that retries remote procedure calls with these settings.
+/// Returns the settings of an experiment that retries remote procedure calls, with the given
+/// procedure and duplicate table. Returns `None` if the scenario makes no such calls.
 fn retried(scenario: &Scenario, procedure: &str, table: &str) -> Option<Value> {
     let attempts = scenario
         .settings
@@ -62,21 +63,21 @@ fn retried(scenario: &Scenario, procedure: &str, table: &str) -> Option<Value> {
 }
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::rerun(text!("Retry without a table"), |it| {
-        retried(it, "add", "none")
+    Experiment::rerun(text!("Retry without a table"), |scenario| {
+        retried(scenario, "add", "none")
     })
     .when(|world| is_violated(world, "done-once"))
     .promises("retries > 0 and violated(done-once)"),
-    Experiment::rerun(text!("Retry an idempotent call"), |it| {
-        retried(it, "set", "none")
+    Experiment::rerun(text!("Retry an idempotent call"), |scenario| {
+        retried(scenario, "set", "none")
     })
     .promises("count(work) > 1 and all_answered and report(\"servers.0.state.balance\") == 10"),
-    Experiment::rerun(text!("Keep a table in memory"), |it| {
-        retried(it, "add", "memory")
+    Experiment::rerun(text!("Keep a table in memory"), |scenario| {
+        retried(scenario, "add", "memory")
     })
     .promises("rule(name = resend-reply) and count(work) == 1 and all_answered"),
-    Experiment::rerun(text!("Keep a table on disk"), |it| {
-        retried(it, "add", "disk")
+    Experiment::rerun(text!("Keep a table on disk"), |scenario| {
+        retried(scenario, "add", "disk")
     })
     .promises("crashes > 0 and rule(name = resend-reply) and holds(done-once)"),
     Experiment::inject(text!("Crash a server"), |scenario| {

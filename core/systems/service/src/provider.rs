@@ -1,4 +1,5 @@
-//! An external provider: processes the calls of servers and replies [19].
+//! An external provider, which queues the calls of servers, processes them on its cores and replies
+//! [19].
 
 use super::cores::Cores;
 use super::{Msg, NodeContext, Service, label, rules};
@@ -12,7 +13,7 @@ use quorumscope_engine::text;
 /// A call's server, number and operation.
 type ReceivedCall = (NodeId, u32, Op);
 
-/// A provider.
+/// The state of a provider: the calls that it is processing or has queued.
 #[derive(Clone, Debug)]
 pub struct Provider {
     pub(super) context: NodeContext,

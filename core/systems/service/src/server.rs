@@ -1,4 +1,11 @@
-//! A server: processes one request per core, and rejects requests when its queue is full [14].
+//! A server, which processes one request per core and rejects requests when its queue is full [14].
+//!
+//! All CPU work shares one first-come, first-served queue: requests, other servers' state updates,
+//! and booting. After processing a request, the server calls an external provider if there is one,
+//! and then replies.
+//!
+//! A request can also be a remote procedure call that changes a balance. An optional duplicate
+//! table then lets the server answer a retry without executing the call again.
 
 pub(crate) mod account;
 mod provider_calls;
@@ -29,24 +36,22 @@ pub(super) struct Job {
     pub(super) id: u32,
     pub(super) op: Op,
     work: Span,
-    /// Its arrival time, by the server's clock.
+    /// The request's arrival time, by the server's clock.
     arrived_at: i64,
 }
 
 /// A unit of CPU work.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Task {
+    /// Processes a request.
     Serve(Job),
     /// Applies another server's state update, direct or relayed [17].
-    ApplyUpdate {
-        op: Op,
-        direct: bool,
-    },
+    ApplyUpdate { op: Op, direct: bool },
     /// Boots this server at the request of the given load balancer, which is scaling out [18].
     Boot(NodeId),
 }
 
-/// A server.
+/// The state of a server: its cores and queue, its provider calls and its application state.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) context: NodeContext,
@@ -93,12 +98,13 @@ impl Server {
         }
     }
 
-    /// The fraction that is left of its most urgent timeout.
+    /// Returns the fraction that is left of the server's most urgent timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         self.deadlines.left(now, |_| true)
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a provider's reply that the server still
+    /// awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines.awaited().is_some()
     }
@@ -166,7 +172,8 @@ impl Server {
         self.cores.tasks().any(|task| matches!(task, Task::Boot(_)))
     }
 
-    /// Whether a message is not a duplicate.
+    /// Records a message's sequence number, `line`, and returns whether the message is not a
+    /// duplicate.
     fn is_first_copy(&mut self, from: NodeId, op: Op, line: u32) -> bool {
         self.dedup.receive(from, line)
             || skips!(
@@ -201,7 +208,8 @@ impl Server {
         self.start_waiting(now, out);
     }
 
-    /// Starts waiting tasks on free cores, first come first served [1].
+    /// Starts waiting tasks on free cores, first come, first served [1]. A request takes no core if
+    /// it was already executed, is being executed, or has waited too long.
     fn start_waiting(&mut self, now: i64, out: &mut Out<Service>) {
         while self.cores.has_free_core()
             && let Some(task) = self.cores.waiting.pop_front()
@@ -231,13 +239,13 @@ impl Server {
         }
     }
 
-    /// Whether the duplicate table knows that a core works on this call [22].
+    /// Returns whether the server has a duplicate table and a core is working on this call [22].
     fn is_in_progress(&self, op: Op) -> bool {
         let serves = |task: &Task| matches!(task, Task::Serve(job) if job.op == op);
         self.context.settings.duplicate_table.is_some() && self.cores.running().any(serves)
     }
 
-    /// Whether a request has exceeded its maximum queueing time [14].
+    /// Returns whether a request has exceeded its maximum queueing time [14].
     fn has_expired(&self, job: &Job, now: i64) -> bool {
         let waited = now.saturating_sub(job.arrived_at).max(0) as u64;
         let settings = &self.context.settings;
@@ -245,7 +253,7 @@ impl Server {
         abandoned || settings.drop_after.is_some_and(|max| waited > max.0)
     }
 
-    /// A task's service time on a core of normal speed.
+    /// Returns a task's service time on a core of normal speed.
     pub(super) fn service_time(&self, task: &Task) -> Span {
         match task {
             Task::Serve(job) => job.work,
@@ -254,6 +262,7 @@ impl Server {
         }
     }
 
+    /// Carries out the effects of a task that has finished on its core.
     fn on_work_done(&mut self, task: Task, now: i64, out: &mut Out<Service>) {
         match task {
             Task::Serve(job) => {
@@ -265,6 +274,7 @@ impl Server {
                     self.share_update(job.op, true, out);
                 }
                 self.call_provider_or_reply(job, now, out);
+                // Answer the retries that arrived while this call was being executed.
                 while let Some(index) = self.retries.iter().position(|retry| retry.op == job.op) {
                     let retry = self.retries.remove(index);
                     self.resend_reply(retry, now, out);

@@ -1,4 +1,4 @@
-//! What this system says of the events and inputs that all systems share.
+//! Adapts the engine's shared wording of events and inputs to the service.
 
 use crate::presets;
 use crate::server::account::MAX_LOST_WRITES;
@@ -42,7 +42,7 @@ pub(crate) const WORDING: &[Wording] = &[
         settings::DUPLICATE_TABLE.is(&["disk"]),
     ]),
     shared::inputs(&["request.work_ms"]).needs(&[When(
-        |it| it.settings.name(settings::POLICY.name) != Some("fan-out"),
+        |scenario| scenario.settings.name(settings::POLICY.name) != Some("fan-out"),
         text!("No effect: with fan-out, each server draws its own service time."),
     )]),
     shared::named("servers").means(Meaning::Capacity),

@@ -128,7 +128,8 @@ const SENTENCES: Sentences = Sentences {
     ..Sentences::PLAIN
 };
 
-/// A node's hardware. All nodes have the same number of cores; only servers vary in speed [1].
+/// Returns a node's hardware. All nodes have the same number of cores, and only servers vary in
+/// speed [1].
 fn machine(scenario: &Scenario, node: NodeId) -> Machine {
     let settings = settings::read(&scenario.settings, &scenario.membership);
     let servers = scenario.membership.nodes_of(SERVERS);
@@ -143,7 +144,7 @@ fn machine(scenario: &Scenario, node: NodeId) -> Machine {
     }
 }
 
-/// The standard terms for the identifiers of timers, kinds of work and facts.
+/// Maps the identifiers of timers, kinds of work and facts to the standard terms that users see.
 const LABELS: &[(&str, &str)] = &[
     ("external provider", text!("provider")),
     ("external providers", text!("providers")),

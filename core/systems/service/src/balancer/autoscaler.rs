@@ -1,4 +1,8 @@
-//! Autoscaling: how many servers a load balancer uses, modelled on Kubernetes [18].
+//! Autoscaling, which decides how many servers a load balancer uses, modelled on Kubernetes [18].
+//!
+//! At each check, the autoscaler divides the recent arrival rate by the target rate per server. It
+//! adds servers at once, but removes them only after a cooldown. A newly rented server is billed
+//! while it boots, and joins the rotation when it reports that it is ready.
 
 use super::super::{NO_LABEL, Settings, Timer};
 use super::{Balancer, Msg, SERVERS, Service, rules};
@@ -11,7 +15,7 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug)]
 pub(super) struct Autoscaler {
     provisioned: u16,
-    /// For each server, whether it is one of those.
+    /// For each server, whether it is one of the `provisioned` servers that are rented.
     pub(super) rented: Vec<bool>,
     /// For each server, whether it has booted.
     ready: Vec<bool>,
@@ -24,8 +28,8 @@ pub(super) struct Autoscaler {
     /// The number of checks so far.
     checks: u64,
     billed: Span,
-    /// Each number of servers so far, after the billed time at which it began; none without
-    /// autoscaling.
+    /// The history of the number of servers, as pairs of the billed time of a change and the new
+    /// number. The list is empty without autoscaling.
     pub(super) sizes: Vec<(Span, u16)>,
     /// The check interval, if autoscaling is on.
     interval: Option<Span>,
@@ -74,12 +78,13 @@ impl Autoscaler {
         self.arrivals += 1;
     }
 
-    /// Whether a server is provisioned and has booted.
+    /// Returns whether a server is provisioned and has booted.
     pub(super) fn is_running(&self, index: u16) -> bool {
         self.ready.get(usize::from(index)) == Some(&true)
     }
 
-    /// The name-value pairs shown in the node inspector; none without autoscaling.
+    /// Returns the names and values that the node inspector shows, which are empty without
+    /// autoscaling.
     pub(super) fn facts(&self) -> Vec<(&'static str, String)> {
         if self.interval.is_none() {
             return Vec::new();
@@ -91,7 +96,8 @@ impl Autoscaler {
         ]
     }
 
-    /// The number of servers needed for the arrival rate of the last interval.
+    /// Returns the number of servers needed for the arrival rate of the last interval. `target` is
+    /// in requests per second per server.
     fn recommendation(&self, interval: Span, target: u32) -> u16 {
         // The request rate divided by the target rate per server, as an exact fraction.
         let numer = u128::from(self.arrivals) * 1_000_000;
@@ -114,8 +120,8 @@ impl Balancer {
         }
     }
 
-    /// Adds servers at once if needed. Removes servers only down to the largest size recommended
-    /// during the cooldown period.
+    /// Runs one check. Servers are added at once if needed, but removed only down to the largest
+    /// size recommended during the cooldown period.
     pub(super) fn autoscale(&mut self, out: &mut Out<Service>) {
         let Some(interval) = self.autoscaler.interval else {
             return;
@@ -169,13 +175,14 @@ impl Balancer {
         }
     }
 
-    /// Rents as many servers as are wanted, the healthy ones first, so that a spare replaces one
-    /// that is out of rotation. A released server finishes its requests.
+    /// Rents as many servers as are wanted, the healthy ones first, so that a spare replaces a
+    /// server that is out of rotation. A released server finishes its requests.
     fn choose_servers(&mut self, out: &mut Out<Service>) {
         let servers = self.context.membership.nodes_of(SERVERS);
         let scale = &mut self.autoscaler;
         let before = scale.rented.clone();
         let mut wanted = scale.provisioned;
+        // Among equally healthy servers, prefer those that are already rented.
         for (is_healthy, was_rented) in [(true, true), (true, false), (false, true), (false, false)]
         {
             for (index, node) in servers.clone().enumerate() {

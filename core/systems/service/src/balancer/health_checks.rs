@@ -1,4 +1,8 @@
-//! Health checks: how a load balancer decides which servers are in rotation [15].
+//! Health checks, by which a load balancer decides which servers are in rotation [15].
+//!
+//! The balancer probes all servers in numbered rounds, and a reply counts only if it arrives before
+//! the next round. A server leaves the rotation after `fall` consecutive misses, and returns after
+//! `rise` consecutive replies.
 
 use super::super::{NO_LABEL, Timer, flaw};
 use super::{Balancer, Msg, SERVERS, Service, rules};
@@ -17,8 +21,9 @@ pub(super) struct HealthChecks {
 struct Health {
     /// The latest round that the server replied to.
     last_reply: u32,
-    /// Consecutive passed and missed health checks.
+    /// The number of consecutive health checks that the server has passed.
     successes: u32,
+    /// The number of consecutive health checks that the server has missed.
     misses: u32,
     unhealthy: bool,
 }
@@ -38,20 +43,21 @@ impl HealthChecks {
 }
 
 impl Balancer {
-    /// Whether a server has not yet replied to the latest health check.
+    /// Returns whether any server has not yet replied to the latest health check.
     pub(crate) fn awaits_health_reply(&self) -> bool {
         let HealthChecks { round, servers } = &self.probes;
         servers.iter().any(|server| server.last_reply != *round)
     }
 
-    /// The fraction that is left of the time until a server that has missed a health check leaves
-    /// the rotation, given that of the time until the next check.
+    /// Returns the fraction that is left of the time until a silent server leaves the rotation, or
+    /// `None` if no server in rotation is silent. `next_check` is the fraction that is left of the
+    /// current interval.
     pub(crate) fn patience_left(&self, next_check: f32) -> Option<f32> {
         let HealthChecks { round, servers } = &self.probes;
         let silent = servers
             .iter()
             .filter(|server| server.last_reply != *round && !server.unhealthy);
-        let missed = silent.map(|it| it.misses).max()? as f32 + 1.0 - next_check;
+        let missed = silent.map(|server| server.misses).max()? as f32 + 1.0 - next_check;
         Some(1.0 - missed / self.context.settings.fall.max(1) as f32)
     }
 

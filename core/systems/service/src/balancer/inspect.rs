@@ -7,17 +7,19 @@ use quorumscope_engine::model::protocol::Op;
 /// A server's status, as its load balancer sees it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Rotation {
+    /// The server is eligible for requests.
     In,
-    /// It fails its health checks.
+    /// The server fails its health checks.
     Out,
-    /// Autoscaling has added it, and it is not ready yet.
+    /// Autoscaling has added the server, which is not ready yet.
     Booting,
-    /// Autoscaling does not need it.
+    /// Autoscaling does not need the server.
     Off,
 }
 
 impl Balancer {
-    /// Each number of servers that autoscaling has rented, after the time at which it began.
+    /// Returns the history of the number of rented servers, as pairs of the time of a change and
+    /// the new number.
     pub(crate) fn rented_sizes(&self) -> &[(Span, u16)] {
         &self.autoscaler.sizes
     }
@@ -46,7 +48,7 @@ impl Balancer {
         self.stats.hedges
     }
 
-    /// The requests in the central queue, oldest first, each with its attempt.
+    /// Returns the requests in the central queue, oldest first, each with its attempt number.
     pub(crate) fn queued(&self) -> impl Iterator<Item = (Op, u32)> {
         let requests = self
             .queue
@@ -55,7 +57,8 @@ impl Balancer {
         requests.map(|request| (request.op, request.attempt))
     }
 
-    /// The attempt that a dispatched job belongs to, and whether the job is a hedged request.
+    /// Returns the attempt to which a dispatched job belongs, and whether the job is a hedged
+    /// request.
     pub(crate) fn attempt_of(&self, job: u32) -> (u32, bool) {
         self.jobs.get(job).map_or((1, false), |job| {
             let attempt = self

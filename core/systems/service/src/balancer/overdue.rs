@@ -10,8 +10,8 @@ use quorumscope_engine::base::time::Span;
 pub(super) const EXPIRY_CHECK: u32 = u32::MAX;
 
 impl Balancer {
-    /// How much longer a job counts as outstanding. A clock that was set back does not prolong this
-    /// indefinitely.
+    /// Returns how much longer a job counts as outstanding. A clock that was set back does not
+    /// prolong this time indefinitely.
     fn time_left(&self, job: &DispatchedJob, now: i64) -> Span {
         let timeout = self.context.settings.timeout;
         Span(timeout.0.saturating_sub(now.abs_diff(job.sent_at)))
@@ -50,7 +50,7 @@ impl Balancer {
         self.expire_overdue_jobs(now);
     }
 
-    /// How many jobs count as outstanding at each server, at this reading of the local clock.
+    /// Returns how many jobs count as outstanding at each server, at the local time `now`.
     pub(crate) fn outstanding(&self, now: i64) -> Vec<u32> {
         let mut counts = vec![0; self.pool.outstanding.len()];
         for (number, job) in self.jobs.iter() {

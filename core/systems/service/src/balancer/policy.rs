@@ -15,7 +15,7 @@ pub enum Policy {
     ByName,
     /// Requests wait at the balancer until a server is idle.
     Central,
-    /// One server after another.
+    /// Each server in turn.
     RoundRobin,
     /// A uniformly random server.
     Random,
@@ -77,9 +77,11 @@ impl Pool {
         }
     }
 
-    /// Chooses a server for a request, other than `exclude`.
+    /// Chooses a server other than `exclude` for a request, or returns `None` if there is no
+    /// candidate.
     ///
-    /// `attempt` and `part` key the random draw. `part` is the balancer or the part of a fan-out.
+    /// `attempt` and `part` select the random draw. `part` identifies the balancer, or the part of
+    /// a fan-out request.
     pub(super) fn choose(
         &mut self,
         settings: &Settings,
@@ -109,6 +111,7 @@ impl Pool {
             }
             Policy::TwoChoices if count > 1 => {
                 let first = draw(stream, count);
+                // Draw the second server from the others, so that the two differ.
                 let second = draw(stream + 1, count - 1);
                 let second = second + usize::from(second >= first);
                 let first = candidates.get(first);
@@ -123,6 +126,7 @@ impl Pool {
                 candidates.iter().min_by_key(|index| outstanding(*index))?
             }
             Policy::Fastest => {
+                // Compare jobs divided by speed, cross-multiplied to stay in integers.
                 let speed = |index: u16| u64::from(settings.speed(index.into()));
                 let jobs = |index: u16| u64::from(outstanding(index)) + 1;
                 candidates
@@ -133,7 +137,7 @@ impl Pool {
         })
     }
 
-    /// The least loaded server, if it has a free core by the balancer's own count.
+    /// Returns the least loaded server, if it has a free core by the balancer's own count.
     pub(super) fn idle_server(&self, cores: u16) -> Option<u16> {
         let outstanding = |index: &u16| self.outstanding[usize::from(*index)];
         let best = self.ready.iter().copied().min_by_key(outstanding)?;

@@ -1,4 +1,8 @@
 //! The closed form for the availability of servers that fail independently.
+//!
+//! If each of n servers is up for a share A of the time, at least one is up for a share 1 − (1 −
+//! A)ⁿ. Requests succeed that often only if one server can carry the load and failover is quick, so
+//! most of this module checks those assumptions.
 
 use super::NEGLIGIBLE;
 use crate::balancer::Policy;
@@ -11,12 +15,13 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload::{Arrivals, Workload};
 use quorumscope_engine::scenario::Scenario;
 
-/// A request fails exactly if all servers are down.
+/// The predicted availability, which assumes that a request fails exactly when all servers are
+/// down.
 pub(crate) const PARALLEL: ClosedForm = ClosedForm::new("service_availability", |scenario| {
     let wear = Wear::of_each_server(scenario)?;
     let own = settings(&scenario.settings, &scenario.membership);
     let servers = scenario.membership.nodes_of(SERVERS);
-    // Neither do retries outlast a repair, nor does a repaired server stay unused for long.
+    // Retries must not outlast a repair, and a repaired server must not stay unused for long.
     let is_prompt = own.retry_window() <= own.timeout.max(Span(wear.mttr.0 / 2))
         && own
             .probe
@@ -37,7 +42,7 @@ struct Wear {
 }
 
 impl Wear {
-    /// That of random crashes which last for about the whole run.
+    /// Returns the mean times of an action, if it causes random crashes for about the whole run.
     fn of(action: &FaultInjection) -> Option<Self> {
         let wear = Self {
             mttf: action.args.span("mttf_ms")?,
@@ -46,7 +51,8 @@ impl Wear {
         (action.until.is_none() && wear.is_brief(Span(action.at.0))).then_some(wear)
     }
 
-    /// That of the script, if it gives the same random crashes to each server, and does no more.
+    /// Returns the mean times of the script, if it gives the same random crashes to each server and
+    /// does nothing else.
     fn of_each_server(scenario: &Scenario) -> Option<Self> {
         let script = &scenario.script;
         let wear = Self::of(script.first()?)?;
@@ -65,13 +71,14 @@ impl Wear {
         (is_uniform && (0..scenario.total_nodes()).all(is_as_assumed)).then_some(wear)
     }
 
-    /// Whether a time is short beside that for which a server runs.
+    /// Returns whether `time` is short compared with the mean time to failure.
     fn is_brief(self, time: Span) -> bool {
         time.times(20) <= self.mttf
     }
 }
 
-/// Whether any single server answers all requests in time, and these keep arriving in an outage.
+/// Returns whether any single server could answer all requests in time. Returns `None` unless
+/// requests arrive at a set rate, and so keep arriving during an outage.
 fn one_server_suffices(scenario: &Scenario, own: &Settings, wear: Wear) -> Option<bool> {
     let workload = Workload::new(&scenario.workload, &[], scenario.clients().into(), 0);
     let (Arrivals::Even(rate) | Arrivals::Poisson(rate)) = workload.arrivals else {
@@ -92,7 +99,8 @@ fn one_server_suffices(scenario: &Scenario, own: &Settings, wear: Wear) -> Optio
     )
 }
 
-/// Whether health checks remove a crashed server so soon that hardly a request fails because of it.
+/// Returns whether health checks remove a crashed server so soon that hardly any request fails
+/// because of it.
 fn fails_over(own: &Settings, wear: Wear) -> bool {
     let Some(probe) = own
         .probe
@@ -104,6 +112,6 @@ fn fails_over(own: &Settings, wear: Wear) -> bool {
     // Each retry comes one timeout later, unless a budget forbids it.
     let retries = own.budget.map_or(own.attempts - 1, |_| 0);
     let unmasked = detection - own.timeout.ms() * f64::from(retries);
-    // Until then, about every second retry finds a live server.
+    // Until the crash is detected, about every second retry finds a live server.
     unmasked / wear.mttf.ms() / f64::from(1u32 << retries.min(2)) <= NEGLIGIBLE
 }

@@ -1,5 +1,5 @@
-//! The service as layers: what users see, a network OS or a distributed OS, the machines,
-//! and the switch (Tanenbaum & van Steen, *Distributed systems*, chapter 1).
+//! The chart that shows the service as layers: what users see, a network OS or a distributed OS,
+//! the machines, and the switch (Tanenbaum & van Steen, *Distributed systems*, chapter 1).
 
 use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
@@ -18,7 +18,7 @@ pub(super) const LAYERS: Chart = Chart::new("layers", ChartSource::Run(layers))
 /// The most machines that are drawn.
 const MAX_MACHINES: usize = 12;
 
-/// What a layer has on a machine; an index into [`PARTS`].
+/// The content of one cell of the chart, as an index into [`PARTS`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     Image,
@@ -55,7 +55,7 @@ const fn key(name: &'static str, style: Look) -> Key {
     Key { name, style }
 }
 
-/// The state of the network between these running machines.
+/// Returns the state of the network between the `running` machines.
 fn switch(network: &Connectivity<'_>, running: &[NodeId]) -> Part {
     let reaches = || running.iter().map(|node| network.reach(*node, running));
     match reaches().max() {
@@ -65,6 +65,7 @@ fn switch(network: &Connectivity<'_>, running: &[NodeId]) -> Part {
     }
 }
 
+/// Builds a matrix with a row for each layer and a column for each machine.
 fn layers(world: &dyn World) -> Plot {
     let scenario = world.scenario();
     let network = Connectivity::of(world);
@@ -85,6 +86,7 @@ fn layers(world: &dyn World) -> Plot {
     };
     let switch = switch(&network, &running);
     let row = |name: &str, part: Part| {
+        // Some parts belong to a single machine, and go down with it. The others span all machines.
         let is_own = matches!(part, Part::Machine | Part::Os | Part::Up);
         let head = Head {
             name: name.into(),
@@ -128,7 +130,8 @@ fn layers(world: &dyn World) -> Plot {
     }
 }
 
-/// What users see, and why; `drawn` of `all` machines are in the picture.
+/// Returns the caption, which says what users see and why. `drawn` of `all` machines are in the
+/// picture.
 fn describe(view: Part, switch: Part, drawn: usize, all: usize) -> String {
     let says = match (view, switch) {
         (_, Part::FailedSwitch) => t!("The switch has failed: no machine reaches another."),

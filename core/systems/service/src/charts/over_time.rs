@@ -1,4 +1,4 @@
-//! The latency and the number of rented servers, as they change during a run.
+//! The charts of the latency and of the number of rented servers, as they change during a run.
 
 use crate::spec::RENTED;
 use crate::{SERVERS, Service};
@@ -19,10 +19,10 @@ pub(super) const RENTED_SERVERS: Chart = Chart::new("rented", ChartSource::Run(r
     .title(text!("Rented servers"))
     .question(text!("How many servers are billed?"));
 
-/// The most points of the latency's curve.
+/// The most points in the latency curve.
 const MAX_POINTS: u64 = 200;
 
-/// One curve over the time of the run.
+/// Returns a chart shape with a single curve over the time of the run.
 fn curve(name: &'static str, y: Axis, stroke: Stroke, points: Vec<(f64, f64)>) -> ChartShape {
     let style = Look::Main;
     let key = Key { name, style };

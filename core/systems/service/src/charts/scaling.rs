@@ -25,15 +25,15 @@ pub(super) const SCALING: Chart = Chart::new(
 /// The maximum number of cluster sizes.
 const SIZES: u32 = 24;
 
-/// The cluster sizes to measure around the current one, smallest first.
+/// Returns the cluster sizes to measure around the current size, smallest first.
 fn sizes(current: u16) -> impl Iterator<Item = u16> {
     let max = (2 * u32::from(current)).clamp(16, 900);
     let size = move |step: u32| (step * max).div_ceil(SIZES.min(max)) as u16;
     (1..=SIZES.min(max)).map(size)
 }
 
-/// The scenario at each cluster size. The script is removed, because its node IDs would shift with
-/// the size.
+/// Returns the scenario at each cluster size. The script is removed, because its node IDs would
+/// shift with the size.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
     let sized = sizes(scenario.membership.count(SERVERS)).map(|servers| Scenario {
         membership: scenario.membership.with(SERVERS, servers),

@@ -1,10 +1,13 @@
 //! Sliding-window statistics of a client's requests, for display only.
+//!
+//! Events are counted in a ring of buckets, one for each interval of 100 ms. A bucket is cleared
+//! when the ring comes round to it again.
 
 /// The length of one counting interval, in microseconds.
 const INTERVAL: i64 = 100_000;
 /// How many intervals make up the one-second window.
 const WINDOW: i64 = 10;
-/// One bucket per interval of the window, plus one for the current interval.
+/// The number of buckets: one for each interval of the window, plus one for the current interval.
 const BUCKETS: i64 = WINDOW + 1;
 /// How many completed requests are remembered.
 pub(crate) const MAX_COMPLETED: usize = 32;
@@ -24,7 +27,7 @@ pub(crate) struct RecentStats {
     /// The newest interval that counted anything, by the client's own clock.
     newest: i64,
     counts: [[u32; 4]; BUCKETS as usize],
-    /// A ring of request numbers.
+    /// A ring buffer with the numbers of the latest completed requests.
     completed: [u32; MAX_COMPLETED],
     written: usize,
 }
@@ -34,6 +37,8 @@ const fn bucket(interval: i64) -> usize {
 }
 
 impl RecentStats {
+    /// Counts an event at the local time `now`, after clearing the buckets of the intervals that
+    /// have passed.
     pub(super) fn count(&mut self, counter: Count, now: i64) {
         let interval = now.div_euclid(INTERVAL);
         for passed in (self.newest + 1..=interval).take(BUCKETS as usize) {
@@ -52,7 +57,7 @@ impl RecentStats {
         self.written += 1;
     }
 
-    /// The rate per second over the whole intervals of the last second.
+    /// Returns the rate per second over the whole intervals of the last second.
     pub(crate) fn rate(&self, counter: Count, now: i64) -> f64 {
         let current = now.div_euclid(INTERVAL);
         let mut sum = 0;
@@ -64,7 +69,7 @@ impl RecentStats {
         f64::from(sum) * WINDOW as f64 / current.clamp(1, WINDOW) as f64
     }
 
-    /// The numbers of the requests that completed last, newest first.
+    /// Returns the numbers of the most recently completed requests, newest first.
     pub(crate) fn completed(&self) -> impl Iterator<Item = u32> {
         let kept = self.written.saturating_sub(MAX_COMPLETED)..self.written;
         kept.rev()

@@ -1,4 +1,8 @@
-//! The accounts of the smallest runs of the service. Those of its demos are with the demos.
+//! The accounts of the service's smallest runs. The accounts of the demos are in `demos`.
+//!
+//! An account explains a run in a few captioned steps. The functions here write each account's
+//! final step, and `steps` has the steps that lead to it. Users can edit a scenario, so each
+//! function checks that its sentence is true of the run, and returns `None` otherwise.
 
 mod lost_reply;
 mod steps;
@@ -38,7 +42,7 @@ pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
     lost_reply::ONE_CALL,
 ];
 
-/// Whether the servers answer by themselves, and call no procedure and no provider.
+/// Returns whether the servers answer by themselves, without a remote procedure or a provider.
 fn is_plain(world: &dyn World) -> bool {
     let scenario = world.scenario();
     scenario.settings.name(settings::PROCEDURE.name) == Some("none")
@@ -49,7 +53,7 @@ fn is_faultless(world: &dyn World) -> bool {
     is_plain(world) && world.scenario().script.is_empty()
 }
 
-/// About when the last request reaches a server.
+/// Returns the approximate time at which the last request reaches a server.
 pub(super) fn last_arrival(world: &dyn World) -> Option<Time> {
     let scenario = world.scenario();
     let hops = 1 + u64::from(!settings(&scenario.settings, &scenario.membership).by_name);
@@ -57,7 +61,7 @@ pub(super) fn last_arrival(world: &dyn World) -> Option<Time> {
     Some(issued + scenario.latency.sampled_mean().times(hops))
 }
 
-/// A single request, straight to its server.
+/// Splits the wait for a single request, sent directly to its server, into network delay and work.
 fn round_trip(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let Latency::Constant(latency) = scenario.latency else {
@@ -76,7 +80,7 @@ fn round_trip(world: &dyn World) -> Option<AccountStep> {
     is_direct.then_some(AccountStep::new(issued + wait, sentence))
 }
 
-/// What the user of a single request sees of several machines.
+/// Says whether the user of a single request sees several machines or one system.
 fn image(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let requests = Requests::of(world);
@@ -97,7 +101,8 @@ fn image(world: &dyn World) -> Option<AccountStep> {
     is_apt.then_some(AccountStep::new(requests.last_response?, sentence))
 }
 
-/// One client with work for several servers, which it names or leaves to the system.
+/// Says how one client's work is spread over several servers, depending on whether the client names
+/// a server or leaves the choice to the system.
 fn one_user(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let own = settings(&scenario.settings, &scenario.membership);
@@ -132,7 +137,7 @@ fn one_user(world: &dyn World) -> Option<AccountStep> {
     Some(AccountStep::new(at, sentence))
 }
 
-/// The last moment of a partition that lets no request through.
+/// Reports the failed requests at the last moment of a partition that lets no request through.
 fn outage(world: &dyn World) -> Option<AccountStep> {
     let (from, to) = match &world.scenario().script[..] {
         [action] if action.fault.name == names::PARTITION => (action.at, action.until?),
@@ -151,7 +156,8 @@ fn outage(world: &dyn World) -> Option<AccountStep> {
     is_cause.then_some(AccountStep::new(at, sentence))
 }
 
-/// The availability and the reliability of two servers that each have their own clients, and crash.
+/// Compares the availability and the reliability of two crashing servers, each of which has its own
+/// clients.
 fn two_servers(world: &dyn World) -> Option<AccountStep> {
     let membership = &world.scenario().membership;
     let has_other_faults = (world.scenario().script.iter()).any(|action| {
@@ -188,7 +194,7 @@ fn two_servers(world: &dyn World) -> Option<AccountStep> {
     Some(AccountStep::new(at, sentence))
 }
 
-/// How a server has fared so far.
+/// A server's uptime and number of crashes so far.
 struct Record {
     server: u16,
     percent_up: f64,
@@ -202,13 +208,15 @@ impl Record {
         let up = 100.0 - 100.0 * down as f64 / world.now().0.max(1) as f64;
         Self {
             server,
+            // A server that has been down must not be rounded up to 100 %.
             percent_up: if down > 0 { up.min(99.9) } else { up },
             crashes: status.crashes.into(),
         }
     }
 }
 
-/// Claims that the availabilities are within a percentage point, and one server crashes far less often.
+/// Returns a sentence that contrasts two servers, if their availabilities are within a percentage
+/// point and one crashes less than half as often.
 fn contrast(first: &Record, second: &Record) -> Option<String> {
     let (steady, shaky) = if first.crashes < second.crashes {
         (first, second)
@@ -228,6 +236,7 @@ fn contrast(first: &Record, second: &Record) -> Option<String> {
     })
 }
 
+/// Counts the requests that have failed by `instant`.
 fn failed_by(world: &dyn World, instant: Time) -> usize {
     let failures = issued_requests(world).filter_map(|request| request.failed);
     failures.filter(|(at, _)| *at <= instant).count()

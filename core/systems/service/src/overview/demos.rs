@@ -1,4 +1,8 @@
-//! Three reasons to distribute a service, and what their demos share.
+//! The demos of three reasons to distribute a service: scaling, availability and delegation.
+//!
+//! Each demo has its own module, and ends with a caption that sums up the run. This module holds
+//! what they share, above all the captions for a timeout that is too short and for faults of load
+//! balancers or servers. A function returns `None` when none of its sentences is true of the run.
 
 mod availability;
 mod delegation;
@@ -44,7 +48,8 @@ const CRASH_BALANCER: Experiment =
             and not response(time_ms > at_ms + 100)",
     );
 
-/// The way of the first request, at a speed in simulated milliseconds per second.
+/// Returns the step that follows the first request, played at `speed` simulated milliseconds per
+/// second.
 const fn first_request(speed: u32) -> WrittenStep {
     WrittenStep::at(Trigger::Start, |_| {
         Some(t!("A request goes to a server, and its response returns.").into())
@@ -52,9 +57,11 @@ const fn first_request(speed: u32) -> WrittenStep {
     .passage(speed)
 }
 
-/// A demo's point: a timeout that is too short, since it hides all else, or else the `conclusion`.
-/// Without a fault, its instant is one at which the servers still work: at the end
-/// of the run, every queue is empty.
+/// Returns a demo's final step. The caption reports a timeout that is too short, since that hides
+/// every other effect, or else the `conclusion`.
+///
+/// Without a fault, the step is placed at an instant when the servers are still working, because
+/// every queue is empty at the end of the run.
 fn point(world: &dyn World, conclusion: fn(&dyn World) -> Option<String>) -> Option<AccountStep> {
     let outcome = short_timeout(world).or_else(|| conclusion(world))?;
     let mut point = AccountStep::closing(world, &outcome);
@@ -65,7 +72,8 @@ fn point(world: &dyn World, conclusion: fn(&dyn World) -> Option<String>) -> Opt
     Some(point)
 }
 
-/// The timeout that even an idle, healthy node cannot meet, if requests have failed.
+/// Returns a caption about a timeout that even an idle, healthy node cannot meet, if requests have
+/// failed.
 fn short_timeout(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let Latency::Constant(delay) = scenario.latency else {
@@ -110,7 +118,8 @@ fn short_timeout(world: &dyn World) -> Option<String> {
     missed.filter(|_| Requests::of(world).failed > 0)
 }
 
-/// What a fault of the load balancer, or of servers, has done to the requests.
+/// Returns a caption that says what a fault of the load balancer or of servers has done to the
+/// requests.
 fn after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> Option<String> {
     let requests = Requests::of(world);
     let n = struck.healthy(SERVERS);
@@ -174,7 +183,8 @@ fn after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> Option<String> {
     }
 }
 
-/// Whether no server was left when a load balancer was struck, so that its fault changed nothing.
+/// Returns whether every server was already down when a load balancer first had a fault, so that
+/// this fault changed nothing.
 fn lost_servers_first(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
     let membership = &world.scenario().membership;
     let balancers = membership.nodes_of(BALANCERS).map(NodeId);
@@ -185,7 +195,7 @@ fn lost_servers_first(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
     })
 }
 
-/// Whether each server has a fault of its links, which leaves the server itself healthy.
+/// Returns whether each server has a fault of its links, which leaves the server itself healthy.
 fn has_only_network_faults(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
     const NETWORK: [&str; 5] = [
         names::OMIT,
@@ -208,7 +218,7 @@ fn has_only_network_faults(world: &dyn World, struck: &FailedNodes<'_>) -> bool 
         })
 }
 
-/// Whether a request has failed since the first server was struck.
+/// Returns whether a request has failed since the first fault of a server.
 fn fails_after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
     let servers = world.scenario().membership.nodes_of(SERVERS).map(NodeId);
     let since = servers.filter_map(|server| struck.since(server)).min();
@@ -216,7 +226,7 @@ fn fails_after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
     failures.any(|(at, _)| Some(at) >= since)
 }
 
-/// Whether a load balancer takes its servers in turn, and never checks them.
+/// Returns whether a load balancer uses its servers in turn and never checks their health.
 fn is_blind(world: &dyn World) -> bool {
     let scenario = world.scenario();
     scenario.settings.name(settings::POLICY.name) == Some("round-robin")

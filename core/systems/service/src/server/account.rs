@@ -1,4 +1,8 @@
 //! A server's application state: a balance, and the table of calls that it has executed [21, 22].
+//!
+//! Each call changes the balance and the table in one atomic write. The disk is modelled as a
+//! checkpoint plus a log of recent writes, so that a restart with a stale disk can drop the last
+//! few. A table that is kept in memory is left out of the log, and is therefore lost in a crash.
 
 use crate::spec::settings;
 use litemap::LiteMap;
@@ -22,8 +26,8 @@ pub(crate) enum Procedure {
 }
 
 impl Procedure {
-    /// The argument of a call: its own, or else 10 for the first client, 20 for the second, and so
-    /// on.
+    /// Returns the argument of a call: the call's own, or else 10 for the first client, 20 for the
+    /// second, and so on.
     pub(crate) fn argument(op: Op, membership: &Membership) -> u64 {
         let default = AMOUNT * u64::from(op.client.0 - membership.servers() + 1);
         op.argument.map_or(default, u64::from)
@@ -66,8 +70,9 @@ pub(crate) struct Contents {
     pub(crate) balance: u64,
     /// The numbers of each client's executed calls.
     table: LiteMap<NodeId, SequenceSet>,
-    /// The number of calls in the table, and the latest of them.
+    /// The number of calls in the table.
     pub(crate) entries: u64,
+    /// The call that was last entered in the table.
     pub(crate) latest: Option<Op>,
 }
 
@@ -100,6 +105,7 @@ pub(crate) struct Account {
 }
 
 impl Account {
+    /// Applies a write and logs it. The table entry is logged only if the table is kept on disk.
     pub(super) fn write(&mut self, write: Write, table: Option<Storage>) {
         self.current.apply(write);
         let entry = write.entry.filter(|_| table == Some(Storage::Disk));
@@ -111,6 +117,7 @@ impl Account {
         }
     }
 
+    /// Returns the state after a restart, by replaying the writes that survived on the disk.
     pub(crate) fn recovered(&self, disk: DiskState) -> Self {
         let lost = match disk {
             DiskState::Everything | DiskState::Image(_) => 0,

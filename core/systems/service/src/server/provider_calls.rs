@@ -1,4 +1,11 @@
 //! A server's calls to external providers: timeouts, fallback and circuit breakers [19, 20].
+//!
+//! A server tries the providers in order, and moves to the next after a timeout. If none replies,
+//! the server sends a fallback response or a rejection.
+//!
+//! Each provider has a circuit breaker, which opens after several consecutive timeouts. The server
+//! skips that provider while the breaker is open, and then lets one trial call decide whether to
+//! use it again.
 
 use super::super::{PROVIDERS, label, rules};
 use super::{Job, Msg, Server, Service, reject};
@@ -11,7 +18,7 @@ use quorumscope_engine::{t, text};
 pub(crate) struct Calls {
     pending: SortedMap<u32, PendingCall>,
     next: u32,
-    /// One circuit breaker for each provider.
+    /// The circuit breakers, indexed by provider.
     pub(crate) breakers: Vec<Breaker>,
     timeouts: u64,
     degraded: u64,
@@ -28,7 +35,7 @@ struct PendingCall {
 /// The circuit breaker: whether a provider is called at all [20; Nygard, Release It!].
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Breaker {
-    /// Calls pass; holds the number of consecutive timeouts.
+    /// Calls pass. The value is the number of consecutive timeouts.
     Closed(u32),
     /// Calls are blocked until this local time.
     Open(i64),
@@ -47,7 +54,7 @@ impl Calls {
         }
     }
 
-    /// The state after a restart; call numbers are not reused.
+    /// Returns the state after a restart, in which call numbers are not reused.
     pub(super) fn rebooted(&self) -> Self {
         Self {
             next: self.next,
@@ -57,12 +64,13 @@ impl Calls {
         }
     }
 
-    /// The number of outstanding calls.
+    /// Returns the number of outstanding calls.
     pub(crate) fn pending_count(&self) -> usize {
         self.pending.len()
     }
 
-    /// The name-value pairs shown in the node inspector; none without a provider.
+    /// Returns the names and values that the node inspector shows, which are empty without a
+    /// provider.
     pub(super) fn facts(&self) -> Vec<(&'static str, String)> {
         if self.breakers.is_empty() {
             return Vec::new();
@@ -118,7 +126,8 @@ impl Server {
         self.calls.pending.insert(number, call);
     }
 
-    /// Whether the breaker lets this call through.
+    /// Returns whether the provider's breaker lets call `number` through. If the breaker's open
+    /// time is over, this call becomes its trial call.
     fn may_call(&mut self, provider: u16, now: i64, number: u32) -> bool {
         let breaker = &mut self.calls.breakers[usize::from(provider)];
         match *breaker {
@@ -131,6 +140,8 @@ impl Server {
         }
     }
 
+    /// Handles a provider's reply by updating its breaker and answering the request. A reply after
+    /// the timeout is ignored.
     pub(super) fn on_call_reply(&mut self, number: u32, out: &mut Out<Service>) {
         let Some(call) = self.calls.pending.remove(number) else {
             return;
@@ -148,7 +159,8 @@ impl Server {
         self.reply(&call.job, false, out);
     }
 
-    /// Handles the timeout of a provider call.
+    /// Handles the timeout of a provider call, which may open the breaker, and tries the next
+    /// provider.
     pub(super) fn on_call_timeout(&mut self, number: u32, now: i64, out: &mut Out<Service>) {
         let Some(call) = self.calls.pending.remove(number) else {
             return;
@@ -172,7 +184,7 @@ impl Server {
         self.call(call.job, call.provider + 1, now, out);
     }
 
-    /// Replies with the fallback value if there is one, and else rejects.
+    /// Replies with the fallback value if there is one, and otherwise rejects the request.
     fn fall_back(&mut self, job: Job, out: &mut Out<Service>) {
         if self.context.settings.fallback {
             self.calls.degraded += 1;

@@ -1,4 +1,8 @@
 //! Offered load against capacity: the conditions under which queueing theory gives guarantees.
+//!
+//! `Load` estimates, from the settings and the workload alone, how much work arrives and how much
+//! the servers can do. The properties about recovery and single points of failure use these
+//! estimates to decide whether they are guaranteed, and how long a backlog may take to drain.
 
 use super::super::balancer::Policy;
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
@@ -21,8 +25,9 @@ pub(super) struct Load {
     demand: f64,
     /// The seconds of demand that the servers can process per second.
     capacity: f64,
-    /// The mean service time, and the work that coordination adds to a request, in seconds.
+    /// The mean service time, in seconds.
     work: f64,
+    /// The work that coordination adds to a request, in seconds.
     coordination: f64,
     /// Whether arrivals, service times and the choice of a server are all deterministic.
     deterministic: bool,
@@ -33,7 +38,7 @@ impl Load {
         Self::with_servers(settings, workload, membership, membership.count(SERVERS))
     }
 
-    /// The load if the service had `servers` servers.
+    /// Computes the load as if the service had `servers` servers.
     pub(super) fn with_servers(
         args: &Args,
         workload: &Args,
@@ -68,6 +73,8 @@ impl Load {
         let speeds = (0..servers).map(|index| f64::from(settings.speed(index.into())) / 1000.0);
         let slowest = speeds.clone().fold(f64::INFINITY, f64::min);
         let cores = f64::from(settings.cores);
+        // Only a policy that reacts to load uses every server fully. Under the others, the slowest
+        // server is the limit.
         let speed = match settings.policy {
             _ if settings.by_name => {
                 // The server with the most clients is the bottleneck.
@@ -90,7 +97,8 @@ impl Load {
         }
     }
 
-    /// The utilization if each request is sent `amplification` times.
+    /// Returns the utilisation if each request is sent `amplification` times. If a provider is
+    /// busier than the servers, its utilisation counts.
     fn utilization(&self, amplification: f64) -> f64 {
         let mut utilization = match self.rate {
             Some(rate) => rate * self.demand * amplification / self.capacity,
@@ -105,23 +113,23 @@ impl Load {
         utilization
     }
 
-    /// Whether the rate of requests, each sent once, is well below the capacity.
+    /// Returns whether the requests, each sent once, use at most 80 % of the capacity.
     pub(super) fn is_light(&self) -> bool {
         self.utilization(1.0) <= 0.8
     }
 
-    /// Whether the utilization without retries is below 1.
+    /// Returns whether the utilisation without retries is below 1.
     pub(super) fn is_stable(&self) -> bool {
         self.utilization(1.0) < 1.0
     }
 
-    /// Whether the time to drain a backlog stays close to its mean.
+    /// Returns whether the time to drain a backlog stays close to its mean.
     pub(super) fn is_predictable(&self) -> bool {
         self.deterministic || self.is_light()
     }
 
-    /// Whether load shedding keeps the wait in a queue below the timeout; a longer limit only
-    /// admits requests whose clients will have retried.
+    /// Returns whether load shedding keeps the wait in a queue below the timeout. A longer limit
+    /// would only admit requests whose clients have already retried.
     fn sheds_load(&self) -> bool {
         let settings = &self.settings;
         let service_time = self.work * 1e6 * self.max_slowdown();
@@ -134,7 +142,7 @@ impl Load {
         waits.any(|wait| wait + service_time < settings.timeout.0 as f64)
     }
 
-    /// How often a request is sent if every attempt fails.
+    /// Returns how often a request is sent if every attempt fails.
     fn amplification(&self) -> f64 {
         match self.settings.budget {
             // The retry budget bounds the amplification.
@@ -143,7 +151,7 @@ impl Load {
         }
     }
 
-    /// The reason why a retry storm could sustain itself, or `None` if it cannot [13].
+    /// Returns the reason why a retry storm could sustain itself, or `None` if it cannot [13].
     pub(super) fn retry_storm_risk(&self) -> Option<String> {
         if self.sheds_load() {
             return None;
@@ -161,7 +169,7 @@ impl Load {
         })
     }
 
-    /// The share of the capacity that is left to drain a backlog [13].
+    /// Returns the share of the capacity that is left to drain a backlog [13].
     pub(super) fn spare_capacity(&self) -> f64 {
         let amplification = if self.sheds_load() || self.retry_storm_risk().is_some() {
             1.0
@@ -171,18 +179,19 @@ impl Load {
         (1.0 - self.utilization(amplification)).max(1e-6)
     }
 
-    /// How long all servers together take for this much work, in microseconds.
+    /// Returns how long all servers together take for this much work, in microseconds.
     pub(super) fn cluster_time(&self, work: Span) -> f64 {
         work.0 as f64 / self.capacity
     }
 
-    /// How long server `index` takes for a request with this much work, in microseconds.
+    /// Returns how long server `index` takes for a request with this much work, in microseconds.
     pub(super) fn server_time(&self, index: usize, work: Span) -> f64 {
         let speed = f64::from(self.settings.speed(index)) / 1000.0;
         (work.0 as f64 + self.coordination * 1e6) / speed / f64::from(self.settings.cores)
     }
 
-    /// How long the provider call and the state updates of one request take, in microseconds.
+    /// Returns how long the provider call and the state updates of one request take, in
+    /// microseconds.
     pub(super) fn follow_up_time(&self) -> f64 {
         let call = match self.membership.count(PROVIDERS) {
             0 => 0.0,
@@ -191,7 +200,7 @@ impl Load {
         call + self.coordination * 1e6 / self.capacity
     }
 
-    /// How long health checks and circuit breakers take to notice that a fault is over.
+    /// Returns how long health checks and circuit breakers take to notice that a fault is over.
     pub(super) fn readmission_time(&self) -> Span {
         let settings = &self.settings;
         let interval = settings.probe.unwrap_or_default();
@@ -203,7 +212,8 @@ impl Load {
         interval.times(u64::from(settings.rise) + 1) + breaker
     }
 
-    /// Three standard deviations of a drain time with this mean, as in an M/M/1 queue.
+    /// Returns three standard deviations of a drain time with the mean `drain`, as in an M/M/1
+    /// queue.
     pub(super) fn drain_margin(&self, drain: Span) -> Span {
         if self.deterministic {
             Span::ZERO
@@ -213,7 +223,8 @@ impl Load {
         }
     }
 
-    /// Whether responses and health checks are well within their timeouts at this message delay.
+    /// Returns whether responses and health checks are well within their timeouts when each message
+    /// takes `hop`.
     pub(super) fn meets_timeouts(&self, hop: Span) -> bool {
         let margin = if self.deterministic && self.is_stable() {
             3.0
@@ -223,15 +234,15 @@ impl Load {
         self.fits_timeouts(hop, margin)
     }
 
-    /// Whether lasting failures are a retry storm: retries can overload the servers, and a request
-    /// that finds no backlog is in time.
+    /// Returns whether lasting failures would be a retry storm: retries can overload the servers,
+    /// although a request that finds no backlog is answered in time.
     pub(super) fn can_storm(&self, hop: Span) -> bool {
         self.settings.attempts > 1
             && self.retry_storm_risk().is_some()
             && self.fits_timeouts(hop, 1.0)
     }
 
-    /// Whether no timeout expires if all work takes `margin` times its mean.
+    /// Returns whether no timeout expires if all work takes `margin` times its mean.
     fn fits_timeouts(&self, hop: Span, margin: f64) -> bool {
         let settings = &self.settings;
         let hops = |count: u64| hop.0 as f64 * count as f64;
@@ -248,14 +259,15 @@ impl Load {
             && (call == 0.0 || fits(call, settings.call_timeout))
     }
 
-    /// The slowest server's service time relative to a normal server's.
+    /// Returns the slowest server's service time relative to a normal server's.
     fn max_slowdown(&self) -> f64 {
         let servers = usize::from(self.membership.count(SERVERS));
         let slowest = (0..servers).map(|index| self.settings.speed(index)).min();
         1000.0 / f64::from(slowest.unwrap_or(1000).max(1))
     }
 
-    /// The maximum slowdown, at least 1, multiplied by the number of clients in a closed loop.
+    /// Returns the maximum slowdown, at least 1, multiplied by the number of clients if they form a
+    /// closed loop.
     fn contended_slowdown(&self) -> f64 {
         let slow = self.max_slowdown().max(1.0);
         match self.rate {
@@ -264,7 +276,7 @@ impl Load {
         }
     }
 
-    /// Whether clients go through a load balancer.
+    /// Returns whether clients go through a load balancer.
     pub(super) fn uses_balancer(&self) -> bool {
         !self.settings.by_name && self.membership.count(BALANCERS) > 0
     }

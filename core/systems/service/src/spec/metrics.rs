@@ -143,7 +143,8 @@ pub(crate) const SERVICE_AVAILABILITY: Metric =
          response or a fallback.",
     );
 
-/// The number of requests that ended with a fallback, or that failed.
+/// Counts the requests that ended with a fallback if `degraded` is set, and otherwise those that
+/// failed.
 fn degraded_or_failed(world: &dyn World, degraded: bool) -> f64 {
     let now = world.now();
     let matches = |end: Option<(_, bool)>| {
@@ -154,7 +155,7 @@ fn degraded_or_failed(world: &dyn World, degraded: bool) -> f64 {
         .count() as f64
 }
 
-/// The sum of a counter over all nodes.
+/// Returns the sum of a named counter over all nodes.
 fn sum_of(world: &dyn World, name: &str) -> f64 {
     let nodes = (0..world.nodes()).map(|index| world.details(NodeId(index as u16)));
     let counts = nodes.filter_map(|node| node.fact(name).and_then(parse_number));

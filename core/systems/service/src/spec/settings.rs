@@ -41,9 +41,9 @@ pub struct Settings {
     pub drop_after: Option<Span>,
     /// The health check interval, if any [15].
     pub probe: Option<Span>,
-    /// The consecutive failed health checks that remove a server [15].
+    /// The number of consecutive missed health checks that remove a server [15].
     pub fall: u32,
-    /// The consecutive successful health checks that restore a server [15].
+    /// The number of consecutive successful health checks that restore a server [15].
     pub rise: u32,
     /// The delay before a hedged request, if any [16].
     pub hedge: Option<Span>,
@@ -69,7 +69,7 @@ pub struct Settings {
     pub call_timeout: Span,
     /// Whether a fallback value replaces a failed provider call [19].
     pub fallback: bool,
-    /// The consecutive timeouts that open a circuit breaker; 0 for never [20].
+    /// The number of consecutive timeouts that open a circuit breaker; 0 means never [20].
     pub breaker: u32,
     /// How long a circuit breaker stays open [20].
     pub open: Span,
@@ -80,7 +80,8 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// The longest time that a client spends on one request: all timeouts and backoffs [13].
+    /// Returns the longest time that a client spends on one request, with all its timeouts and
+    /// backoffs [13].
     pub(crate) fn retry_window(&self) -> Span {
         let backoffs =
             (1..self.attempts).map(|attempt| self.backoff.times(1 << (attempt - 1).min(31)));
@@ -96,7 +97,7 @@ impl Settings {
         self.speeds.iter().any(|speed| *speed != self.speed(0))
     }
 
-    /// A server's speed by its index, in thousandths of normal.
+    /// Returns the speed of the server with this index, in thousandths of normal speed.
     #[must_use]
     pub fn speed(&self, index: usize) -> u32 {
         self.speeds[index % self.speeds.len()]
@@ -433,7 +434,8 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     }
 }
 
-/// A shorter period would flood the network.
+/// The shortest allowed interval of health checks and autoscaling. A shorter period would flood the
+/// network.
 const MIN_PERIOD: Span = Span::from_ms(1);
 
 /// Parameter names, and a check that returns a reason if setting those parameters would have no

@@ -1,4 +1,5 @@
-//! The account of one remote procedure call whose reply is lost.
+//! The account of one remote procedure call whose reply is lost. Its captions follow the call, and
+//! end by naming the semantics that the retry produced.
 
 use crate::spec::settings;
 use crate::{kinds, rules};
@@ -33,6 +34,8 @@ pub(super) const ONE_CALL: WrittenAccount = WrittenAccount::new(&["rpc-lost-repl
     ])
     .concluding();
 
+/// Returns whether the run has one client that calls `add` on one server, and a cut link as its
+/// only fault.
 fn adds_over_a_failing_link(world: &dyn World) -> bool {
     let scenario = world.scenario();
     scenario.settings.name(settings::PROCEDURE.name) == Some("add")
@@ -40,6 +43,8 @@ fn adds_over_a_failing_link(world: &dyn World) -> bool {
         && matches!(&scenario.script[..], [action] if action.fault.name == names::CUT)
 }
 
+/// Returns the final step, chosen by the numbers of retries, executions and repeated replies.
+/// Returns `None` unless one lost reply explains the run.
 fn ending(world: &dyn World) -> Option<AccountStep> {
     let [call] = Vec::from_iter(issued_requests(world))[..] else {
         return None;

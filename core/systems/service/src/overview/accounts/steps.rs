@@ -1,4 +1,5 @@
-//! The steps that lead to the points of the smallest runs.
+//! The captioned steps that lead up to the final step of each account of the service's smallest
+//! runs.
 
 use super::failed_by;
 use crate::spec::settings;
@@ -14,7 +15,7 @@ use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 
-/// The speed of a load that is watched as a whole, in simulated milliseconds per second.
+/// The playback speed for watching many requests at once, in simulated milliseconds per second.
 const LOAD: u32 = 400;
 
 const REQUEST: Trigger = Trigger::Send(kinds::REQUEST.name);
@@ -110,7 +111,8 @@ fn is_failure(event: &Event, _: &dyn World) -> bool {
     matches!(event.kind, EventKind::Claimed(Claim::Failed { .. }))
 }
 
-/// The first crash of the server with this index, and how long it lasts.
+/// Returns the step that tells when the server with this index first crashes, and how long its
+/// repair takes.
 fn first_outage(world: &dyn World, index: usize) -> Option<AccountStep> {
     let server = NodeId(world.scenario().membership.nodes_of(SERVERS).nth(index)?);
     let first = |annotation: Annotation| {

@@ -1,4 +1,5 @@
-//! Availability: more servers crash more often, and are all down less often.
+//! The demo of availability, which shows that more servers crash more often, but are less often all
+//! down together.
 
 use super::{CRASH_BALANCER, ONE_TO_EIGHT, after_fault, first_request};
 use crate::charts::PARALLEL;
@@ -23,7 +24,8 @@ use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use serde_json::json;
 
-/// A run has only some dozen crashes, so one seed does not show how the availability rises.
+/// The number of seeds over which the sliders average. A run has only a few dozen crashes, so one
+/// seed does not show how the availability rises.
 const SEEDS: u8 = 16;
 
 pub(super) const DEMO: Demo = Demo {
@@ -46,7 +48,7 @@ pub(super) const DEMO: Demo = Demo {
             [&SERVICE_AVAILABILITY, &MESSAGES_PER_ANSWER],
         )
         .averaged(SEEDS),
-        // Any higher, and a request would outlast its client's timeout.
+        // With a higher latency, a request would outlast its client's timeout.
         Slider::new(
             Slider::LATENCY,
             &[10, 20, 30, 50, 70],
@@ -98,6 +100,7 @@ pub(super) const DEMO: Demo = Demo {
     .concluding(),
 };
 
+/// Returns the demo's closing caption, which relates the crashes to the failed requests.
 fn conclusion(world: &dyn World) -> Option<String> {
     let struck = FailedNodes::of(world);
     if struck.has_client() {
@@ -144,7 +147,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
     }
 }
 
-/// Whether the only faults are crashes of servers.
+/// Returns whether the only faults are crashes of servers.
 fn has_only_crashes(world: &dyn World) -> bool {
     let Scenario {
         script, membership, ..
@@ -156,7 +159,8 @@ fn has_only_crashes(world: &dyn World) -> bool {
     })
 }
 
-/// Whether all servers were ever down together. Such a time begins with the crash of one.
+/// Returns whether all servers were ever down together. Such a period begins with a crash, so only
+/// the instants of crashes are checked.
 fn were_all_down(world: &dyn World) -> bool {
     let servers = world.scenario().membership.nodes_of(SERVERS);
     let each = Vec::from_iter(servers.map(|node| outages(world, NodeId(node))));
@@ -165,7 +169,8 @@ fn were_all_down(world: &dyn World) -> bool {
     })
 }
 
-/// The lasting random crashes of all servers, and of them alone.
+/// Returns the script's action that crashes all servers, and only servers, at random for the rest
+/// of the run.
 fn wear(scenario: &Scenario) -> Option<&FaultInjection> {
     scenario
         .script

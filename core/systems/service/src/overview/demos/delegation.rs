@@ -1,4 +1,5 @@
-//! Delegation: a service is only as available as its provider, unless it has another way.
+//! The demo of delegation, which shows that a service is only as available as its provider, unless
+//! it has a second provider or a fallback.
 
 use super::{FAILED, after_fault};
 use crate::spec::metrics::DEGRADED;
@@ -18,7 +19,7 @@ use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
-/// The same with a load balancer and two servers, which the idea does not need.
+/// The same demo with a load balancer and two servers, neither of which the idea needs.
 pub(super) const BALANCED: Demo = Demo {
     name: "delegation",
     ..DEMO
@@ -87,6 +88,7 @@ fn are_providers_down(world: &dyn World) -> bool {
     providers.all(|node| !world.node_status(NodeId(node)).up)
 }
 
+/// Returns the demo's closing caption, which says how the service coped with its faults.
 fn conclusion(world: &dyn World) -> Option<String> {
     let struck = FailedNodes::of(world);
     let Requests {
@@ -134,6 +136,8 @@ fn conclusion(world: &dyn World) -> Option<String> {
     }
 }
 
+/// Returns the edit that sets the number of providers, the fallback and the circuit breaker's
+/// threshold.
 fn remedy(providers: u16, fallback: bool, breaker: u16) -> Option<Value> {
     Some(
         json!({ "cast": { "providers": providers }, "settings": { "fallback": fallback, "breaker": breaker } }),

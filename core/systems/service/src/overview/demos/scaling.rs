@@ -1,4 +1,5 @@
-//! Scaling: capacity against load, from more servers or from more cores.
+//! The demo of scaling, which compares the load with the capacity that more servers or more cores
+//! provide.
 
 use super::{CRASH_BALANCER, FAILED, ONE_TO_EIGHT, after_fault, first_request};
 use crate::spec::settings;
@@ -55,13 +56,14 @@ const CORES: Metric = Metric::new("cores", Unit::Count, |world| {
 .title("Cores to pay for")
 .description("");
 
+/// Returns the caption that compares the arrival rate with the capacity of the healthy servers.
 fn load_and_capacity(StepContext { world, at, .. }: StepContext<'_>) -> Option<String> {
     let scenario = world.scenario();
     let mut faults = scenario.script.iter().filter(|action| action.is_failure());
     let n = if !faults.any(|fault| fault.at <= at) {
         scenario.membership.count(SERVERS)
     } else if at == world.now() {
-        // The run tells only which servers are healthy at its present.
+        // The run can tell which servers are healthy only at its present instant.
         FailedNodes::of(world).healthy(SERVERS)
     } else {
         return None;
@@ -77,8 +79,9 @@ fn load_and_capacity(StepContext { world, at, .. }: StepContext<'_>) -> Option<S
     ))
 }
 
-/// The run with the servers and cores that a title names, if it has others. It loses its faults and
-/// the requests that came with them, so that the two clusters can be compared.
+/// Returns the scenario with the given servers and cores, or `None` if it has them already. The
+/// faults and the requests that came with them are removed, so that the two clusters can be
+/// compared.
 fn cluster(scenario: &Scenario, servers: u16, cores: u16) -> Option<Scenario> {
     let resized = DEMO.sliders[0].with(scenario, servers);
     let changed = DEMO.sliders[1].with(&resized, cores);
@@ -100,7 +103,8 @@ struct Rates {
 }
 
 impl Rates {
-    /// `None` unless the rate is set, and equal servers take one mean time for each request.
+    /// Computes the rates for `servers` servers. Returns `None` unless the arrival rate is set, and
+    /// equal servers take the same mean time for each request.
     fn of(scenario: &Scenario, servers: u16) -> Option<Self> {
         let workload = &scenario.workload;
         let settings = &scenario.settings;
@@ -126,7 +130,8 @@ impl Rates {
     }
 }
 
-/// In this demo, the condition that the servers keep up with the load.
+/// Returns the condition that the servers keep up with the load, if the scenario belongs to this
+/// demo.
 pub(crate) fn capacity_bound(scenario: &Scenario) -> Option<Bound> {
     let is_demo = scenario.settings.name(demo::SETTING) == Some(DEMO.name);
     let Rates {
@@ -142,6 +147,8 @@ pub(crate) fn capacity_bound(scenario: &Scenario) -> Option<Bound> {
     })
 }
 
+/// Returns the demo's closing caption, which says whether the servers kept up, or `None` if no
+/// sentence fits the run.
 fn conclusion(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let struck = FailedNodes::of(world);
@@ -175,7 +182,8 @@ fn conclusion(world: &dyn World) -> Option<String> {
     }
 }
 
-/// An overload that is too brief to fill the queues.
+/// Returns the caption for an overload that ends before any request fails, unless the run has
+/// faults.
 fn only_queues(scenario: &Scenario, load: &Rates) -> Option<String> {
     let is_calm = !scenario.script.iter().any(FaultInjection::is_failure);
     is_calm.then(|| {
@@ -205,7 +213,8 @@ fn falls_behind(world: &dyn World, n: u16) -> String {
     }
 }
 
-/// The success of `n` servers. That of a single one is owed to its cores.
+/// Returns the caption for `n` servers that keep up. A single server's success is credited to its
+/// cores.
 fn keeps_up(scenario: &Scenario, n: u16) -> String {
     match (n, scenario.settings.number(settings::CORES.name)) {
         (1, Some(cores @ 2..)) => t!(
@@ -219,12 +228,12 @@ fn keeps_up(scenario: &Scenario, n: u16) -> String {
     }
 }
 
-/// Whether a fault leaves its server a part of its capacity.
+/// Returns whether a fault leaves its server part of its capacity.
 fn is_partial(action: &FaultInjection) -> bool {
     matches!(action.fault.name, names::OMIT | names::WEAKEN)
 }
 
-/// What a fault of a server shows about capacity, if `n` are left.
+/// Returns a caption about the capacity of the `n` servers that are left after a fault.
 fn with_fewer_servers(world: &dyn World, n: u16, is_overloaded: bool) -> Option<String> {
     let scenario = world.scenario();
     let Requests { asked, failed, .. } = Requests::of(world);

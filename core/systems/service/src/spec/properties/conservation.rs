@@ -38,13 +38,14 @@ struct Conservation {
     /// The integral of the number of requests in the system, up to its last change.
     area: u128,
     changed_at: Time,
-    /// The summed residence times of finished requests, and the summed arrival times of open ones.
+    /// The sum of the times that finished requests spent in the system.
     residence_sum: u128,
+    /// The sum of the arrival times of outstanding requests.
     arrival_sum: u128,
 }
 
 impl Conservation {
-    /// The number of requests in the system.
+    /// Returns the number of requests in the system.
     fn outstanding(&self) -> u64 {
         let ended = self.answered + self.degraded + self.failed;
         self.issued.saturating_sub(ended)
@@ -59,13 +60,14 @@ impl Conservation {
         self.area + u128::from(self.outstanding()) * u128::from(now.since(self.changed_at).0)
     }
 
-    /// The total residence time so far.
+    /// Returns the total time that all requests have spent in the system by `now`.
     fn residence_at(&self, now: Time) -> u128 {
         let outstanding = u128::from(self.outstanding()) * u128::from(now.0);
         self.residence_sum + outstanding.saturating_sub(self.arrival_sum)
     }
 
-    /// How the counts contradict each other, given the clients' number of open requests.
+    /// Describes how the counts contradict each other, or returns `None` if they agree.
+    /// `outstanding` is the number of open requests in the clients' own state.
     fn discrepancy(&self, outstanding: u64, now: Time) -> Option<String> {
         let Self {
             issued: asked,

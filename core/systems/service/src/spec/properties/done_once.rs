@@ -1,4 +1,8 @@
 //! No duplicate work: no request is processed twice.
+//!
+//! Retries and hedging can violate this property even without a fault. With retries, it is
+//! guaranteed only if each retry reaches the same server, and that server's duplicate table has
+//! lost no entry.
 
 use super::super::super::SERVERS;
 use super::super::super::balancer::Policy;
@@ -49,7 +53,8 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     Guarantee::Never(t(why).into())
 }
 
-/// The processed requests. With fan-out, each server processes its own part.
+/// The checker, which records the processed requests. With fan-out, each server processes its own
+/// part.
 #[derive(Clone, Debug)]
 struct DoneOnce {
     parts: u32,

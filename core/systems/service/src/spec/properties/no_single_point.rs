@@ -37,6 +37,8 @@ pub(super) const NO_SINGLE_POINT: Declared<Property> = Property::builder(text!("
 const TOO_SLOW: &str =
     "With one server fewer, requests may time out even if the crash is detected.";
 
+/// Returns whether the set-up tolerates any single crash. If there are several single points of
+/// failure, the reason names one that has crashed, where possible.
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let args = &assumptions.settings;
     let workload = &assumptions.workload;
@@ -46,9 +48,11 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let single_points = single_points(&reduced);
     let has_crashed =
         |role| assumptions.may_have_crashed(|node| membership.role_index(node) == role);
-    let single_point = single_points.iter().min_by_key(|it| !has_crashed(it.0));
+    let single_point = single_points
+        .iter()
+        .min_by_key(|candidate| !has_crashed(candidate.0));
     match (single_point, despite_redundancy(assumptions, &reduced)) {
-        // After another machine's crash, the assumption that this crash breaks comes first.
+        // If a different machine has crashed, report the assumption that its crash breaks.
         (Some((role, _)), broken @ Guarantee::Never(_))
             if assumptions.ever_crashed() > 0 && !has_crashed(*role) =>
         {
@@ -59,7 +63,8 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// The roles that every request needs and that have one machine, each with its reason.
+/// Returns the roles that every request needs and that have only one machine, each with an
+/// explanation.
 fn single_points(load: &Load) -> Vec<(usize, &'static str)> {
     let mut roles = vec![
         (
@@ -86,7 +91,8 @@ fn never(why: &str) -> Guarantee {
     Guarantee::Never(t(why).into())
 }
 
-/// The guarantee if every role has several machines. `reduced` has one server fewer.
+/// Returns the guarantee for a set-up in which every role has several machines. `reduced` is the
+/// load with one server fewer.
 fn despite_redundancy(assumptions: &FaultAssumptions, reduced: &Load) -> Guarantee {
     let settings = &reduced.settings;
     let membership = &assumptions.membership;
@@ -120,6 +126,7 @@ fn despite_redundancy(assumptions: &FaultAssumptions, reduced: &Load) -> Guarant
         .map_or(Guarantee::Promised, Guarantee::Never)
 }
 
+/// The checker, which watches the clients' failures while exactly one machine is down.
 #[derive(Clone, Debug)]
 struct SinglePoint {
     /// The one machine that is down, and since when, while nothing else is wrong.
@@ -140,10 +147,11 @@ struct SinglePoint {
     survived: bool,
     /// The machines without which no request can be served.
     indispensable: Vec<NodeId>,
-    /// Whether any request got a response, and whether any failed, outside a single crash.
+    /// Whether any request got a response outside a single crash.
     has_served: bool,
+    /// Whether any request failed outside a single crash.
     has_failed: bool,
-    /// The first outage by the crash of an indispensable machine.
+    /// The first outage caused by the crash of an indispensable machine.
     outage: Option<Witness>,
     /// Whether the stronger evidence has been reported for any crash.
     has_violation: bool,
@@ -178,7 +186,7 @@ impl SinglePoint {
         }
     }
 
-    /// Resets the failures after a response, or when another machine is down.
+    /// Forgets the clients' failures, after a response or when a different machine is down.
     fn reset(&mut self) {
         self.gave_up.fill(None);
         self.failed_again.fill(false);
@@ -258,10 +266,12 @@ impl Checker for SinglePoint {
             (Some(first), Some(at)) if at > first => self.failed_again[index] = true,
             _ => {}
         }
+        // The weaker evidence is kept until the end of the run.
         let is_to_blame = self.indispensable.contains(&node) && self.has_served && !self.has_failed;
         if is_to_blame && self.outage.is_none() && self.gave_up.iter().all(Option::is_some) {
             self.outage = Some(witness(node, since, *op, context));
         }
+        // The stronger evidence is reported at once.
         let have_all_failed_again = self.failed_again.iter().all(|failed_again| *failed_again);
         if self.meets_timeouts && have_all_failed_again && !self.reported {
             self.reported = true;

@@ -20,7 +20,7 @@ pub(super) const ONCE: Property = Property::builder(text!("once"))
         })
     });
 
-/// The completed requests of each client.
+/// The checker, which records the completed requests of each client.
 #[derive(Clone, Debug)]
 struct Once {
     completed: Vec<SequenceSet>,

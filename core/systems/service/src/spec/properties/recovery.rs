@@ -1,7 +1,10 @@
 //! No metastable failure: once faults have ended, responses arrive in time again.
 //!
-//! The backlog is the work of all requests that were sent before the faults ended. It is counted
-//! as servers process it, so it includes what was held or delayed in the network.
+//! The checker computes a deadline by which the backlog should have drained and retries should have
+//! ended. The property is violated if most requests issued after that deadline still fail.
+//!
+//! The backlog is the work of all requests that were sent before the faults ended. It is counted as
+//! servers process it, so it includes what was held or delayed in the network.
 
 use super::super::super::SERVERS;
 use super::super::load::Load;
@@ -51,7 +54,8 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         .map_or(Guarantee::Promised, Guarantee::Never)
 }
 
-/// Why the property does not apply to a set-up in which a message takes up to `hop`.
+/// Returns why the property does not apply to a set-up in which a message takes up to `hop`, or
+/// `None` if it applies.
 fn why_inapplicable(load: &Load, hop: Span) -> Option<&'static str> {
     if load.settings.scale_every.is_some() {
         Some("Autoscaling changes the capacity, so the time to drain a backlog is not known.")
@@ -80,7 +84,8 @@ struct Recovery {
     /// For each server, when its backlog should have drained, given the part processed since
     /// `faults_end`.
     drained_by_server: Vec<Time>,
-    /// Requests processed during the faults: their calls and state updates may be in transit.
+    /// The number of requests processed during the faults, whose calls and state updates may be in
+    /// transit.
     follow_ups: u64,
 }
 
@@ -107,12 +112,12 @@ impl Recovery {
         }
     }
 
-    /// How long it takes to drain `busy` microseconds of work while new requests arrive.
+    /// Returns how long it takes to drain `busy` microseconds of work while new requests arrive.
     fn drain_time(&self, busy: f64) -> Span {
         Span((busy / self.spare_capacity) as u64)
     }
 
-    /// The instant from which most requests must succeed.
+    /// Returns the instant from which most requests must succeed.
     fn deadline(&self) -> Time {
         let drained = self
             .drained_by_server
@@ -161,6 +166,8 @@ impl Checker for Recovery {
         self.drained_by_server.fill(change.now);
     }
 
+    /// Extends a server's drain time whenever it processes a request from before the end of the
+    /// faults.
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let (Claim::Worked { op }, Some(faults_end)) = (claim, self.faults_end) else {
             self.follow_ups += 1;
@@ -239,7 +246,7 @@ fn witness(from: Time, tally: Tally, is_storm: bool) -> Option<Witness> {
     })
 }
 
-/// The requests that were first sent in a period.
+/// Returns the requests that were first sent at or after `from`, and before `to`.
 fn sent<'a>(
     context: &EvaluationContext<'a>,
     from: Time,
@@ -259,6 +266,7 @@ fn sent<'a>(
     })
 }
 
+/// Counts the answered and the failed requests among those sent in a period.
 fn tally(context: &EvaluationContext<'_>, from: Time, to: Time) -> Tally {
     let mut tally = Tally::default();
     for request in sent(context, from, to) {
@@ -274,8 +282,8 @@ fn tally(context: &EvaluationContext<'_>, from: Time, to: Time) -> Tally {
     tally
 }
 
-/// Whether enough consecutive requests have succeeded after both the end of the faults and the last
-/// failed request.
+/// Returns whether enough consecutive requests have succeeded after both the end of the faults and
+/// the last failed request.
 fn recovered_early(context: &EvaluationContext<'_>, faults_end: Time) -> bool {
     let issue_times = |outcome: Option<bool>, from: Time| {
         let all = sent(context, from, Time::NEVER);
@@ -289,7 +297,8 @@ fn recovered_early(context: &EvaluationContext<'_>, faults_end: Time) -> bool {
     tally(context, from, to).answered >= if all_served { 1 } else { MIN_SAMPLES }
 }
 
-/// Whether a request was served by `now`, possibly with a fallback; `None` while it is outstanding.
+/// Returns whether a request was served by `now`, possibly with a fallback, or `None` while it is
+/// outstanding.
 fn outcome_of(request: &RequestRecord, now: Time) -> Option<bool> {
     let by_now = |at: &Time| *at <= now;
     let answered = request.response.filter(|(at, _)| by_now(at)).map(|_| true);
