@@ -1,4 +1,8 @@
-//! The service's visualization: tiers of nodes along a request's path, cards and message labels.
+//! How the service appears on the stage: tiers of nodes along a request's path, from clients to
+//! providers.
+//!
+//! This module lays out the nodes, labels the messages, and has the colours and the helpers for
+//! drawing queues. Its submodules supply each role's card, the headline and the schematic.
 
 mod balancer;
 mod clients;
@@ -55,17 +59,18 @@ const CENTRAL_QUEUE_WIDTH: u16 = 170;
 const SERVER_WIDTH: u16 = 200;
 const PROVIDER_WIDTH: u16 = 140;
 
-/// The colours of first attempts and retries, both in flight and in queues.
+/// The colour of first attempts, both in flight and in queues. Retries have the colour `RETRY`.
 pub(crate) const FIRST: Hue = Hue::BLUE;
 const RETRY: Hue = Hue::ORANGE;
-/// The colours of state updates, and of all that serves no waiting client.
+/// The colour of state updates. Anything else that serves no waiting client has the colour
+/// `ROUTINE`.
 pub(crate) const UPDATE: Hue = Hue::PURPLE;
 pub(crate) const ROUTINE: Hue = Hue::SLATE;
 
 /// The maximum number of queue entries drawn on a node's status card.
 const MAX_CELLS: usize = 40;
 
-/// The settings, which all nodes share; node 0 is a load balancer or a server.
+/// Returns the settings, which all nodes share, from node 0.
 fn settings<'a>(run: &Run<'a>) -> &'a Settings {
     match run.node(NodeId(0)) {
         Service::Balancer(balancer) => &balancer.context.settings,
@@ -75,6 +80,8 @@ fn settings<'a>(run: &Run<'a>) -> &'a Settings {
     }
 }
 
+/// Lays out the tiers. Behind a load balancer, all clients share one card; otherwise they are
+/// grouped by their server.
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let membership = run.membership();
     let width = match settings(run).policy {
@@ -141,13 +148,13 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
     }
 }
 
-/// The cell of one queue entry.
+/// Returns the cell of one queue entry.
 fn queue_cell(hue: Hue, description: &str) -> Cell {
     Cell::new("", hue, Fill::Solid, description.into())
 }
 
-/// The cell of a queued request, coloured by attempt. It is flagged as abandoned once its client
-/// has given up, or another attempt has succeeded.
+/// Returns the cell of a queued request, coloured by attempt. The cell is flagged as abandoned once
+/// the client has given up, or another attempt has succeeded.
 fn request_cell(run: &Run<'_>, op: Op, attempt: u32) -> Cell {
     let mut cell = match attempt {
         ..2 => queue_cell(FIRST, t!("request")),
@@ -159,7 +166,7 @@ fn request_cell(run: &Run<'_>, op: Op, attempt: u32) -> Cell {
     cell
 }
 
-/// The label of requests for which no client waits.
+/// Returns the label of requests for which no client waits.
 fn abandoned() -> Text {
     let text = Text::from(t!("abandoned")).or(t(text!("card" | "wasted")));
     text.toned(Tone::Bad).observed()
@@ -196,7 +203,7 @@ fn per_second(rate: f64) -> String {
     format!("{} /s", (rate + 0.5) as u64)
 }
 
-/// The attempt that a dispatch belongs to, and whether it is a hedged request.
+/// Returns the attempt to which a dispatch belongs, and whether the dispatch is a hedged request.
 fn dispatched(run: &Run<'_>, from: NodeId, job: u32) -> (u32, bool) {
     match run.node(from) {
         Service::Balancer(balancer) => balancer.attempt_of(job),
@@ -204,6 +211,8 @@ fn dispatched(run: &Run<'_>, from: NodeId, job: u32) -> (u32, bool) {
     }
 }
 
+/// Returns the label of a message in flight. Retries, hedged requests and fallbacks have their own
+/// colours.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let coloured = |text: &str, hue| MessageLabel {
         hue: Some(hue),
@@ -243,7 +252,8 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     }
 }
 
-/// The load of a machine, and what a client waits for.
+/// Returns the single value that summarises a node: a machine's load, or a client's waiting or
+/// served requests.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     match run.node(node) {
         Service::Balancer(state) => balancer::main_value(run, state),

@@ -13,6 +13,8 @@ use quorumscope_engine::{t, text};
 /// The load balancer's card labels servers by name only if there are at most this many.
 const MAX_NAMED: u16 = 4;
 
+/// Builds a load balancer's card, or marks the balancer as bypassed if clients address the servers
+/// directly.
 pub(super) fn card(run: &Run<'_>, node: NodeId, balancer: &Balancer) -> Card {
     let settings = settings(run);
     let mut card = run.card(node);
@@ -60,6 +62,7 @@ pub(super) fn policy(run: &Run<'_>) -> Text {
     }
 }
 
+/// Returns a cell for each server, which shows whether the server is in rotation.
 fn rotation(run: &Run<'_>, balancer: &Balancer) -> Cells {
     let servers = run.membership().nodes_of(SERVERS);
     let named = servers.len() <= MAX_NAMED.into();
@@ -90,6 +93,7 @@ fn rotation(run: &Run<'_>, balancer: &Balancer) -> Cells {
     }
 }
 
+/// Returns a text that counts the running or healthy servers.
 fn health(run: &Run<'_>, balancer: &Balancer) -> Text {
     let settings = settings(run);
     let all = run.membership().count(SERVERS);
@@ -105,7 +109,8 @@ fn health(run: &Run<'_>, balancer: &Balancer) -> Text {
     text.or(format!("{count}/{all}"))
 }
 
-/// Its central queue, or else the servers in rotation if that can change.
+/// Returns a load balancer's main value: its central queue, or else the number of servers in
+/// rotation if that can change.
 pub(super) fn main_value(run: &Run<'_>, balancer: &Balancer) -> MainValue {
     let settings = settings(run);
     match balancer.queue.len() {

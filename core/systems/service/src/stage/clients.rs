@@ -9,10 +9,11 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::{t, text};
 
-/// With fewer requests, the stage shows counts, since rates and percentiles would say nothing.
+/// The fewest requests for which the stage shows rates. With fewer, it shows counts, since rates
+/// and percentiles would be meaningless.
 const MIN_REQUESTS_FOR_RATES: usize = 20;
 
-/// Whether the workload has too few requests for rates, even with those added so far.
+/// Returns whether the workload has too few requests for rates, even with those added so far.
 pub(super) fn has_few_requests(run: &Run<'_>) -> bool {
     let membership = run.membership();
     let workload = &run.world.scenario().workload;
@@ -27,20 +28,22 @@ pub(super) fn has_few_requests(run: &Run<'_>) -> bool {
 /// Request statistics, summed over a set of clients.
 #[derive(Default)]
 pub(super) struct Traffic {
-    /// Rates per second, over the last second; but see [`Self::for_display`].
+    /// The rate of first attempts per second. Like the three rates below, it covers the last
+    /// second, except in [`Self::for_display`].
     pub(super) first: f64,
     pub(super) retries: f64,
     pub(super) goodput: f64,
     pub(super) failures: f64,
-    /// Requests since the start of the run.
+    /// The number of requests since the start of the run.
     pub(super) asked: usize,
-    /// Requests that are outstanding.
+    /// The number of outstanding requests.
     pub(super) outstanding: usize,
     /// The counters since the start of the run.
     pub(super) total: ClientStats,
 }
 
 impl Traffic {
+    /// Sums the statistics of the clients in `nodes`.
     pub(super) fn of(run: &Run<'_>, nodes: &[NodeId]) -> Self {
         let mut sum = Self::default();
         for &node in nodes {
@@ -63,7 +66,8 @@ impl Traffic {
         sum
     }
 
-    /// Like [`Self::of`], but with the mean rates of the whole run once that has ended.
+    /// Sums the statistics like [`Self::of`], but uses the mean rates of the whole run once the run
+    /// has ended.
     pub(super) fn for_display(run: &Run<'_>, nodes: &[NodeId]) -> Self {
         let recent = Self::of(run, nodes);
         if !LoadPeriod::is_over(run.world) {
@@ -80,6 +84,8 @@ impl Traffic {
     }
 }
 
+/// Builds the card that the clients in `nodes` share. If retries are enabled, two meters compare
+/// first attempts with retries.
 pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     let mut card = match nodes {
         [node] => run.card(*node),

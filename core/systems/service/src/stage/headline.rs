@@ -1,4 +1,7 @@
-//! The service's headline: key figures, and the cause of a stall.
+//! The service's headline: key figures, and an alert that gives the cause of a stall.
+//!
+//! A stall is either an outage, in which no request has a working path, or an overload, in which
+//! requests fail while queues hold work.
 
 mod figures;
 
@@ -49,7 +52,8 @@ fn load_headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// The rates of the headline and of the clients' card in a sentence; `None` once the run is over.
+/// Returns a sentence with the same rates as the headline and the clients' card, or `None` once the
+/// run is over.
 pub(crate) fn recent_rates(world: &dyn World) -> Option<String> {
     let nodes = world
         .node_states::<Service>()
@@ -75,6 +79,7 @@ pub(crate) fn recent_rates(world: &dyn World) -> Option<String> {
     ))
 }
 
+/// Returns the alert for an outage or an overload, unless every planned request has been served.
 fn alert(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Option<Text> {
     let each = clients
         .iter()
@@ -88,7 +93,8 @@ fn alert(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Option<Text> {
     Some(Text::from(full).or(short).toned(Tone::Bad))
 }
 
-/// Why no request can get through: the cause, and its short form.
+/// Returns the reason why no request can get through, in a full and a short form, or `None` if some
+/// request can.
 fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
     let membership = run.membership();
     let settings = settings(run);
@@ -114,6 +120,7 @@ fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
         let full = t!("No external provider is responding");
         return Some((full.into(), t!("Stalled: no provider")));
     }
+    // Every role has a working node, so look for a complete path through the network.
     let reaches =
         |node, others: &[NodeId]| others.iter().any(|other| network.connected(node, *other));
     balancers.retain(|balancer| reaches(*balancer, clients));
@@ -150,8 +157,8 @@ fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
     Some((full, t!("Stalled: servers unreachable")))
 }
 
-/// An overload alert, in full and short form, if requests have failed and none has succeeded for a
-/// second while work waits in queues.
+/// Returns an overload alert, in a full and a short form, if requests have failed and none has
+/// succeeded for a second while work waits in queues.
 fn overload(run: &Run<'_>, traffic: &Traffic) -> Option<(String, &'static str)> {
     let has_backlog = |(node, state): (u16, &Service)| {
         let queued = match state {

@@ -9,9 +9,11 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::{t, text};
 
-/// A queue of this length is worth a warning.
+/// The queue length from which a queue is shown as a warning.
 const LONG_QUEUE: usize = 5;
 
+/// Builds a server's card: its queue, its CPU meter, and its speed or circuit breaker where these
+/// matter.
 pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
     let settings = settings(run);
     let mut card = run.card(node);
@@ -62,6 +64,7 @@ pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
     card
 }
 
+/// Builds a provider's card: its queue of calls and its CPU meter.
 pub(super) fn provider(run: &Run<'_>, node: NodeId, provider: &Provider) -> Card {
     let title = match run.membership().count(PROVIDERS) {
         1 => Text::from(t!("Provider")),
@@ -91,7 +94,7 @@ pub(super) fn provider(run: &Run<'_>, node: NodeId, provider: &Provider) -> Card
     card
 }
 
-/// The rows of a crashed node, which has lost its queue and its work.
+/// Returns the rows of a crashed node, which has lost its queue and its work.
 fn crashed_rows(note: Text) -> Vec<Row> {
     let meter = Row::Meter {
         label: progress(),
@@ -115,7 +118,7 @@ fn task_cell(run: &Run<'_>, task: &Task) -> Cell {
     }
 }
 
-/// A node's short load status: idle, busy, its queue length, or queue full.
+/// Returns a node's short load status: idle, busy, its queue length, or queue full.
 pub(super) fn load(length: usize, busy: usize, capacity: Option<u32>) -> Text {
     match (length, busy) {
         (0, 0) => t!("idle").into(),
@@ -137,13 +140,13 @@ fn cores(run: &Run<'_>, busy: usize) -> Text {
     Text::from(t!("{busy}/{cores} cores", busy, cores)).or(format!("{busy}/{cores}"))
 }
 
-/// The label of the meter that shows how much of the current job is done.
+/// Returns the label of the meter that shows how much of the current job is done.
 fn progress() -> Text {
     Text::from(t!("job progress")).or(t(text!("card" | "job")))
 }
 
-/// A node's CPU meter: the progress of the current task with one core, or the number of busy cores
-/// with several.
+/// Returns a node's CPU meter, which shows the current task's progress with one core, or the number
+/// of busy cores with several.
 fn cpu(
     run: &Run<'_>,
     node: NodeId,
@@ -169,7 +172,8 @@ fn cpu(
     }
 }
 
-/// The speed of a node while a fault slows its CPU.
+/// Returns a note with the node's speed while a fault slows its CPU, and otherwise an empty text.
+/// `speed` is its usual speed, in thousandths.
 pub(super) fn slowdown_note(run: &Run<'_>, node: NodeId, speed: u64) -> Text {
     match run.world.cpu_per_mille(node) {
         1000.. => Text::default(),
@@ -179,6 +183,7 @@ pub(super) fn slowdown_note(run: &Run<'_>, node: NodeId, speed: u64) -> Text {
     }
 }
 
+/// Formats a speed in thousandths as a factor, with no more decimals than it needs.
 fn speed_text(per_mille: u64) -> Text {
     let rounds = [1000, 100, 10].into_iter();
     let digits = rounds.take_while(|round| !per_mille.is_multiple_of(*round));
@@ -186,7 +191,7 @@ fn speed_text(per_mille: u64) -> Text {
     Text::from(t!("speed ×{factor}", factor)).or(format!("×{factor}"))
 }
 
-/// The state of the first circuit breaker that is not closed.
+/// Describes the first circuit breaker that is not closed, if there is one.
 pub(super) fn tripped_breaker(run: &Run<'_>, server: &Server) -> Option<Text> {
     let providers = run.membership().nodes_of(PROVIDERS);
     let several = providers.len() > 1;
@@ -206,7 +211,8 @@ pub(super) fn tripped_breaker(run: &Run<'_>, server: &Server) -> Option<Text> {
     None
 }
 
-/// Whether this server is provisioned; always true without autoscaling.
+/// Returns whether the server with this index is provisioned, which is always true without
+/// autoscaling.
 pub(super) fn is_provisioned(run: &Run<'_>, index: u16) -> bool {
     match run.node(NodeId(0)) {
         Service::Balancer(balancer) => balancer.has_provisioned(index),
@@ -214,6 +220,8 @@ pub(super) fn is_provisioned(run: &Run<'_>, index: u16) -> bool {
     }
 }
 
+/// Describes what a server is doing: booting, switched off, waiting for a provider, or else its
+/// load.
 pub(super) fn activity(run: &Run<'_>, node: NodeId, server: &Server) -> Text {
     let settings = settings(run);
     let index = node.0 - run.membership().nodes_of(SERVERS).start;
@@ -243,7 +251,8 @@ pub(super) fn main_value(run: &Run<'_>, node: NodeId, server: &Server) -> MainVa
     main_value
 }
 
-/// A load: busy cores fill one half, and the queue the other. A long or full queue is red.
+/// Returns a main value that shows a load. Busy cores fill up to one half, and the queue the other.
+/// A long or full queue is red.
 pub(super) fn filled(
     run: &Run<'_>,
     length: usize,

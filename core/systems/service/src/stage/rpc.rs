@@ -8,7 +8,8 @@ use quorumscope_engine::drawing::stage::{HeadlineMetric, Row, Text};
 use quorumscope_engine::model::protocol::{DiskState, NodeId, Op};
 use quorumscope_engine::t;
 
-/// A call as a program would write it, such as `add(10)`; `None` without a procedure.
+/// Formats a call as a program would write it, such as `add(10)`. Returns `None` if the run has no
+/// remote procedure.
 pub(super) fn call(run: &Run<'_>, op: Op) -> Option<String> {
     let procedure = settings(run).procedure?;
     let argument = Procedure::argument(op, run.membership());
@@ -19,7 +20,8 @@ pub(super) fn call(run: &Run<'_>, op: Op) -> Option<String> {
     })
 }
 
-/// The rows for a server's balance and its duplicate table, if it has them.
+/// Returns the rows for a server's balance and its duplicate table, if it has them. A crashed
+/// server shows what is on its disk.
 pub(super) fn rows(run: &Run<'_>, node: NodeId, server: &Server) -> Vec<Row> {
     let settings = settings(run);
     let mut rows = Vec::new();
@@ -51,7 +53,7 @@ pub(super) fn rows(run: &Run<'_>, node: NodeId, server: &Server) -> Vec<Row> {
     rows
 }
 
-/// The headline's title, which names the mechanisms in use.
+/// Returns the headline's title, which names the mechanisms in use.
 pub(super) fn title(run: &Run<'_>) -> Text {
     let title = match (settings(run).attempts, settings(run).duplicate_table) {
         (1, _) => t!("RPC without retries"),
@@ -61,7 +63,7 @@ pub(super) fn title(run: &Run<'_>) -> Text {
     Text::from(title).or(t!("RPC"))
 }
 
-/// The headline's figures, which compare calls with executions.
+/// Returns the headline's figures, which compare calls with executions.
 pub(super) fn figures(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Vec<HeadlineMetric> {
     let calls: usize = clients
         .iter()

@@ -1,4 +1,8 @@
 //! The service's schematic: the queue and the cores of each machine, and the clients' results.
+//!
+//! This module reads the nodes' states into `ServiceQueues`, which is plain data for drawing. A
+//! task's colour shows whether it is a first attempt, a repeat, a state update, or work for which
+//! no client waits.
 
 use super::machines::{activity, is_provisioned, slowdown_note, tripped_breaker};
 use super::{FIRST, MAX_CELLS, RETRY, ROUTINE, Run, UPDATE, dispatched, is_abandoned, settings};
@@ -17,12 +21,13 @@ use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::t;
 use quorumscope_engine::world::{InFlight, World};
 
-/// No stage has room for more servers, or for more cores in one.
+/// The most servers, cores per server and clients for which the stage has room.
 const MAX_SERVERS: u16 = 20;
 const MAX_CORES: u16 = 32;
 const MAX_CLIENTS: u16 = 64;
 
-/// Remote procedure calls keep their cards, since their subject is the server's state.
+/// Builds the schematic, or returns `None` if the cluster is too large. A run with remote procedure
+/// calls also keeps its cards, since its subject is the server's state.
 pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<ServiceQueues> {
     let run = &Run::of(world)?;
     let membership = run.membership();
@@ -82,7 +87,8 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<ServiceQueues> 
     Some(queues)
 }
 
-/// Whether the run is about a provider, and only a fault can make a request wait for a core.
+/// Returns whether queues can be left out, because the run is about a provider and only a fault can
+/// make a request wait for a core.
 fn needs_no_queue(run: &Run<'_>) -> bool {
     let workload = &run.world.scenario().workload;
     let settings = settings(run);
@@ -98,7 +104,8 @@ fn needs_no_queue(run: &Run<'_>) -> bool {
         && longest.times(rate.unsigned_abs()) <= Span::from_ms(1000)
 }
 
-/// The servers that are out of rotation, or the providers whose circuit breakers are open.
+/// Returns the nodes that a machine avoids: a load balancer's servers that are out of rotation, or
+/// a server's providers whose circuit breakers are open.
 fn avoided(run: &Run<'_>, state: &Service) -> Vec<u16> {
     let nodes = |role| run.membership().nodes_of(role);
     match state {
@@ -144,6 +151,8 @@ fn balancer(run: &Run<'_>, balancer: &Balancer) -> ServiceMachine {
     machine
 }
 
+/// Describes a server's queue and cores, with a note on its circuit breaker, its provisioning or
+/// its slowdown.
 fn server(run: &Run<'_>, node: NodeId, server: &Server) -> ServiceMachine {
     let hue = |task: &Task| match task {
         Task::Serve(job) if run.membership().is_client(job.requester) => {
@@ -178,7 +187,8 @@ fn server(run: &Run<'_>, node: NodeId, server: &Server) -> ServiceMachine {
     machine
 }
 
-/// A machine with cores, given the colour and the service time of a task.
+/// Describes the queue and the cores of a machine. `describe` gives a task's colour and service
+/// time.
 fn working<T>(
     run: &Run<'_>,
     node: NodeId,
@@ -201,6 +211,7 @@ fn working<T>(
     machine
 }
 
+/// Describes how and when a client's latest requests ended.
 fn results(run: &Run<'_>, node: NodeId, client: &Client) -> ClientResults {
     let requests = &run.world.event_log().requests[node.index()];
     let stats = client.stats;

@@ -10,7 +10,8 @@ use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     let status = run.world.node_status(node);
-    // A crash loses everything but the counters and a client's outstanding requests.
+    // A crashed node is reported as it would restart, since a crash loses its queues and its work
+    // in progress.
     let restarted = (!status.up).then(|| run.node(node).rebooted(DiskState::Everything));
     match restarted.as_ref().unwrap_or_else(|| run.node(node)) {
         Service::Balancer(state) => balancer(state, run.now().0 as i64 + status.ahead),

@@ -1,4 +1,5 @@
-//! The outages of servers that crash at random, and the requests that failed meanwhile.
+//! The uptime history in the schematic: the outages of servers that crash at random, and the
+//! periods in which requests failed.
 
 use super::{Run, settings};
 use crate::spec::metrics::SERVICE_AVAILABILITY;
@@ -14,11 +15,12 @@ use quorumscope_engine::world::World;
 use quorumscope_engine::world::issued_requests;
 
 const MAX_SERVERS: u16 = 8;
-/// Every frame reads all requests and crashes, so a longer run keeps the picture of its queues.
+/// The most requests in a run that shows its uptime. Every frame reads all requests and crashes, so
+/// a longer run keeps the picture of its queues.
 const MAX_REQUESTS: u64 = 4000;
 const MAX_CRASHES: u64 = 2000;
 
-/// The history of a run whose subject is availability.
+/// Returns the uptime history, or `None` if the run is not about availability.
 pub(super) fn uptime_history(run: &Run<'_>) -> Option<Uptime> {
     if !is_about_availability(run) {
         return None;
@@ -34,7 +36,8 @@ pub(super) fn uptime_history(run: &Run<'_>) -> Option<Uptime> {
     Some(uptime)
 }
 
-/// Whether random crashes last for about the whole run, and all requests take one way to the servers.
+/// Returns whether the run is small enough, its random crashes last for about the whole run, and
+/// all requests take the same path to the servers.
 fn is_about_availability(run: &Run<'_>) -> bool {
     let scenario = run.world.scenario();
     let membership = &scenario.membership;
@@ -53,7 +56,8 @@ fn is_about_availability(run: &Run<'_>) -> bool {
         && each.unsigned_abs() * u64::from(membership.clients()) <= MAX_REQUESTS
 }
 
-/// When a server was down.
+/// Returns the start and the end of each of a server's outages. An ongoing outage ends at the
+/// present.
 pub(crate) fn outages(world: &dyn World, server: NodeId) -> Vec<(Time, Time)> {
     let mut outages: Vec<(Time, Time)> = Vec::new();
     let mut is_down = false;
@@ -74,16 +78,18 @@ pub(crate) fn outages(world: &dyn World, server: NodeId) -> Vec<(Time, Time)> {
     outages
 }
 
-/// Gives each request the time until the next was issued, up to the first that is still open.
+/// Records the periods in which requests failed. Each request stands for the time until the next
+/// was issued, and the record stops at the first request that is still open.
 fn add_requests(run: &Run<'_>, uptime: &mut Uptime) {
     const SERVED: u64 = 0;
     const FAILED: u64 = 1;
     const OPEN: u64 = 2;
     let now = run.now();
-    // The state is packed below the time, so that the sort of integers can order the requests.
+    // The state is packed into the two bits below the time, so that sorting integers orders the
+    // requests.
     let requests = few_ascending(issued_requests(run.world).map(|request| {
         let state = match request.failed {
-            // The log may hold the future.
+            // The log may contain events after the present instant.
             _ if request.end().is_none_or(|end| end > now) => OPEN,
             Some((_, false)) => FAILED,
             _ => SERVED,

@@ -1,4 +1,5 @@
-//! The figures of a service under load. The two of the run's topic come first.
+//! The headline figures of a service under load: counts, rates and latencies. The two figures that
+//! best fit the scenario's topic come first.
 
 use super::FIRST_RATE;
 use crate::Service;
@@ -31,7 +32,7 @@ enum Measure {
     TailLatency,
 }
 
-/// The two measures that a scenario is about.
+/// Returns the two measures that matter most in a scenario, judging by its settings and its script.
 fn topic(run: &Run<'_>) -> [Measure; 2] {
     let scenario = run.world.scenario();
     let settings = settings(run);
@@ -56,6 +57,7 @@ fn topic(run: &Run<'_>) -> [Measure; 2] {
     }
 }
 
+/// Returns all figures, with the two of the scenario's topic first.
 pub(super) fn headline_metrics(run: &Run<'_>, clients: &[NodeId]) -> Vec<HeadlineMetric> {
     let traffic = Traffic::for_display(run, clients);
     let ended = LoadPeriod::is_over(run.world);
@@ -84,7 +86,8 @@ fn lost(run: &Run<'_>, traffic: &Traffic) -> HeadlineMetric {
     HeadlineMetric::new(label, Text::from(count.to_string()).toned(tone))
 }
 
-/// How fast requests come and are served; of a few, only how many have come.
+/// Returns the rates at which requests arrive and are served. With few requests, returns only their
+/// number.
 fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, HeadlineMetric)> {
     if has_few_requests(run) {
         let asked = HeadlineMetric::new(t!("requests"), traffic.asked.to_string());
@@ -106,7 +109,8 @@ fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Headlin
         (_, true) => t!("mean attempts"),
     };
     let offered = HeadlineMetric::new(offered, rate(traffic.first + traffic.retries));
-    // One rate has one name: goodput only where it stands against the offered load.
+    // The rate of answers is called goodput only where it is compared with the offered load, and
+    // throughput otherwise.
     let (measure, label, served) = match (topic(run).contains(&Measure::Throughput), ended) {
         (false, false) => (Measure::Goodput, t!("goodput"), traffic.goodput),
         (false, true) => (Measure::Goodput, t!("mean goodput"), traffic.goodput),
@@ -124,7 +128,7 @@ fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Headlin
     vec![(Measure::Offered, offered), (measure, served)]
 }
 
-/// The mean and the tail of the latency.
+/// Returns the figures for the mean and the tail of the latency.
 fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, HeadlineMetric); 2] {
     let all = if ended {
         response_times(run.world).map(|span| span.0).collect()
@@ -139,7 +143,7 @@ fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, Headl
         HeadlineMetric::new(label, text.bad_if(is_slow))
     };
     let [usual, tail] = match (has_few_requests(run), ended) {
-        // The 99th percentile of so few is their maximum.
+        // With so few requests, the 99th percentile is the maximum.
         (true, _) => [t!("mean latency"), t!("max. latency")],
         (false, true) => [t!("mean latency"), t!("overall p99")],
         (false, false) => [t!("recent latency"), t!("recent p99")],
@@ -153,8 +157,8 @@ fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, Headl
     ]
 }
 
-/// The latency of the latest response, if that is a fallback. The mean counts only full
-/// responses, so it would be outdated then.
+/// Returns the latency of the latest response, if that response is a fallback. The mean counts only
+/// full responses, so it would then be outdated.
 fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<HeadlineMetric> {
     /// How many of a client's latest requests are read.
     const RECENT: usize = 64;
@@ -177,7 +181,8 @@ fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<HeadlineMetric> 
     is_fallback.then(|| HeadlineMetric::new(t!("last fallback"), Text::from(duration(latency))))
 }
 
-/// The latencies, in microseconds, of the requests that each client completed last.
+/// Returns the latencies, in microseconds, of the requests that each client completed most
+/// recently.
 fn recent_latencies(run: &Run<'_>, clients: &[NodeId]) -> Vec<u64> {
     let mut spans = Vec::new();
     for &node in clients {
