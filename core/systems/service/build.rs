@@ -1,4 +1,4 @@
-//! Compiles the files of `presets/`.
+//! Compiles the scenario files in `presets/` into the crate.
 
 fn main() {
     quorumscope_build::presets::build();

@@ -16,7 +16,7 @@ fn a_dead_server_is_replaced_and_is_the_first_to_be_released() {
             "script": [{ "at_ms": 100, "do": "crash", "node": 1 }] }));
         let later =
             Vec::from_iter(issued_requests(&*world).filter(|request| request.at > Time(3_000_000)));
-        assert!(later.len() > 20 && later.iter().all(|it| it.response.is_some()));
+        assert!(later.len() > 20 && later.iter().all(|request| request.response.is_some()));
     }
 }
 

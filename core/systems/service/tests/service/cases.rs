@@ -23,7 +23,8 @@ fn even(rate: u32, work_ms: f64) -> Value {
     json!({ "requests": 1_000_000, "arrivals": "even", "rate_per_s": rate, "work_ms": work_ms })
 }
 
-/// The example of Bronson et al.: a capacity of 300 requests per second, and an outage of 10 s.
+/// Returns the example of Bronson et al.: a capacity of 300 requests per second, and an outage of
+/// 10 s.
 fn outage(rate: u32, attempts: u32, mut fault: Value, until: u32) -> Value {
     fault["at_ms"] = json!(2000);
     fault["until_ms"] = json!(12_000);
@@ -108,7 +109,7 @@ fn an_unchecked_property_gives_a_reason() {
     assert!(status.reason().is_some_and(|why| why.contains("No crash")));
 }
 
-/// How many requests each of three servers processes from 4.1 s to 7.1 s.
+/// Returns how many requests each of three servers processes from 4.1 s to 7.1 s.
 fn shares(settings: &Value, script: &Value) -> [u64; 3] {
     let mut world = open(&scenario(&json!({ "cast": { "servers": 3 },
         "workload": even(200, 10.0), "settings": settings, "script": script })));

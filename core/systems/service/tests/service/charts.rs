@@ -22,7 +22,7 @@ fn at(fields: &Value, ms: u64) -> Box<dyn World> {
     world
 }
 
-/// The components of each layer at 100 ms, from left to right.
+/// Returns the components of each layer at 100 ms, from left to right.
 fn layers(fields: &Value) -> Vec<String> {
     let rows = plot(&*at(fields, 100), "layers").table().rows;
     let components = |mut row: Vec<String>| {

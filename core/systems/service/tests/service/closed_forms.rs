@@ -9,7 +9,7 @@ use quorumscope_engine::world::World;
 use quorumscope_testkit::run;
 use serde_json::{Value, json};
 
-/// Poisson arrivals, with exponential service times of mean 10 ms.
+/// Returns a workload of Poisson arrivals, with exponential service times of mean 10 ms.
 fn poisson_workload(rate: u32, clients: u32, all: u32) -> Value {
     json!({ "requests": all / clients, "arrivals": "poisson", "rate_per_s": rate,
         "work": "exponential" })
@@ -26,7 +26,7 @@ fn long_run([membership, workload, settings, script]: &[Value; 4]) -> Box<dyn Wo
 /// The sample size that gives a mean within 6 %.
 const SAMPLES: u32 = 200_000;
 
-/// The mean latency at 80 % utilization.
+/// Returns the mean latency at 80 % utilisation.
 fn mean_latency(membership: Value, settings: Value, servers: u32) -> f64 {
     let mut settings = settings;
     settings["timeout_ms"] = json!(1_000_000);
@@ -48,7 +48,8 @@ fn mean_latency(membership: Value, settings: Value, servers: u32) -> f64 {
     latency
 }
 
-/// Erlang C: the probability of waiting, with `n` servers at utilization `r`.
+/// Returns the probability of waiting, by the Erlang C formula, with `n` servers at utilisation
+/// `r`.
 fn erlang_c(n: u32, r: f64) -> f64 {
     let a = r * f64::from(n);
     let term = |k: u32| (1..=k).fold(1.0, |product, i| product * a / f64::from(i));
@@ -119,7 +120,7 @@ fn equal_shares_are_limited_by_the_slowest_server() {
     assert!(near(by_speed, 400.0, 0.03), "{by_speed}");
 }
 
-/// The throughput of servers that share state, in requests per second.
+/// Returns the throughput of servers that share state, in requests per second.
 fn sharing_throughput(share: &str, servers: u32) -> f64 {
     let world = long_run(&[
         json!({ "servers": servers, "clients": 64 }),
@@ -228,7 +229,7 @@ fn a_retry_storm_persists_if_attempts_exceed_capacity() {
     assert!(answered(1, 200) > 0.99);
 }
 
-/// A run with random crashes and no other fault.
+/// Returns a run with random crashes and no other fault.
 fn with_random_crashes(
     servers: u32,
     mttf: u32,
@@ -300,7 +301,7 @@ fn the_mean_time_to_the_first_of_n_failures_is_mttf_over_n() {
     }
 }
 
-/// When the first machine of a run goes down, in milliseconds.
+/// Returns the time at which the first machine of a run goes down, in milliseconds.
 fn first_crash(mut world: Box<dyn World>) -> f64 {
     while metric(&*world, "crashes") == 0.0 && world.step() {}
     world.now().ms()
@@ -314,7 +315,8 @@ fn equal_availability_can_differ_in_reliability() {
             .count() as f64
             / 200.0
     };
-    // One day, with 1 s for each hour: MTTF 1 h and MTTR 3.6 s, against MTTF 1000 h and MTTR 1 h.
+    // The runs model one day, with 1 s for each hour. They compare an MTTF of 1 h and an MTTR of
+    // 3.6 s with an MTTF of 1000 h and an MTTR of 1 h.
     let often = reliability(1000, 1);
     let seldom = reliability(1_000_000, 1000);
     assert!(often < 0.01, "{often}");

@@ -23,7 +23,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_service);
 
-/// A service scenario with these fields and a latency of 1 ms.
+/// Returns a service scenario with these fields and a latency of 1 ms.
 fn scenario(fields: &Value) -> Scenario {
     let mut document =
         json!({ "protocol": "service", "latency": { "model": "constant", "ms": 1 } });
@@ -41,7 +41,7 @@ fn recorded(fields: &Value) -> Box<dyn World> {
     world
 }
 
-/// The times of the matching events, in milliseconds.
+/// Returns the times of the matching events, in milliseconds.
 fn event_times(world: &dyn World, predicate: impl Fn(&Event) -> bool) -> Vec<f64> {
     let events = world.event_log().events.iter();
     events
@@ -50,7 +50,7 @@ fn event_times(world: &dyn World, predicate: impl Fn(&Event) -> bool) -> Vec<f64
         .collect()
 }
 
-/// The times at which the named rule fired, in milliseconds.
+/// Returns the times at which the named rule fired, in milliseconds.
 fn rule_times(world: &dyn World, name: &str) -> Vec<f64> {
     event_times(
         world,
@@ -58,7 +58,7 @@ fn rule_times(world: &dyn World, name: &str) -> Vec<f64> {
     )
 }
 
-/// The times at which messages of this kind were sent, in milliseconds.
+/// Returns the times at which messages of this kind were sent, in milliseconds.
 fn send_times(world: &dyn World, kind: &str) -> Vec<f64> {
     let kinds = world.kinds();
     event_times(
@@ -67,7 +67,7 @@ fn send_times(world: &dyn World, kind: &str) -> Vec<f64> {
     )
 }
 
-/// Whether two numbers agree within a relative tolerance.
+/// Returns whether two numbers agree within a relative tolerance.
 fn near(actual: f64, expected: f64, tolerance: f64) -> bool {
     (actual - expected).abs() <= expected * tolerance
 }

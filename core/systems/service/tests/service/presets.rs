@@ -16,7 +16,7 @@ use serde_json::Value;
 
 const ALL: &[&Preset] = service::SYSTEM.presets;
 
-/// The fraction of the requests issued between `from` and `to` seconds that succeeded.
+/// Returns the fraction of the requests issued between `from` and `to` seconds that succeeded.
 fn success_rate(world: &dyn World, from: f64, to: f64) -> f64 {
     let issued = world.event_log().requests.iter().flatten();
     let within: Vec<_> = issued
@@ -26,7 +26,7 @@ fn success_rate(world: &dyn World, from: f64, to: f64) -> f64 {
     answered.count() as f64 / within.len() as f64
 }
 
-/// The mean latency of the successful requests issued between `from` and `to` seconds.
+/// Returns the mean latency of the successful requests issued between `from` and `to` seconds.
 fn latency(world: &dyn World, from: f64, to: f64) -> f64 {
     let issued = world.event_log().requests.iter().flatten();
     let within = issued.filter(|issued| (from * 1000.0..to * 1000.0).contains(&issued.at.ms()));
@@ -36,7 +36,7 @@ fn latency(world: &dyn World, from: f64, to: f64) -> f64 {
     spans.iter().sum::<f64>() / spans.len() as f64
 }
 
-/// Whether a run shows the effect that its preset describes.
+/// Returns whether a run shows the effect that its preset describes.
 fn shows_expected_effect(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     let within = |name, min: f64, max: f64| (min..=max).contains(&value(name));
@@ -95,7 +95,8 @@ fn shows_expected_effect(name: &str, world: &dyn World) -> bool {
     }
 }
 
-/// Like `shows_expected_effect`, for the glossary's presets.
+/// Returns whether a run of one of the glossary's presets shows the effect that the preset
+/// describes.
 fn minimal_shows_expected_effect(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     let changed = |group: &str, field: &str, to: Value, name| {
@@ -145,7 +146,7 @@ fn minimal_shows_expected_effect(name: &str, world: &dyn World) -> bool {
     }
 }
 
-/// The violations other than those that retries always cause.
+/// Returns the violations other than those that retries always cause.
 fn without_done_once(names: &[&'static str]) -> Vec<&'static str> {
     let names = names.iter().copied();
     names.filter(|name| *name != "done-once").collect()

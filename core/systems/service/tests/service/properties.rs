@@ -22,7 +22,7 @@ fn guarantee(world: &dyn World, name: &str) -> Guarantee {
     (state.expect(name).promise.guarantee)(&assumptions)
 }
 
-/// A redundant service under open-loop load, with one transient outage.
+/// Generates a redundant service under open-loop load, with one transient outage.
 fn outages() -> impl Strategy<Value = Scenario> {
     let policy = select(
         &[
@@ -56,7 +56,7 @@ fn guaranteed_properties_hold() {
     assert_guarantees_in(service::SPEC, scenarios, CASES, &[]);
 }
 
-/// Why a property is not guaranteed in a set-up, if it is not.
+/// Returns why a property is not guaranteed in a set-up, or `None` if it is guaranteed.
 fn why_not_guaranteed(property: &str, fields: &Value) -> Option<String> {
     match guarantee(&*run(&scenario(fields)), property) {
         Guarantee::Promised => None,

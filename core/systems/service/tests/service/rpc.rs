@@ -10,7 +10,7 @@ use quorumscope_testkit::broken;
 use quorumscope_testkit::channels::{rejected_field, with};
 use serde_json::{Value, json};
 
-/// The balance of node 0, and its number of executions.
+/// Returns the balance of node 0, and its number of executions.
 pub(super) fn outcome(world: &dyn World) -> (u64, u64) {
     let details = world.details(NodeId(0));
     let balance = details
@@ -75,7 +75,8 @@ fn a_retry_of_a_call_in_progress_has_no_effect() {
     }
 }
 
-/// One call of 250 ms on a server with three cores, and two retries that arrive during it.
+/// Returns a scenario with one call of 250 ms on a server with three cores, and two retries that
+/// arrive during the call.
 fn slow_call(table: &str) -> Value {
     json!({
         "latency": { "model": "constant", "ms": 10 },
@@ -90,7 +91,9 @@ fn slow_call(table: &str) -> Value {
 fn retries_wait_for_a_call_in_progress_and_all_finished_work_counts() {
     for (table, pieces, waits) in [("memory", 1, 2), ("disk", 1, 2), ("none", 3, 0)] {
         let world = &*recorded(&slow_call(table));
-        let finished = event_times(world, |it| matches!(it.kind, EventKind::WorkDone { .. }));
+        let finished = event_times(world, |event| {
+            matches!(event.kind, EventKind::WorkDone { .. })
+        });
         assert_eq!(finished.len() as u64, pieces, "{table}");
         assert_eq!(outcome(world), (10 * pieces, pieces), "{table}");
         assert_eq!(rule_times(world, "await-call").len(), waits, "{table}");
@@ -100,7 +103,8 @@ fn retries_wait_for_a_call_in_progress_and_all_finished_work_counts() {
     }
 }
 
-/// The first attempt of `set(1)` arrives after its retry, and after `set(2)`.
+/// Returns a scenario in which the first attempt of `set(1)` arrives after its retry, and after
+/// `set(2)`.
 fn late_attempt(table: &str) -> Value {
     json!({
         "protocol": "service",

@@ -1,4 +1,5 @@
-//! One hand-computed run for each rule. The latency is 1 ms and the service time 10 ms.
+//! Tests each rule with a run whose results are computed by hand. The latency is 1 ms and the
+//! service time 10 ms.
 
 use super::{latencies, metric, near, recorded, rule_times, send_times, sent};
 use quorumscope_engine::declarations::chart::{ChartShape, ChartSource};
@@ -8,12 +9,12 @@ use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 
-/// A request of each client, all within a few microseconds.
+/// Returns a workload in which each client sends one request, all within a few microseconds.
 fn at_once() -> Value {
     json!({ "requests": 1, "arrivals": "even", "rate_per_s": 1_000_000 })
 }
 
-/// Requests at an even rate.
+/// Returns a workload of requests at an even rate.
 fn even(rate: u32, requests: u32) -> Value {
     json!({ "requests": requests, "arrivals": "even", "rate_per_s": rate })
 }
@@ -28,7 +29,7 @@ fn processed(world: &dyn World, node: u16) -> u64 {
     world.summary(NodeId(node)).done
 }
 
-/// The times at which a balancer took a server out of rotation (`on`) or put one back.
+/// Returns the times at which a balancer took a server out of rotation (`on`) or put one back.
 fn suspicion_times(world: &dyn World, on: bool) -> Vec<f64> {
     super::event_times(
         world,
@@ -260,8 +261,8 @@ fn a_hedge_goes_to_another_server_and_the_first_result_wins() {
         "workload": { "requests": 1, "work_ms": 100 },
         "settings": { "hedge_ms": 30, "speeds_per_mille": [100, 1000] } }));
     assert_eq!(send_times(&*world, "dispatch"), [1.0, 31.0]);
-    // One hop to the balancer, the 30 ms hedge delay, one hop to the server, 100 ms of work, and
-    // two hops back.
+    // The latency adds up one hop to the balancer, the 30 ms hedge delay, one hop to the server,
+    // 100 ms of work, and two hops back.
     assert_eq!(rounded(latencies(&*world)), [134]);
     assert_eq!(
         (metric(&*world, "hedges"), metric(&*world, "wasted")),

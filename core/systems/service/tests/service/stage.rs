@@ -21,7 +21,7 @@ fn at(preset: &str, ms: u64) -> Box<dyn World> {
     modified_at(preset, &json!({}), ms)
 }
 
-/// A preset with some fields of its document replaced.
+/// Returns the run of a preset at the time `ms`, with some fields of its document replaced.
 fn modified_at(preset: &str, fields: &Value, ms: u64) -> Box<dyn World> {
     let document = find(preset).expect("a preset").document;
     let mut document: Value = serde_json::from_str(document).expect("JSON");

@@ -3,7 +3,7 @@
 use quorumscope_engine::scenario::Scenario;
 use serde_json::{Value, json};
 
-/// The path of the rejected field, and the error message.
+/// Returns the path of the rejected field, and the error message.
 fn validation_error(fields: &Value) -> (String, String) {
     let mut document = json!({ "protocol": "service" });
     for (name, value) in fields.as_object().into_iter().flatten() {
