@@ -1,4 +1,9 @@
-//! An acceptor: it promises ballots and accepts proposals, and writes both to disk first.
+//! The acceptor, which promises ballots and accepts proposals.
+//!
+//! Acceptors are the memory of Paxos: a value is chosen once a quorum of them has accepted it in
+//! one ballot. An acceptor only ever answers. It promises a ballot that is higher than any before,
+//! and accepts a proposal unless it has promised a higher ballot. It writes both to disk before it
+//! replies, so that a restart cannot make it break its word.
 
 use super::message::Table;
 use super::node::Context;
@@ -11,7 +16,7 @@ use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::skips;
 use std::rc::Rc;
 
-/// The key of the promise on disk; slots begin at 1.
+/// The disk key under which the promise is stored. The other keys are slots, which begin at 1.
 const PROMISE: u32 = 0;
 
 #[derive(Clone, Debug)]
@@ -24,19 +29,21 @@ impl Acceptor {
         Self { disk: Disk::new() }
     }
 
+    /// Returns the highest ballot that this acceptor has promised, if any.
     pub(super) fn promised(&self) -> Option<Ballot> {
-        self.disk.get(PROMISE).map(|it| it.ballot)
+        self.disk.get(PROMISE).map(|promise| promise.ballot)
     }
 
     pub(super) const fn table(&self) -> &Table {
         &self.disk.table
     }
 
-    /// For how many slots it has accepted a proposal.
+    /// Counts the slots for which this acceptor has accepted a proposal.
     pub(super) fn slots(&self) -> usize {
         self.disk.table.len() - usize::from(self.promised().is_some())
     }
 
+    /// Answers a `Prepare` or an `Accept`. A refusal is a `Nack` that names the promised ballot.
     pub(super) fn receive(
         &mut self,
         context: &Context,
@@ -45,13 +52,13 @@ impl Acceptor {
         out: &mut Out<Node>,
     ) {
         let promised = self.promised().unwrap_or_default();
-        let skips = |rule, it: Proposal| {
+        let skips = |rule, proposal: Proposal| {
             skips!(
                 context,
                 rule,
                 [
-                    value = it.value.name(),
-                    ballot = &*it.ballot.name(&context.membership),
+                    value = proposal.value.name(),
+                    ballot = &*proposal.ballot.name(&context.membership),
                     promised = &*promised.name(&context.membership)
                 ]
             )
@@ -96,10 +103,12 @@ impl Acceptor {
         self.disk.put(PROMISE, Some(promise));
     }
 
+    /// Returns the acceptor after a restart, with what its disk has kept. The deliberate `FORGET_*`
+    /// bugs erase or alter further records here.
     pub(super) fn rebooted(&self, context: &Context, kept: DiskState) -> Self {
         let (mut disk, _) = self.disk.rebooted(kept);
         let table = Rc::make_mut(&mut disk.table);
-        table.retain(|key, it| {
+        table.retain(|key, record| {
             let rule = match *key {
                 PROMISE => flaw::FORGET_PROMISE,
                 _ => flaw::FORGET_ACCEPTED,
@@ -108,23 +117,29 @@ impl Acceptor {
                 context,
                 rule,
                 [
-                    value = it.value.name(),
-                    ballot = &*it.ballot.name(&context.membership)
+                    value = record.value.name(),
+                    ballot = &*record.ballot.name(&context.membership)
                 ]
             )
         });
-        let promised = table.get(&PROMISE).map(|it| it.ballot).unwrap_or_default();
-        for (_, it) in table.iter_mut().filter(|(_, it)| it.ballot < promised) {
+        let promised = table
+            .get(&PROMISE)
+            .map(|promise| promise.ballot)
+            .unwrap_or_default();
+        for (_, proposal) in table
+            .iter_mut()
+            .filter(|(_, proposal)| proposal.ballot < promised)
+        {
             if skips!(
                 context,
                 flaw::FORGET_BALLOT,
                 [
-                    value = it.value.name(),
-                    ballot = &*it.ballot.name(&context.membership),
+                    value = proposal.value.name(),
+                    ballot = &*proposal.ballot.name(&context.membership),
                     promised = &*promised.name(&context.membership)
                 ]
             ) {
-                it.ballot = promised;
+                proposal.ballot = promised;
             }
         }
         Self { disk }

@@ -1,4 +1,5 @@
-//! How Paxos compares with other systems.
+//! Sets Paxos beside Raft, by translating a Paxos scenario into a Raft scenario for side-by-side
+//! comparison.
 
 use super::spec::ACCEPTORS;
 use super::spec::settings;

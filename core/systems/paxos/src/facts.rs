@@ -1,10 +1,11 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violated property into short facts, which the stage shows beside the nodes involved.
 
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts of a violation, such as a value that was decided without a quorum. Returns
+/// `None` if this system has no facts of its own for the violation.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let value = |index| violation.value(index).map(t);

@@ -1,4 +1,7 @@
-//! A learner, and the decided values that it and a proposer keep.
+//! The learner, which finds out which values are chosen.
+//!
+//! A learner either hears the decision from the proposer, or counts the acceptors' votes itself.
+//! Proposers also learn values, so both roles store them in `Decisions`.
 
 use super::node::Context;
 use super::votes::Votes;
@@ -11,7 +14,8 @@ use quorumscope_engine::shared::stages::reached;
 /// The decided values by slot.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Decisions {
-    /// From slot 1 to the last that is decided; `None` in gaps.
+    /// The value of each slot, from slot 1 to the last decided slot. Undecided slots in between are
+    /// `None`.
     pub(super) slots: PersistentList<Option<Value>>,
     count: u64,
 }
@@ -25,7 +29,7 @@ impl Decisions {
         self.count
     }
 
-    /// Stores a decision, unless its slot has one.
+    /// Stores a decision, unless the slot is already decided.
     pub(super) fn insert(&mut self, Proposal { slot, value, .. }: Proposal) {
         self.slots.pad_to(slot as usize, &None);
         if let Some(entry @ None) = self.slots.get_mut(slot as usize - 1) {
@@ -35,7 +39,7 @@ impl Decisions {
     }
 }
 
-/// A learner has no disk.
+/// A learner's decisions and vote counts. A learner has no disk, so a restart erases both.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Learner {
     pub(super) decided: Decisions,

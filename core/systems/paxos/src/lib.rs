@@ -37,7 +37,8 @@ pub use value::Value;
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of the Paxos system: its `Spec`, plus the presets, metrics and wording that
+/// viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

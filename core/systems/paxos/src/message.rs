@@ -12,9 +12,9 @@ use std::rc::Rc;
 /// A ballot. Ballots are ordered by number, and then by proposer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ballot {
-    /// Its number, from 1.
+    /// The ballot's number, counted from 1.
     pub number: u32,
-    /// The proposer that it belongs to.
+    /// The proposer that owns the ballot.
     pub proposer: NodeId,
 }
 
@@ -27,7 +27,8 @@ impl Ballot {
         }
     }
 
-    /// Its number and its proposer, as in `(2, P4)`; `0` before the first ballot.
+    /// Formats the ballot as its number and proposer, as in `(2, P4)`. The default ballot, which
+    /// precedes all others, is `0`.
     pub(super) fn name(self, membership: &Membership) -> String {
         match self.number {
             0 => "0".into(),
@@ -35,7 +36,7 @@ impl Ballot {
         }
     }
 
-    /// As reports write it: `[number, proposer]`.
+    /// Returns the ballot as reports write it: `[number, proposer]`.
     pub(super) fn pair(self) -> [u32; 2] {
         [self.number, self.proposer.0.into()]
     }
@@ -46,14 +47,15 @@ impl Ballot {
 pub struct Proposal {
     /// The slot, from 1.
     pub slot: u32,
-    /// The ballot.
+    /// The ballot in which the value is proposed.
     pub ballot: Ballot,
-    /// The value.
+    /// The proposed value.
     pub value: Value,
 }
 
 impl Proposal {
-    /// The digest holds the proposer in its second and third bytes, and the value in the others.
+    /// Packs the proposal into a label for traces and checkers. The digest holds the proposer in
+    /// its second and third bytes, and the value in the others.
     pub(super) const fn label(self) -> Label {
         Label {
             view: self.ballot.number,
@@ -62,6 +64,7 @@ impl Proposal {
         }
     }
 
+    /// Unpacks a proposal from a label. This is the inverse of `label`.
     pub(super) const fn of(label: Label) -> Self {
         Self {
             slot: label.sequence as u32,
@@ -81,9 +84,9 @@ impl Proposal {
 /// An acceptor's disk: its last accepted proposal for each slot, and its promise under the key 0.
 pub type Table = Rc<LiteMap<u32, Proposal>>;
 
-/// The accepted proposals of a table, by slot.
+/// Iterates over a table's accepted proposals in slot order, skipping the promise.
 pub(super) fn accepted(table: &Table) -> impl DoubleEndedIterator<Item = Proposal> {
-    table.values().copied().filter(|it| it.slot > 0)
+    table.values().copied().filter(|proposal| proposal.slot > 0)
 }
 
 /// A message of Paxos.
@@ -93,7 +96,7 @@ pub enum Msg {
     Prepare(Ballot),
     /// Promises a ballot, and reports what the sender has accepted.
     Promise(Ballot, Table),
-    /// Asks to accept a proposal.
+    /// Asks an acceptor to accept a proposal.
     Accept(Proposal),
     /// The sender has accepted a proposal.
     Accepted(Proposal),
@@ -118,7 +121,9 @@ impl Message for Msg {
     fn label(&self) -> Label {
         match self {
             Self::Prepare(ballot) | Self::Promise(ballot, _) | Self::Nack(ballot) => ballot.label(),
-            Self::Accept(it) | Self::Accepted(it) | Self::Decided(it) => it.label(),
+            Self::Accept(proposal) | Self::Accepted(proposal) | Self::Decided(proposal) => {
+                proposal.label()
+            }
         }
     }
 
@@ -130,7 +135,9 @@ impl Message for Msg {
                 object!({ "ballot": ballot.pair(), "accepted": accepted })
             }
             Self::Nack(ballot) => object!({ "promised": ballot.pair() }),
-            Self::Accept(it) | Self::Accepted(it) | Self::Decided(it) => it.to_value(),
+            Self::Accept(proposal) | Self::Accepted(proposal) | Self::Decided(proposal) => {
+                proposal.to_value()
+            }
         }
     }
 }

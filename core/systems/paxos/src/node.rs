@@ -1,4 +1,8 @@
-//! A node of Paxos, and the dispatch of its inputs to its role.
+//! A Paxos node, which passes each input to its role.
+//!
+//! Every node has exactly one role for the whole run: acceptor, proposer or learner. This module
+//! connects the roles to the simulator, and the protocol's rules are in the module of each role.
+//! Only proposers have a timer or take script actions.
 
 use super::acceptor::Acceptor;
 use super::learner::{Decisions, Learner};
@@ -31,7 +35,7 @@ pub struct Node {
 }
 
 impl Node {
-    /// What it has decided, unless it is an acceptor.
+    /// Returns the values that this node knows to be decided, or `None` for an acceptor.
     pub(super) fn decisions(&self) -> Option<&Decisions> {
         match &self.role {
             Role::Acceptor(_) => None,
@@ -68,33 +72,35 @@ impl Protocol for Node {
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         let context = &self.context;
         match (&mut self.role, input) {
-            (Role::Acceptor(it), Input::Message { from, msg }) => {
-                it.receive(context, from.sender(), msg, out);
+            (Role::Acceptor(role), Input::Message { from, msg }) => {
+                role.receive(context, from.sender(), msg, out);
             }
-            (Role::Learner(it), Input::Message { from, msg }) => {
-                it.receive(context, from, msg, out);
+            (Role::Learner(role), Input::Message { from, msg }) => {
+                role.receive(context, from, msg, out);
             }
-            (Role::Proposer(it), Input::Message { from, msg }) => {
-                it.receive((context, moment), from, msg, out);
+            (Role::Proposer(role), Input::Message { from, msg }) => {
+                role.receive((context, moment), from, msg, out);
             }
-            (Role::Proposer(it), Input::Start) => it.start((context, moment), out),
-            (Role::Proposer(it), Input::Timer(())) => it.retry((context, moment), out),
+            (Role::Proposer(role), Input::Start) => role.start((context, moment), out),
+            (Role::Proposer(role), Input::Timer(())) => role.retry((context, moment), out),
             _ => {}
         }
     }
 
     fn perform(&mut self, action: &str, args: &Args, moment: &Moment, out: &mut Out<Self>) {
         match (&mut self.role, action) {
-            (Role::Proposer(it), "time-out") => it.retry((&self.context, moment), out),
-            (Role::Proposer(it), _) => it.propose((&self.context, moment), Request::of(args), out),
+            (Role::Proposer(proposer), "time-out") => proposer.retry((&self.context, moment), out),
+            (Role::Proposer(proposer), _) => {
+                proposer.propose((&self.context, moment), Request::of(args), out)
+            }
             _ => {}
         }
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {
         let role = match &self.role {
-            Role::Acceptor(it) => Role::Acceptor(it.rebooted(&self.context, kept)),
-            Role::Proposer(it) => Role::Proposer(it.rebooted(kept).into()),
+            Role::Acceptor(acceptor) => Role::Acceptor(acceptor.rebooted(&self.context, kept)),
+            Role::Proposer(proposer) => Role::Proposer(proposer.rebooted(kept).into()),
             Role::Learner(_) => Role::Learner(Box::default()),
         };
         let context = self.context.clone();
@@ -108,19 +114,24 @@ impl Protocol for Node {
             ..NodeSummary::default()
         };
         match &self.role {
-            Role::Acceptor(it) => NodeSummary {
-                round: it.promised().map_or(0, |ballot| ballot.number),
+            Role::Acceptor(acceptor) => NodeSummary {
+                round: acceptor.promised().map_or(0, |ballot| ballot.number),
                 ..idle
             },
-            Role::Proposer(it) => it.sketch(&self.context, idle),
+            Role::Proposer(proposer) => proposer.sketch(&self.context, idle),
             Role::Learner(_) => idle,
         }
     }
 
     fn details(&self) -> NodeDetails {
         let facts = match &self.role {
-            Role::Acceptor(it) => vec![counted(text!("slots accepted"), it.slots() as u64)],
-            Role::Proposer(it) => vec![counted(text!("undecided values"), it.pending.len() as u64)],
+            Role::Acceptor(acceptor) => {
+                vec![counted(text!("slots accepted"), acceptor.slots() as u64)]
+            }
+            Role::Proposer(proposer) => vec![counted(
+                text!("undecided values"),
+                proposer.pending.len() as u64,
+            )],
             Role::Learner(_) => Vec::new(),
         };
         NodeDetails {

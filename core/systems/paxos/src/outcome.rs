@@ -1,4 +1,8 @@
-//! Why a run of Paxos ended as it did.
+//! Explains why a run of Paxos ended as it did.
+//!
+//! The general code that words a run's outcome knows no protocol. The `Explainer` here answers its
+//! questions for Paxos: who is still waiting, which nodes must form a quorum, what was achieved,
+//! and why agreement held or broke. Some answers replay the run to find the decisive events.
 
 use crate::node::Role;
 use crate::quorums::Quorums;
@@ -28,7 +32,7 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     is_incomplete: |world| {
         world
             .checker::<Agreement>()
-            .is_some_and(|it| it.chosen == 0 && it.ballots > 0)
+            .is_some_and(|agreement| agreement.chosen == 0 && agreement.ballots > 0)
     },
     electorates,
     collects_votes: true,
@@ -41,36 +45,45 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     ..Explainer::PLAIN
 };
 
-/// A ballot takes two round trips.
+/// The retry timeout, which must cover the four message delays of a ballot's two round trips.
 pub(crate) const TIMEOUTS: &[Timeout] = &[Timeout::new(settings::RETRY_MS.name, 4)];
 
 fn quorums(world: &dyn World) -> Quorums {
     Quorums::of(&world.scenario().settings, &world.scenario().membership)
 }
 
-/// The proposers with an undecided value. Without retries, one that has lost to another is done.
+/// Returns the correct proposers that still have an undecided value. Without retries, a proposer
+/// that has lost to another counts as done.
 fn waiting(world: &dyn World) -> Vec<NodeId> {
     let scenario = world.scenario();
     let retries = settings::read(&scenario.settings, &scenario.membership)
         .retry
         .is_some();
-    if !retries && world.checker::<Agreement>().is_some_and(|it| it.chosen > 0) {
+    if !retries
+        && world
+            .checker::<Agreement>()
+            .is_some_and(|agreement| agreement.chosen > 0)
+    {
         return Vec::new();
     }
     let nodes = world.node_states::<Node>().unwrap_or_default().iter();
-    let busy = nodes.filter(|node| matches!(&node.role, Role::Proposer(it) if it.is_busy()));
+    let busy =
+        nodes.filter(|node| matches!(&node.role, Role::Proposer(proposer) if proposer.is_busy()));
     let busy = busy.map(|node| node.context.id());
     busy.filter(|node| NodeCondition::of(world, *node).is_correct())
         .collect()
 }
 
+/// Returns the acceptors, and how many of them a ballot needs to complete both phases.
 fn electorates(world: &dyn World) -> Vec<Electorate> {
     let acceptors = world.scenario().membership.nodes_of(ACCEPTORS).map(NodeId);
     vec![(acceptors.collect(), quorums(world).larger() as usize)]
 }
 
-/// A ballot's proposer counts as its leader. Its retry is a needless timeout only if no other
-/// proposer has begun a ballot as high, and messages of its own ballot are still in flight.
+/// Interprets an event as a change of leader, where a ballot's proposer counts as its leader.
+///
+/// A retry counts as a needless timeout only if no other proposer has begun a ballot as high, and
+/// messages of the proposer's own ballot are still in flight.
 fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     match &event.kind {
         EventKind::Claimed(claim) => {
@@ -83,9 +96,9 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
                 proposer != event.node && past.summary(proposer).round >= label.view
             });
             let mut is_under_way = false;
-            past.in_flight(&mut |it| {
-                let is_own = [it.transit.from, it.transit.to].contains(&event.node);
-                is_under_way |= is_own && it.transit.label.view == label.view;
+            past.in_flight(&mut |message| {
+                let is_own = [message.transit.from, message.transit.to].contains(&event.node);
+                is_under_way |= is_own && message.transit.label.view == label.view;
             });
             (is_under_way && !is_preempted).then_some(Leadership::TimedOut(label.view + 1))
         }
@@ -93,7 +106,8 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     }
 }
 
-/// A retry that never comes, or a duel of proposers.
+/// Explains why a decision is still missing, if retries are off or proposers keep preempting each
+/// other.
 fn awaited(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     if settings::read(&scenario.settings, &scenario.membership)
@@ -109,7 +123,8 @@ fn awaited(world: &dyn World) -> Option<String> {
     let ballots = world.checker::<Agreement>()?.ballots;
     let template = "The proposers keep preempting each other: {count} ballots have begun, and each new one \
         makes the acceptors refuse the last.";
-    // If the timeout is shorter than a ballot, a single proposer fails too.
+    // A duel is to blame only if ballots had enough time. With a timeout shorter than a ballot, a
+    // single proposer fails too.
     let is_delayed =
         (world.impairments().iter()).any(|impairment| impairment.kind == LinkFaultKind::Slow);
     let has_time =
@@ -118,6 +133,7 @@ fn awaited(world: &dyn World) -> Option<String> {
     is_duel.then(|| say(template, &fields(world).number("count", ballots)).text)
 }
 
+/// Returns a sentence that says what was chosen, and in how many ballots.
 fn achieved(world: &dyn World) -> String {
     let checker = world.checker::<Agreement>();
     let (count, ballots) = checker.map_or((0, 0), |checker| (checker.chosen, checker.ballots));
@@ -142,9 +158,12 @@ fn achieved(world: &dyn World) -> String {
     }
 }
 
-/// The last proposer that had to adopt a reported value.
+/// Explains why agreement held over several ballots, by naming the last proposer that had to adopt
+/// a reported value.
 async fn held(world: &dyn World) -> Option<Reason> {
-    world.checker::<Agreement>().filter(|it| it.ballots > 1)?;
+    world
+        .checker::<Agreement>()
+        .filter(|agreement| agreement.ballots > 1)?;
     let mut adopted = None;
     replay(world, &mut |_, events| {
         for event in events {
@@ -166,7 +185,8 @@ async fn held(world: &dyn World) -> Option<Reason> {
     Some(Reason::new(achieved(world), say(cause, &fields).text))
 }
 
-/// The acceptors that chose each of two values for one slot.
+/// Explains a violation of agreement, with a table of the acceptors that chose each of the two
+/// values for one slot.
 async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
     if property.name != AGREEMENT.name {
         return None;
@@ -183,7 +203,9 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
                 .filter(|(stage, label)| *stage == ACCEPTED && label.sequence == witness.sequence);
             if let Some((_, label)) = accepted {
                 let (proposal, voters) = accept(&mut tallies, Proposal::of(label), event.node);
-                let is_new = chosen.iter().all(|it| it.0.value != proposal.value);
+                let is_new = chosen
+                    .iter()
+                    .all(|earlier| earlier.0.value != proposal.value);
                 if voters.len() >= quorum && is_new {
                     chosen.push((*proposal, voters.clone()));
                 }
@@ -204,14 +226,17 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
     let table = VoteCounts::new(
         world,
         t!("Slot {slot}, accepted by", slot = witness.sequence),
-        both.iter().map(|it| it.0.value.shown().into()).collect(),
+        both.iter()
+            .map(|choice| choice.0.value.shown().into())
+            .collect(),
         both.iter().enumerate().map(row).collect(),
     );
     let fact = t!("{What}.", what = witness.says);
     Some(Reason::two_quorums(world, fact, table))
 }
 
-/// Adds an acceptor to a proposal's tally, in ascending order.
+/// Adds an acceptor to the sorted list of a proposal's voters, and returns the proposal with that
+/// list.
 fn accept(
     tallies: &mut Vec<(Proposal, Vec<NodeId>)>,
     proposal: Proposal,

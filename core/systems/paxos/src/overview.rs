@@ -44,7 +44,11 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
             .all(|action| action["value"] != "Z")
             .then_some(action)
     })
-    .when(|world| world.checker::<Agreement>().is_some_and(|it| it.chosen > 0))
+    .when(|world| {
+        world
+            .checker::<Agreement>()
+            .is_some_and(|agreement| agreement.chosen > 0)
+    })
     .promises("chosen == 1 and (rule(name = adopt, node = target) or before.chosen == 0)"),
     Experiment::inject(text!("Crash an acceptor"), |scenario| {
         on_spare(scenario, "crash", ACCEPTORS)

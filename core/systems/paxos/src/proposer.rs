@@ -1,4 +1,12 @@
-//! A proposer: it runs ballots until its values are decided, and leads in Multi-Paxos.
+//! The proposer, which runs ballots until its values are decided.
+//!
+//! A ballot has two phases. In Phase 1, the proposer collects promises from a quorum of acceptors,
+//! which report what they have already accepted. In Phase 2, it asks them to accept a value: the
+//! reported one with the highest ballot, or its own if none was reported. If no decision comes in
+//! time, it retries with a higher ballot.
+//!
+//! In Multi-Paxos, one Phase 1 covers all slots and makes the proposer the leader. Each further
+//! value then needs only Phase 2, until a higher ballot deposes the leader.
 
 use super::learner::Decisions;
 use super::message::{Table, accepted};
@@ -24,6 +32,7 @@ const ALL_ACCEPTORS: To = To::Role(ACCEPTORS as u8);
 /// The key of the last ballot number on disk.
 const LAST: u32 = 0;
 
+/// The node's context and the current instant, which most handlers need together.
 type Step<'a> = (&'a Context, &'a Moment);
 
 /// A value to propose, with the options of the action `propose`.
@@ -56,12 +65,12 @@ impl Request {
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub(super) value: Value,
-    /// The slot for which it was last proposed.
+    /// The slot for which the value was last proposed.
     slot: Option<u32>,
     accept_to: To,
 }
 
-/// Phase 1 of a ballot.
+/// The progress of a ballot's Phase 1.
 #[derive(Clone, Debug)]
 pub(super) struct Preparing {
     pub(super) promises: Voters,
@@ -70,25 +79,29 @@ pub(super) struct Preparing {
     accept_to: To,
 }
 
+/// A proposer's state. Only its last ballot number is on disk, so that it never reuses a ballot
+/// after a restart.
 #[derive(Clone, Debug)]
 pub(super) struct Proposer {
     disk: Disk<u32>,
-    /// The value that it proposes at the start of the run.
+    /// The value to propose at the start of the run, if any.
     initial: Option<Value>,
     /// The highest ballot number in any refusal.
     refused_for: u32,
-    /// Its current ballot.
+    /// The current ballot, or `None` before the first.
     pub(super) ballot: Option<Ballot>,
     pub(super) preparing: Option<Preparing>,
-    /// Phase 2 of its ballot: the undecided slots, each with its acceptances.
+    /// The proposals of the current ballot that are in Phase 2, in slot order, each with the
+    /// acceptors that have accepted it.
     pub(super) open: VecDeque<(Proposal, Voters)>,
-    /// The next free slot, while it leads [8].
+    /// The next free slot. Set only while this proposer is the leader [8].
     pub(super) next_slot: Option<u32>,
     pub(super) pending: VecDeque<Pending>,
     pub(super) decided: Decisions,
-    /// The last value that it was asked to propose; for display only.
+    /// The last value that this proposer was asked to propose. Used only for display.
     pub(super) wanted: Option<Value>,
-    /// The last proposal for which it has counted a quorum of acceptances; for display only.
+    /// The last proposal for which this proposer counted a quorum of acceptances. Used only for
+    /// display.
     pub(super) last_decided: Option<Proposal>,
 }
 
@@ -125,6 +138,7 @@ impl Proposer {
         self.disk.get(LAST).unwrap_or(0)
     }
 
+    /// Returns whether a ballot is waiting for promises or acceptances.
     pub(super) fn is_busy(&self) -> bool {
         self.preparing.is_some() || !self.open.is_empty()
     }
@@ -140,6 +154,9 @@ impl Proposer {
     }
 
     /// Handles a request to propose a value [1, 8].
+    ///
+    /// Single-decree Paxos always starts a new ballot. In Multi-Paxos, a leader goes straight to
+    /// Phase 2, and a value that arrives during Phase 1 waits for it to end.
     pub(super) fn propose(&mut self, step: Step<'_>, request: Request, out: &mut Out<Node>) {
         let Request {
             value,
@@ -173,12 +190,12 @@ impl Proposer {
         }
     }
 
-    /// Starts a higher ballot, with all acceptors [7].
+    /// Handles a timeout by starting a higher ballot, which is sent to all acceptors [7].
     pub(super) fn retry(&mut self, step: Step<'_>, out: &mut Out<Node>) {
         out.record_rule(rules::RETRY, self.ballot.unwrap_or_default().label());
         self.pending
             .iter_mut()
-            .for_each(|it| it.accept_to = ALL_ACCEPTORS);
+            .for_each(|pending| pending.accept_to = ALL_ACCEPTORS);
         self.prepare(step, None, ALL_ACCEPTORS, ALL_ACCEPTORS, out);
     }
 
@@ -282,14 +299,14 @@ impl Proposer {
         if context.settings.multi {
             self.lead(&prepared, out)
         } else {
-            let own = self.pending.front().map(|it| it.value);
+            let own = self.pending.front().map(|pending| pending.value);
             let value = adopt(prepared.reported.get(&1), out).or(own);
             self.request_acceptance(1, value.unwrap_or_default(), prepared.accept_to, out);
         }
     }
 
-    /// As the new leader: completes the slots of earlier leaders, then proposes its own pending
-    /// values in the following slots [8].
+    /// Takes over as the leader in Multi-Paxos. Completes the slots of earlier leaders, fills gaps
+    /// with no-ops, and then proposes the pending values in the following slots [8].
     fn lead(
         &mut self,
         Preparing {
@@ -317,11 +334,13 @@ impl Proposer {
             }
         }
         self.next_slot = Some(highest.max(self.decided.slots.len() as u32) + 1);
+        // A pending value needs a new slot, unless a promise reported it in the slot where it was
+        // last proposed.
         for index in 0..self.pending.len() {
             let Pending { value, slot, .. } = self.pending[index];
             if slot
                 .and_then(|slot| reported.get(&slot))
-                .is_none_or(|it| it.value != value)
+                .is_none_or(|report| report.value != value)
             {
                 self.append(index, out);
             }
@@ -331,7 +350,7 @@ impl Proposer {
         }
     }
 
-    /// Proposes a pending value for the next slot, by Phase 2 alone [8].
+    /// Proposes the pending value at `index` for the next free slot, by Phase 2 alone [8].
     fn append(&mut self, index: usize, out: &mut Out<Node>) {
         if let Some(slot) = self.next_slot {
             self.next_slot = Some(slot + 1);
@@ -343,6 +362,7 @@ impl Proposer {
         }
     }
 
+    /// Phase 2a: asks the acceptors in `to` to accept `value` for `slot` in the current ballot.
     fn request_acceptance(&mut self, slot: u32, value: Value, to: To, out: &mut Out<Node>) {
         debug_assert!(
             self.ballot.is_some() && self.preparing.is_none(),
@@ -362,7 +382,8 @@ impl Proposer {
         send(to, Msg::Accept(proposal), out);
     }
 
-    /// Only replies to its current ballot count [6, 7].
+    /// Counts an acceptance, and decides the slot once a quorum has accepted. Only replies to the
+    /// current ballot count [6, 7].
     fn count_acceptance(
         &mut self,
         step: Step<'_>,
@@ -371,8 +392,14 @@ impl Proposer {
         out: &mut Out<Node>,
     ) {
         let (context, _) = step;
-        let place = self.open.partition_point(|(it, _)| it.slot < proposal.slot);
-        let Some((_, voters)) = self.open.get_mut(place).filter(|(it, _)| *it == proposal) else {
+        let place = self
+            .open
+            .partition_point(|(open, _)| open.slot < proposal.slot);
+        let Some((_, voters)) = self
+            .open
+            .get_mut(place)
+            .filter(|(open, _)| *open == proposal)
+        else {
             return;
         };
         voters.insert(from);
@@ -382,7 +409,8 @@ impl Proposer {
         self.open.remove(place);
         self.decided.insert(proposal);
         self.last_decided = Some(proposal);
-        let is_settled = |it: &Pending| !context.settings.multi || it.slot == Some(proposal.slot);
+        let is_settled =
+            |pending: &Pending| !context.settings.multi || pending.slot == Some(proposal.slot);
         if let Some(own) = self.pending.iter().position(is_settled) {
             self.pending.remove(own);
         }
@@ -397,13 +425,16 @@ impl Proposer {
         }
     }
 
-    /// Progress towards a quorum: the awaited reply's index in `KINDS`, the replies received, and
-    /// the replies needed.
+    /// Returns the progress towards the awaited quorum: the reply's index in `KINDS`, the replies
+    /// received, and the replies needed. Returns `None` if the proposer awaits nothing.
     pub(super) fn tally(&self, quorums: Quorums) -> Option<(usize, u32, u32)> {
-        let promises = self
-            .preparing
-            .as_ref()
-            .map(|it| (usize::from(PROMISE), it.promises.count(), quorums.prepare));
+        let promises = self.preparing.as_ref().map(|preparing| {
+            (
+                usize::from(PROMISE),
+                preparing.promises.count(),
+                quorums.prepare,
+            )
+        });
         let first = self.open.front();
         promises
             .or(first.map(|(_, voters)| (usize::from(ACCEPTED), voters.count(), quorums.accept)))
@@ -423,8 +454,11 @@ impl Proposer {
                 (None, false) => text!("accepting"),
                 (None, true) => idle.phase,
             },
-            round: self.ballot.map_or(0, |it| it.number),
-            slot: self.open.front().map_or(0, |(it, _)| it.slot.into()),
+            round: self.ballot.map_or(0, |ballot| ballot.number),
+            slot: self
+                .open
+                .front()
+                .map_or(0, |(proposal, _)| proposal.slot.into()),
             waiting: (self.pending.len() as u32).max(self.is_busy().into()),
             votes,
             ..idle
@@ -432,13 +466,14 @@ impl Proposer {
     }
 }
 
-/// The reported value, which replaces the proposer's own [3].
+/// Returns the value of the reported proposal, if there is one, and records that it replaces the
+/// proposer's own [3].
 fn adopt(reported: Option<&Proposal>, out: &mut Out<Node>) -> Option<Value> {
     out.record_rule(rules::ADOPT, reported?.label());
     Some(reported?.value)
 }
 
-/// Of two reported proposals, the one from the higher ballot.
+/// Returns whichever of two reported proposals has the higher ballot.
 fn prefer(context: &Context, one: Proposal, other: Proposal) -> Proposal {
     let (low, high) = if one.ballot < other.ballot {
         (one, other)
@@ -458,13 +493,14 @@ fn prefer(context: &Context, one: Proposal, other: Proposal) -> Proposal {
     if prefers_low { low } else { high }
 }
 
+/// Sends a message, unless the script has given an empty list of recipients.
 fn send(to: To, msg: Msg, out: &mut Out<Node>) {
     if !matches!(&to, To::These(none) if none.is_empty()) {
         out.send_to(to, msg);
     }
 }
 
-/// Starts the retry timer anew [7].
+/// Restarts the retry timer with a random backoff, if retries are on [7].
 fn wait(step: Step<'_>, out: &mut Out<Node>) {
     let (context, moment) = step;
     if let Some(retry) = context.settings.retry {

@@ -1,4 +1,7 @@
 //! The quorum sizes of the two phases [9].
+//!
+//! Both default to a majority of the acceptors, but they can be set separately. Agreement requires
+//! only that every Phase 1 quorum overlaps every Phase 2 quorum.
 
 use super::spec::ACCEPTORS;
 use crate::spec::settings;
@@ -24,16 +27,17 @@ impl Quorums {
         }
     }
 
-    /// Whether every Phase 1 quorum shares an acceptor with every Phase 2 quorum.
+    /// Returns whether every Phase 1 quorum shares an acceptor with every Phase 2 quorum.
     pub(super) const fn intersect(self) -> bool {
         self.prepare + self.accept > self.acceptors
     }
 
-    /// How many acceptors a new ballot needs for both phases.
+    /// Returns how many acceptors a new ballot needs to complete both phases.
     pub(super) fn larger(self) -> u32 {
         self.prepare.max(self.accept)
     }
 
+    /// Says whether these sizes are safe, and how many crashes they tolerate.
     pub(super) fn bound(self) -> Bound {
         let prepare = self.prepare;
         let accept = self.accept;
@@ -63,10 +67,11 @@ impl Quorums {
     }
 }
 
-/// The value of a quorum setting, or else of `quorum`, or else a majority.
+/// Returns the quorum size that `setting` gives. It defaults to the setting `quorum`, and then to a
+/// majority.
 pub(super) fn size(setting: &str, args: &Args, membership: &Membership) -> u32 {
     let given = args.number(setting).or(args.number("quorum"));
-    given.map_or(u32::from(membership.count(ACCEPTORS)) / 2 + 1, |it| {
-        it as u32
+    given.map_or(u32::from(membership.count(ACCEPTORS)) / 2 + 1, |size| {
+        size as u32
     })
 }

@@ -1,4 +1,4 @@
-//! The named rules of Paxos, as traces and narration cite them, and why it has two phases.
+//! The named rules of Paxos, which traces and narration cite.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::{Number, View};

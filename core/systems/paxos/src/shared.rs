@@ -1,4 +1,5 @@
-//! What this system says of the events and inputs that all systems share.
+//! Adapts the engine's general narration to Paxos, by giving the script action `propose` a caption
+//! of its own.
 
 use crate::spec::action::PROPOSE;
 use quorumscope_engine::declarations::wording::{Wording, shared};

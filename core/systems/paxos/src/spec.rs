@@ -1,4 +1,5 @@
-//! The specification of Paxos: roles, stages, the cost of a decision and what it adds to the engine.
+//! The specification of Paxos, which tells the engine how to run it: its three roles, messages,
+//! settings and properties, and the message cost of a decision.
 
 pub(super) mod action;
 pub(super) mod metrics;
@@ -60,8 +61,8 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("paxos")
     .actions(&[&action::PROPOSE])
     .check_action(action::check)
     .forced_timeouts(true)
-    .value_hue(|_, _, it| {
-        (it.label.sequence > 0).then(|| crate::Proposal::of(it.label).value.hue())
+    .value_hue(|_, _, message| {
+        (message.label.sequence > 0).then(|| crate::Proposal::of(message.label).value.hue())
     })
     .assumptions(properties::note_reach)
     .default_timeout(settings::default_timeout)

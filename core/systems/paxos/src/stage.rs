@@ -1,4 +1,8 @@
-//! Paxos on the stage: promised and accepted ballots, and the chosen value that only the observer sees.
+//! Describes how Paxos appears on the stage: the layout, the headline and the labels of messages.
+//!
+//! Nodes show only what they know themselves, such as promised and accepted ballots. The headline
+//! adds the view of an outside observer, taken from the agreement checker. It can thus show that a
+//! value is chosen before any node knows it.
 
 mod cards;
 pub(crate) mod conclusion;
@@ -55,9 +59,9 @@ pub(crate) const OPENING: Opening = Opening {
 
 fn state(run: &Run<'_>, node: NodeId) -> Json {
     let node = run.node(node);
-    if let Role::Acceptor(it) = &node.role {
-        let accepted: Vec<Json> = accepted(it.table()).map(Proposal::to_value).collect();
-        return object!({ "promised": it.promised().map(Ballot::pair), "accepted": accepted });
+    if let Role::Acceptor(acceptor) = &node.role {
+        let accepted: Vec<Json> = accepted(acceptor.table()).map(Proposal::to_value).collect();
+        return object!({ "promised": acceptor.promised().map(Ballot::pair), "accepted": accepted });
     }
     let slots = node
         .decisions()
@@ -75,7 +79,8 @@ fn quorums(run: &Run<'_>) -> Quorums {
     run.node(NodeId(0)).context.settings.quorums
 }
 
-/// The proposers stand between the learners and the acceptors, because they send to both.
+/// Arranges the nodes in three tiers. The proposers stand between the learners and the acceptors,
+/// because they send to both.
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let wider = if is_multi(run) { 30 } else { 0 };
     let widths = [(LEARNERS, 104), (PROPOSERS, 186), (ACCEPTORS, 186)];
@@ -84,13 +89,15 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     Arrangement::new(Flow::Across, tiers.into())
 }
 
+/// Builds the headline: the chosen value, how many nodes know it, the number of ballots, and the
+/// quorum sizes.
 fn headline(run: &Run<'_>) -> Headline {
     let observer = run.world.checker::<Agreement>();
     let latest = observer.and_then(|observer| observer.latest);
-    let chosen = observer.zip(latest).map(|(observer, (it, at))| {
-        let all = || observer.votes.chosen(it.slot, quorums(run).accept);
-        let other = all().find(|other| other.value != it.value);
-        let some = it.value.shown();
+    let chosen = observer.zip(latest).map(|(observer, (proposal, at))| {
+        let all = || observer.votes.chosen(proposal.slot, quorums(run).accept);
+        let other = all().find(|other| other.value != proposal.value);
+        let some = proposal.value.shown();
         let time = duration(at.since(Time::ZERO));
         match other {
             Some(other) => Text::from(t!(
@@ -99,13 +106,15 @@ fn headline(run: &Run<'_>) -> Headline {
                 last = some
             ))
             .toned(Tone::Bad),
-            None if is_multi(run) => t!("{some} in slot {slot}", some, slot = it.slot).into(),
+            None if is_multi(run) => t!("{some} in slot {slot}", some, slot = proposal.slot).into(),
             None => t!("{some} at {time}", some, time).into(),
         }
     });
     let decisions = run.nodes.iter().filter_map(Node::decisions);
     let count = decisions
-        .filter(|node| latest.is_some_and(|(it, _)| node.get(it.slot) == Some(it.value)))
+        .filter(|node| {
+            latest.is_some_and(|(proposal, _)| node.get(proposal.slot) == Some(proposal.value))
+        })
         .count();
     let known = match count {
         0 if latest.is_some() => Text::from(t!("no node")).toned(Tone::Warn),
@@ -127,13 +136,16 @@ fn headline(run: &Run<'_>) -> Headline {
             HeadlineMetric::new(t!("known to"), known.observed()),
             HeadlineMetric::new(
                 t!("ballots"),
-                observer.map_or(0, |it| it.ballots).to_string(),
+                observer
+                    .map_or(0, |agreement| agreement.ballots)
+                    .to_string(),
             ),
             quorum_figure(quorums(run)),
         ],
         alert: stalled(run).filter(|_| latest.is_none() || is_multi(run)),
     };
-    // Unusual quorums are the topic of their run, and ballots are until a value is chosen.
+    // Move the most telling figure forward: the quorums if they are unusual, or else the ballots
+    // until a value is chosen.
     let sizes = quorums(run);
     if sizes.prepare != sizes.accept || !sizes.intersect() {
         headline.figures.swap(1, 3);
@@ -160,14 +172,15 @@ fn quorum_figure(quorums: Quorums) -> HeadlineMetric {
     HeadlineMetric::new(t!("quorum"), Text::from(sizes).toned(tone))
 }
 
-/// The alert if too few acceptors are up. A proposer that is past Phase 1 needs only Phase 2.
+/// Returns an alert if too few acceptors are up. A proposer that is past Phase 1 needs only a Phase
+/// 2 quorum.
 fn stalled(run: &Run<'_>) -> Option<Text> {
     let running = |role| {
         let nodes = run.membership().nodes_of(role).map(NodeId);
         nodes.filter(|node| run.world.node_status(*node).up)
     };
     let is_prepared = |node| match &run.node(node).role {
-        Role::Proposer(it) => it.next_slot.is_some() || !it.open.is_empty(),
+        Role::Proposer(proposer) => proposer.next_slot.is_some() || !proposer.open.is_empty(),
         _ => false,
     };
     let needed = if running(PROPOSERS).any(is_prepared) {
@@ -178,8 +191,7 @@ fn stalled(run: &Run<'_>) -> Option<Text> {
     if running(ACCEPTORS).count() >= needed as usize {
         return None;
     }
-    let is_busy =
-        |node: &NodeId| matches!(&run.node(*node).role, Role::Proposer(it) if it.is_busy());
+    let is_busy = |node: &NodeId| matches!(&run.node(*node).role, Role::Proposer(proposer) if proposer.is_busy());
     let acceptors = run.membership().nodes_of(ACCEPTORS).map(NodeId).collect();
     shortage(
         run.world,
@@ -188,6 +200,8 @@ fn stalled(run: &Run<'_>) -> Option<Text> {
     )
 }
 
+/// Labels a message with its kind, ballot and value, as in `accept(2, B)`. Multi-Paxos adds the
+/// slot, as in `B@3`.
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     let placed = |proposal: &Proposal| {
         if is_multi(run) {
@@ -208,8 +222,10 @@ fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
             let more = reports.next().map_or("", |_| ", …");
             format!("{}{more}{}", ballot.number, last.unwrap_or_default())
         }
-        Msg::Accept(it) | Msg::Accepted(it) => format!("{}, {}", it.ballot.number, placed(it)),
-        Msg::Decided(it) => placed(it),
+        Msg::Accept(proposal) | Msg::Accepted(proposal) => {
+            format!("{}, {}", proposal.ballot.number, placed(proposal))
+        }
+        Msg::Decided(proposal) => placed(proposal),
     };
     MessageLabel::new(Text::from(format!("{}({inner})", t(KINDS[msg.kind()].title))).or(inner))
 }

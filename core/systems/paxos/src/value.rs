@@ -1,4 +1,8 @@
 //! The values that proposers propose, and their integer encoding in `Label::digest`.
+//!
+//! A value must fit into a trace label beside its proposer, so it is stored as an integer code.
+//! Single letters have fixed codes. Any other value is hashed, and its name is kept in a global
+//! table for display.
 
 use litemap::LiteMap;
 use quorumscope_engine::base::rng::mix;
@@ -10,7 +14,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 const LETTERS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 /// The bits of a digest that hold the proposer. The others hold the value.
 const PROPOSER_BITS: u64 = 0xffff << 8;
-/// Set in every code that is a hash.
+/// The bit that is set in every hashed code.
 const HASHED: u64 = 0x80;
 
 /// A value: a whole number, a short text, or the no-op that fills a gap.
@@ -19,7 +23,8 @@ const HASHED: u64 = 0x80;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Value(pub(super) u64);
 
-/// The interned names of hashed values, by code. They serve only to display a digest.
+/// Locks the table that maps the codes of hashed values to their names. The table is used only for
+/// display.
 fn names() -> MutexGuard<'static, LiteMap<u64, &'static str>> {
     static NAMES: Mutex<LiteMap<u64, &'static str>> = Mutex::new(LiteMap::new());
     NAMES.lock().unwrap_or_else(PoisonError::into_inner)
@@ -28,7 +33,7 @@ fn names() -> MutexGuard<'static, LiteMap<u64, &'static str>> {
 impl Value {
     pub(super) const NO_OP: Self = Self(0);
 
-    /// The value of a `propose` action.
+    /// Reads the value of a `propose` action. A single letter is converted to upper case.
     pub(super) fn of(args: &Args) -> Option<Self> {
         let name = WrittenValue::of(args)?.to_string();
         if let [letter @ (b'A'..=b'Z' | b'a'..=b'z')] = name.as_bytes() {
@@ -44,7 +49,7 @@ impl Value {
         Self(digest & !PROPOSER_BITS)
     }
 
-    /// Its name in reports.
+    /// Returns the value's name as reports write it.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self.0 {
@@ -54,7 +59,7 @@ impl Value {
         }
     }
 
-    /// Its name on the page: only the no-op is translated.
+    /// Returns the value's name as the page shows it. Only the no-op is translated.
     pub(super) fn shown(self) -> &'static str {
         match self {
             Self::NO_OP => t(self.name()),
@@ -62,8 +67,8 @@ impl Value {
         }
     }
 
-    /// The value as an integer, where a letter counts as its position in the alphabet; `None` for
-    /// other text.
+    /// Returns the value as an integer, where a letter counts as its position in the alphabet.
+    /// Returns `None` for other text.
     pub(super) fn number(self) -> Option<i64> {
         match self.0 & HASHED {
             0 => self.0.try_into().ok(),

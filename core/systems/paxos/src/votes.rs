@@ -10,13 +10,14 @@ use smallvec::SmallVec;
 pub(super) struct Votes(PersistentList<SmallVec<(Proposal, Voters), 1>>);
 
 impl Votes {
-    /// Counts an acceptance, and returns whether it completes a quorum.
+    /// Counts an acceptance, and returns whether this very vote completes a quorum. A repeated vote
+    /// is ignored.
     pub(super) fn add(&mut self, proposal: Proposal, by: AuthenticatedSender, quorum: u32) -> bool {
         self.0.pad_to(proposal.slot as usize, &SmallVec::new());
         let Some(tallies) = self.0.get_mut(proposal.slot as usize - 1) else {
             return false;
         };
-        let place = tallies.iter().rposition(|(it, _)| *it == proposal);
+        let place = tallies.iter().rposition(|(known, _)| *known == proposal);
         let place = place.unwrap_or_else(|| {
             tallies.push((proposal, Voters::default()));
             tallies.len() - 1
@@ -25,23 +26,24 @@ impl Votes {
         voters.insert(by) && voters.count() == quorum
     }
 
-    /// Returns the proposal of the last slot that has the most acceptances, and their number.
+    /// Returns the last slot's proposal with the most acceptances, together with their number.
     pub(super) fn latest(&self) -> Option<(Proposal, u32)> {
         let tallies = self.0.last()?.iter();
         let counted = tallies.map(|(proposal, voters)| (*proposal, voters.count()));
         counted.max_by_key(|(_, count)| *count)
     }
 
-    /// The proposals for a slot that a quorum has accepted.
+    /// Returns the proposals for `slot` that a quorum has accepted.
     pub(super) fn chosen(&self, slot: u32, quorum: u32) -> impl Iterator<Item = Proposal> {
         let tallies = self.0.get(slot as usize - 1).into_iter().flatten();
         tallies
             .filter(move |(_, voters)| voters.count() >= quorum)
-            .map(|(it, _)| *it)
+            .map(|(proposal, _)| *proposal)
     }
 
-    /// Whether a quorum has accepted a value for a slot in one ballot.
+    /// Returns whether a quorum has accepted `value` for `slot` in one ballot.
     pub(super) fn is_chosen(&self, slot: u32, value: Value, quorum: u32) -> bool {
-        self.chosen(slot, quorum).any(|it| it.value == value)
+        self.chosen(slot, quorum)
+            .any(|proposal| proposal.value == value)
     }
 }

@@ -1,4 +1,7 @@
-//! The account of a value that is chosen before any node knows it, and that a later ballot keeps.
+//! The account (a few captioned steps that explain a run) of two successive ballots.
+//!
+//! In the first ballot, a value is chosen before any node knows it. The second proposer wants
+//! another value, but finds the first in the promises and has to keep it.
 
 use crate::kinds::{self, KINDS};
 use crate::spec::properties::Agreement;
@@ -67,7 +70,8 @@ const TWO_BALLOTS: &[WrittenStep] = &[
     }),
 ];
 
-/// Whether nothing fails, and the script has two proposals for single-decree Paxos as published.
+/// Returns whether the run fits the account: standard single-decree Paxos, two scripted proposals,
+/// and no faults.
 fn has_only_two_proposals(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let defaults = scenario.spec.defaults();
@@ -86,7 +90,7 @@ fn has_only_two_proposals(world: &dyn World) -> bool {
         && variants.iter().all(is_default)
 }
 
-/// The proposal with which an event reaches this stage, if it does.
+/// Returns the proposal that the event reports, if the event reaches `stage`.
 fn reaching(event: &Event, stage: u8) -> Option<Proposal> {
     let EventKind::Claimed(claim) = &event.kind else {
         return None;
@@ -95,13 +99,14 @@ fn reaching(event: &Event, stage: u8) -> Option<Proposal> {
     (reached == stage).then_some(Proposal::of(label))
 }
 
-/// The proposals that reach a stage, in order.
+/// Returns the proposals that reach `stage`, in the order of the trace.
 fn proposals(world: &dyn World, stage: u8) -> impl Iterator<Item = Proposal> {
     let events = world.event_log().events.iter();
     events.filter_map(move |event| reaching(event, stage))
 }
 
-/// A step about the ballot with this index: its messages of some kinds, and who exchanges them.
+/// Builds a step about the run's ballot with this zero-based `index`. The step highlights that
+/// ballot's messages of the given `kinds`, and the nodes that exchange them.
 fn in_ballot(
     moment: StepContext<'_>,
     index: usize,
@@ -123,7 +128,8 @@ fn in_ballot(
     }))
 }
 
-/// The second of two ballots wanted another value, and has adopted the first one's.
+/// Returns the closing step, if the second of two ballots wanted another value but adopted that of
+/// the first.
 fn kept(world: &dyn World) -> Option<AccountStep> {
     let observer = world.checker::<Agreement>()?;
     let value = observer.first_value?;

@@ -1,4 +1,5 @@
-//! The steps in which votes are counted.
+//! Declares the two votes of a ballot, promises and acceptances, so that viewers can show their
+//! progress towards a quorum.
 
 use crate::quorums::Quorums;
 use crate::spec::ACCEPTORS;
@@ -11,25 +12,28 @@ use quorumscope_engine::world::World;
 
 pub(crate) const ALL: &[Voting] = &[
     Voting {
-        subject: VoteSubject::Named(text!("Promises"), |world, it| {
+        subject: VoteSubject::Named(text!("Promises"), |world, label| {
             (
-                Proposal::of(it).ballot.name(&world.scenario().membership),
+                Proposal::of(label)
+                    .ballot
+                    .name(&world.scenario().membership),
                 Hue::SLATE,
             )
         }),
-        electorate: Some(|world| Some(acceptors(world, |it| it.prepare))),
+        electorate: Some(|world| Some(acceptors(world, |quorums| quorums.prepare))),
         ..Voting::new(&[kinds::PROMISE.name], &[kinds::PREPARE.name])
     },
     Voting {
-        subject: VoteSubject::Named(text!("Acceptances"), |_, it| {
-            let value = Proposal::of(it).value;
+        subject: VoteSubject::Named(text!("Acceptances"), |_, label| {
+            let value = Proposal::of(label).value;
             (value.shown().into(), value.hue())
         }),
-        electorate: Some(|world| Some(acceptors(world, |it| it.accept))),
+        electorate: Some(|world| Some(acceptors(world, |quorums| quorums.accept))),
         ..Voting::new(&[kinds::ACCEPTED.name], &[kinds::ACCEPT.name])
     },
 ];
 
+/// Returns the acceptors, and the quorum size that `size` selects.
 fn acceptors(world: &dyn World, size: fn(Quorums) -> u32) -> (Vec<NodeId>, usize) {
     let scenario = world.scenario();
     let quorum = size(Quorums::of(&scenario.settings, &scenario.membership));

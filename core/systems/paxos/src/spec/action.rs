@@ -52,6 +52,8 @@ pub(crate) const PROPOSE: Fault = ACTION
     ])
     .applies_to(|spec| spec.name == "paxos");
 
+/// Checks that a `propose` action names a proposer, sends only to acceptors, and does not use the
+/// reserved no-op value.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     if args.name("value") == Some(Value::NO_OP.name()) {
         let message = t!("is reserved for the value that fills a gap");

@@ -1,4 +1,5 @@
-//! The metrics of a run of Paxos.
+//! The metrics of a Paxos run: how many ballots began, what was chosen, and when. All are read from
+//! the agreement checker.
 
 use super::properties::Agreement;
 use quorumscope_engine::declarations::metric::{Metric, Unit};

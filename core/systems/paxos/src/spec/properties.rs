@@ -1,4 +1,11 @@
-//! The properties of Paxos: agreement, validity, that only chosen values are learned, and progress.
+//! The properties of Paxos and their checkers: agreement, validity, that only chosen values are
+//! learned, and progress.
+//!
+//! A value is chosen at the instant when a quorum has accepted it in one ballot, and no node can
+//! see that instant. The checkers therefore count every acceptance themselves.
+//!
+//! Each property also has a guarantee function, which says whether Paxos promises the property
+//! under the run's settings and faults.
 
 use crate::quorums::Quorums;
 use crate::rules::PAPER;
@@ -73,6 +80,7 @@ declare!(
         .checker(|scenario| Box::new(Progress::new(scenario)));
 );
 
+/// Promises a property unless an acceptor or a proposer has lost its disk.
 fn intact(faults: &FaultAssumptions) -> Guarantee {
     // A learner has no disk.
     let has_disk = |node: &NodeId| faults.membership.role_index(*node) != LEARNERS;
@@ -83,6 +91,7 @@ fn intact(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Promises agreement if the quorums of the two phases intersect and all disks are intact.
 fn agrees(faults: &FaultAssumptions) -> Guarantee {
     let quorums = Quorums::of(&faults.settings, &faults.membership);
     if quorums.intersect() {
@@ -92,14 +101,15 @@ fn agrees(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// The proposers that have proposed; one may occur twice.
+/// Returns the proposers that have proposed a value. A proposer may appear more than once.
 fn proposers(faults: &FaultAssumptions) -> impl Iterator<Item = NodeId> {
     let starters = settings::read(&faults.settings, &faults.membership).starters;
     let starters = faults.membership.nodes_of(PROPOSERS).take(starters.into());
     starters.map(NodeId).chain(faults.actors().iter().copied())
 }
 
-/// Notes whether every such proposer reaches a quorum, despite the faults that are in effect.
+/// Records in `faults` that progress is unaffected, if every proposer that has proposed can still
+/// reach a quorum.
 pub(super) fn note_reach(world: &dyn World, faults: &mut FaultAssumptions) {
     if let Some(checker) = world.checker::<Progress>()
         && proposers(faults).all(|proposer| checker.quorate_since(proposer, world.now()).is_some())
@@ -108,6 +118,7 @@ pub(super) fn note_reach(world: &dyn World, faults: &mut FaultAssumptions) {
     }
 }
 
+/// Promises progress only for a single proposer that retries slowly enough and can reach a quorum.
 fn progresses(faults: &FaultAssumptions) -> Guarantee {
     let own = settings::read(&faults.settings, &faults.membership);
     let membership = &faults.membership;
@@ -158,13 +169,15 @@ pub(crate) struct Agreement {
 }
 
 impl Agreement {
+    /// Records that a quorum has accepted `new`. Reports a violation if a different value was
+    /// already chosen for the slot.
     fn choose(&mut self, new: Proposal, context: &mut CheckContext<'_>) {
         let earlier = || {
             self.votes
                 .chosen(new.slot, self.quorum)
-                .filter(|it| *it != new)
+                .filter(|other| *other != new)
         };
-        if earlier().any(|it| it.value == new.value) {
+        if earlier().any(|other| other.value == new.value) {
             return;
         }
         if let Some(old) = earlier().next() {
@@ -214,8 +227,10 @@ impl Checker for Agreement {
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         match proposal(claim) {
             Some((PREPARING, _)) => self.ballots += 1,
-            Some((ACCEPTED, it)) if self.votes.add(it, context.sender(), self.quorum) => {
-                self.choose(it, context);
+            Some((ACCEPTED, accepted))
+                if self.votes.add(accepted, context.sender(), self.quorum) =>
+            {
+                self.choose(accepted, context);
             }
             Some((LEARNED, _)) => self.first_learned = self.first_learned.or(Some(context.now)),
             _ => {}
@@ -223,6 +238,7 @@ impl Checker for Agreement {
     }
 }
 
+/// Checks that every accepted value was proposed, or is the no-op.
 #[derive(Clone, Default)]
 struct Validity {
     /// The codes of the proposed values.
@@ -236,12 +252,13 @@ impl Checker for Validity {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         match proposal(claim) {
-            Some((PROPOSED, it)) => drop(self.proposed.insert(it.value.0, ())),
-            Some((ACCEPTED, it))
-                if it.value != Value::NO_OP && !self.proposed.contains_key(&it.value.0) =>
+            Some((PROPOSED, proposed)) => drop(self.proposed.insert(proposed.value.0, ())),
+            Some((ACCEPTED, accepted))
+                if accepted.value != Value::NO_OP
+                    && !self.proposed.contains_key(&accepted.value.0) =>
             {
                 let node = context.membership.name(context.node);
-                let some = it.value.name();
+                let some = accepted.value.name();
                 let says = t!(
                     "{node} accepted {some}, which no proposer proposed",
                     node,
@@ -256,6 +273,7 @@ impl Checker for Validity {
     }
 }
 
+/// Checks that a node decides a value only after a quorum has accepted it.
 #[derive(Clone)]
 struct LearnedChosen {
     quorum: u32,
@@ -269,12 +287,16 @@ impl Checker for LearnedChosen {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         match proposal(claim) {
-            Some((ACCEPTED, it)) => drop(self.votes.add(it, context.sender(), self.quorum)),
-            Some((DECIDED | LEARNED, it))
-                if !self.votes.is_chosen(it.slot, it.value, self.quorum) =>
+            Some((ACCEPTED, accepted)) => {
+                drop(self.votes.add(accepted, context.sender(), self.quorum))
+            }
+            Some((DECIDED | LEARNED, decided))
+                if !self
+                    .votes
+                    .is_chosen(decided.slot, decided.value, self.quorum) =>
             {
                 let node = context.membership.name(context.node);
-                let some = it.value.shown();
+                let some = decided.value.shown();
                 let says = t!(
                     "{node} decided {some}, which no quorum had accepted in one ballot",
                     node,
@@ -283,7 +305,7 @@ impl Checker for LearnedChosen {
                 context.breaks.push(witness(
                     context.now,
                     &[context.node],
-                    &[it.value.name()],
+                    &[decided.value.name()],
                     says,
                 ));
             }
@@ -292,15 +314,16 @@ impl Checker for LearnedChosen {
     }
 }
 
+/// Checks that every live proposer gets a decision before the deadline.
 #[derive(Clone)]
 struct Progress {
     deadline: Deadline,
     quorums: Quorums,
-    /// For each proposer, since when it has reached a quorum for either phase.
+    /// For each proposer, the time since which it has been able to reach a quorum for both phases.
     quorate: Vec<(NodeId, Option<Time>)>,
     multi: bool,
     retries: bool,
-    /// By node and value: how many of its proposals wait for a decision.
+    /// The number of proposals that await a decision, by node and then by value.
     waiting: Vec<LiteMap<u64, u32>>,
     has_decision: bool,
     is_waiting: bool,
@@ -316,7 +339,7 @@ impl Progress {
             quorate: (scenario
                 .membership
                 .nodes_of(PROPOSERS)
-                .map(|it| (NodeId(it), None)))
+                .map(|proposer| (NodeId(proposer), None)))
             .collect(),
             multi: own.multi,
             retries: own.retry.is_some(),
@@ -326,15 +349,18 @@ impl Progress {
         }
     }
 
-    /// Since when a proposer has reached its quorums in time.
+    /// Returns the time since which `proposer` has been able to reach its quorums. Returns `None`
+    /// if it cannot, or if messages may still be delayed.
     fn quorate_since(&self, proposer: NodeId, now: Time) -> Option<Time> {
-        let (_, since) = self.quorate.iter().find(|it| it.0 == proposer)?;
+        let (_, since) = self.quorate.iter().find(|entry| entry.0 == proposer)?;
         since.filter(|_| !self.deadline.may_delay(now))
     }
 
+    /// Returns whether `proposer` has had enough time to decide.
     fn is_overdue(&self, proposer: NodeId, now: Time) -> bool {
         let since = self.quorate_since(proposer, now);
-        self.deadline.has_passed(now) || since.is_some_and(|it| self.deadline.has_elapsed(it, now))
+        self.deadline.has_passed(now)
+            || since.is_some_and(|start| self.deadline.has_elapsed(start, now))
     }
 }
 
@@ -348,11 +374,11 @@ impl Checker for Progress {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Some((stage @ (PROPOSED | DECIDED), it)) = proposal(claim) else {
+        let Some((stage @ (PROPOSED | DECIDED), reported)) = proposal(claim) else {
             return;
         };
-        // For a single value, any decision ends the wait.
-        let value = if self.multi { it.value.0 } else { 0 };
+        // In single-decree Paxos, any decision ends the wait, so all values share one key.
+        let value = if self.multi { reported.value.0 } else { 0 };
         let waiting = self.waiting[context.node.index()].entry(value).or_default();
         *waiting = match stage {
             PROPOSED if self.multi => *waiting + 1,
@@ -402,8 +428,10 @@ impl Checker for Progress {
             .filter(waits)
             .collect();
         self.is_waiting = !waiting.is_empty();
-        let is_violated =
-            self.retries && waiting.iter().any(|it| self.is_overdue(*it, present.now));
+        let is_violated = self.retries
+            && waiting
+                .iter()
+                .any(|proposer| self.is_overdue(*proposer, present.now));
         let violation = is_violated.then(|| {
             let fields = Fields::new(&present.membership).nodes("who", &waiting);
             let says = say(

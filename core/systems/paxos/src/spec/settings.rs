@@ -14,11 +14,13 @@ use quorumscope_engine::{declare, t, text};
 /// The settings of one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Settings {
+    /// Whether the run uses Multi-Paxos, and so chooses a sequence of values.
     pub(crate) multi: bool,
     /// Whether acceptors tell the learners directly [6].
     pub(crate) all_learn: bool,
+    /// The number of proposers that propose a value at the start of the run.
     pub(crate) starters: u16,
-    /// `None` if a proposer never retries.
+    /// The retry timeout, or `None` if proposers never retry.
     pub(crate) retry: Option<Span>,
     pub(crate) backoff: Span,
     pub(crate) quorums: Quorums,
@@ -98,7 +100,7 @@ declare!(
     pub(crate) const BROKEN: Parameter = flaw::SETTING;
 );
 
-/// A ballot takes four message delays.
+/// Returns the default retry timeout for a given message delay. A ballot takes four message delays.
 pub(crate) fn default_timeout(name: &str, _: &Args, delay: Span) -> Option<Span> {
     (name == RETRY_MS.name).then(|| fitting(Span::from_ms(200), Span::ZERO, 4, delay))
 }
@@ -114,11 +116,14 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     }
 }
 
+/// Returns the size that a quorum setting has when it is left unset, or `None` for any other
+/// setting.
 pub(crate) fn meant(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     let size = || Value::Number(quorums::size(name, args, membership).into());
     QUORUMS.contains(&name).then(size)
 }
 
+/// Rejects a quorum above the number of acceptors, and more initial proposals than proposers.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = membership.count(ACCEPTORS);
     let is_too_large = |name: &&str| args.number(name) > Some(count.into());

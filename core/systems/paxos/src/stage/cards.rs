@@ -1,4 +1,9 @@
-//! The cards of acceptors, proposers and learners.
+//! Builds the cards that show acceptors, proposers and learners on the stage.
+//!
+//! An acceptor's card shows what it has accepted and promised. A proposer's card shows its value
+//! and its progress towards a quorum, and a learner's card shows what it has learned. In
+//! Multi-Paxos, single values become rows of slots. Most texts have a short alternative for small
+//! cards.
 
 use super::super::acceptor::Acceptor;
 use super::super::learner::Decisions;
@@ -15,7 +20,7 @@ use quorumscope_engine::drawing::stage::{
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
-/// No card shows more slots.
+/// The most slots that a card shows.
 const MAX_SLOTS: usize = 12;
 
 pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
@@ -30,7 +35,7 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
-/// A ballot by its number, as in messages and in the diagram.
+/// Writes a ballot by its number alone, as messages and the diagram do.
 fn written(Ballot { number, .. }: Ballot) -> Text {
     Text::from(t!("ballot {number}", number)).or(number.to_string())
 }
@@ -40,7 +45,8 @@ fn nothing() -> Text {
     "–".into()
 }
 
-/// The promised ballot, and its proposer, which breaks ties between equal numbers.
+/// Builds the row with the promised ballot and its proposer, which breaks ties between equal
+/// numbers.
 fn promised_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
     let Some(Ballot { number, proposer }) = acceptor.promised() else {
         return Row::Line(t!("promised").into(), nothing());
@@ -52,6 +58,8 @@ fn promised_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
     )
 }
 
+/// Builds the row of an acceptor's latest accepted proposals. In single-decree Paxos, a note says
+/// whether the value is chosen, which the acceptor itself cannot know.
 fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
     let observer = run.world.checker::<Agreement>();
     let is_chosen = |proposal: &Proposal| {
@@ -79,7 +87,9 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
     };
     let note = match last.last() {
         None => nothing(),
-        Some(it) if is_chosen(it) && !is_multi(run) => Text::from(t!("chosen")).observed(),
+        Some(proposal) if is_chosen(proposal) && !is_multi(run) => {
+            Text::from(t!("chosen")).observed()
+        }
         Some(_) => Text::default(),
     };
     Row::Cells(Cells {
@@ -101,7 +111,7 @@ pub(super) fn in_ballot(proposal: Proposal) -> Text {
     Text::from(t!("{some} in ballot {number}", some, number)).or(brief)
 }
 
-/// A value in at most six characters, for small cards.
+/// Shortens a value's name to at most six characters, for small cards.
 pub(super) fn short(value: Value) -> String {
     let name = value.name();
     match name.chars().count() {
@@ -112,11 +122,12 @@ pub(super) fn short(value: Value) -> String {
 }
 
 impl Value {
-    /// Its colour, on every card and message.
+    /// Returns the colour that this value has on every card and message.
     pub(crate) fn hue(self) -> Hue {
         match self {
             Self::NO_OP => Hue::SLATE,
-            // X, Y and Z look like A, B and C: X would be yellow, whose thin lines are hard to see.
+            // X, Y and Z take the colours of A, B and C. X would otherwise be yellow, in which thin
+            // lines are hard to see.
             Self(letter @ 24..=26) => Hue::nth(letter - 23),
             Self(code) => Hue::nth(code),
         }
@@ -137,6 +148,7 @@ fn decided(value: Value) -> Text {
         .toned(Tone::Good)
 }
 
+/// Builds the row with the decided value, or in Multi-Paxos with the latest slots.
 fn decided_row(run: &Run<'_>, decisions: &Decisions) -> Row {
     if !is_multi(run) {
         return Row::value(
@@ -175,9 +187,11 @@ fn decided_row(run: &Run<'_>, decisions: &Decisions) -> Row {
     })
 }
 
+/// Fills in a proposer's card with its ballot, its value, the votes that it has counted, and its
+/// phase.
 fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
-    let own = proposer.pending.front().map(|it| it.value);
-    let proposed = proposer.open.front().map(|(it, _)| it.value);
+    let own = proposer.pending.front().map(|pending| pending.value);
+    let proposed = proposer.open.front().map(|(proposal, _)| proposal.value);
     card.central = proposer.next_slot.is_some();
     let phase = match (&proposer.preparing, proposed) {
         _ if card.central => t!("leader").into(),
@@ -185,7 +199,7 @@ fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
         (None, Some(_)) => Text::from(t!("phase 2")).toned(Tone::Active),
         (None, None) => Text::default(),
     };
-    let value = match proposed.or(own).map(|it| (it.shown(), short(it))) {
+    let value = match proposed.or(own).map(|value| (value.shown(), short(value))) {
         Some((some, brief)) if proposed.is_some() => {
             Text::from(t!("proposes {some}", some)).or(brief)
         }
@@ -209,10 +223,11 @@ fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
     });
     let (held, of, hue, text) = counted.unwrap_or_default();
     card.tag = proposer.ballot.map(written).unwrap_or_default();
-    let replaced = own.filter(|it| !is_multi(run) && proposed.is_some_and(|other| other != *it));
-    let replaced = replaced.map(|it| {
-        Text::from(t!("not its own {some}", some = it.name()))
-            .or(t!("not {some}", some = short(it)))
+    // Point out when the proposer has had to adopt another value in place of its own.
+    let replaced = own.filter(|own| !is_multi(run) && proposed.is_some_and(|other| other != *own));
+    let replaced = replaced.map(|own| {
+        Text::from(t!("not its own {some}", some = own.name()))
+            .or(t!("not {some}", some = short(own)))
             .toned(Tone::Warn)
     });
     let is_done = proposed.or(own).is_none() && !is_multi(run);
@@ -242,8 +257,9 @@ fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
     card.rows.push(Row::line(phase));
 }
 
-/// A node's latest value: empty while wanted, half full once proposed or accepted, and full once the
-/// node knows that it is decided.
+/// Returns a node's latest value with a fill level. The fill is empty while the value is only
+/// wanted, half full once it is proposed or accepted, and full once the node knows that it is
+/// decided.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let of = |value: Value, level| {
         MainValue::new(
@@ -257,7 +273,7 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
         Role::Acceptor(acceptor) => {
             let value = accepted(acceptor.table())
                 .next_back()
-                .map(|it| of(it.value, 0.5));
+                .map(|proposal| of(proposal.value, 0.5));
             value.or_else(|| {
                 Some(MainValue::new(
                     written(acceptor.promised()?),

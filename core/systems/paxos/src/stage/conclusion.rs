@@ -1,11 +1,11 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a Paxos run for the caption that appears when playback pauses at the outcome.
 
 use super::{Run, is_multi, quorums};
 use crate::Node;
 use crate::spec::properties::Agreement;
 use quorumscope_engine::t;
 
-/// What was chosen, and how many nodes have learned it.
+/// Returns a sentence that says what was chosen, and how many nodes have learned it.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let observer = run.world.checker::<Agreement>()?;
     let ballots = observer.ballots;
@@ -16,7 +16,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         ));
     };
     let mut chosen = observer.votes.chosen(latest.slot, quorums(run).accept);
-    let other = chosen.find(|it| it.value != latest.value);
+    let other = chosen.find(|proposal| proposal.value != latest.value);
     let last = latest.value.shown();
     let decisions = run.nodes.iter().filter_map(Node::decisions);
     let count = decisions

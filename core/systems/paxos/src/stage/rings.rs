@@ -1,5 +1,9 @@
-//! The round nodes of Paxos: a proposer's rings of promises and of acceptances, an acceptor's ballot
-//! and value, and what a learner has learned.
+//! Describes Paxos nodes for the round style of drawing, in which rings around a node fill up as
+//! votes arrive.
+//!
+//! A proposer has one ring for promises and one for acceptances. An acceptor counts no votes, so it
+//! shows only its promised ballot and accepted value. A learner shows what it has learned, and has
+//! a ring only if it counts acceptances itself.
 
 use super::cards::{in_ballot, main_value, short};
 use super::{Run, is_multi, quorums};
@@ -20,6 +24,7 @@ pub(crate) const RINGS: RingSource<Node> = RingSource {
     of_node,
 };
 
+/// Returns the rings of any node. In Multi-Paxos, `slot` selects which open slot a proposer shows.
 fn of_node(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Rings {
     let mut rings = match &run.node(node).role {
         Role::Acceptor(acceptor) => of_acceptor(run, acceptor),
@@ -33,7 +38,7 @@ fn of_node(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Rings {
             rings.value.hue = None;
         }
     }
-    // Multi-Paxos shows the end of a log instead.
+    // Multi-Paxos shows the end of a log instead of a single stored value.
     rings.has_stored_values = !is_multi(run);
     rings
 }
@@ -57,6 +62,8 @@ fn of_acceptor(run: &Run<'_>, acceptor: &Acceptor) -> Rings {
     rings
 }
 
+/// Returns a proposer's two rings. The acceptances are those of `slot` if it is open, or else of
+/// the first open slot, or else of the ballot's last decision.
 fn of_proposer(run: &Run<'_>, proposer: &Proposer, slot: Option<u64>) -> Rings {
     let Some(ballot) = proposer.ballot else {
         return Rings::default();
@@ -102,7 +109,8 @@ fn of_proposer(run: &Run<'_>, proposer: &Proposer, slot: Option<u64>) -> Rings {
     }
 }
 
-/// Returns the value that a proposer wants or proposes, and names one that it had to give up.
+/// Returns the cells with the value that a proposer wants or proposes, and any value that it had to
+/// give up. In Multi-Paxos, the cells show the end of its log.
 fn proposer_cells(
     run: &Run<'_>,
     proposer: &Proposer,

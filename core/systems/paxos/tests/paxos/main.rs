@@ -32,7 +32,8 @@ fn propose(at_ms: u64, node: u16, value: &str) -> Value {
     json!({ "at_ms": at_ms, "do": "propose", "node": node, "value": value })
 }
 
-/// Ballots, chosen pairs, the first chosen value, and when one was first chosen and first learned.
+/// Returns five metrics: ballots, chosen values, the first chosen value, and the times at which a
+/// value was first chosen and first learned.
 fn outcome(report: &Value) -> Value {
     metrics(
         report,
@@ -46,7 +47,7 @@ fn outcome(report: &Value) -> Value {
     )
 }
 
-/// What each proposer and each learner has decided.
+/// Returns what each proposer and each learner has decided.
 fn decided(report: &Value) -> Value {
     states(report, &["proposers", "learners"], "decided")
 }
@@ -59,7 +60,8 @@ fn accepted(report: &Value) -> Value {
     states(report, &["acceptors"], "accepted")
 }
 
-/// The `accepted` field in the report of a single-decree acceptor that holds this proposal.
+/// Returns the `accepted` field that a report gives for a single-decree acceptor that holds this
+/// proposal.
 fn holds(ballot: [u32; 2], value: &str) -> Value {
     json!([{ "slot": 1, "ballot": ballot, "value": value }])
 }
@@ -158,7 +160,7 @@ fn messages_and_delays_follow_the_cost_formulas() {
         }
         // Values queue during Phase 1 with the short gap, and find a leader with the long one.
         for (k, gap) in [(1, 0), (4, 1), (4, 100)] {
-            let script = (0..k).map(|it| propose(u64::from(it) * gap, n, "A"));
+            let script = (0..k).map(|index| propose(u64::from(index) * gap, n, "A"));
             let report = run(json!({ "multi": true, "starters": 0 }), script.collect());
             assert_eq!(report["messages"]["total"], 2 * n + k * (2 * n + l));
             assert_eq!(report["metrics"]["chosen"], k);

@@ -1,4 +1,4 @@
-//! When the properties of Paxos are guaranteed, violated or not checked.
+//! Tests when the properties of Paxos are guaranteed, violated or not checked.
 
 use super::{document, preset, propose, report};
 use proptest::collection::vec;
@@ -15,7 +15,7 @@ fn guaranteed_properties_hold_in_any_scenario() {
     assert_guarantees(SPEC, 100);
 }
 
-/// An early proposal, whose messages may go to some acceptors only.
+/// Generates an early proposal, whose messages may go to some acceptors only.
 fn early_proposal(acceptors: u16, proposers: u16) -> impl Strategy<Value = Value> {
     let some = || {
         prop::option::of(subsequence(
@@ -36,9 +36,11 @@ fn early_proposal(acceptors: u16, proposers: u16) -> impl Strategy<Value = Value
                 ("prepare_to", json!(prepare_to)),
                 ("accept_to", json!(accept_to)),
             ];
-            let given = options.into_iter().filter(|(_, it)| !it.is_null());
+            let given = options.into_iter().filter(|(_, option)| !option.is_null());
             let action = propose(at, acceptors + node, value);
-            given.fold(action, |action, (field, it)| with(action, field, it))
+            given.fold(action, |action, (field, option)| {
+                with(action, field, option)
+            })
         },
     )
 }

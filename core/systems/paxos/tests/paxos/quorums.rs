@@ -1,4 +1,4 @@
-//! Quorums other than majorities, and different ones for the two phases.
+//! Tests quorums other than majorities, and different quorums for the two phases.
 
 use super::{decided, document, propose};
 use quorumscope_paxos::SYSTEM;

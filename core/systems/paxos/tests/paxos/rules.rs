@@ -1,11 +1,11 @@
-//! Ballots, retries, restarts and leadership in Paxos.
+//! Tests ballots, retries, restarts and leadership in Paxos.
 
 use super::{accepted, decided, document, holds, outcome, preset, promised, propose, report};
 use quorumscope_testkit::report_on;
 use quorumscope_testkit::short_runs::{act, drop_at, stale, verdict, wipe, with};
 use serde_json::{Value, json};
 
-/// The run of a script without initial proposals and without retries.
+/// Runs a script without initial proposals or retries, and returns the report.
 fn scripted(script: Value) -> Value {
     report(json!({ "starters": 0, "retry_ms": 0 }), script)
 }

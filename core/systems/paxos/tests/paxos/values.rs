@@ -1,4 +1,4 @@
-//! Numbers and short texts as values.
+//! Tests numbers and short texts as Paxos values.
 
 use super::{decided, document, propose, report};
 use quorumscope_testkit::report_on;
@@ -31,7 +31,7 @@ fn a_number_or_a_short_text_is_chosen_and_adopted() {
 
 #[test]
 fn a_log_holds_more_values_than_there_are_letters() {
-    let values = Vec::from_iter((0..300).map(|it| format!("v{it}")));
+    let values = Vec::from_iter((0..300).map(|index| format!("v{index}")));
     let script = values.iter().map(|value| propose(0, 3, value)).collect();
     let report = report(json!({ "starters": 0, "multi": true }), script);
     assert_eq!(decided(&report)[2], json!(values));
