@@ -1,4 +1,7 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violated property into short facts, which the stage shows beside the nodes involved.
+//!
+//! A wrong total alone does not say where the money went. For that violation, this module searches
+//! the trace for the transfer that the snapshot miscounted.
 
 use crate::message::{amount_in, sender_in, snapshot_in, transfers_in};
 use crate::spec::stages::index::{IN_CHANNEL, RECEIVED, RECORDED};
@@ -11,7 +14,8 @@ use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventKind, Recipients};
 
-/// The facts of a violation of any property.
+/// Returns the facts of a violation, such as a transfer that was sent after its sender recorded but
+/// received before its recipient did.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::CONSISTENT_CUT => {
@@ -35,17 +39,21 @@ fn sent_late(sender: NodeId, some: &str) -> Fact {
     fact(sender, t!("sent {some} after recording", some)).or(t!("sent {some}", some))
 }
 
-/// A transfer, as far as one snapshot is concerned.
+/// A transfer, and how one snapshot has counted it.
 struct Transfer {
     to: NodeId,
     amount: u64,
     /// Whether the amount had left the balance that the sender recorded.
     is_debited: bool,
-    /// How often the recipient recorded it, in its balance or in a channel.
+    /// The number of times that the recipient recorded the transfer, in its balance or in a
+    /// channel.
     credits: u32,
 }
 
-/// The first transfer that the snapshot has lost, or counts twice.
+/// Finds a transfer that the snapshot has lost or counted twice, and returns the facts about it.
+///
+/// A transfer is counted correctly if it is credited once when it was debited, and not at all
+/// otherwise. Returns `None` if all are correct, or if part of the trace is unavailable.
 fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
     let id = snapshot_in(
         violation
@@ -54,7 +62,8 @@ fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
             .1,
     );
     let mut has_recorded = vec![false; violation.world.nodes()];
-    // By sender and serial number. The claim of a channel directly follows that of the receipt.
+    // Transfers are keyed by sender and serial number. `received` is the key of the last receipt,
+    // because the claim that records a transfer in a channel directly follows its receipt.
     let mut transfers = LiteMap::<(NodeId, u64), Transfer>::new();
     let mut received = None;
     for event in violation.events() {

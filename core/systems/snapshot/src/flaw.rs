@@ -6,7 +6,7 @@ use quorumscope_engine::declare;
 use quorumscope_engine::model::removable::RemovableRule;
 
 declare!(
-    /// The bugs with their descriptions.
+    /// The bugs that the setting `broken` offers, with their descriptions.
     pub const REMOVABLE: &[RemovableRule];
 
     /// No channel state is recorded.

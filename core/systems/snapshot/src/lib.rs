@@ -28,7 +28,8 @@ pub use spec::settings::Settings;
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of the snapshot system: its `Spec`, plus the presets, metrics and wording that
+/// viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

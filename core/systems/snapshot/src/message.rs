@@ -33,27 +33,27 @@ pub(super) const fn label(snapshot: u32, amount: u64, transfers: u64) -> Label {
     }
 }
 
-/// The [`label`] of a received transfer, which has its sender in place of a snapshot ID.
+/// Builds the [`label`] of a received transfer, which holds the sender in place of a snapshot ID.
 pub(super) const fn receipt_label(sender: NodeId, amount: u64, serial: u64) -> Label {
     label(sender.0 as u32, amount, serial)
 }
 
-/// The sender in a [`receipt_label`].
+/// Returns the sender in a [`receipt_label`].
 pub(crate) const fn sender_in(label: Label) -> NodeId {
     NodeId(label.view as u16)
 }
 
-/// The snapshot ID in a [`label`].
+/// Returns the snapshot ID in a [`label`].
 pub(crate) const fn snapshot_in(label: Label) -> u32 {
     label.view
 }
 
-/// The amount of money in a [`label`].
+/// Returns the amount of money in a [`label`].
 pub(crate) const fn amount_in(label: Label) -> u64 {
     label.digest
 }
 
-/// The transfer count in a [`label`].
+/// Returns the transfer count in a [`label`].
 pub(crate) const fn transfers_in(label: Label) -> u64 {
     label.sequence
 }

@@ -1,4 +1,12 @@
-//! The state machine of a node: it transfers money, and records its state and its channels.
+//! The state machine of a node that transfers money and takes part in snapshots.
+//!
+//! In the Chandy-Lamport algorithm, a node records its balance when it starts a snapshot or
+//! receives the first marker, and at once sends a marker on every outgoing channel. It then records
+//! the transfers that arrive on each incoming channel until that channel's marker comes. These
+//! transfers are the money that was in flight.
+//!
+//! The naive algorithm only asks every node to record its balance, and so can miscount. Several
+//! snapshots can run at once, each under its own ID.
 
 use super::message::{label, receipt_label};
 use super::spec::settings;
@@ -40,9 +48,9 @@ pub enum Timer {
 #[derive(Clone, Debug)]
 pub(super) struct Recording {
     pub(super) balance: u64,
-    /// The amounts on each incoming channel, by sender.
+    /// The amounts recorded on each incoming channel, indexed by sender.
     pub(super) channels: Vec<Vec<u64>>,
-    /// A bit for each sender whose marker has not arrived.
+    /// A bit set of the senders whose marker has not arrived yet.
     open: u32,
 }
 
@@ -63,10 +71,11 @@ pub struct Node {
     disk: Disk<u64>,
     /// The state that this node has recorded, by snapshot ID.
     pub(super) recordings: LiteMap<u32, Rc<Recording>>,
-    /// The snapshots for which it still records a channel.
+    /// The IDs of the snapshots for which this node is still recording a channel.
     pub(super) incomplete: Vec<u32>,
-    /// How many transfers it has sent, and how many automatic ones are still to come.
+    /// The number of transfers that this node has sent.
     sent: u64,
+    /// The number of automatic transfers still to come.
     left: u32,
 }
 
@@ -126,8 +135,8 @@ impl Protocol for Node {
         }
     }
 
-    /// The node after a restart. A stale disk loses the latest balance changes; an empty disk also
-    /// loses the recorded snapshots.
+    /// Returns the node after a restart. A stale disk loses the latest balance changes, and an
+    /// empty disk also loses the recorded snapshots.
     fn rebooted(&self, kept: DiskState) -> Self {
         let mut node = self.clone();
         node.disk = self.disk.rebooted(kept).0;
@@ -176,18 +185,20 @@ impl Node {
         self.disk.get(BALANCE).unwrap_or_else(initial)
     }
 
-    /// The senders of its incoming channels.
+    /// Returns the nodes that have a channel to this node.
     pub(super) fn senders(&self) -> impl Iterator<Item = NodeId> {
         let nodes = (0..self.context.membership.total()).map(NodeId);
         let topology = &self.context.settings.topology;
         nodes.filter(|from| topology.has_channel(*from, self.context.id()))
     }
 
-    /// The recipients of its outgoing channels.
+    /// Returns the nodes to which this node has a channel.
     fn recipients(&self) -> &[NodeId] {
         self.context.settings.topology.recipients(self.context.id())
     }
 
+    /// Schedules the first automatic transfer, and at node 0 the automatic snapshot, unless its
+    /// time has passed.
     fn start(&self, moment: &Moment, out: &mut Out<Self>) {
         self.schedule(moment, out);
         let due = self
@@ -207,6 +218,7 @@ impl Node {
         }
     }
 
+    /// Picks the recipient of an outgoing channel, using the random `bits`.
     fn any_neighbour(&self, bits: u64) -> NodeId {
         let recipients = self.recipients();
         let drawn = recipients.get(below(bits, recipients.len() as u64) as usize);
@@ -290,6 +302,7 @@ impl Node {
         }
     }
 
+    /// Sends a marker of snapshot `id` on every outgoing channel.
     fn send_markers(&self, id: u32, out: &mut Out<Self>) {
         debug_assert!(
             self.recordings.contains_key(&id),

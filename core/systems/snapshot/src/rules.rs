@@ -1,4 +1,4 @@
-//! The named rules of the snapshot algorithms, as traces and narration cite them, and why there are markers.
+//! The named rules of the snapshot algorithms, which traces and narration cite.
 
 use quorumscope_engine::model::protocol::About::{Number, View};
 use quorumscope_engine::model::protocol::Rule;

@@ -1,4 +1,5 @@
-//! What this system says of the events and inputs that all systems share.
+//! Adapts the engine's general narration to snapshots. The script actions `transfer` and `snapshot`
+//! get no caption, because the steps that they cause already tell what happens.
 
 use crate::spec::actions::{SNAPSHOT, TRANSFER};
 use quorumscope_engine::declarations::wording::{Wording, shared};

@@ -1,4 +1,5 @@
-//! The specification of the snapshot system: its node role and optional features.
+//! The specification of the snapshot system, which tells the engine how to run it: its one node
+//! role, messages, settings, script actions and properties.
 
 pub(super) mod actions;
 pub(super) mod metrics;

@@ -1,4 +1,8 @@
-//! The visualization of snapshots: each node's balance, recorded state and incoming channels.
+//! Describes how snapshots appear on the stage.
+//!
+//! Each node's card shows its current balance, its recorded balance and its incoming channels. The
+//! headline compares the recorded total with the money that really exists. If there are several
+//! snapshots, the stage shows the one that began last.
 
 pub(crate) mod conclusion;
 
@@ -50,7 +54,7 @@ pub(crate) const OPENING: Opening = Opening {
 const MAX_AMOUNTS: usize = 3;
 
 fn state(run: &Run<'_>, node: NodeId) -> Value {
-    let recording = |(id, it): (&u32, &Rc<Recording>)| object!({ "id": id, "balance": it.balance, "channels": it.channels, "complete": it.is_complete() });
+    let recording = |(id, recording): (&u32, &Rc<Recording>)| object!({ "id": id, "balance": recording.balance, "channels": recording.channels, "complete": recording.is_complete() });
     let node = run.node(node);
     let snapshots: Vec<Value> = node.recordings.iter().map(recording).collect();
     object!({ "balance": node.balance(), "snapshots": snapshots })
@@ -70,11 +74,13 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     all
 }
 
-/// The ID of the snapshot to display: the one that began last.
+/// Returns the ID of the snapshot to display, which is the one that began last.
 fn shown(run: &Run<'_>) -> Option<u32> {
     run.world.checker::<Conservation>()?.latest
 }
 
+/// Builds the headline: the recorded total, the true total including money in flight, the recorded
+/// channel states, and how many nodes have finished.
 fn headline(run: &Run<'_>) -> Headline {
     let title = if run.node(NodeId(0)).context.settings.is_naive {
         t!("Naive snapshot")
@@ -83,7 +89,7 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let mut present: u64 = run.nodes.iter().map(Node::balance).sum();
     run.world
-        .in_flight(&mut |it| present += amount_in(it.transit.label));
+        .in_flight(&mut |message| present += amount_in(message.transit.label));
     let observer = run.world.checker::<Conservation>();
     let snapshot = observer
         .and_then(|observer| Some((observer.snapshots.get(&observer.latest?)?, observer.total)));
@@ -125,7 +131,7 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
     let recording = shown(run)
-        .and_then(|it| node.recordings.get(&it))
+        .and_then(|snapshot| node.recordings.get(&snapshot))
         .map(Rc::as_ref);
     card.tag = match recording.map(Recording::is_complete) {
         None => Text::default(),
@@ -153,7 +159,8 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
     card
 }
 
-/// An incoming channel: not recorded yet, being recorded, or closed by its marker.
+/// Builds the cell of the incoming channel from `from`, which is not yet recorded, being recorded,
+/// or closed by its marker.
 fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
     let amounts = recording.map_or(&[][..], |recording| &recording.channels[from.index()]);
     let sum = money(amounts.iter().sum());
@@ -224,11 +231,11 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     })
 }
 
-/// A node's balance. Once it has recorded, the recorded one, in a colour that fills
-/// as its channels close.
+/// Returns a node's balance as its main value. Once the node has recorded, this is the recorded
+/// balance, in a colour that fills as the channels close.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let node = run.node(node);
-    let Some(recording) = shown(run).and_then(|it| node.recordings.get(&it)) else {
+    let Some(recording) = shown(run).and_then(|snapshot| node.recordings.get(&snapshot)) else {
         return MainValue::plain(money(node.balance()));
     };
     let open = node

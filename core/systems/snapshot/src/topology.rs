@@ -1,4 +1,7 @@
-//! The directed graph of channels.
+//! The directed graph of channels between the nodes.
+//!
+//! The graph is complete, a ring, or listed in the setting `channels`. Markers travel only along
+//! channels, so a listed graph must have a path from every node to every other.
 
 use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::protocol::NodeId;
@@ -16,7 +19,7 @@ impl Topology {
         let reach = if is_ring(args) { 1 } else { nodes - 1 };
         let is_listed = |channel: [NodeId; 2]| {
             let mut listed = paths.iter().flat_map(|path| path.windows(2));
-            paths.is_empty() || listed.any(|it| it == channel)
+            paths.is_empty() || listed.any(|pair| pair == channel)
         };
         let recipients = |from| {
             let others = (1..=reach).map(|step| NodeId((from + step) % nodes));
@@ -33,7 +36,7 @@ impl Topology {
         self.recipients(from).contains(&to)
     }
 
-    /// Each pair of nodes with a channel in either direction, once.
+    /// Returns each pair of nodes that has a channel in either direction, once.
     pub(super) fn pairs(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         let outgoing = |from| self.recipients(from).iter().map(move |to| (from, *to));
         let channels = self.nodes().flat_map(outgoing);
@@ -44,7 +47,7 @@ impl Topology {
         (0..self.0.len() as u16).map(NodeId)
     }
 
-    /// A node to which no path leads from this one.
+    /// Returns a node that no path from `start` reaches, if there is one.
     fn unreachable_from(&self, start: NodeId) -> Option<NodeId> {
         let mut reached = Vec::new();
         let mut next = vec![start];

@@ -1,4 +1,8 @@
-//! The account of a snapshot that begins while one transfer is in flight.
+//! The account (a few captioned steps that explain a run) of a snapshot that begins while one
+//! transfer is in flight.
+//!
+//! The steps show the transfer leaving, the first markers, the transfer being recorded as channel
+//! state, and the remaining markers.
 
 use crate::kinds;
 use crate::message::amount_in;
@@ -49,7 +53,7 @@ const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::MARKER.name), other_markers),
 ];
 
-/// Whether the run has one transfer, then one Chandy-Lamport snapshot, and no fault.
+/// Returns whether the run has one transfer, then one Chandy-Lamport snapshot, and no fault.
 fn has_one_transfer(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let settings = settings::read(&scenario.settings, &scenario.membership);
@@ -61,7 +65,7 @@ fn has_one_transfer(world: &dyn World) -> bool {
         && removed(&scenario.settings).is_none()
 }
 
-/// The fields `from`, `to` and `amount` of the transfer.
+/// Returns the template fields `from`, `to` and `amount` of the scripted transfer.
 fn transfer(world: &dyn World) -> Option<Fields<'_>> {
     let args = &world.scenario().script.first()?.args;
     let fields = Fields::new(&world.scenario().membership)
@@ -79,7 +83,8 @@ fn departure(StepContext { world, event, .. }: StepContext<'_>) -> Option<Accoun
     Some(step)
 }
 
-/// It is about all messages from this one on, which are markers.
+/// Returns the step in which the other nodes send their markers. The step highlights all messages
+/// from this event on, since only markers remain.
 fn other_markers(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sentence = t!(
         "On its first marker, each other node records its balance and sends markers too. A marker ends the recording of its channel."
@@ -98,7 +103,7 @@ const fn message(event: &Event) -> Option<MessageId> {
     }
 }
 
-/// The amount with which an event reaches this stage.
+/// Returns the amount that the event reports, if the event reaches the stage `wanted`.
 fn amount_at(event: &Event, wanted: u8) -> Option<u64> {
     let EventKind::Claimed(claim) = &event.kind else {
         return None;
@@ -107,7 +112,7 @@ fn amount_at(event: &Event, wanted: u8) -> Option<u64> {
     (stage == wanted).then(|| amount_in(label))
 }
 
-/// Claims that the total is right only with the channel states.
+/// Returns the closing step, if the snapshot's total is correct and includes money in channels.
 fn whole_total(world: &dyn World) -> Option<AccountStep> {
     let observer = world.checker::<Conservation>()?;
     let snapshot = observer.complete().next()?;

@@ -1,4 +1,5 @@
-//! The actions `transfer` and `snapshot`.
+//! The script actions of the snapshot system: `transfer` sends money to another node, and
+//! `snapshot` starts a snapshot.
 
 use crate::spec::settings::MAX_MONEY;
 use quorumscope_engine::base::time::MAX_MS;

@@ -1,4 +1,5 @@
-//! The metrics of a run with snapshots.
+//! The metrics of a run with snapshots, such as the recorded total and the time that a snapshot
+//! takes. All are read from the conservation checker.
 
 use super::properties::{Assembled, Conservation};
 use quorumscope_engine::declarations::metric::{Metric, Unit};
@@ -32,7 +33,7 @@ pub(crate) const ALL: &[&Metric] = &[
     .description("The time from the first recording of snapshot 1 until it is complete."),
 ];
 
-/// Snapshot 1, if it is complete.
+/// Returns snapshot 1, if it is complete.
 fn first(world: &dyn World) -> Option<&Assembled> {
     let snapshot = world.checker::<Conservation>()?.snapshots.get(&1);
     snapshot.filter(|snapshot| snapshot.ended.is_some())

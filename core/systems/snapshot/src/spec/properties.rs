@@ -1,4 +1,8 @@
-//! The properties of snapshots: a consistent cut, conservation of money, and termination.
+//! The properties of snapshots and their checkers: a consistent cut, conservation of money, and
+//! termination.
+//!
+//! Each node records only its own part of a snapshot, and no node collects the parts. The checkers
+//! assemble the global picture from the stages that nodes report.
 
 use crate::message::{amount_in, sender_in, snapshot_in, transfers_in};
 use crate::rules::PAPER;
@@ -59,6 +63,7 @@ declare!(
         .checker(|_| Box::new(Termination::default()));
 );
 
+/// Promises a property unless a node may have crashed or a message may be lost.
 fn reliable(faults: &FaultAssumptions) -> Guarantee {
     if faults.may_have_crashed(|_| true) {
         Guarantee::NotNow(t!("The algorithm assumes that no node crashes.").into())
@@ -71,6 +76,8 @@ fn reliable(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Promises a correct snapshot only for Chandy-Lamport over reliable FIFO channels that duplicate
+/// nothing.
 fn consistent(faults: &FaultAssumptions) -> Guarantee {
     if faults.settings.name(settings::ALGORITHM.name) == Some("naive") {
         Guarantee::Never(t!("The naive algorithm records no channel state, and does not coordinate the moments of recording.").into())
@@ -85,6 +92,8 @@ fn consistent(faults: &FaultAssumptions) -> Guarantee {
     }
 }
 
+/// Checks that no transfer is sent after its sender has recorded, yet received before its recipient
+/// records.
 #[derive(Clone, Default)]
 struct ConsistentCut {
     /// For each snapshot that some node has yet to record: how many transfers each node had sent
@@ -100,7 +109,8 @@ impl Checker for ConsistentCut {
         Box::new(self.clone())
     }
 
-    /// Transfers alone make no cut.
+    /// Counts the property as checked only once a snapshot has begun, because transfers alone make
+    /// no cut.
     fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
             checked: !self.open.is_empty() || !self.closed.is_empty(),
@@ -129,7 +139,7 @@ impl Checker for ConsistentCut {
                 let sender = sender_in(label);
                 let is_from_future = |(_, sent): &(&u32, &Vec<Option<u64>>)| {
                     sent[node.index()].is_none()
-                        && sent[sender.index()].is_some_and(|it| it < transfers_in(label))
+                        && sent[sender.index()].is_some_and(|count| count < transfers_in(label))
                 };
                 if let Some((id, _)) = self.open.iter().find(is_from_future) {
                     let nodes = [sender, node];
@@ -152,7 +162,7 @@ impl Checker for ConsistentCut {
     }
 }
 
-/// One global snapshot, assembled from the nodes' local recordings [6].
+/// A global snapshot, assembled from the nodes' local recordings [6].
 #[derive(Clone)]
 pub(crate) struct Assembled {
     pub(crate) in_balances: u64,
@@ -167,17 +177,19 @@ pub(crate) struct Assembled {
 /// visualization also read them.
 #[derive(Clone, Default)]
 pub(crate) struct Conservation {
-    /// The initial money.
+    /// The sum of the initial balances.
     pub(crate) total: u64,
     pub(crate) snapshots: LiteMap<u32, Assembled>,
-    /// The snapshot that began last.
+    /// The ID of the snapshot that began last.
     pub(crate) latest: Option<u32>,
 }
 
 impl Conservation {
-    /// The snapshots that are complete.
+    /// Returns the snapshots that every node has finished recording.
     pub(crate) fn complete(&self) -> impl Iterator<Item = &Assembled> {
-        self.snapshots.values().filter(|it| it.ended.is_some())
+        self.snapshots
+            .values()
+            .filter(|snapshot| snapshot.ended.is_some())
     }
 }
 
@@ -247,6 +259,7 @@ impl Checker for Conservation {
     }
 }
 
+/// Checks at the end of the run that every snapshot that has begun is complete.
 #[derive(Clone, Default)]
 struct Termination {
     /// For each snapshot that has begun, the nodes that have finished recording.
@@ -289,7 +302,7 @@ impl Checker for Termination {
         let open = self
             .complete
             .iter()
-            .find(|(_, it)| it.count() < nodes.into());
+            .find(|(_, finished)| finished.count() < nodes.into());
         let violation = open
             .filter(|_| self.status.is_quiescent())
             .map(|(id, complete)| {

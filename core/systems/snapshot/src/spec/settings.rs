@@ -22,7 +22,7 @@ pub struct Settings {
     pub(crate) balances: Vec<u64>,
     pub(crate) transfers: u32,
     pub(crate) gap: Span,
-    /// When node 0 initiates snapshot 1, if it does.
+    /// The time at which node 0 initiates snapshot 1, or `None` if there is no automatic snapshot.
     pub(crate) snapshot_at: Option<Span>,
 }
 
@@ -111,7 +111,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         .numbers(BALANCES.name)
         .iter()
         .cycle()
-        .map(|it| it.unsigned_abs());
+        .map(|balance| balance.unsigned_abs());
     Settings {
         is_naive: args.name(ALGORITHM.name) == Some("naive"),
         is_ring: args.name(TOPOLOGY.name) == Some("ring"),
@@ -125,6 +125,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     }
 }
 
+/// Rejects a wrong number of initial balances, and an invalid list of channels.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total());
     if [1, count].contains(&args.numbers(BALANCES.name).len()) {

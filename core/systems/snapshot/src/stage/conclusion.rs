@@ -1,14 +1,14 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a run with snapshots for the caption that appears when playback pauses at the outcome.
 
 use super::Run;
 use crate::spec::money;
 use crate::spec::properties::Conservation;
 use quorumscope_engine::t;
 
-/// What the last snapshot recorded.
+/// Returns a sentence that says what the last snapshot recorded, or how far it got.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let observer = run.world.checker::<Conservation>()?;
-    let Some(snapshot) = observer.latest.and_then(|it| observer.snapshots.get(&it)) else {
+    let Some(snapshot) = observer.latest.and_then(|id| observer.snapshots.get(&id)) else {
         return Some(t!("No snapshot was taken").into());
     };
     Some(match snapshot.ended {

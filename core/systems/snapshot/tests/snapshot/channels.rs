@@ -26,7 +26,7 @@ fn a_line_of_four_takes_six_markers_and_four_delays() {
 
 #[test]
 fn two_squares_and_a_bridge_conserve_money() {
-    let square = |first: u16| (0..4).map(move |it| [first + it, first + (it + 1) % 4]);
+    let square = |first: u16| (0..4).map(move |corner| [first + corner, first + (corner + 1) % 4]);
     let pairs = square(0).chain(square(4)).chain([[3, 4]]);
     let channels = Vec::from_iter(pairs.flat_map(|[a, b]| [[a, b], [b, a]]));
     for seed in 0..20 {
@@ -34,7 +34,10 @@ fn two_squares_and_a_bridge_conserve_money() {
             "settings": { "channels": channels } });
         let world = run(&read(&document));
         assert_eq!(verdict_letters(&*world), "HHH");
-        assert_eq!(["marker", "transfer"].map(|it| sent(&*world, it)), [18, 40]);
+        assert_eq!(
+            ["marker", "transfer"].map(|kind| sent(&*world, kind)),
+            [18, 40]
+        );
     }
 }
 

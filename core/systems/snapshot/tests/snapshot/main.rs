@@ -1,4 +1,4 @@
-//! Snapshots: the presets, the rules, the costs and the properties of `docs/systems/snapshot.md`.
+//! Tests snapshots against `docs/systems/snapshot.md`: their presets, rules, costs and properties.
 
 mod channels;
 mod random;
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_snapshot);
 
-/// Three nodes that act only by script; messages take 10 ms.
+/// Builds a scenario of three nodes that act only by script, and whose messages take 10 ms.
 fn scripted(script: &Value) -> Value {
     json!({ "protocol": "snapshot", "latency": { "model": "constant", "ms": 10 },
         "settings": { "transfers": 0, "snapshot_ms": 0 }, "script": script })
@@ -33,7 +33,8 @@ fn transfer(ms: u64, from: u16, to: u16, amount: u64) -> Value {
     json!({ "at_ms": ms, "do": "transfer", "node": from, "to": to, "amount": amount })
 }
 
-/// The balances that the nodes recorded for their first snapshot, and the channel states that are not empty.
+/// Lists the balances that the nodes recorded for their first snapshot, and the channel states that
+/// are not empty.
 fn recording(world: &dyn World) -> String {
     let mut balances = Vec::new();
     let mut channels = Vec::new();
@@ -78,7 +79,7 @@ fn every_preset_has_its_recording_and_verdicts() {
         assert_eq!(recording(&*world), recorded, "{name}");
         let metrics = &report(&*world)["metrics"];
         let measured = ["recorded_total", "recorded_in_channels", "duration_ms"]
-            .map(|it| metrics[it].to_string());
+            .map(|metric_name| metrics[metric_name].to_string());
         assert_eq!(measured.join(" "), figures, "{name}");
         assert_eq!(verdict_letters(&*world), verdicts, "{name}");
     }

@@ -12,8 +12,8 @@ use quorumscope_testkit::{broken, read, replicas};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// A scenario with a random algorithm and topology, and with faults and two snapshot initiations in
-/// the first 300 ms.
+/// Generates a scenario with a random algorithm and topology, and with faults and two snapshot
+/// initiations in the first 300 ms.
 fn dense(seed: u64, sorts: u64, ids: u64) -> Value {
     let mut dice = SimpleRng(seed);
     let nodes = 2 + dice.below(4);
@@ -39,18 +39,20 @@ fn guaranteed_properties_hold_under_dense_faults() {
     assert_guarantees_in(SPEC, scenarios, 800, &[]);
 }
 
-/// The sum of all numbers in a value.
+/// Adds up all numbers in a JSON value.
 fn sum(value: &Value) -> u64 {
     let list = || value.as_array().into_iter().flatten().map(sum).sum();
     value.as_u64().unwrap_or_else(list)
 }
 
-/// The money in the transfers that cross the cut in one direction.
+/// Returns the money in the transfers that cross the cut in the direction `how`.
 fn crossing(world: &dyn World, how: Crossing) -> u64 {
     let events = &world.event_log().events;
     let cuts = Cuts::of(events, world.scenario());
     let amounts = events.iter().map(|event| match &event.kind {
-        EventKind::Delivered(it) if cuts.crossing(it.message) == Some(how) => it.label.digest,
+        EventKind::Delivered(transit) if cuts.crossing(transit.message) == Some(how) => {
+            transit.label.digest
+        }
         _ => 0,
     });
     amounts.sum()
@@ -71,7 +73,10 @@ fn the_verdicts_the_states_and_the_crossings_agree() {
         let balances = part("balance");
         let channels = part("channels");
         let total = 100 * world.nodes() as u64;
-        assert_eq!(states().map(|it| sum(&it["balance"])).sum::<u64>(), total);
+        assert_eq!(
+            states().map(|state| sum(&state["balance"])).sum::<u64>(),
+            total
+        );
         assert_eq!(
             metric(&*world, "recorded_total"),
             (balances + channels) as f64
@@ -82,7 +87,7 @@ fn the_verdicts_the_states_and_the_crossings_agree() {
         assert_eq!(balances + forward, total + backward, "{document}");
         let expected = [backward > 0, balances + channels != total, false];
         let violated = ["consistent-cut", "conservation", "termination"]
-            .map(|it| broken(&*world).contains(&it));
+            .map(|property| broken(&*world).contains(&property));
         assert_eq!(violated, expected, "{document}");
         if document["fifo"] == true && document["settings"]["algorithm"] != "naive" {
             assert_eq!((forward, backward), (channels, 0), "{document}");

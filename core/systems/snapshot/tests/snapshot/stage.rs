@@ -1,4 +1,4 @@
-//! What the cards, the labels, the headline and the diagram of snapshots show.
+//! Tests what the cards, the labels, the headline and the diagram of snapshots show.
 
 use super::{order, scripted, transfer};
 use quorumscope_engine::analysis::cuts::{Crossing, Cuts};
