@@ -34,7 +34,7 @@ fn consistency(world: &dyn World) -> Plot {
     plot
 }
 
-/// Whether all live replicas, fallbacks excepted, store the same versions.
+/// Returns whether all live replicas, apart from fallbacks, store the same versions.
 fn converged(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let replicas = settings(&scenario.settings, &scenario.membership).replicas;
@@ -63,7 +63,7 @@ const AGES: &[Key] = &[
     key(text!("older"), Look::Bad),
 ];
 
-/// The versions that a replica stores, by key.
+/// Returns the version number that a replica stores for each key. Keys are numbered from 1 here.
 fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, i32)> {
     let log = world.details(node).log;
     let version = |cell: &quorumscope_engine::model::node_view::LogSlot| {
@@ -72,6 +72,8 @@ fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, i32)> {
     log.iter().filter_map(version).collect()
 }
 
+/// Plots a matrix of replicas and keys, in which each cell shows how far behind the replica's
+/// version is.
 fn replica_contents(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let replicas = (0..membership.servers()).map(NodeId);
@@ -145,7 +147,7 @@ const OUTCOMES: [Key; 3] = [
     key("no answer", Look::Bad),
 ];
 
-/// The outcomes of each client's operations.
+/// Plots, for each client, how many operations were answered, stale or timed out.
 fn responses(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let history = of_run(world);

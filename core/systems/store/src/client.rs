@@ -1,4 +1,13 @@
-//! A client: reads from R replicas and writes to W [20], or sends to the primary [24].
+//! A client of the store, which reads from R replicas and writes to W [20], or sends everything to
+//! the primary [24].
+//!
+//! With quorums, the client coordinates each operation itself, in up to two phases. The read phase
+//! collects R replies and takes the highest version. The write phase sends a value and waits for W
+//! acknowledgements. A write may start with a read phase to learn the current version, and a read
+//! may end with a write phase to write its result back.
+//!
+//! Several operations can be pending at once, and one timer serves all their deadlines. The
+//! submodules handle primary-backup mode and vector clocks.
 
 mod primary;
 mod quorum;
@@ -29,13 +38,13 @@ use std::rc::Rc;
 /// are used or `false` for the operation's own timeout.
 type DeadlineKey = (u32, bool);
 
-/// A client.
+/// The state of a client.
 #[derive(Clone, Debug)]
 pub struct Client {
     pub(super) context: NodeContext,
-    /// The highest version counter that it has seen or used [21].
+    /// The highest version counter that the client has seen or used [21].
     max_counter: u32,
-    /// By key, the vector clock of all versions that it has read or written [21].
+    /// For each key, the vector clock of all versions that the client has read or written [21].
     pub(super) contexts: Rc<LiteMap<u32, Clock>>,
     /// The presumed primary [24].
     pub(super) primary: LeaderSearch,
@@ -45,14 +54,14 @@ pub struct Client {
     pub(super) counters: Counters,
     /// The last finished operation; only for display.
     pub(super) last: Option<(Pending, Outcome)>,
-    /// The quorums of its last read, and of its last two writes; only for display.
+    /// The quorums of the last read, the last write and the write before that; only for display.
     pub(super) quorums: [Option<Quorum>; 3],
 }
 
 /// How an operation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
-    /// It succeeded, and read or wrote this version.
+    /// The operation succeeded, and read or wrote this version.
     Done(Option<Stored>),
     /// Too few replicas responded in time.
     TimedOut,
@@ -84,13 +93,13 @@ pub(super) struct Pending {
     /// When the operation times out.
     deadline: i64,
     hint_deadline: Option<i64>,
-    /// The replicas that completed its read phase, as [`Quorum::members`].
+    /// The replicas that completed the read phase, as a bit set like [`Quorum::members`].
     read_from: u32,
-    /// How often it was redirected.
+    /// How often the operation was redirected.
     redirects: u16,
 }
 
-/// The value that `op` writes, with the given version counter.
+/// Returns the value that `op` writes, with the given version counter.
 const fn versioned(op: Op, counter: u32) -> Stored {
     let writer = op.client;
     Stored {
@@ -99,7 +108,8 @@ const fn versioned(op: Op, counter: u32) -> Stored {
     }
 }
 
-/// The node's clock in whole milliseconds, as the counter of a version; it saturates at 24 days.
+/// Returns the node's clock in whole milliseconds, for use as a version counter. The value
+/// saturates at 24 days.
 fn timestamp(moment: &Moment) -> u32 {
     let ms = moment.local().div_euclid(1000);
     (ms.clamp(i32::MIN.into(), i32::MAX.into()) as i32).cast_unsigned()
@@ -134,12 +144,12 @@ impl Client {
         }
     }
 
-    /// The fraction that is left of its most urgent timeout.
+    /// Returns the fraction that is left of the most urgent timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         self.deadlines.left(now, |_| true)
     }
 
-    /// Whether its deadline timer is set for a message that it still awaits.
+    /// Returns whether the deadline timer is set for a message that the client still awaits.
     pub(super) fn awaits_message(&self) -> bool {
         self.deadlines.awaited().is_some()
     }
@@ -221,13 +231,15 @@ impl Client {
         }
     }
 
-    /// The value that `op` writes, with a version higher than any that this client has seen [21].
+    /// Returns the value that `op` writes, with a version higher than any that this client has seen
+    /// [21].
     fn next_version(&mut self, op: Op) -> Stored {
         self.max_counter += 1;
         versioned(op, self.max_counter)
     }
 
-    /// The replicas to contact: all, or exactly a quorum [20].
+    /// Returns the replicas to contact: all of them, or with the setting `exact`, a random `count`
+    /// of them [20]. `phase` makes the choice differ between reading and writing.
     fn choose_targets(&self, op: Op, count: u16, phase: u64) -> Rc<[NodeId]> {
         let mut all: Vec<usize> = (0..self.context.settings.replicas.into()).collect();
         if self.context.settings.exact {
@@ -254,6 +266,8 @@ impl Client {
         }
     }
 
+    /// Starts the write phase of an operation: sends `stored` to the replicas, and restarts the
+    /// hint timeout.
     fn write(&mut self, op: Op, stored: Stored, now: i64, out: &mut Out<Store>) {
         let targets = self.choose_targets(op, self.context.settings.w, 1);
         if !op.read {
@@ -287,7 +301,8 @@ impl Client {
         pending.hint_deadline = hint_deadline;
     }
 
-    /// Handles a read reply; the newest of the first R wins [20].
+    /// Handles a read reply. Once R replies have arrived, the newest wins, and the operation
+    /// completes or goes on to its write phase [20].
     fn on_read_reply(
         &mut self,
         from: NodeId,
@@ -353,12 +368,12 @@ impl Client {
         self.complete_read(op, Some(newest), replies, out);
     }
 
-    /// The highest version among the replies.
+    /// Returns the highest version among the replies.
     fn newest(&self, op: Op, replies: &[(NodeId, Option<Stored>)]) -> Option<Stored> {
         let rank = |stored| self.context.settings.rank(stored);
-        let (other, newest) = *replies.iter().max_by_key(|(_, it)| it.map(rank))?;
+        let (other, newest) = *replies.iter().max_by_key(|(_, stored)| stored.map(rank))?;
         let (from, first) = *replies.first()?;
-        let counter = |stored: Option<Stored>| stored.map_or(0, |it| it.version.counter);
+        let counter = |stored: Option<Stored>| stored.map_or(0, |stored| stored.version.counter);
         let takes_first = skips!(
             self.context,
             flaw::FIRST_WINS,
@@ -504,7 +519,8 @@ impl Client {
         self.last = Some((pending, Outcome::TimedOut));
     }
 
-    /// Completes an operation, with the value that was read.
+    /// Completes an operation with the value that it read or wrote. `by` is the number of replicas
+    /// that answered.
     fn complete(&mut self, op: Op, stored: Option<Stored>, by: u32, out: &mut Out<Store>) {
         let Some(pending) = self.pending.remove(op.number) else {
             return;
@@ -548,7 +564,7 @@ impl Client {
         });
     }
 
-    /// The quorum progress of the oldest pending operation.
+    /// Returns the oldest pending operation's progress towards its quorum.
     fn votes(&self) -> Option<Votes> {
         let settings = &self.context.settings;
         let pending = self.pending.values().next()?;

@@ -1,11 +1,12 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Breaks a violation down into short facts, which the stage shows beside the nodes concerned. For
+//! example, a client "wrote" a value, but a replica "does not store it".
 
 use crate::spec::{properties, stores};
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 
-/// The facts of a violation of any property.
+/// Returns the facts to show for a violation of any of the store's properties.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     let lacks = |node| fact(node, t!("does not store it")).or(t!("missing"));
     match violation.property {

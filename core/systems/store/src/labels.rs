@@ -2,7 +2,7 @@
 
 use quorumscope_engine::model::protocol::{Label, Op};
 
-/// An operation's label in traces.
+/// Returns the trace label of an operation.
 pub(crate) fn label(op: Op) -> Label {
     Label {
         view: 0,
@@ -11,7 +11,7 @@ pub(crate) fn label(op: Op) -> Label {
     }
 }
 
-/// The label of a step that concerns an epoch.
+/// Returns the trace label of a step that concerns an epoch.
 pub(crate) fn epoch_label(epoch: u32) -> Label {
     Label {
         view: epoch,

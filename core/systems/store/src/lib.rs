@@ -41,7 +41,7 @@ use version::{Table, Updates};
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of the key-value store, with its presets, charts and explanations.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

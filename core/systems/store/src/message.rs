@@ -16,20 +16,20 @@ pub struct Packet {
 }
 
 impl Packet {
-    /// A message with these `(key, version)` pairs.
+    /// Wraps a message together with these `(key, version)` pairs.
     pub(super) fn with_versions(msg: Msg, versions: impl Iterator<Item = (u32, Sibling)>) -> Self {
         let versions: Vec<_> = versions.collect();
         let versions = (!versions.is_empty()).then(|| versions.into());
         Self { msg, versions }
     }
 
-    /// A message that carries one version, which may have a vector clock.
+    /// Wraps a message that carries one version, which may have a vector clock.
     pub(super) fn with_clock(msg: Msg, key: u32, stored: Stored, clock: Option<&Clock>) -> Self {
         let version = clock.cloned().map(|clock| (key, Sibling { stored, clock }));
         Self::with_versions(msg, version.into_iter())
     }
 
-    /// A repair with these versions.
+    /// Builds a repair message with these versions.
     pub(super) fn repair(versions: Vec<(u32, Sibling)>) -> Self {
         let updates = versions.iter().map(|(key, sibling)| (*key, sibling.stored));
         let updates = updates.collect();
@@ -67,12 +67,12 @@ impl Message for Packet {
     }
 }
 
-/// A message.
+/// A message between two nodes of the store.
 #[derive(Clone, Debug)]
 pub enum Msg {
     /// A read request [20].
     Read {
-        /// The operation that it is for.
+        /// The operation that the read is for.
         op: Op,
     },
     /// The reply to a read.
@@ -88,7 +88,7 @@ pub enum Msg {
         op: Op,
         /// The version.
         stored: Stored,
-        /// Its sequence number, by which a primary detects duplicates.
+        /// The message's sequence number, by which a primary detects duplicates.
         sequence: u32,
     },
     /// The replica stores this version or a newer one.
@@ -140,12 +140,12 @@ pub enum Msg {
     Appended {
         /// The highest epoch that the sender knows.
         epoch: u32,
-        /// Its last sequence number; `None` requests a full transfer.
+        /// The sender's last sequence number. `None` requests a full transfer.
         upto: Option<u32>,
     },
     /// The primary's heartbeat [24].
     Heartbeat {
-        /// Its epoch.
+        /// The primary's epoch.
         epoch: u32,
     },
     /// Starts a failover, and requests the recipient's state [24].
@@ -236,7 +236,7 @@ impl Message for Msg {
     }
 }
 
-/// A stored version as JSON.
+/// Converts a stored version to JSON.
 fn version_json(stored: &Stored) -> Value {
     let (client, number) = stored.write;
     object!({ "wrote": format!("c{client}#{number}"), "version": stored.version.counter.cast_signed() })

@@ -1,4 +1,5 @@
-//! The state machine of a node.
+//! Defines the node that the engine runs, which is a replica or a client, and its timers. Each
+//! method passes its input on to the node's role.
 
 use crate::client::Client;
 use crate::message::Packet;
@@ -27,7 +28,7 @@ pub enum Store {
     Client(Rc<Client>),
 }
 
-/// Timers.
+/// The timers of replicas and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
     /// A client's earliest deadline; one timer serves all its pending operations.

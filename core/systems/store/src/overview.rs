@@ -42,7 +42,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     ),
 ];
 
-/// Whether these read replies are all for writes, which need a version to exceed.
+/// Returns whether these read replies all belong to writes, which first read the version that they
+/// must exceed.
 pub(crate) fn precede_writes(log: &EventLog, replies: &[&Event]) -> bool {
     let request = |reply: &Event| {
         let EventKind::Sent {
@@ -60,12 +61,13 @@ pub(crate) fn precede_writes(log: &EventLog, replies: &[&Event]) -> bool {
     replies.iter().all(is_write)
 }
 
-/// The last replica to which a message is in flight, of those that the script leaves alone.
+/// Returns the highest-numbered replica to which a message is in flight, among those that the
+/// script leaves alone.
 fn asked_replica(world: &dyn World) -> Option<NodeId> {
     let scenario = world.scenario();
     let mut last = None;
-    world.in_flight(&mut |it| {
-        let to = it.transit.to;
+    world.in_flight(&mut |message| {
+        let to = message.transit.to;
         if to.0 < scenario.servers() && !is_named(scenario, to) {
             last = last.max(Some(to));
         }
@@ -73,7 +75,8 @@ fn asked_replica(world: &dyn World) -> Option<NodeId> {
     last
 }
 
-/// Whether read and write quorums intersect; primary-backup replication has neither.
+/// Reports whether read and write quorums intersect. Returns `None` for primary-backup replication,
+/// which has neither.
 pub(crate) fn bound(scenario: &Scenario) -> Option<Bound> {
     let settings = &scenario.settings;
     if settings.name(settings::MODE.name) != Some("quorum") {

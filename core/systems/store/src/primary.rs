@@ -1,7 +1,11 @@
 //! Primary-backup replication: the primary orders all writes, and a backup may take over [24].
 //!
-//! Each epoch belongs to one replica. A replica that learns of a higher epoch follows its primary
-//! and discards the writes that this primary lacks.
+//! The primary gives each write a sequence number, sends it to the backups, and acknowledges it
+//! once enough replicas store it. The primary also sends heartbeats. A backup that hears none for
+//! too long starts a failover in a new epoch.
+//!
+//! Each epoch belongs to one replica. A replica that learns of a higher epoch follows that epoch's
+//! primary, and discards the writes that this primary lacks.
 
 use super::replica::Replica;
 use super::spec::Acks;
@@ -20,11 +24,11 @@ const RETRANSMIT_HEARTBEATS: u8 = 5;
 /// A replica's primary-backup state.
 #[derive(Clone, Debug)]
 pub(super) struct Replication {
-    /// The highest epoch that it knows.
+    /// The highest epoch that the replica knows.
     pub(super) epoch: u32,
     /// The presumed primary.
     pub(super) primary: NodeId,
-    /// The epoch and last sequence number of its data.
+    /// The epoch and the last sequence number of the replica's data.
     position: (u32, u32),
     /// At the primary: each backup's progress.
     backups: Vec<BackupProgress>,
@@ -40,9 +44,9 @@ type StateTransfer = (NodeId, (u32, u32), Table);
 /// The primary's record of a backup's replication progress.
 #[derive(Clone, Copy, Debug, Default)]
 struct BackupProgress {
-    /// The last sequence number that it acknowledged.
+    /// The last sequence number that the backup acknowledged.
     acked: u32,
-    /// The last sequence number sent to it.
+    /// The last sequence number sent to the backup.
     sent: u32,
     /// For how many heartbeats `acked` has lagged behind `sent`.
     unacked_heartbeats: u8,
@@ -68,7 +72,7 @@ impl Replication {
         }
     }
 
-    /// The state after a restart, without pending writes and the backups' progress.
+    /// Returns the state after a restart, which loses the pending writes and the backups' progress.
     pub(super) fn rebooted(&self) -> Self {
         Self {
             backups: vec![BackupProgress::default(); self.backups.len()],
@@ -87,14 +91,15 @@ impl Replication {
 }
 
 impl Replica {
-    /// Whether it is the primary, as far as it knows.
+    /// Returns whether this replica is the primary, as far as it knows.
     pub(super) fn is_primary(&self) -> bool {
         let state = &self.replication;
         let own = state.primary == self.context.id() && state.position.0 == state.epoch;
         self.context.settings.primary && own && state.transfers.is_none()
     }
 
-    /// The version of the oldest write that waits for backups, and how many replicas store it.
+    /// Returns the version of the oldest write that waits for backups, and how many replicas store
+    /// it.
     pub(super) fn unacknowledged(&self) -> Option<(u32, usize)> {
         let sequence = self.replication.pending.front()?.sequence;
         let backups = self
@@ -105,7 +110,7 @@ impl Replica {
         Some((sequence, 1 + backups.count()))
     }
 
-    /// How many of its writes no backup has confirmed.
+    /// Returns how many of the primary's writes no backup has confirmed.
     pub(super) fn unreplicated(&self) -> u32 {
         let max_acked = self
             .replication
@@ -119,7 +124,7 @@ impl Replica {
             .saturating_sub(max_acked.unwrap_or(0))
     }
 
-    /// Whether it may serve a client; a backup redirects instead.
+    /// Returns whether this replica may serve a client. A backup redirects the client instead.
     pub(super) fn serve_or_redirect(&self, client: NodeId, op: Op, out: &mut Out<Store>) -> bool {
         if !self.context.settings.primary || self.is_primary() {
             return true;
@@ -153,7 +158,8 @@ impl Replica {
         }
     }
 
-    /// The timeout is shortest for the primary's successor, so that it fails over first [24].
+    /// Restarts the failover timer. The timeout is shortest for the primary's successor, so that
+    /// the successor takes over first [24].
     fn reset_failover_timer(&self, out: &mut Out<Store>) {
         let replicas = self.context.settings.replicas;
         let distance = (self.context.id().0 + replicas - self.replication.primary.0) % replicas;
@@ -260,7 +266,7 @@ impl Replica {
         }
     }
 
-    /// The entries written after a sequence number.
+    /// Returns the entries written after a sequence number.
     fn updates_since(&self, sequence: u32) -> Updates {
         let new = |(_, stored): &(&u32, &Stored)| stored.version.counter > sequence;
         let new = self.disk.table.iter().filter(new);
@@ -336,12 +342,12 @@ impl Replica {
         }
     }
 
-    /// Whether its data is of this epoch.
+    /// Returns whether the replica's data belongs to this epoch.
     fn has_data_of(&self, epoch: u32) -> bool {
         self.replication.position.0 == epoch
     }
 
-    /// Whether to follow the sender as primary. A stale primary is sent the newer epoch.
+    /// Returns whether to follow the sender as primary. A stale primary is told the newer epoch.
     fn accept_primary(&mut self, from: NodeId, epoch: u32, out: &mut Out<Store>) -> bool {
         if epoch < self.replication.epoch {
             let epoch = self.replication.epoch;
@@ -390,7 +396,7 @@ impl Replica {
         self.send_ack(Some(self.replication.position.1), out);
     }
 
-    /// Replaces its table with a new primary's.
+    /// Replaces the replica's table with a new primary's. `updates` must be sorted by key.
     fn adopt_state(&mut self, updates: &[(u32, Stored)], out: &mut Out<Store>) {
         let contains = |key: &u32| updates.binary_search_by_key(key, |(key, _)| *key).is_ok();
         let removed: Vec<u32> = self
@@ -478,7 +484,7 @@ impl Replica {
         );
     }
 
-    /// The replica that an epoch belongs to.
+    /// Returns the replica that an epoch belongs to.
     fn primary_of(&self, epoch: u32) -> NodeId {
         NodeId((epoch % u32::from(self.context.settings.replicas)) as u16)
     }
@@ -507,6 +513,7 @@ impl Replica {
         self.maybe_become_primary(out);
     }
 
+    /// Completes a failover once enough replicas have sent their state.
     fn maybe_become_primary(&mut self, out: &mut Out<Store>) {
         let settings = &self.context.settings;
         let needed = match settings.acks {

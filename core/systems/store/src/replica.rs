@@ -1,4 +1,11 @@
-//! A replica: stores each key's latest version, with anti-entropy and hinted handoff [20-23].
+//! A replica, which stores the latest version of each key [20-23].
+//!
+//! With quorums, a replica is mostly passive: it answers reads, and stores a write if its version
+//! is higher than the stored one. Two mechanisms bring stale replicas up to date. In anti-entropy,
+//! replicas periodically compare their tables. In hinted handoff, a fallback replica holds a write
+//! for an unreachable replica, its "home", and delivers it later.
+//!
+//! `vector` handles vector clocks, and the crate's module `primary` handles primary-backup mode.
 
 mod vector;
 
@@ -19,22 +26,22 @@ use quorumscope_engine::skips;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
 
-/// A replica.
+/// The state of a replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
     pub(super) context: NodeContext,
     pub(super) disk: Disk<Stored>,
     /// With vector clocks, all concurrent versions of each key; `disk` then has the highest of them.
     pub(super) siblings: Disk<Siblings>,
-    /// The hinted writes that it holds as a fallback [23].
+    /// The hinted writes that the replica holds as a fallback [23].
     pub(super) hints: Vec<Hint>,
     /// The round-robin index of the next anti-entropy peer.
     next_peer: u16,
-    /// Whether it has restarted, and may have missed writes.
+    /// Whether the replica has restarted, and may have missed writes.
     restarted: bool,
-    /// The number of the last write that its disk still had at the last restart, if it lost some.
+    /// The number of the last write that the disk still had at the last restart, if it lost some.
     rolled_back_to: Option<u64>,
-    /// Its primary-backup state [24].
+    /// The replica's primary-backup state [24].
     pub(super) replication: Replication,
     pub(super) dedup: Deduplicator,
 }
@@ -123,7 +130,7 @@ impl Replica {
         }
     }
 
-    /// Whether it is a regular replica, and not a fallback.
+    /// Returns whether this is a regular replica, and not a fallback.
     pub(super) fn is_home(&self) -> bool {
         self.context.id().0 < self.context.settings.replicas
     }
@@ -185,7 +192,8 @@ impl Replica {
         self.disk.get(key)
     }
 
-    /// All versions that it stores of a key: several only if they are siblings.
+    /// Returns all versions that the replica stores of a key. There are several only if they are
+    /// siblings.
     pub(super) fn versions(&self, key: u32) -> Vec<Stored> {
         match self.siblings.get(key) {
             Some(siblings) => siblings
@@ -229,7 +237,7 @@ impl Replica {
         out.claim(Claim::Worked { op });
     }
 
-    /// Stores the entries that are newer than its own [22].
+    /// Stores the entries that are newer than the replica's own [22].
     fn apply_updates(&mut self, updates: &Updates, out: &mut Out<Store>) {
         if self.context.flawed(flaw::COMPARES_ONLY) {
             return;
@@ -298,7 +306,7 @@ impl Replica {
         out.send(from, Msg::Ack { op, home }.into());
     }
 
-    /// Sends its hints to their replicas, until they are acknowledged [23].
+    /// Sends each hinted write to its intended replica, and retries until it is acknowledged [23].
     fn hand_off_hints(&mut self, out: &mut Out<Store>) {
         let Some(first) = self.hints.first() else {
             return;

@@ -38,7 +38,7 @@ impl Clock {
         }
     }
 
-    /// An object with a counter for each client's node number.
+    /// Converts the clock to a JSON object, with a counter for each client's node number.
     pub(super) fn to_json(&self) -> Value {
         let entry = |(client, count): (NodeId, u32)| (client.0.to_string(), count.into());
         Value::Object(self.entries().map(entry).collect())
@@ -53,8 +53,8 @@ pub(super) struct Sibling {
 }
 
 impl Sibling {
-    /// Whether `self` equals or descends from `other`. A client's clocks of a key only grow, so it
-    /// is enough to compare the entry of the client that wrote `other`.
+    /// Returns whether `self` equals or descends from `other`. A client's clocks of a key only
+    /// grow, so it is enough to compare the entry of the client that wrote `other`.
     fn covers(&self, other: &Self) -> bool {
         let writer = other.stored.write.0;
         self.clock.get(writer) >= other.clock.get(writer)
@@ -75,7 +75,7 @@ impl Siblings {
         &self.0
     }
 
-    /// Whether any sibling equals or descends from `version`.
+    /// Returns whether any sibling equals or descends from `version`.
     pub(super) fn covers(&self, version: &Sibling) -> bool {
         self.0.iter().any(|own| own.covers(version))
     }
@@ -94,13 +94,13 @@ impl Siblings {
         dropped
     }
 
-    /// The highest version, which represents the siblings where only one is shown.
+    /// Returns the highest version, which represents the siblings where only one is shown.
     pub(super) fn highest(&self) -> Option<Stored> {
         let all = self.0.iter().map(|sibling| sibling.stored);
         all.max_by_key(|stored| stored.version)
     }
 
-    /// The siblings as `(key, sibling)` pairs, as messages carry them.
+    /// Returns the siblings as `(key, sibling)` pairs, as messages carry them.
     pub(super) fn keyed(&self, key: u32) -> impl Iterator<Item = (u32, Sibling)> {
         self.0.iter().map(move |sibling| (key, sibling.clone()))
     }

@@ -1,5 +1,9 @@
-//! The visualization of the store: the clients' operations on one side, the replicas' data on the
-//! other.
+//! Describes the store for the stage: the clients' operations on one side, and the replicas' data
+//! on the other.
+//!
+//! This module supplies the arrangement and the headline, which counts stale reads, lost writes and
+//! timeouts. It also has the helpers with which the submodules format and colour values, so that a
+//! version looks the same on a card and in a message.
 
 mod client;
 mod labels;
@@ -46,7 +50,8 @@ pub(super) const STAGING: Staging<Store> = Staging {
     state: state::state,
 };
 
-/// Freshness, once a read has been answered.
+/// Selects the property to highlight: freshness once a read has been answered, and until then the
+/// gravest property.
 pub(crate) fn focus(world: &dyn World) -> Focus {
     let has_read =
         |node: &Store| matches!(node, Store::Client(client) if client.quorums[0].is_some());
@@ -65,7 +70,8 @@ pub(crate) const OPENING: Opening = Opening {
     settings: &["replicas", R.name, W.name, MODE.name, ACK.name],
 };
 
-/// The initial view of a run that never asks a read quorum, not even before a write.
+/// Returns an opening without the setting R, for a run that never asks a read quorum, not even
+/// before a write.
 pub(crate) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     let reads = |action: &FaultInjection| action.fault.name == READ || action.args.flag("read");
     let number = |name| scenario.workload.number(name);
@@ -128,7 +134,7 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let stale = recent.stale_reads().len();
     let place = match figures.get(1) {
-        // Until a write is lost, stale reads are the news.
+        // Until a write is lost, stale reads matter more and come first.
         Some(lost) if stale > 0 && lost.value.tone != Tone::Bad => 1,
         _ => figures.len(),
     };
@@ -145,8 +151,8 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// The label for acknowledged writes that the latest primary lacks. While an old primary still
-/// serves them, they are not lost yet.
+/// Returns the label for acknowledged writes that the latest primary lacks. While an old primary
+/// still serves them, they are only at risk.
 fn lost_label(run: &Run<'_>, count: usize, complete: bool) -> String {
     let split = acting_primaries(run).count() > 1 && !run.world.ended();
     match complete {
@@ -186,7 +192,7 @@ fn title(settings: &Setup) -> Text {
     Text::from(full).or(short)
 }
 
-/// The replicas that are up and act as the primary.
+/// Returns the replicas that are up and act as the primary.
 fn acting_primaries(run: &Run<'_>) -> impl Iterator<Item = NodeId> {
     let acting = replicas(run).filter(|(node, replica)| replica.is_primary() && is_up(run, *node));
     acting.map(|(node, _)| node)
@@ -202,7 +208,7 @@ fn primaries(run: &Run<'_>) -> Text {
     }
 }
 
-/// The primary of the latest epoch, even if it is down.
+/// Returns the primary of the latest epoch, even if it is down.
 fn latest_primary<'a>(run: &Run<'a>) -> Option<&'a Replica> {
     let all = replicas(run).map(|(_, replica)| replica);
     all.filter(|replica| replica.is_primary())
@@ -231,7 +237,7 @@ fn is_up(run: &Run<'_>, node: NodeId) -> bool {
     run.world.node_status(node).up
 }
 
-/// The value of a key that was never written.
+/// Returns the value of a key that was never written.
 fn empty(run: &Run<'_>) -> &'static str {
     Operations::of(run.world).initial_value()
 }
@@ -241,13 +247,13 @@ fn empty_entry(run: &Run<'_>, key: u32) -> String {
     format!("{} = {}", key_name(key), empty(run))
 }
 
-/// The value that a write stored.
+/// Returns the value that a write stored.
 fn value(run: &Run<'_>, stored: Stored) -> WrittenValue {
     let (client, number) = stored.write;
     Operations::of(run.world).written(client, number)
 }
 
-/// A number that is unique to a write.
+/// Returns a number that is unique to a write.
 fn write_number(run: &Run<'_>, stored: Stored) -> u64 {
     let (client, number) = stored.write;
     Operations::of(run.world).value(client, number)
@@ -267,10 +273,10 @@ fn version(run: &Run<'_>, stored: Stored) -> String {
     }
 }
 
-/// The colour of a version. Timestamps are often round numbers, so they are coloured by write
-/// instead.
+/// Returns the colour of a version. Timestamps are often round numbers, so they are coloured by
+/// write instead.
 fn hue(run: &Run<'_>, stored: Stored) -> Hue {
-    /// Half of the colours.
+    /// Half the number of colours.
     const OPPOSITE: u64 = 3;
     let settings = settings(run);
     let counter = u64::from(stored.version.counter);

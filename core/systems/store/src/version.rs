@@ -17,14 +17,14 @@ pub struct Version {
 /// A key's stored value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stored {
-    /// Its version.
+    /// The version of the value.
     pub version: Version,
-    /// The client that wrote it, and the number of the write.
+    /// The client that wrote the value, and the number of the write.
     pub write: (NodeId, u32),
 }
 
 impl Stored {
-    /// The operation that wrote it.
+    /// Returns the operation that wrote this value to `key`.
     pub(crate) fn op(self, key: u32) -> Op {
         let (client, number) = self.write;
         Op {

@@ -1,4 +1,5 @@
-//! The record of who answered an operation, for display only.
+//! Records which replicas answered an operation, so that the stage can draw how read and write
+//! quorums overlap. The protocol never reads this record.
 
 use crate::Stored;
 use quorumscope_engine::model::protocol::NodeId;
@@ -8,13 +9,13 @@ use quorumscope_engine::model::protocol::NodeId;
 pub(crate) struct Quorum {
     /// The number of the operation.
     pub(crate) number: u32,
-    /// A bit for each of the first replicas.
+    /// The replicas as a bit set. Only the first 32 replicas have a bit.
     pub(crate) members: u32,
     /// The version that was read or written.
     pub(crate) stored: Option<Stored>,
 }
 
-/// The senders of these responses, as [`Quorum::members`].
+/// Returns the senders of these responses as a bit set, for [`Quorum::members`].
 pub(super) fn members(responses: &[(NodeId, Option<Stored>)]) -> u32 {
     let bits = responses
         .iter()

@@ -1,4 +1,8 @@
-//! A client with vector clocks: a read returns all siblings, the next write supersedes them [21].
+//! The client's logic under vector clocks [21].
+//!
+//! Concurrent writes are not ordered, but kept side by side as siblings. A read returns all
+//! siblings, and merges their clocks into the client's context for the key. The client's next write
+//! descends from that context, and so supersedes them all.
 
 use super::{Client, Clock, Packet, Siblings, Store, Stored, label, rules, versioned};
 use quorumscope_engine::model::protocol::{NodeId, Op, Out};
@@ -9,7 +13,8 @@ impl Client {
         self.contexts.get(&key).cloned().unwrap_or_default()
     }
 
-    /// The version of a write: a descendant of all that the client has read or written of its key.
+    /// Returns the version for a write, which descends from everything that the client has read or
+    /// written under its key.
     pub(super) fn next_vector(&mut self, op: Op) -> Stored {
         let mut clock = self.causal_context(op.key);
         clock.tick(op.client);

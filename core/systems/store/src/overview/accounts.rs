@@ -1,5 +1,8 @@
-//! The accounts of one read after a restart, of split brain, of overlapping quorums and of a skewed
-//! clock.
+//! The store's written accounts, each of which explains one kind of run in a few captioned steps.
+//!
+//! This module has the account of a read after a replica's restart. The submodules cover split
+//! brain, overlapping quorums and a skewed clock. Each step checks that the run really fits its
+//! sentence, and returns `None` otherwise.
 
 mod overlap;
 mod skew;
@@ -51,20 +54,21 @@ const MISSED_WRITE: &[WrittenStep] = &[
     }),
 ];
 
-/// The run's crash.
+/// Returns the first crash in the script.
 fn crash(world: &dyn World) -> Option<&FaultInjection> {
     let mut script = world.scenario().script.iter();
     script.find(|action| action.fault.name == names::CRASH)
 }
 
-/// A sentence about the replica that crashes.
+/// Fills in a sentence about the replica that crashes.
 fn about_crashed(StepContext { world, .. }: StepContext<'_>, template: &str) -> Option<String> {
     let node = crash(world)?.args.node("node")?;
     let fields = Fields::new(&world.scenario().membership).node("node", node);
     Some(say(template, &fields).text)
 }
 
-/// Claims that the request which ends is a successful write that began after the crash.
+/// Builds the step about a write that the crashed replica misses. The request that ends must be a
+/// successful write that began after the crash.
 fn write_without_it(moment: StepContext<'_>) -> Option<AccountStep> {
     let EventKind::Claimed(Claim::Answered { op, .. }) = moment.event.kind else {
         return None;
@@ -76,7 +80,8 @@ fn write_without_it(moment: StepContext<'_>) -> Option<AccountStep> {
     Some(AccountStep::new(moment.at, sentence))
 }
 
-/// The same read as in [`read_after_restart`], if it has sent the latest value to that replica.
+/// Builds the conclusion for the same read as [`read_after_restart`], if that read has also
+/// repaired the restarted replica.
 fn repaired_after_restart(world: &dyn World) -> Option<AccountStep> {
     let read_at = read_after_restart(world)?.at;
     let node = crash(world)?.args.node("node")?;
@@ -102,7 +107,10 @@ fn repaired_after_restart(world: &dyn World) -> Option<AccountStep> {
     Some(point)
 }
 
-/// The only read, after the only restart of a replica that was down during the last write.
+/// Builds the conclusion that says whether a read returned the latest value.
+///
+/// The run must have a single read, after the only restart of a replica that was down during the
+/// last write.
 fn read_after_restart(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let mut faults = scenario

@@ -1,11 +1,15 @@
-//! A replica with vector clocks: it keeps every version that no other supersedes [21].
+//! The replica's logic under vector clocks [21].
+//!
+//! The replica keeps every version of a key that no other version supersedes. Concurrent versions,
+//! called siblings, stay side by side until a write descends from them all.
 
 use super::super::siblings::Sibling;
 use super::{Msg, Packet, Replica, Store, flaw, label, rules};
 use quorumscope_engine::model::protocol::{Claim, NodeId, Out};
 
 impl Replica {
-    /// Handles a message whose meaning depends on vector clocks; `false` for any other.
+    /// Handles a message whose meaning depends on vector clocks. Returns `false`, and does nothing,
+    /// for any other message.
     pub(super) fn receive_versions(
         &mut self,
         from: NodeId,
@@ -40,7 +44,8 @@ impl Replica {
         true
     }
 
-    /// The local versions that are not in `versions`. That slice must be sorted by key and write.
+    /// Returns the local versions that are not in `versions`, which must be sorted by key and
+    /// write.
     fn missing_from(&self, versions: &[(u32, Sibling)]) -> Vec<(u32, Sibling)> {
         let sort_key = |(key, version): &(u32, Sibling)| (*key, version.stored.write);
         let own = self.siblings.table.iter();

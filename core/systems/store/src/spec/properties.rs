@@ -1,4 +1,8 @@
 //! The properties of the key-value store, which are checked as a run proceeds.
+//!
+//! Each property has a submodule with its checker and its `guarantee` function, which says whether
+//! the settings and faults promise the property. This module holds the reasons for withdrawing a
+//! guarantee that several properties share.
 
 mod atomic;
 mod available;
@@ -35,7 +39,7 @@ fn why_unobservable(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     (assumptions.byzantine > 0).then(|| Guarantee::NotNow(t(why).into()))
 }
 
-/// The reason why a read could miss an acknowledged write, or `None` if it cannot.
+/// Returns the reason why a read could miss an acknowledged write, or `None` if it cannot.
 fn why_stale(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     let never = |why: String| Some(Guarantee::Never(why));
@@ -75,8 +79,8 @@ fn why_stale(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     why_misordered(assumptions)
 }
 
-/// The reason why a later write could get a lower version than an earlier one, or `None` if it
-/// cannot.
+/// Returns the reason why a later write could get a lower version than an earlier one, or `None` if
+/// it cannot.
 fn why_misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     let overlap = (settings.r + settings.w).saturating_sub(settings.replicas);

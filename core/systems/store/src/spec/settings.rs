@@ -15,11 +15,11 @@ use std::ops::Deref;
 /// When a primary acknowledges a write [24].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Acks {
-    /// At once.
+    /// At once, when only the primary stores the write.
     One,
-    /// When a majority of replicas stores it.
+    /// When a majority of replicas stores the write.
     Majority,
-    /// When all replicas store it.
+    /// When all replicas store the write.
     All,
 }
 
@@ -61,7 +61,8 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// How many replicas, the primary included, must store a write before the primary acknowledges it.
+    /// Returns how many replicas, including the primary, must store a write before the primary
+    /// acknowledges it.
     pub(crate) const fn required_replicas(&self) -> u16 {
         match self.acks {
             Acks::One => 1,
@@ -74,7 +75,7 @@ impl Settings {
 /// Where the version of a write comes from [21].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Versioning {
-    /// A counter: the client's own, that of a read quorum, or the primary's.
+    /// A counter, taken from the client itself, a read quorum, or the primary.
     Counter,
     /// The client's physical clock.
     Timestamp,
@@ -98,12 +99,13 @@ impl Deref for Setup {
 }
 
 impl Setup {
-    /// Whether versions have vector clocks, so that a key can have siblings.
+    /// Returns whether versions have vector clocks, so that a key can have siblings.
     pub(crate) fn vectors(&self) -> bool {
         self.versioning == Versioning::Vector
     }
 
-    /// The order of versions. A client may use a timestamp twice: then its later write wins.
+    /// Returns the key by which versions are ordered. A client may use a timestamp twice, and then
+    /// its later write wins.
     pub(crate) fn rank(&self, stored: Stored) -> (i32, NodeId, u32) {
         let Version { counter, writer } = stored.version;
         let timed = self.versioning == Versioning::Timestamp;
@@ -111,7 +113,7 @@ impl Setup {
         (counter.cast_signed(), writer, number)
     }
 
-    /// How many replicas must reply and how many must ack, for a read or for a write.
+    /// Returns how many read replies and how many acknowledgements a read or a write needs.
     pub(crate) fn quorums(&self, read: bool) -> (u16, u16) {
         if read {
             (self.r, if self.write_back { self.w } else { 0 })
@@ -359,7 +361,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
     }
 }
 
-/// The defaults of R and W.
+/// Returns the default of R or W, or `None` for any other setting.
 pub(super) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     let settings = read(args, membership);
     match name {
@@ -389,7 +391,7 @@ const QUORUM_ONLY: &[&str] = &[
     HINT_MS.name,
 ];
 
-/// A shorter period would flood the network.
+/// The shortest period allowed. A shorter one would flood the network.
 const MIN_PERIOD: Span = Span::from_ms(1);
 
 /// Rejects impossible settings, and those without effect.

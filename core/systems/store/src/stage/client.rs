@@ -1,4 +1,5 @@
-//! A client's card: its operation and its progress towards a quorum.
+//! Builds a client's card, which shows its current or last operation and its progress towards a
+//! quorum.
 
 use super::super::client::{Client, Outcome, Pending};
 use super::super::{Settings, Store};
@@ -61,7 +62,7 @@ fn status(pending: &Pending, outcome: Option<Outcome>) -> Text {
     Text::from(full).or(short).toned(tone)
 }
 
-/// How many responses the current phase needs, and a progress text such as `1 of 2 acks`.
+/// Returns how many responses the current phase needs, and a progress text such as `1 of 2 acks`.
 fn progress(run: &Run<'_>, settings: &Settings, pending: &Pending) -> (usize, Text) {
     let received = pending.responses.len();
     if settings.primary {
@@ -87,7 +88,8 @@ fn progress(run: &Run<'_>, settings: &Settings, pending: &Pending) -> (usize, Te
     (needed.into(), Text::from(text).or(short))
 }
 
-/// A cell for each response that is needed: the version of a reply, the sender of an ack.
+/// Returns a row with a cell for each response that is needed. A reply's cell shows its version,
+/// and an ack's cell shows its sender.
 fn quorum(run: &Run<'_>, pending: &Pending) -> Row {
     let (needed, note) = progress(run, settings(run), pending);
     let mut cells = Vec::new();
@@ -144,7 +146,8 @@ fn quorum(run: &Run<'_>, pending: &Pending) -> Row {
     })
 }
 
-/// How many reads and writes are in progress, and how many operations have completed.
+/// Builds the card that many clients share: how many reads and writes are in progress, and how many
+/// operations have completed.
 pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     let mut reads = 0;
     let mut writes = 0;
@@ -171,7 +174,7 @@ pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     card
 }
 
-/// The client's oldest pending operation, or else its last one.
+/// Returns the client's oldest pending operation, or else its last one with the outcome.
 fn shown(client: &Client) -> Option<(&Pending, Option<Outcome>)> {
     match (client.pending.values().next(), &client.last) {
         (Some(pending), _) => Some((pending, None)),
@@ -180,7 +183,7 @@ fn shown(client: &Client) -> Option<(&Pending, Option<Outcome>)> {
     }
 }
 
-/// An operation, with the result if it is a finished read.
+/// Names an operation, and adds the result if it is a finished read.
 fn operation(run: &Run<'_>, pending: &Pending, outcome: Option<Outcome>) -> String {
     let name = Operations::of(run.world).name(pending.op);
     let Some(Outcome::Done(result)) = outcome.filter(|_| pending.op.read) else {
@@ -193,7 +196,8 @@ fn operation(run: &Run<'_>, pending: &Pending, outcome: Option<Outcome>) -> Stri
     format!("{name} → {result}")
 }
 
-/// Its operation in the colour of the version, filled by the responses.
+/// Returns the client's operation as its main value, in the colour of the version. The node fills
+/// up as the responses arrive.
 pub(super) fn main_value(run: &Run<'_>, client: &Client) -> MainValue {
     let Some((pending, outcome)) = shown(client) else {
         return MainValue::default();
@@ -214,7 +218,7 @@ pub(super) fn main_value(run: &Run<'_>, client: &Client) -> MainValue {
     let short = String::from_iter(text.split(' ').skip(1));
     MainValue::new(
         Text::from(text).or(short),
-        stored.map_or(Hue::SLATE, |it| hue(run, it)),
+        stored.map_or(Hue::SLATE, |stored| hue(run, stored)),
         level,
     )
 }

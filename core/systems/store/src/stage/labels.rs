@@ -7,7 +7,7 @@ use quorumscope_engine::drawing::stage::{MessageLabel, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 
-/// A message that carries one version has its colour.
+/// Labels a message. A message that carries a single version has that version's colour.
 pub(super) fn label(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel {
     let carried = match &packet.msg {
         Msg::Value { stored, .. } => *stored,
@@ -85,7 +85,7 @@ fn uncoloured(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel
     }
 }
 
-/// The one entry that a message carries, or how many there are.
+/// Describes the only entry that a message carries, or says how many keys it carries.
 fn summary(run: &Run<'_>, updates: &Updates) -> String {
     match **updates {
         [(key, stored)] => entry(run, key, stored),

@@ -1,4 +1,7 @@
-//! The latest operations of all clients, in which stale reads and lost writes are counted.
+//! Counts stale reads and lost writes among the latest operations of all clients.
+//!
+//! The stage needs these counts while a run is playing, so it examines only a window of recent
+//! operations. The headline uses the whole history once the run has ended.
 
 use super::super::replica::Replica;
 use super::Run;
@@ -12,12 +15,13 @@ const WINDOW: usize = 400;
 /// The most recent operations of a run.
 pub(super) struct Recent {
     history: Vec<Operation>,
-    /// Whether it is the whole history.
+    /// Whether `history` is the whole history of the run.
     pub(super) complete: bool,
 }
 
 impl Recent {
-    /// The completed operations among the latest of each client, and the writes that they read.
+    /// Collects each client's latest writes and completed reads, and the earlier writes that those
+    /// reads returned.
     pub(super) fn of(run: &Run<'_>) -> Self {
         Self::within(run, WINDOW)
     }
@@ -63,13 +67,15 @@ impl Recent {
         Self { history, complete }
     }
 
-    /// The reads that returned a value that was overwritten before they began, by client and number.
+    /// Returns the reads whose value was overwritten before they began, each as its client and
+    /// number.
     pub(super) fn stale_reads(&self) -> Vec<(NodeId, u32)> {
         let name = |read: usize| (self.history[read].client, self.history[read].number);
         stale(&self.history).into_iter().map(name).collect()
     }
 
-    /// How many acknowledged writes a primary lacks, without having a later write of their key.
+    /// Counts the acknowledged writes that a primary lacks, without having a later write of their
+    /// key.
     pub(super) fn lost_writes(&self, run: &Run<'_>, primary: &Replica) -> usize {
         let lost = |op: &&Operation| {
             let stored = primary
@@ -86,7 +92,7 @@ impl Recent {
     }
 }
 
-/// The operations that a client has issued so far.
+/// Returns the operations that a client has issued so far.
 fn issued<'a>(run: &Run<'a>, client: NodeId) -> &'a [RequestRecord] {
     &run.world.event_log().requests[client.index()][..run.world.request_count(client)]
 }

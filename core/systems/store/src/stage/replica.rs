@@ -1,4 +1,9 @@
-//! A replica's card: the value and version of each key, and whether its copies are stale.
+//! Builds a replica's card, which shows the value and version of each key, and whether the copies
+//! are stale.
+//!
+//! The layout depends on the number of keys: one key is shown large, a few have a cell each, and of
+//! many only the latest writes appear. Staleness is an observer's judgement, made by comparing with
+//! the other replicas.
 
 use super::super::Stored;
 use super::super::replica::Replica;
@@ -54,7 +59,8 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
     card
 }
 
-/// The replicas that define the current version: the latest primary, or all if there is none.
+/// Returns the replicas that define the current version: the latest primary, or all replicas if
+/// there is none.
 fn references<'a>(run: &Run<'a>) -> Vec<&'a Replica> {
     match latest_primary(run) {
         Some(primary) => vec![primary],
@@ -62,8 +68,8 @@ fn references<'a>(run: &Run<'a>) -> Vec<&'a Replica> {
     }
 }
 
-/// `stale` if a newer version of the key exists; `diverged` if the primary lacks this replica's
-/// version.
+/// Returns the warning for a replica's copy of a key: `stale` if a newer version exists, or
+/// `diverged` if the primary lacks this replica's version.
 fn flag(run: &Run<'_>, replica: &Replica, key: u32) -> Option<&'static str> {
     let settings = &replica.context.settings;
     let copies = references(run)
@@ -78,8 +84,10 @@ fn flag(run: &Run<'_>, replica: &Replica, key: u32) -> Option<&'static str> {
     }
 }
 
-/// Whether one copy is older than another. Without a primary, the writes of two clients with the
-/// same version number are concurrent: the rank only breaks their tie, and either may have failed.
+/// Returns whether the copy `one` is older than `other`.
+///
+/// Without a primary, the writes of two clients with the same version number are concurrent. The
+/// rank only breaks their tie, and either write may have failed.
 fn is_older(replica: &Replica, one: Option<Stored>, other: Option<Stored>) -> bool {
     let settings = &replica.context.settings;
     let (Some(one), Some(other)) = (one, other) else {
@@ -95,7 +103,8 @@ pub(super) fn warning(flag: Option<&str>) -> Text {
     text.unwrap_or_default()
 }
 
-/// A cell in the colour of its version, so that replicas which disagree look different.
+/// Returns a key's cell in the colour of its version, so that replicas which disagree look
+/// different.
 pub(super) fn cell(run: &Run<'_>, replica: &Replica, key: u32, text: Text) -> Cell {
     let cell = match replica.get(key) {
         Some(stored) => {
@@ -115,7 +124,7 @@ pub(super) fn cell(run: &Run<'_>, replica: &Replica, key: u32, text: Text) -> Ce
     }
 }
 
-/// A replica's card rows in a single-key store: the value in large type, then its version and the
+/// Returns the rows for a store with one key: the value in large type, then its version and the
 /// client that wrote it.
 fn one_key(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
     let (text, name, note) = match replica.get(0) {
@@ -136,7 +145,7 @@ fn one_key(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
     vec![value, Row::Cells(cells)]
 }
 
-/// The display cell of one key, such as `x=7`, with the version as its heading.
+/// Returns the cell of one key, such as `x=7`, with the version as its heading.
 pub(super) fn key_cell(run: &Run<'_>, replica: &Replica, key: u32) -> Cell {
     let stored = replica.get(key);
     let name = key_name(key);
@@ -164,7 +173,8 @@ pub(super) fn with_headings(cells: Vec<Cell>, more: usize, if_empty: &str) -> Ro
     })
 }
 
-/// The keys with the highest versions, and how many keys there are.
+/// Returns the rows for a store with many keys: the keys with the highest versions, and the number
+/// of keys.
 fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
     let table = &replica.disk.table;
     let rank = |stored| replica.context.settings.rank(stored);
@@ -194,7 +204,8 @@ fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
     ]
 }
 
-/// The writes that a fallback replica holds, each below the replica that it is for.
+/// Returns a row of the writes that a fallback replica holds, each below the replica that it is
+/// for.
 fn hints(run: &Run<'_>, replica: &Replica) -> Row {
     let more = replica.hints.len().saturating_sub(MAX_SHOWN);
     let cells = replica.hints[more..].iter().map(|hint| {
@@ -215,8 +226,8 @@ fn hints(run: &Run<'_>, replica: &Replica) -> Row {
     with_headings(cells.collect(), more, t!("no hinted writes"))
 }
 
-/// The replication status: a primary's pending writes, or a backup's primary and failover
-/// countdown.
+/// Describes the state of replication: a primary's pending writes, or a backup's primary and
+/// failover countdown.
 fn replication_status(run: &Run<'_>, node: NodeId, replica: &Replica) -> Text {
     if !replica.is_primary() {
         let primary = run.membership().short(replica.replication.primary);
@@ -251,7 +262,8 @@ fn replication_status(run: &Run<'_>, node: NodeId, replica: &Replica) -> Text {
     }
 }
 
-/// Its newest write, in the colour of that version. It is half full while the key has siblings.
+/// Returns the replica's newest write as its main value, in the colour of that version. The node is
+/// half full while the key has siblings.
 pub(super) fn main_value(run: &Run<'_>, replica: &Replica) -> MainValue {
     let settings = &replica.context.settings;
     let of = |key, values: String, stored, level| {
@@ -262,8 +274,12 @@ pub(super) fn main_value(run: &Run<'_>, replica: &Replica) -> MainValue {
         Some(MainValue::of_row(hints(run, replica)))
     } else if settings.vectors() {
         let keys = replica.siblings.table.iter().take(MAX_COMPARED_KEYS);
-        let versions =
-            keys.flat_map(|(key, it)| it.all().iter().map(move |one| (*key, it.all(), one.stored)));
+        let versions = keys.flat_map(|(key, concurrent)| {
+            concurrent
+                .all()
+                .iter()
+                .map(move |one| (*key, concurrent.all(), one.stored))
+        });
         versions
             .max_by_key(|version| (version.1.len(), super::write_number(run, version.2)))
             .map(|(key, all, stored)| {
@@ -279,8 +295,8 @@ pub(super) fn main_value(run: &Run<'_>, replica: &Replica) -> MainValue {
             .disk
             .table
             .iter()
-            .max_by_key(|(_, it)| settings.rank(**it));
-        newest.map(|(key, it)| of(*key, value(run, *it).to_string(), *it, 1.0))
+            .max_by_key(|(_, stored)| settings.rank(**stored));
+        newest.map(|(key, stored)| of(*key, value(run, *stored).to_string(), *stored, 1.0))
     };
     newest.unwrap_or_default()
 }

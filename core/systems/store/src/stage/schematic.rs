@@ -1,4 +1,5 @@
-//! The store's schematic: the quorum of the latest read, and that of the write before it.
+//! Builds the store's schematic, which shows the quorum of the latest read and the quorum of the
+//! write before it, so that viewers can see whether they overlap.
 
 use super::replica::{FIXED_KEYS, cell, key_cell};
 use super::{Run, empty, empty_entry, entry, hue, keys, replicas, settings, version};
@@ -11,7 +12,10 @@ use quorumscope_engine::model::protocol::{NodeId, Op};
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{InFlight, World};
 
-/// A primary has no quorums. Siblings and hinted writes need the rows of a card.
+/// Builds the schematic for the latest operation.
+///
+/// Returns `None` with a primary, which has no quorums, and with siblings or hinted writes, which
+/// need the rows of a card. The replicas must also fit the bit set of a `Quorum`.
 pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<QuorumOperation> {
     let run = &Run::of(world)?;
     let settings = settings(run);
@@ -48,7 +52,8 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<QuorumOperation
     Some(picture)
 }
 
-/// Of the operations whose quorums the clients remember, the last to end that passes a test.
+/// Returns the last operation to end that passes `test`, among those whose quorums the clients
+/// remember.
 fn last<'a>(
     run: &Run<'a>,
     test: impl Fn(&RequestRecord) -> bool,
@@ -68,7 +73,8 @@ fn last<'a>(
         .max_by_key(|(request, _)| (request.end(), request.op.read))
 }
 
-/// The replies to a client's last read. A write-back replaces them by its acknowledgements.
+/// Returns the replies to a client's last read. There are none after a write-back, whose
+/// acknowledgements replace them.
 fn replies(run: &Run<'_>, read: Op) -> Vec<(NodeId, Cell)> {
     let Store::Client(client) = run.node(read.client) else {
         return Vec::new();
@@ -88,7 +94,7 @@ fn replies(run: &Run<'_>, read: Op) -> Vec<(NodeId, Cell)> {
     )
 }
 
-/// A replica's copy of `key`, or of each key if there are a few.
+/// Returns a cell for a replica's copy of `key`, or for each key if there are only a few.
 fn entries(run: &Run<'_>, replica: &Replica, key: u32) -> Vec<Cell> {
     if let keys @ 2..=FIXED_KEYS = keys(run) {
         return (0..keys).map(|key| key_cell(run, replica, key)).collect();

@@ -49,7 +49,8 @@ pub(super) fn clock(run: &Run<'_>, clock: &Clock) -> Text {
     Text::from(format!("[{}]", full.join(" "))).or(format!("[{short}]"))
 }
 
-/// A summary, and below it a cell for each version; keys with siblings come last and stay in view.
+/// Returns a replica's rows: a summary, and below it a cell for each version. Keys with siblings
+/// come last, so that they stay in view.
 pub(super) fn rows(run: &Run<'_>, replica: &Replica, keys: u32) -> Vec<Row> {
     let table = &replica.siblings.table;
     let examined = || table.iter().take(MAX_KEYS);
@@ -99,7 +100,7 @@ fn cell(run: &Run<'_>, key: u32, version: &Sibling) -> Cell {
     }
 }
 
-/// Whether another replica has a version that this one neither has nor has superseded.
+/// Returns whether another replica has a version that this one neither has nor has superseded.
 fn is_stale(run: &Run<'_>, replica: &Replica) -> bool {
     replicas(run).any(|(_, other)| {
         let mut keys = other.siblings.table.iter().take(MAX_KEYS);

@@ -1,4 +1,7 @@
-//! The alert that explains why operations are stalled.
+//! Builds the headline's alert that explains why operations are stalled.
+//!
+//! For each client with work to do, the module compares the replicas that it can reach with those
+//! that its operations need: a quorum, or the primary.
 
 use super::super::Store;
 use super::super::client::Client;
@@ -13,7 +16,7 @@ use quorumscope_engine::text::template::{Fields, say};
 /// The maximum number of clients examined, and of operations per client.
 const MAX_EXAMINED: usize = 16;
 
-/// The cause of the first stalled client's stall, if there is one.
+/// Returns the alert for the first stalled client, or `None` if no client is stalled.
 pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
     let membership = run.membership();
     let clients = (membership.servers()..membership.total()).map(NodeId);
@@ -68,6 +71,8 @@ enum Stalled {
     Both,
 }
 
+/// Returns which kinds of operation a client has in progress or still to issue, or `None` if it has
+/// finished.
 fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
     let number = |name| run.world.scenario().workload.number(name).unwrap_or(0);
     let more = run.world.request_count(node) < requests::planned(run.world, node);
@@ -84,7 +89,7 @@ fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
     (reads || writes).then_some(Demand { reads, writes })
 }
 
-/// Whether a request from one node gets a response from another.
+/// Returns whether a request from one node would get a response from another.
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
     let world = run.world;
     let status = run.world.node_status(to);
@@ -92,7 +97,7 @@ fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
     status.up && !world.is_paused(to) && (from == to || !(status.silent || cut))
 }
 
-/// How many of the replicas that store keys a node reaches.
+/// Returns how many of the replicas that store keys a node can reach.
 fn reachable_replicas(run: &Run<'_>, from: NodeId) -> u16 {
     let replicas = (0..settings(run).replicas).map(NodeId);
     replicas.filter(|to| reaches(run, from, *to)).count() as u16
@@ -121,6 +126,7 @@ fn no_quorum(stalled: Stalled, reachable: u16, needed: u16) -> Cause {
     }
 }
 
+/// Returns the cause if the client reaches too few replicas for its reads or its writes.
 fn quorum_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> {
     let settings = settings(run);
     let count = reachable_replicas(run, client);
@@ -145,6 +151,8 @@ fn quorum_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> 
     Some(no_quorum(stalled, count, needed))
 }
 
+/// Returns the cause if the client reaches no primary, or the primary reaches too few backups for a
+/// write.
 fn primary_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> {
     let primaries = || replicas(run).filter(|(_, replica)| replica.is_primary());
     let reachable = primaries().filter(|(node, _)| reaches(run, client, *node));

@@ -1,4 +1,4 @@
-//! The state of replicas and clients in reports.
+//! Writes the state of replicas and clients as JSON for reports.
 
 use super::super::client::{Client, Outcome, Pending};
 use super::super::replica::{Hint, Replica};
@@ -18,8 +18,8 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     }
 }
 
-/// A stored value as JSON, with the operation that wrote it and its counter, timestamp or vector
-/// clock.
+/// Converts a stored value to JSON, with the operation that wrote it and its counter, timestamp or
+/// vector clock.
 fn version(run: &Run<'_>, stored: Stored, clock: Option<&Clock>) -> Value {
     let writer = stored.write.0;
     let write = stored.op(0).to_string();
@@ -34,7 +34,7 @@ fn version(run: &Run<'_>, stored: Stored, clock: Option<&Clock>) -> Value {
     fields
 }
 
-/// The siblings, or without vector clocks the single version.
+/// Converts the siblings to JSON, or without vector clocks the `single` version.
 fn versions(run: &Run<'_>, siblings: &[Sibling], single: Option<Stored>) -> Vec<Value> {
     let sibling = |one: &Sibling| version(run, one.stored, Some(&one.clock));
     match siblings {

@@ -1,4 +1,8 @@
-//! The account of two writes that reach one replica late, and of the read after each.
+//! The written account of overlapping quorums.
+//!
+//! One client writes, reads, writes and reads, while a slow link keeps one replica stale. The
+//! conclusion shows whether the last read's quorum overlapped the last write's, as it must if R + W >
+//! N.
 
 use crate::kinds;
 use crate::spec::{properties, settings};
@@ -46,7 +50,8 @@ pub(super) const LAGGING_REPLICA: WrittenAccount = WrittenAccount::new(&["write-
     ])
     .concluding();
 
-/// The replica at the end of a slow link, if that is the only fault and requests go to all.
+/// Returns the replica at the end of a slow link, if that link is the only fault and requests go to
+/// all replicas.
 fn lagging(world: &dyn World) -> Option<NodeId> {
     let scenario = world.scenario();
     let own = settings(&scenario.settings, &scenario.membership);
@@ -60,7 +65,8 @@ fn lagging(world: &dyn World) -> Option<NodeId> {
     slow.args.node("to").filter(|_| is_plain)
 }
 
-/// The last read, if one client writes, reads, writes and reads, each after the last has ended.
+/// Returns the last read, if one client writes, reads, writes and reads, each after the previous
+/// request has ended.
 fn last_read(world: &dyn World) -> Option<&RequestRecord> {
     let all = Vec::from_iter(issued_requests(world));
     let reads = all.iter().map(|request| request.op.read);
@@ -75,7 +81,7 @@ fn is_reply_of_lagging(event: &Event, world: &dyn World) -> bool {
     Trigger::Send(kinds::VALUE.name).is(event, world) && Some(event.node) == lagging(world)
 }
 
-/// Whether no write has reached the lagging replica yet.
+/// Returns whether no write has reached the lagging replica yet.
 fn has_stored_nothing(StepContext { world, event, .. }: StepContext<'_>) -> bool {
     let node = lagging(world);
     let all = world.event_log().events.iter();
@@ -83,7 +89,8 @@ fn has_stored_nothing(StepContext { world, event, .. }: StepContext<'_>) -> bool
     !earlier.any(|other| Some(other.node) == node && applies_rule(other, "store"))
 }
 
-/// A step about the whole system, since a quorum is made of the replicas that it does not name.
+/// Builds a step that points at no particular node, since a quorum consists of the replicas that
+/// the sentence does not name.
 fn step(StepContext { world, at, .. }: StepContext<'_>, template: &str) -> Option<AccountStep> {
     let scenario = world.scenario();
     let own = settings(&scenario.settings, &scenario.membership);
@@ -95,7 +102,8 @@ fn step(StepContext { world, at, .. }: StepContext<'_>, template: &str) -> Optio
     Some(AccountStep::new(at, say(template, &fields).text))
 }
 
-/// The quorums of the last read and write must overlap, or they miss each other.
+/// Builds the conclusion: either the quorums of the last read and write had to overlap, or they
+/// missed each other.
 fn ending(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let own = settings(&scenario.settings, &scenario.membership);

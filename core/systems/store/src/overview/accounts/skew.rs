@@ -1,4 +1,7 @@
-//! The account of two writes whose timestamps come from clocks that disagree.
+//! The written account of two writes whose timestamps come from clocks that disagree.
+//!
+//! The first writer's clock is ahead. If the skew is large enough, the later write gets the lower
+//! timestamp, and the replicas discard it.
 
 use crate::rules;
 use crate::spec::{properties, settings};
@@ -26,7 +29,8 @@ const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Rule(rules::WRITE.name), second_write),
 ];
 
-/// The only action beside requests, which sets a clock ahead, and by how much.
+/// Returns the action that sets a clock ahead, and by how much, if the script has nothing else but
+/// requests.
 fn skew(world: &dyn World) -> Option<(&FaultInjection, Span)> {
     let scenario = world.scenario();
     let mut actions = (scenario.script.iter()).filter(|action| action.fault.name != names::REQUEST);
@@ -41,7 +45,8 @@ fn skew(world: &dyn World) -> Option<(&FaultInjection, Span)> {
     is_plain.then(|| (action, Span::from_ms(ahead)))
 }
 
-/// A write by the client with that clock, then one by another, and then a read.
+/// Returns the three requests of the account: a write by the client with the fast clock, a write by
+/// another client, and a read.
 fn requests(world: &dyn World) -> Option<[&RequestRecord; 3]> {
     let all = Vec::from_iter(issued_requests(world));
     let read = *all.iter().find(|request| request.op.read)?;
@@ -72,6 +77,7 @@ fn second_write(StepContext { world, .. }: StepContext<'_>) -> Option<AccountSte
     write(world, requests(world)?[1], Span::ZERO, template)
 }
 
+/// Builds the step for one write, whose client's clock is `ahead` of the true time.
 fn write(
     world: &dyn World,
     write: &RequestRecord,
@@ -89,6 +95,7 @@ fn write(
     Some(step).filter(|step| !step.messages.is_empty())
 }
 
+/// Builds the conclusion, which says which of the two writes the read returns, and why.
 fn ending(world: &dyn World) -> Option<AccountStep> {
     let [first, second, read] = requests(world)?;
     let (at, result) = read.response?;

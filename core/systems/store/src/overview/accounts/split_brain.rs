@@ -1,4 +1,7 @@
-//! The account of one write on each side of a partition.
+//! The written account of a partition with one write on each side.
+//!
+//! If both sides have a write quorum, both confirm their write, which is a split brain. Otherwise
+//! at most one write succeeds.
 
 use crate::kinds;
 use crate::spec::settings;
@@ -24,24 +27,25 @@ pub(super) const TWO_WRITES: WrittenAccount = WrittenAccount::new(&["two-sides-w
     ])
     .concluding();
 
-/// Further faults and requests do not end a split brain for as long as the partition lasts.
+/// The account of a run that goes on after its split brain. Further faults and requests do not end
+/// a split brain while the partition lasts.
 pub(super) const STILL_SPLIT: WrittenAccount =
     WrittenAccount::new(&[], &[still_split]).concluding();
 
-/// One side of the partition.
+/// A side of the partition, with the write that was made there.
 struct Side<'a> {
     write: &'a RequestRecord,
     replicas: Vec<NodeId>,
 }
 
-/// The two sides in the order of their writes, if the run has nothing else.
+/// Returns the two sides in the order of their writes, if the run has no other fault or request.
 fn sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
     let script = world.scenario().script.iter();
     let faults = script.filter(|action| action.is_failure()).count();
     first_sides(world).filter(|_| faults == 1 && issued_requests(world).count() == 2)
 }
 
-/// The two sides, if the run begins with a partition and a write on each side of it.
+/// Returns the two sides, if the run begins with a partition and a write on each side of it.
 fn first_sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
     let scenario = world.scenario();
     let mut script = scenario.script.iter();
@@ -84,6 +88,7 @@ fn write(StepContext { world, .. }: StepContext<'_>, index: usize) -> Option<Acc
     Some(AccountStep::naming(write.at, say(template, &fields)))
 }
 
+/// Builds the conclusion, which depends on how many sides confirmed their write.
 fn ending(world: &dyn World) -> Option<AccountStep> {
     let both = sides(world)?;
     let n = usize::from(world.scenario().servers());
@@ -102,7 +107,8 @@ fn ending(world: &dyn World) -> Option<AccountStep> {
     Some(AccountStep::new(first?.max(second?), sentence))
 }
 
-/// The ending of a run that has gone on after its split brain. A violated property matters more.
+/// Builds the conclusion of a run that has gone on after its split brain. Returns `None` if a
+/// property is violated, since that matters more.
 fn still_split(world: &dyn World) -> Option<AccountStep> {
     let both = first_sides(world)?;
     let script = &world.scenario().script;

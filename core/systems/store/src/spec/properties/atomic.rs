@@ -19,6 +19,7 @@ pub(super) const ATOMIC: Property =
             )))
         });
 
+/// Returns whether linearizability is guaranteed under these assumptions, and if not, why.
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if settings.vectors() {

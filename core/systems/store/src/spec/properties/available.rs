@@ -1,4 +1,8 @@
 //! Availability: an operation completes if its client can reach enough replicas.
+//!
+//! The checker looks at each operation that times out. A timeout is a violation unless an
+//! `Exemption` excuses it, such as a missing quorum or a recent fault. After an excused timeout,
+//! the property counts as unchecked rather than as holding.
 
 use super::settings::{self, Setup};
 use super::times;
@@ -31,6 +35,7 @@ pub(super) const AVAILABLE: Property = Property::builder(text!("available"))
     .claims(&[ClaimFilter::Answered, ClaimFilter::Failed])
     .checker(|scenario| Box::new(AvailabilityChecker::new(scenario)));
 
+/// Returns whether availability is guaranteed under these assumptions, and if not, why.
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if settings.exact {
@@ -139,8 +144,8 @@ impl AvailabilityChecker {
         }
     }
 
-    /// The reason that excuses the timeout of an operation started at `began`, or `None` if the
-    /// timeout violates availability.
+    /// Returns the reason that excuses the timeout of an operation started at `began`, or `None` if
+    /// the timeout violates availability.
     fn exemption(&self, op: Op, began: Time) -> Option<Exemption> {
         let settings = &self.settings;
         let up = self.up;
@@ -167,8 +172,8 @@ impl AvailabilityChecker {
         }
         let recent =
             |stable_since: Time| stable_since > Time::ZERO && began <= stable_since + self.recovery;
-        let own = self.quorate_since.iter().find(|it| it.0 == op.client);
-        let is_quorate = !own.and_then(|it| it.1).is_none_or(recent);
+        let own = self.quorate_since.iter().find(|entry| entry.0 == op.client);
+        let is_quorate = !own.and_then(|entry| entry.1).is_none_or(recent);
         (self.stable_since.is_none_or(recent) && !is_quorate).then_some(Exemption::Fault)
     }
 }

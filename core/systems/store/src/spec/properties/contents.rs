@@ -28,7 +28,7 @@ impl ReplicaContents {
         }
     }
 
-    /// The writes to a key that a replica stores.
+    /// Returns the writes to a key that a replica stores.
     pub(super) fn writes_to(&self, replica: usize, key: u32) -> impl Iterator<Item = Write> {
         let stored = &self.replicas[replica];
         let (Ok(first) | Err(first)) = stored.find_index(&(key, None));

@@ -1,4 +1,8 @@
 //! Eventual consistency: all replicas converge to the same versions.
+//!
+//! A finite run cannot test "eventually", so the checker derives a time limit from the settings.
+//! Replicas violate the property if they still differ that long after the last fault and the last
+//! stored write.
 
 use super::contents::{ReplicaContents, StoredWrites};
 use super::{Write, describe_write, settings, why_unobservable};
@@ -29,6 +33,7 @@ pub(super) const CONVERGES: Property = Property::builder(text!("converges"))
     ])
     .checker(|scenario| Box::new(ConvergenceChecker::new(scenario)));
 
+/// Returns whether convergence is guaranteed under these assumptions, and if not, why.
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if let Some(reason) = why_unobservable(assumptions) {
@@ -94,7 +99,8 @@ impl ConvergenceChecker {
 }
 
 impl ConvergenceChecker {
-    /// A witness of divergence: a write that replica 0 or `other` stores, but not both.
+    /// Returns a witness of divergence: a write that either replica 0 or `other` stores, but not
+    /// both.
     fn witness(&self, other: usize, at: Time, context: &EvaluationContext<'_>) -> Option<Witness> {
         let only = |one: usize, other: usize| -> Option<(usize, usize, Write)> {
             let theirs: &StoredWrites = &self.contents.replicas[other];
@@ -118,11 +124,11 @@ impl ConvergenceChecker {
     }
 }
 
-/// Whether a replica stores a write at present, according to its claims.
+/// Returns whether a replica stores a write at present, according to its claims.
 pub(crate) fn stores(world: &dyn World, replica: NodeId, write: Write) -> Option<bool> {
     let contents = &world.checker::<ConvergenceChecker>()?.contents;
     let mut stored = contents.replicas.get(replica.index())?.iter();
-    Some(stored.any(|it| *it.1 == write))
+    Some(stored.any(|entry| *entry.1 == write))
 }
 
 impl Checker for ConvergenceChecker {

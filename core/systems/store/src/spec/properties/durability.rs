@@ -1,4 +1,7 @@
 //! Durability: an acknowledged write is not lost.
+//!
+//! For each key, the checker remembers the latest acknowledged write. Some replica of the current
+//! epoch must store that write, or one that may be ordered after it.
 
 use super::contents::ReplicaContents;
 use super::{Write, describe_write, settings, times, why_misordered, why_unobservable};
@@ -34,6 +37,7 @@ pub(super) const KEPT: Declared<Property> = Property::builder(text!("kept"))
     .checker(|scenario| Box::new(Durability::new(scenario)))
     .violation(text!("Acknowledged write lost"));
 
+/// Returns whether durability is guaranteed under these assumptions, and if not, why.
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if let Some(reason) = why_unobservable(assumptions) {
@@ -70,7 +74,7 @@ struct Durability {
     contents: ReplicaContents,
     /// Whether a Byzantine replica may store what no other does.
     has_byzantine: bool,
-    /// Each replica's epoch; the data of one in an older epoch will be discarded.
+    /// Each replica's epoch. The data of a replica in an older epoch will be discarded.
     epochs: Vec<u32>,
     /// By key, the acknowledged write with the latest start time.
     newest: LiteMap<u32, (Time, Write)>,
