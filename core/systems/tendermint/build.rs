@@ -1,4 +1,4 @@
-//! Compiles the files of `presets/`.
+//! Compiles the ready-made scenarios in `presets/` into the crate.
 
 fn main() {
     quorumscope_build::presets::build();

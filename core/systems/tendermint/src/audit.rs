@@ -1,4 +1,12 @@
-//! The statements of Tendermint and the offences among them, as `docs/reference/audit.md` lists them.
+//! Tells the auditor how to find proof of misbehaviour in Tendermint's messages.
+//!
+//! A *statement* is a signed proposal, prevote or precommit. An *offence* is a pair of statements
+//! that no correct validator would sign: two proposals or two votes for different values in one
+//! round, or *amnesia*, which is a prevote against the validator's own lock without a polka that
+//! justifies it. `docs/reference/audit.md` lists them.
+//!
+//! This module also extracts the statements from messages, and describes statements and offences in
+//! words.
 
 use crate::kinds::{self, KINDS};
 use crate::message::{Msg, NIL, Proposal, VoteKind, digest_name, label};
@@ -17,7 +25,7 @@ const PROPOSAL: u8 = 0;
 const PREVOTE: u8 = 1;
 pub(crate) const PRECOMMIT: u8 = 2;
 
-/// The kind of statement in a proposal, a prevote or a precommit.
+/// Returns the kind of statement that a proposal, a prevote or a precommit makes.
 const fn of_message(kind: u8) -> u8 {
     match kind {
         kinds::index::PROPOSAL => PROPOSAL,
@@ -26,6 +34,7 @@ const fn of_message(kind: u8) -> u8 {
     }
 }
 
+/// Everything that the auditor needs to know about Tendermint.
 pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
     kinds: &[
         kind(kinds::index::PROPOSAL),
@@ -36,9 +45,9 @@ pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
     unexamined: &["request", "reply", "gossip", "decision"],
     properties: &[&NO_FALSE_ACCUSATION, &ACCOUNTABLE_SAFETY],
     read,
-    value_name: |audit, it| Some(name_of(audit, it)),
+    value_name: |audit, statement| Some(name_of(audit, statement)),
     describe,
-    details: |_, it| object!({ "digest": digest_name(it.value) }),
+    details: |_, statement| object!({ "digest": digest_name(statement.value) }),
     ..Accountability::NONE
 };
 
@@ -50,6 +59,7 @@ const fn kind(message: u8) -> StatementKind {
     }
 }
 
+/// The kinds of misbehaviour that signed statements can prove.
 const OFFENCES: &[Offence] = &[
     Offence {
         name: "double-proposal",
@@ -73,7 +83,8 @@ const OFFENCES: &[Offence] = &[
     },
 ];
 
-/// The statement in a proposal or a vote, by its kind of message.
+/// Builds the statement that `signer` makes with a proposal or a vote. `message` is the index of
+/// the message's kind.
 pub(crate) const fn statement(signer: NodeId, message: u8, label: Label) -> Statement {
     Statement {
         signer,
@@ -85,14 +96,18 @@ pub(crate) const fn statement(signer: NodeId, message: u8, label: Label) -> Stat
     }
 }
 
-/// Finds the statements in a message, including those that it passes on.
+/// Adds the statements in a message to `out`, including other validators' statements that the
+/// message passes on.
 fn read(message: &dyn Any, out: &mut Statements<'_>) {
     match message.downcast_ref() {
         Some(Msg::Proposal(signed)) => proposal(signed, out),
         Some(Msg::Vote(kind, label)) => out.add(statement(out.sender(), kind.index(), *label)),
         Some(Msg::Gossip(height, gossip)) => {
             for (number, round) in gossip.rounds.iter() {
-                round.proposals.iter().for_each(|it| proposal(it, out));
+                round
+                    .proposals
+                    .iter()
+                    .for_each(|signed| proposal(signed, out));
                 for kind in [VoteKind::Prevote, VoteKind::Precommit] {
                     for (digest, voters) in round.votes(kind).iter() {
                         votes(kind, label(*height, number, digest), voters, out);
@@ -115,6 +130,7 @@ fn read(message: &dyn Any, out: &mut Statements<'_>) {
     }
 }
 
+/// Adds a proposal, and the prevotes of the polka that is attached to it.
 fn proposal(signed: &Signed<Proposal>, out: &mut Statements<'_>) {
     let Proposal {
         height,
@@ -152,7 +168,7 @@ fn name_of(audit: &Audit<'_>, statement: &Statement) -> String {
     }
 }
 
-/// A statement's value in a sentence.
+/// Returns the words for a statement's value, for use in a sentence.
 fn phrase_of(audit: &Audit<'_>, statement: &Statement) -> String {
     match statement.value {
         NIL | NULL => name_of(audit, statement),
@@ -170,6 +186,7 @@ fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
     )
 }
 
+/// Explains a double proposal or a double vote, given the two conflicting statements.
 fn two_values(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [first, second] = statements else {
         return String::new();
@@ -185,6 +202,7 @@ fn two_values(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     )
 }
 
+/// Explains amnesia, given the precommit that shows the lock and the later prevote against it.
 fn amnesia(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [precommit, prevote] = statements else {
         return String::new();

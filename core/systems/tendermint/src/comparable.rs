@@ -1,4 +1,5 @@
-//! How Tendermint compares with other systems.
+//! Declares what comparisons with other systems need to know about Tendermint: the general attack
+//! that each Byzantine behaviour stands for, and the timeouts that a failover takes.
 
 use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
@@ -19,7 +20,8 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
     ..Comparable::NONE
 };
 
-/// The validators wait for the proposal, vote nil, and wait again before the next round.
+/// The timeouts that pass before a failed proposer is replaced. The validators wait for the
+/// proposal, vote nil, and wait again before the next round.
 pub(crate) const FAILOVER: Failover = Failover::new(&[
     settings::PROPOSE_TIMEOUT_MS.name,
     settings::VOTE_TIMEOUT_MS.name,

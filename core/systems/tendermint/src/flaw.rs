@@ -1,6 +1,11 @@
-//! Deliberate bugs of Tendermint. At most one is enabled in a run.
+//! Declares deliberate bugs, each of which removes one rule from Tendermint to show why the rule is
+//! needed.
 //!
-//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `REMOVABLE`.
+//! At most one bug is enabled in a run. Users choose among those in `REMOVABLE` with the setting
+//! `broken`. Each of these names the property that it breaks, and comes with a counterexample and a
+//! hint for finding one. Tests can inject any bug in `ALL`, with the Cargo feature `flaws`.
+//!
+//! Most of the bugs concern the lock, or the *polka*: a quorum of prevotes for one value.
 
 use crate::rules::lines;
 use crate::spec::properties;
@@ -15,7 +20,7 @@ pub const IGNORES_VALUES: &str = "ignores-values";
 pub const IGNORES_VALID_VALUE: &str = "ignores-valid-value";
 /// A validator waits for a proposal without a timer.
 pub const TRUSTS_PROPOSER: &str = "trusts-proposer";
-/// A validator does not answer the gossip of one that is behind.
+/// A validator does not answer the gossip of a validator that is behind.
 pub const KEEPS_DECISIONS: &str = "keeps-decisions";
 
 /// The names of all these bugs.
@@ -52,7 +57,7 @@ declare!(
         )
         .setup(TWO_VALUES);
 
-    /// The lock is not on disk.
+    /// A validator does not write its lock to disk, and so forgets the lock in a restart.
     pub const FORGET_LOCK: RemovableRule = RemovableRule::new("forget-lock", properties::AGREEMENT)
         .term("Durable lock")
         .counterexample(include_str!("../counterexamples/forget-lock.json"))
@@ -69,7 +74,7 @@ declare!(
         )
         .setup(TWO_VALUES);
 
-    /// A polka decides.
+    /// A validator decides as soon as it sees a polka, without waiting for precommits.
     pub const DECIDES_ON_POLKA: RemovableRule =
         RemovableRule::new("decides-on-polka", properties::AGREEMENT)
             .term("Precommit quorum")
@@ -112,5 +117,6 @@ declare!(
             .setup(TWO_VALUES);
 );
 
-/// Two values must compete, and a round must fail before gossip repairs it.
+/// The set-up that these bugs need in order to show: two clients, so that two values compete, and
+/// slow gossip, so that a round can fail before gossip repairs it.
 const TWO_VALUES: &str = r#"{ "clients": 2, "settings": { "gossip_ms": 3000 } }"#;

@@ -1,4 +1,5 @@
-//! The message kinds of Tendermint, as the page, reports and narration name them.
+//! Declares the kinds of Tendermint message, with the names, letters and sentences that the page,
+//! reports and narration use for them. The messages themselves are in `message.rs`.
 
 use quorumscope_engine::declarations::overview::{Brief, Speech};
 use quorumscope_engine::model::protocol::About::{Number, Request, State};
@@ -6,7 +7,7 @@ use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::{declare, t, text};
 
 declare!(
-    /// All kinds.
+    /// All kinds of message, in the order of the indices that `Msg::kind` returns.
     pub(crate) const KINDS: &[Kind];
     type Index = u8;
 

@@ -1,9 +1,20 @@
-//! Tendermint: Byzantine consensus with a rotating proposer and locks (Buchman, Kwon & Milosevic,
-//! The latest gossip on BFT consensus, 2018).
+//! Implements Tendermint: Byzantine consensus with a rotating proposer and locks (Buchman, Kwon &
+//! Milosevic, The latest gossip on BFT consensus, 2018).
+//!
+//! The *validators* decide one value, a batch of requests, for each *height*. A height takes one or
+//! more *rounds*, each with a different proposer. A round has three steps: the proposer proposes a
+//! value, all validators *prevote*, and then all *precommit*. A vote is either for the value or for
+//! *nil*, which means no value.
+//!
+//! A quorum of prevotes for one value is a *polka*. A validator that sees a polka *locks* the value
+//! and precommits it, and a quorum of precommits decides. A locked validator prevotes for another
+//! value only after a newer polka, which keeps later rounds from deciding differently. A failed
+//! round simply times out, so there is no separate protocol for replacing a proposer.
 //!
 //! Start reading at `validator/algorithm.rs`, which is the paper's Algorithm 1. Comments cite its
 //! lines, and bracketed numbers refer to the rules in `docs/systems/tendermint.md`. Q is the quorum
-//! size: 2f + 1 if n = 3f + 1. A `Label` holds the round, the height and the digest of a value.
+//! size, which is 2f + 1 if n = 3f + 1. A `Label` holds the round, the height and the digest of a
+//! value.
 //!
 //! This crate is internal: programs use `quorumscope_core`.
 
@@ -41,7 +52,8 @@ pub use spec::settings::Settings;
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of Tendermint: its `Spec`, together with the presets, metrics, charts and
+/// explanations that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

@@ -1,4 +1,11 @@
-//! A validator's message log: the proposals and votes of each round of one height.
+//! Stores a validator's message log: the proposals and votes of each round of one height.
+//!
+//! The rules of Tendermint fire when the log contains certain messages, such as a proposal together
+//! with a quorum of prevotes for it (a *polka*). Messages from any round of the height can matter,
+//! so the log keeps all of them.
+//!
+//! [`Rounds`] is the whole log, a [`Round`] holds the messages of one round, and a [`Tally`] counts
+//! one kind of vote. A [`Decided`] holds the proof of a height's decision.
 
 use crate::message::{NIL, Proposal, Value, VoteKind};
 use quorumscope_engine::base::copy_on_write::make_mut;
@@ -6,7 +13,8 @@ use quorumscope_engine::model::protocol::{AuthenticatedSender, Signed, Voters};
 use smallvec::SmallVec;
 use std::rc::Rc;
 
-/// A value, and the round of its polka: a lock, or a valid value.
+/// A value, and the round in which it got a polka. Both the lock and the valid value have this
+/// form.
 #[derive(Clone, Debug)]
 pub(crate) struct Polka {
     pub(crate) value: Value,
@@ -20,9 +28,9 @@ pub(crate) enum WhyNil {
     Timeout,
     /// Until the timeout, the proposal lacked the polka that it claimed.
     FalsePolka,
-    /// It found the value invalid.
+    /// The validator found the proposed value invalid.
     Invalid,
-    /// It had this lock.
+    /// The validator held this lock on another value.
     Locked(Polka),
 }
 
@@ -30,7 +38,7 @@ pub(crate) enum WhyNil {
 /// of a double vote count.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tally {
-    /// Who has voted for anything.
+    /// The validators that have voted for any value or for nil.
     pub(crate) signers: Voters,
     /// The voters for each digest or for nil, in the order of the first votes.
     values: SmallVec<(u64, Voters), 1>,
@@ -59,7 +67,7 @@ impl Tally {
         &mut self.values[index].1
     }
 
-    /// The voters for a digest, or for nil.
+    /// Returns the voters for a digest, which may be `NIL`, or `None` if it has no votes.
     #[inline]
     pub(crate) fn voters(&self, digest: u64) -> Option<&Voters> {
         self.values
@@ -73,26 +81,26 @@ impl Tally {
         self.voters(digest).map_or(0, Voters::count)
     }
 
-    /// The most votes for one value other than nil.
+    /// Returns the highest number of votes for any one value other than nil.
     pub(crate) fn best(&self) -> u32 {
-        let values = self.iter().filter(|it| it.0 != NIL);
+        let values = self.iter().filter(|value| value.0 != NIL);
         values.map(|value| value.1.count()).max().unwrap_or(0)
     }
 
-    /// Each digest, or nil, with its voters.
+    /// Returns each digest, which may be `NIL`, with its voters.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, &Voters)> {
         self.values.iter().map(|(digest, voters)| (*digest, voters))
     }
 }
 
-/// What a validator holds of one round.
+/// The messages that a validator holds for one round.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Round {
-    /// The proposals, of which only a faulty proposer signs more than one.
+    /// The round's proposals. Only a faulty proposer signs more than one.
     pub(crate) proposals: SmallVec<Signed<Proposal>, 1>,
     pub(crate) prevotes: Tally,
     pub(crate) precommits: Tally,
-    /// Why its own prevote was nil, for display.
+    /// Why this validator's own prevote was nil, if it was. Only the display uses this field.
     pub(crate) why_nil: Option<WhyNil>,
 }
 
@@ -117,45 +125,47 @@ impl Round {
         }
     }
 
-    /// A proposal that has a quorum of these votes, and its voters.
+    /// Returns a proposal that has a quorum of votes of this kind, together with its voters.
     #[inline]
     pub(crate) fn backed(
         &self,
         kind: VoteKind,
         quorum: u32,
     ) -> Option<(&Signed<Proposal>, &Voters)> {
-        let votes = Some(self.votes(kind)).filter(|it| it.signers.count() >= quorum)?;
+        let votes = Some(self.votes(kind)).filter(|tally| tally.signers.count() >= quorum)?;
         self.proposals.iter().find_map(|proposal| {
             let voters = votes.voters(proposal.body().value.digest)?;
             (voters.count() >= quorum).then_some((proposal, voters))
         })
     }
 
-    /// How many validators have signed a message of this round.
+    /// Returns how many validators have signed any message of this round.
     pub(crate) fn signers(&self) -> u32 {
         let mut voters = self.prevotes.signers.clone();
         voters.merge(&self.precommits.signers);
         let proposer = self.proposals.first().map(Signed::by);
-        voters.count() + u32::from(proposer.is_some_and(|it| !voters.contains(it)))
+        voters.count() + u32::from(proposer.is_some_and(|proposer| !voters.contains(proposer)))
     }
 }
 
-/// The rounds of one height, from round 0 on. Snapshots and gossip share those that do not change.
+/// The rounds of one height, from round 0 on. Snapshots and gossip messages share the rounds that
+/// have not changed.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Rounds(SmallVec<Rc<Round>, 1>);
 
 impl Rounds {
-    /// One more than the highest round of which a message is held.
+    /// Returns the number of rounds in the log, which is one more than the highest round that has a
+    /// message.
     pub(crate) fn end(&self) -> u32 {
         self.0.len() as u32
     }
 
     #[inline]
     pub(crate) fn get(&self, round: u32) -> Option<&Round> {
-        self.0.get(round as usize).map(|it| &**it)
+        self.0.get(round as usize).map(|shared| &**shared)
     }
 
-    /// A round, which is added if it is missing.
+    /// Returns a round for modification, and first adds empty rounds up to it if necessary.
     #[inline]
     pub(crate) fn entry(&mut self, round: u32) -> &mut Round {
         while self.end() <= round {
@@ -164,12 +174,12 @@ impl Rounds {
         make_mut(&mut self.0[round as usize])
     }
 
-    /// Each round with its number.
+    /// Returns each round with its number.
     pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = (u32, &Round)> {
-        (0..self.end()).zip(self.0.iter().map(|it| &**it))
+        (0..self.end()).zip(self.0.iter().map(|shared| &**shared))
     }
 
-    /// Drops the rounds from this one on.
+    /// Drops the round `end` and all later rounds.
     pub(crate) fn truncate(&mut self, end: u32) {
         self.0.truncate(end as usize);
     }
@@ -187,16 +197,17 @@ impl Rounds {
         }
     }
 
-    /// Whether it has a proposal with the same round, digest and valid round.
+    /// Returns whether the log has a proposal with the same round, digest and valid round.
     pub(crate) fn holds(&self, proposal: &Proposal) -> bool {
-        let is_same = |it: &Proposal| {
-            (it.value.digest, it.valid_round()) == (proposal.value.digest, proposal.valid_round())
+        let is_same = |held: &Proposal| {
+            (held.value.digest, held.valid_round())
+                == (proposal.value.digest, proposal.valid_round())
         };
         self.get(proposal.round)
-            .is_some_and(|it| it.proposals().any(is_same))
+            .is_some_and(|round| round.proposals().any(is_same))
     }
 
-    /// Adds the votes that another validator holds of the same height.
+    /// Adds the votes from another validator's log of the same height.
     pub(crate) fn merge_votes(&mut self, other: &Self) {
         for (number, round) in other.iter() {
             for kind in [VoteKind::Prevote, VoteKind::Precommit] {
@@ -212,7 +223,7 @@ impl Rounds {
 #[derive(Clone, Debug)]
 pub(crate) struct Decided {
     pub(crate) proposal: Signed<Proposal>,
-    /// Precommits, unless a rule is removed.
+    /// The kind of the votes: precommits, unless a deliberate bug decides on prevotes.
     pub(crate) kind: VoteKind,
     pub(crate) voters: Voters,
 }

@@ -1,4 +1,12 @@
-//! The messages of Tendermint, and how observers read them.
+//! Defines the messages of Tendermint.
+//!
+//! The algorithm itself needs only PROPOSAL, PREVOTE and PRECOMMIT. Clients add REQUEST and REPLY.
+//! The paper assumes that gossip eventually brings every message to every correct validator. GOSSIP
+//! and DECISION provide that here: GOSSIP passes on the messages of an undecided height, and
+//! DECISION proves earlier heights to a validator that is behind.
+//!
+//! The `Message` implementation at the end is not part of the protocol. It tells the simulator how
+//! to label, measure and display each message.
 
 use crate::kinds::{self, KINDS};
 use crate::log::{Decided, Round, Rounds, Tally};
@@ -11,10 +19,12 @@ use quorumscope_engine::model::sizes::{RECORD, SIGNED, Sizes};
 use serde_json::Value as Json;
 use std::rc::Rc;
 
-/// The digest in a vote for no value. That of the empty value, a no-op, is 0.
+/// The digest in a vote for nil, which means no value. This differs from the empty value, a no-op,
+/// whose digest is 0.
 pub(crate) const NIL: u64 = 1;
 
-/// The most rounds or decisions that the contents of one message list: the last ones.
+/// The most rounds or decisions that the displayed contents of a message list. The latest are
+/// shown.
 const MAX_LISTED: usize = 16;
 
 /// A message of Tendermint.
@@ -30,13 +40,15 @@ pub enum Msg {
     Vote(VoteKind, Label),
     /// The result of an operation.
     Reply(Op, u64),
-    /// The sender's height, and messages of it.
+    /// The sender's height, and the messages that it holds for that height.
     Gossip(u64, Rc<Gossip>),
-    /// What decided each of the sender's heights. Only those from this one on are sent.
+    /// The proofs of the sender's decisions, for a validator that is behind. Only the decisions
+    /// from the given height on count as sent.
     Decision(u64, Rc<Decisions>),
 }
 
-/// The number of the last answer to gossip, for each peer that has one [16].
+/// The number of the last answer to gossip, for each peer with which an answer has been exchanged
+/// [16].
 pub(crate) type Answers = PersistentMap<NodeId, u32>;
 
 /// The body of a GOSSIP.
@@ -49,14 +61,15 @@ pub struct Gossip {
 /// The two uses of a GOSSIP.
 #[derive(Clone, Debug)]
 pub(crate) enum Purpose {
-    /// To tell all what the sender holds, and which answers it has received. Its proposals travel
-    /// as signed digests, so the recipient must not use their values.
+    /// Tells all validators what the sender holds, and which answers it has received. The proposals
+    /// count as signed digests only, so the recipient must not use their values.
     Announce(Answers),
-    /// To give one peer whole proposals, in the answer with this number.
+    /// Gives whole proposals to one peer. Holds the number of this answer.
     Answer(u32),
 }
 
 impl Gossip {
+    /// Returns the size in bytes. An announcement carries receipts for answers, but no values.
     fn size(&self, sizes: &Sizes) -> u64 {
         let (receipts, has_values) = match &self.purpose {
             Purpose::Announce(received) => (RECORD * received.len() as u64, false),
@@ -77,23 +90,24 @@ impl Gossip {
 #[derive(Clone, Debug)]
 pub struct Decisions {
     pub(crate) all: PersistentList<Decided>,
-    /// The first height whose value is sent. The recipient has announced that of an earlier one.
+    /// The first height whose value is sent. For an earlier height, the recipient has announced
+    /// that it holds the value.
     pub(crate) values_from: u64,
-    /// Its number among the sender's answers to the recipient.
+    /// The number of this message among the sender's answers to the recipient.
     pub(crate) number: u32,
 }
 
 /// The two votes of a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VoteKind {
-    /// The first, on the proposal.
+    /// The first vote, which responds to the proposal.
     Prevote,
-    /// The second, on a polka.
+    /// The second vote, which responds to a polka.
     Precommit,
 }
 
 impl VoteKind {
-    /// Its index among the kinds of message.
+    /// Returns the index of this vote among the kinds of message.
     pub(crate) const fn index(self) -> u8 {
         match self {
             Self::Prevote => kinds::index::PREVOTE,
@@ -115,7 +129,7 @@ impl Value {
         Self { digest, batch }
     }
 
-    /// Its name in reports.
+    /// Returns the value's name in reports.
     pub(crate) fn name(&self) -> String {
         match &*self.batch {
             [] => "no-op".into(),
@@ -130,7 +144,8 @@ pub struct Proposal {
     pub(crate) height: u64,
     pub(crate) round: u32,
     pub(crate) value: Value,
-    /// The valid round vr with the prevotes of its polka; `None` for vr = -1.
+    /// The paper's valid round vr, in which this value had a polka, with the prevotes of that
+    /// polka. `None` stands for vr = -1.
     pub(crate) polka: Option<(u32, Voters)>,
 }
 
@@ -154,11 +169,11 @@ impl Proposal {
     fn describe(&self) -> Json {
         object!({ "height": self.height, "round": self.round, "value": self.value.name(),
             "digest": hex(self.value.digest), "valid_round": reported(self.valid_round()),
-            "polka": self.polka.as_ref().map(|it| listed(&it.1)) })
+            "polka": self.polka.as_ref().map(|polka| listed(&polka.1)) })
     }
 }
 
-/// The label of a message or a rule about a value in a round of a height.
+/// Builds the label of a message or a rule that concerns a value in one round of a height.
 pub(crate) const fn label(height: u64, round: u32, digest: u64) -> Label {
     Label {
         view: round,
@@ -167,12 +182,12 @@ pub(crate) const fn label(height: u64, round: u32, digest: u64) -> Label {
     }
 }
 
-/// A round as the paper writes it: -1 for none.
+/// Returns a round as the paper writes it, with -1 for none.
 pub(crate) fn reported(round: Option<u32>) -> i64 {
     round.map_or(-1, i64::from)
 }
 
-/// The digest of a vote as reports print it.
+/// Returns the digest of a vote as reports print it.
 pub(crate) fn digest_name(digest: u64) -> String {
     match digest {
         NIL => "nil".into(),
@@ -211,11 +226,13 @@ impl Message for Msg {
             Self::Vote(..) | Self::Reply(..) => SIGNED,
             Self::Gossip(_, gossip) => gossip.size(sizes),
             Self::Decision(first, body) => {
-                body.all.since(*first as usize - 1).fold(SIGNED, |sum, it| {
-                    let proposal = it.proposal.body();
-                    let has_value = proposal.height >= body.values_from;
-                    sum + proposal.size(has_value, sizes) + sizes.certificate(&it.voters)
-                })
+                body.all
+                    .since(*first as usize - 1)
+                    .fold(SIGNED, |sum, decided| {
+                        let proposal = decided.proposal.body();
+                        let has_value = proposal.height >= body.values_from;
+                        sum + proposal.size(has_value, sizes) + sizes.certificate(&decided.voters)
+                    })
             }
         }
     }

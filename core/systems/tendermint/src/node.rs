@@ -1,4 +1,12 @@
-//! The state machine of a node: a validator or a client.
+//! Connects Tendermint to the simulation engine.
+//!
+//! A node is either a validator or a client. The generic `Node` and the client are shared with
+//! other Byzantine protocols, and reach the validator through the two traits that are implemented
+//! here. `Replicated` tells the client how to send requests and read replies. `Server` mostly
+//! delegates: to `validator` for the protocol and its lies, and to `node_view` and `stage` for
+//! display.
+//!
+//! This module also lists the protocol's timers.
 
 use crate::message::Msg;
 use crate::spec::SPEC;
@@ -27,11 +35,11 @@ pub type Node = quorumscope_bft::node::Node<Validator>;
 pub enum Timer {
     /// A validator waits for the proposal.
     Propose,
-    /// It waits for a polka.
+    /// A validator waits for a polka, which is a quorum of prevotes for one value.
     Prevote,
-    /// It waits for a decision.
+    /// A validator waits for a decision before it starts the next round.
     Precommit,
-    /// Its next gossip is due.
+    /// A validator's next gossip is due.
     Gossip,
     /// A client waits for its reply.
     Retry,

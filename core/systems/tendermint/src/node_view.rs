@@ -1,4 +1,8 @@
-//! The summary and details of a validator's state, for display.
+//! Describes a validator's state for display.
+//!
+//! `summary` gives the few values that overviews show, such as the round and the votes of the
+//! current step. `details` adds the recent decisions and the lock, for the inspector. Both only
+//! read the validator, and play no part in the protocol.
 
 use crate::kinds::KINDS;
 use crate::log::{Decided, Polka, Tally, WhyNil};
@@ -17,7 +21,7 @@ const fn name(kind: VoteKind) -> &'static str {
     KINDS[kind.index() as usize].name
 }
 
-/// The state shown in overviews.
+/// Returns the state shown in overviews.
 pub(crate) fn summary(validator: &Validator) -> NodeSummary {
     let round = validator.current();
     let awaited = match validator.step {
@@ -50,7 +54,7 @@ pub(crate) fn summary(validator: &Validator) -> NodeSummary {
     }
 }
 
-/// The full state shown in the inspector.
+/// Returns the full state shown in the inspector.
 pub(crate) fn details(validator: &Validator) -> NodeDetails {
     let quorum = validator.quorum();
     let n = validator.context.quorums.n;
@@ -80,13 +84,15 @@ pub(crate) fn details(validator: &Validator) -> NodeDetails {
     }
 }
 
+/// Describes one height of the log. `held` is the stage and the value at that height, if there is a
+/// value.
 fn cell(slot: u64, round: u32, held: Option<(u8, &Value)>) -> LogSlot {
     LogSlot {
         slot,
         round,
-        stage: held.map(|it| it.0),
-        digest: held.map(|it| it.1.digest),
-        value: held.map(|it| value_name(&it.1.batch)),
+        stage: held.map(|entry| entry.0),
+        digest: held.map(|entry| entry.1.digest),
+        value: held.map(|entry| value_name(&entry.1.batch)),
         ..LogSlot::default()
     }
 }
@@ -107,10 +113,11 @@ fn decided_cell(decided: &Decided) -> LogSlot {
     }
 }
 
-/// The current height: the lock, or else the round's proposal, with the votes of the round.
+/// Describes the current height, with the votes of the current round. The value shown is the lock,
+/// or else the round's proposal.
 fn open_cell(validator: &Validator) -> Option<LogSlot> {
     let round = validator.current()?;
-    let locked = validator.locked.as_ref().map(|it| (LOCKED, &it.value));
+    let locked = validator.locked.as_ref().map(|lock| (LOCKED, &lock.value));
     let proposed = round
         .proposals()
         .next()
@@ -122,10 +129,10 @@ fn open_cell(validator: &Validator) -> Option<LogSlot> {
     })
 }
 
-/// Each vote, in the order of the voters.
+/// Lists the votes in a tally as pairs of voter and digest, sorted by voter.
 fn votes(tally: &Tally) -> Vec<(NodeId, u64)> {
     let of = |signer| {
-        let own = tally.iter().filter(move |it| it.1.contains(signer));
+        let own = tally.iter().filter(move |votes| votes.1.contains(signer));
         own.map(move |tally| (signer, tally.0))
     };
     tally.signers.iter().flat_map(of).collect()

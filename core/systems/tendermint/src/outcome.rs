@@ -1,4 +1,8 @@
-//! Why a run of Tendermint ended as it did.
+//! Explains why a run of Tendermint ended as it did.
+//!
+//! The shared explanation code calls the hooks in `EXPLAINER`. `fork` explains a violation of
+//! agreement, and `defences` explains which rule stopped an attack. This file recognises changes of
+//! proposer in the trace and, for a run that is stuck, finds what the validators are waiting for.
 
 mod defences;
 mod fork;
@@ -34,8 +38,9 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     ..Explainer::PLAIN
 };
 
-/// The propose timer runs from the request to the proposal, a vote timer from one vote to another,
-/// and a client's timer over all five phases.
+/// The timeouts, each with the number of message delays that it must cover. The propose timer runs
+/// from the request to the proposal, a vote timer from one vote to another, and a client's timer
+/// over all five phases.
 pub(crate) const TIMEOUTS: &[Timeout] = &[
     Timeout::new(settings::PROPOSE_TIMEOUT_MS.name, 2).after_first(),
     Timeout::new(settings::VOTE_TIMEOUT_MS.name, 1).after_first(),
@@ -43,8 +48,8 @@ pub(crate) const TIMEOUTS: &[Timeout] = &[
     Timeout::new(settings::GOSSIP_MS.name, 0),
 ];
 
-/// The rank among conflicting values and the name that the stage gives to a digest. The run must
-/// have recorded its events.
+/// Returns a digest's rank among conflicting values, and the name that the stage gives to it. The
+/// run must have recorded its events.
 fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
     let (rank, name) = (VALUES.name)(recorded, digest);
     (rank, name.full)
@@ -55,8 +60,12 @@ fn validators(world: &dyn World) -> impl Iterator<Item = &Validator> + Clone {
     nodes.iter().filter_map(Node::replica)
 }
 
-/// Each of the three timeouts is a step towards the next round. A proposer is replaced only once a
-/// quorum has left its round: a validator that has missed the decision moves on alone.
+/// Returns what an event means for the choice of proposer: a timeout, the start of a new proposer's
+/// round, or nothing.
+///
+/// Each of the three timeouts is a step towards the next round. A proposer counts as replaced only
+/// once a quorum has left its round, because a validator that has missed the decision moves on
+/// alone.
 fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     const TIMED_OUT: [&str; 3] = [
         rules::PROPOSE_TIMEOUT.name,
@@ -68,7 +77,7 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     };
     if rule.name == rules::START_ROUND.name {
         let proposer = proposer(label.sequence, label.view, past.scenario().servers().into());
-        // A traitor can vote in any round.
+        // A traitor can vote in any round, so it always counts towards the quorum.
         let present = validators(past).filter(|validator| {
             validator.height == label.sequence && validator.round >= label.view
                 || !past.node_status(validator.context.id()).honest
@@ -82,14 +91,17 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
         .then(|| Leadership::TimedOut(label.view + 1))
 }
 
-/// What the foremost validator waits for, if its round has a faulty proposer or is not the first.
+/// Returns a sentence about what the most advanced correct validator is waiting for. Returns `None`
+/// if nothing is unusual: the locks agree, and the validator is in round 0 with a working proposer.
 fn awaited(world: &dyn World) -> Option<String> {
     let working = validators(world).filter(|validator| {
         NodeCondition::of(world, validator.context.id()).is_correct()
             && validator.step != Step::Idle
     });
-    let foremost = working.clone().max_by_key(|it| (it.height, it.round))?;
-    let peers = working.filter(|it| it.height == foremost.height);
+    let foremost = working
+        .clone()
+        .max_by_key(|validator| (validator.height, validator.round))?;
+    let peers = working.filter(|validator| validator.height == foremost.height);
     let mut locks = peers.filter_map(|peer| Some(peer.locked.as_ref()?.value.digest));
     let is_split = locks
         .next()

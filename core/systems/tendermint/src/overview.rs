@@ -1,4 +1,8 @@
-//! What the page's first screen says about this system, and the experiments that it offers.
+//! Declares how the page introduces Tendermint: the phases of a request, and the one-click
+//! experiments such as "Crash the proposer".
+//!
+//! The submodules hold the step-by-step explanation of a failed round (`accounts`), the set-up for
+//! each attack (`attacks`), and the rules for displaying votes (`voting`).
 
 mod accounts;
 mod attacks;
@@ -26,6 +30,8 @@ pub(super) const PHASES: &[Phase] = &[
     Phase::new(text!("Reply"), &[kinds::REPLY.name]),
 ];
 
+/// The one-click experiments. Each changes the scenario, and `promises` states what the resulting
+/// run must show.
 pub(crate) const EXPERIMENTS: &[Experiment] = &[
     crash_leader(text!("Crash the proposer"))
         .when(|world| is_about_to_propose(world) && has_requests_left(world))
@@ -33,17 +39,17 @@ pub(crate) const EXPERIMENTS: &[Experiment] = &[
             "down == before.down + 1 and lost(to = target, reason = crashed) \
             and (byzantine + down > 1 or max_round > 0 and all_answered)",
         ),
-    Experiment::edit(text!("Let the proposer lie"), |it| {
-        lying_leader(&ATTACKS, it)
+    Experiment::edit(text!("Let the proposer lie"), |scenario| {
+        lying_leader(&ATTACKS, scenario)
     })
     .promises("count(sent(kind = proposal, from = 0, sequence = 1)) > 1 and holds(agreement)"),
-    Experiment::edit(text!("Add too many traitors"), |it| {
-        too_many_traitors(&ATTACKS, it)
+    Experiment::edit(text!("Add too many traitors"), |scenario| {
+        too_many_traitors(&ATTACKS, scenario)
     })
     .when(|world| is_violated(world, "agreement"))
     .promises("violated(agreement)"),
-    Experiment::edit(text!("Add enough validators"), |it| {
-        enough_servers(&ATTACKS, it)
+    Experiment::edit(text!("Add enough validators"), |scenario| {
+        enough_servers(&ATTACKS, scenario)
     })
     .promises("byzantine == before.byzantine and holds and all_answered"),
     Experiment::edit(text!("Play a Byzantine node"), |scenario| {
@@ -52,7 +58,8 @@ pub(crate) const EXPERIMENTS: &[Experiment] = &[
     .promises("awaited > 0"),
 ];
 
-/// Whether the next proposer runs and has not proposed yet, so that its crash costs a round.
+/// Returns whether the next proposer is running and has not proposed yet, so that its crash would
+/// cost a round.
 fn is_about_to_propose(world: &dyn World) -> bool {
     let servers = (0..world.scenario().servers()).map(NodeId);
     let running = servers.filter(|node| world.node_status(*node).up);

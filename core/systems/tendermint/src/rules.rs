@@ -1,11 +1,16 @@
-//! The named rules of Tendermint, as traces and narration cite them.
+//! Declares the named rules of Tendermint, which traces and narration cite.
+//!
+//! Whenever a node applies a rule, the protocol's code calls `out.record_rule` with one of these
+//! constants. Each has a sentence for the reader, a short term and a source, which is usually a
+//! range of lines in the paper's Algorithm 1. Some also have a `Cue`, which words the caption for
+//! the moment when a failure is detected or repaired.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::{Number, Request, State};
 use quorumscope_engine::model::protocol::Rule;
 use quorumscope_engine::{declare, text};
 
-/// A citation of lines of the paper's pseudocode.
+/// Builds a citation of lines in the paper's Algorithm 1.
 macro_rules! lines {
     ($lines:literal) => {
         concat!(
@@ -17,7 +22,8 @@ macro_rules! lines {
 
 pub(crate) use lines;
 
-/// The paper has no clients; these are pBFT's.
+/// The source of the rules for clients. The Tendermint paper has no clients, so these rules come
+/// from pBFT.
 const CLIENTS: &str = "Castro & Liskov, OSDI 1999, section 4.1";
 const GOSSIP_PROPERTY: &str =
     "Buchman, Kwon & Milosevic 2018 assume gossip communication; this form is ours";

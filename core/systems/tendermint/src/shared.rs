@@ -1,4 +1,5 @@
-//! What this system says of the events and inputs that all systems share.
+//! Gives Tendermint's own wording for events and inputs that all systems share, such as a client's
+//! retry or a change of leader.
 
 use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::declarations::needs::LIMITED_BANDWIDTH;

@@ -1,4 +1,10 @@
-//! The specification of Tendermint: roles, stages, behaviours and the cost of a decision.
+//! Declares Tendermint's `Spec`, the data that the engine needs to run the protocol and to describe
+//! a run.
+//!
+//! The `Spec` lists the roles, message kinds, settings and properties, most of which are defined in
+//! the submodules. This file adds the sentence templates for narration, and the Byzantine
+//! behaviours. Three of the behaviours are *strategies*, which change how a validator runs the
+//! algorithm rather than altering its messages afterwards.
 
 pub(crate) mod metrics;
 pub(crate) mod properties;
@@ -19,7 +25,7 @@ use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Words};
 use quorumscope_engine::primitives::membership::{NodeFilter, Role};
 use quorumscope_engine::text;
 
-/// Tendermint consensus.
+/// The specification of Tendermint.
 pub const SPEC: &Spec = &Spec::bare::<Node>("tendermint")
     .title("Tendermint")
     .description(
@@ -79,6 +85,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("tendermint")
     .values(&stage::VALUES)
     .labels(LABELS);
 
+/// The templates with which narration describes claims and labels in Tendermint's terms.
 const SENTENCES: Sentences = Sentences {
     asked: "{Who} submits {op}.",
     applied: "{Who} {who:executes|execute} {value} at height {slot}.",
@@ -91,14 +98,15 @@ const SENTENCES: Sentences = Sentences {
     ..Sentences::PLAIN
 };
 
-/// A validator runs the algorithm without the conditions in lines 23 and 29.
+/// A validator ignores its lock: it runs the algorithm without the conditions in lines 23 and 29.
 pub(crate) const AMNESIA: Behaviour = Behaviour::strategy("amnesia")
     .title("Amnesia")
     .misdeed("{Who} {who:was a traitor|were traitors} and voted against {who:its own lock|their own locks}.")
     .description("Ignores its lock, and prevotes for whatever a later round proposes.")
     .nodes(NodeFilter::Serving);
 
-/// A proposer claims a valid round, which would override the locks if line 28 took its word.
+/// A proposer claims that its value had a polka in an earlier round. The claim would override the
+/// locks if line 28 did not ask for the prevotes.
 pub(crate) const FALSE_POLKA: Behaviour = Behaviour::strategy("false-polka")
     .title("False polka")
     .misdeed("{Who} {who:was a traitor|were traitors} and claimed prevotes that were never cast.")
@@ -108,7 +116,7 @@ pub(crate) const FALSE_POLKA: Behaviour = Behaviour::strategy("false-polka")
     )
     .nodes(NodeFilter::Serving);
 
-/// A validator finds no value valid in lines 23 and 29.
+/// A validator treats every value as invalid in lines 23 and 29.
 pub(crate) const REJECT_BLOCKS: Behaviour = Behaviour::strategy("reject-blocks")
     .title("Reject every block")
     .misdeed("{Who} {who:was a traitor|were traitors} and rejected every block.")
@@ -136,6 +144,7 @@ const BEHAVIOURS: &[&Behaviour] = &[
     &PUPPET,
 ];
 
+/// The ways in which a traitor can alter or withhold a message.
 const CHOICES: &[Choice] = &[
     Choice::new("genuine", "the truth"),
     Choice::new("withhold", text!("nothing")),
@@ -149,8 +158,8 @@ const CHOICES: &[Choice] = &[
     OLD_VALUE_CHOICE,
 ];
 
-/// A run that measures the cost of one request: n requests, n - 1 proposals, n(n - 1) of each vote
-/// and n replies.
+/// A scenario that measures the cost of one request, and the number of messages to expect: n
+/// requests, n - 1 proposals, n(n - 1) of each kind of vote, and n replies.
 const DECISION: Decision = Decision {
     run: |nodes, decides| {
         Some(format!(

@@ -1,4 +1,10 @@
-//! Tendermint on the stage: a ring of validators with their rounds, locks and decisions.
+//! Describes how the stage shows Tendermint: as a ring of validators with their rounds, locks and
+//! decisions.
+//!
+//! This code draws nothing itself. It reads the nodes' state and returns plain data, which the
+//! front ends turn into shapes. The submodules supply the cards, the headline, the vote table and
+//! the rings of votes. This file ties them together in `STAGING`, labels the messages in flight,
+//! and reports each node's state.
 
 mod cards;
 mod headline;
@@ -57,12 +63,12 @@ pub(crate) const OPENING: Opening = Opening {
 /// The name of the empty value.
 pub(crate) const EMPTY: &str = "no-op";
 
-/// A value in a few characters: `m3`.
+/// Returns the short name of a value, such as `m3`.
 pub(crate) fn batch_name(world: &dyn World, batch: &[Op]) -> String {
     quorumscope_bft::stage::batch_name(world, batch, EMPTY)
 }
 
-/// Why a prevote was nil: `locked on m1 since round 0`.
+/// Returns the reason for a nil prevote in words, such as `locked on m1 since round 0`.
 pub(crate) fn why_nil(world: &dyn World, why: &WhyNil) -> Text {
     match why {
         WhyNil::Timeout => Text::from(t!("no proposal in time")).or(t!("no proposal")),
@@ -76,6 +82,7 @@ pub(crate) fn why_nil(world: &dyn World, why: &WhyNil) -> Text {
     }
 }
 
+/// Returns a node's state as a JSON object, for reports.
 fn state(run: &Run<'_>, node: NodeId) -> Json {
     let Some(validator) = run.node(node).replica() else {
         return object!({ "answered": run.world.summary(node).done });
@@ -94,8 +101,8 @@ fn state(run: &Run<'_>, node: NodeId) -> Json {
     })
 }
 
-/// The message's type and what it is about: `PREVOTE m3`. It has the colour of that value, and is
-/// grey if it names none.
+/// Returns the label of a message in flight: its kind and its subject, such as `PREVOTE m3`. The
+/// label has the colour of that value, or is grey if the message names no value.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let (about, hue) = match msg {
         Msg::Request(op) | Msg::Reply(op, _) => name_and_hue(run.world, &[*op]),
@@ -105,7 +112,8 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     };
     let mut text = format!("{} {about}", run.world.default_label(transit).text.full);
     if let Msg::Vote(VoteKind::Prevote, vote @ Label { digest: NIL, .. }) = msg
-        && let Some(why) = round_at(run, transit.from, *vote).and_then(|it| it.why_nil.as_ref())
+        && let Some(why) =
+            round_at(run, transit.from, *vote).and_then(|round| round.why_nil.as_ref())
     {
         text = format!("{text} · {}", why_nil(run.world, why).short);
     }
@@ -116,7 +124,8 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     }
 }
 
-/// What a validator still holds of the round of a vote.
+/// Returns the messages that a validator still holds for the round of a vote. Only the current and
+/// the previous height are kept.
 fn round_at<'a>(run: &Run<'a>, node: NodeId, vote: Label) -> Option<&'a Round> {
     let validator = run.node(node).replica()?;
     match validator.height.checked_sub(vote.sequence)? {
@@ -126,8 +135,8 @@ fn round_at<'a>(run: &Run<'a>, node: NodeId, vote: Label) -> Option<&'a Round> {
     }
 }
 
-/// The name of the value of a vote. The sender's log is tried first, because it is available even
-/// when events are not recorded.
+/// Returns the name and colour of the value that a vote is for. The sender's log is tried first,
+/// because it is available even when events are not recorded.
 fn voted_for(run: &Run<'_>, sender: NodeId, vote: Label) -> (String, Hue) {
     let mut proposals = round_at(run, sender, vote)
         .into_iter()
@@ -138,14 +147,15 @@ fn voted_for(run: &Run<'_>, sender: NodeId, vote: Label) -> (String, Hue) {
     }
 }
 
-/// The name and the colour of a value.
+/// Returns the name and the colour of a value.
 fn name_and_hue(world: &dyn World, batch: &[Op]) -> (String, Hue) {
     (batch_name(world, batch), batch_hue(world, batch))
 }
 
-/// The name and the colour of the value with this digest, if its proposal is not at hand.
+/// Returns the name and the colour of the value with this digest, for when its proposal is not at
+/// hand.
 fn digest_name_and_hue(world: &dyn World, digest: u64) -> (String, Hue) {
     let batch = world.event_log().value(digest);
-    let hue = batch.map_or(Hue::SLATE, |it| batch_hue(world, it));
+    let hue = batch.map_or(Hue::SLATE, |batch| batch_hue(world, batch));
     ((VALUES.name)(world, digest).1.full, hue)
 }

@@ -1,4 +1,14 @@
-//! A validator: its state, and how inputs enter its message log.
+//! Defines the state of a Tendermint validator, and files its inputs in the message log.
+//!
+//! The paper writes the algorithm as rules that fire when the log contains certain messages. The
+//! handlers here therefore do little: they check a message, add it to the log of its height, and
+//! call `apply_rules` in `algorithm.rs`. Messages for later heights are kept until the validator
+//! gets there.
+//!
+//! A validator is a state machine without I/O. [`Validator::step`] takes one message or timer, and
+//! writes the resulting messages and timers to `out`. The other submodules check what peers send
+//! (`guards`), repair message loss (`gossip`), simulate restarts (`disk`) and implement Byzantine
+//! behaviour (`lies`).
 
 mod algorithm;
 mod disk;
@@ -22,7 +32,8 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::text;
 use std::ops::Range;
 
-/// The proposer of a round: they take turns, by height and by round.
+/// Returns the proposer of a round. The `n` validators take turns, and the turn advances with each
+/// height and each round.
 #[inline]
 pub(crate) const fn proposer(height: u64, round: u32, n: u32) -> NodeId {
     NodeId(((height - 1 + round as u64) % n as u64) as u16)
@@ -31,13 +42,13 @@ pub(crate) const fn proposer(height: u64, round: u32, n: u32) -> NodeId {
 /// Where a validator is in its round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Step {
-    /// It has nothing to decide, and has not started the round [2].
+    /// The validator has nothing to decide, and has not started the round [2].
     Idle,
-    /// It waits for the proposal.
+    /// The validator is waiting for the proposal.
     Propose,
-    /// It has prevoted.
+    /// The validator has prevoted.
     Prevote,
-    /// It has precommitted.
+    /// The validator has precommitted.
     Precommit,
 }
 
@@ -52,50 +63,52 @@ impl Step {
     }
 }
 
-/// The height that a validator has decided last, for display. Its votes are still counted.
+/// The messages of the height that a validator decided last, kept for display. Late votes for that
+/// height are still counted.
 #[derive(Clone, Debug)]
 pub(crate) struct Previous {
     pub(crate) log: Rounds,
-    /// Whether the validator counted these votes itself, since its last restart. A validator that
-    /// lags gets its decisions from a peer.
+    /// Whether the validator has counted these votes itself since its last restart. A validator
+    /// that lags gets its decisions from a peer instead.
     pub(crate) has_own_votes: bool,
 }
 
-/// The state of one validator (lines 1 to 9).
+/// The state of one validator (lines 1 to 9 of Algorithm 1).
 #[derive(Clone, Debug)]
 pub struct Validator {
     pub(crate) context: NodeContext<Settings>,
     pub(crate) height: u64,
     pub(crate) round: u32,
     pub(crate) step: Step,
-    /// The last value that it precommitted at this height.
+    /// The lock: the last value that this validator precommitted at this height, with its round.
     pub(crate) locked: Option<Polka>,
-    /// The last value of which it saw a polka at this height.
+    /// The valid value: the last value for which this validator saw a polka (a quorum of prevotes)
+    /// at this height, with its round.
     pub(crate) valid: Option<Polka>,
-    /// The decision of each earlier height; that of height 1 comes first.
+    /// The decisions of all earlier heights, starting with height 1.
     pub(crate) decisions: PersistentList<Decided>,
     /// The messages of this height.
     pub(crate) log: Rounds,
     /// The messages of later heights.
     pub(crate) later: PersistentMap<u64, Rounds>,
     pub(crate) previous: Option<Previous>,
-    /// The quorums of this height that were on its disk at its last restart, for display.
+    /// The quorums of this height that were on disk at the last restart, for display.
     pub(crate) quorums_on_disk: Vec<(VoteKind, Label)>,
     pub(crate) service: Service,
     /// The received requests that are not executed yet, oldest first.
     pub(crate) pending: Vec<Op>,
-    /// The highest round that it has entered at any height, for metrics.
+    /// The highest round that this validator has entered at any height, for metrics.
     pub(crate) highest_round: u32,
     pub(crate) strategy: Strategy,
-    /// The last answer to gossip that it has sent to each peer.
+    /// The number of the last answer to gossip that was sent to each peer.
     sent_answers: Answers,
-    /// The last one that it has received from each.
+    /// The number of the last answer to gossip that was received from each peer.
     received_answers: Answers,
-    /// Whether it has started the prevote timer in this round.
+    /// Whether the prevote timer has been started in this round.
     awaits_polka: bool,
-    /// Whether it has started the precommit timer in this round.
+    /// Whether the precommit timer has been started in this round.
     awaits_decision: bool,
-    /// Whether a restart has lost decisions, which the checkers have yet to hear.
+    /// Whether a restart has lost decisions, and the checkers have not been told yet.
     has_rolled_back: bool,
 }
 
@@ -125,6 +138,7 @@ impl Validator {
         }
     }
 
+    /// Handles one input, and writes the resulting messages and timers to `out`.
     #[inline(always)]
     pub(crate) fn step(&mut self, input: Input<'_, Node>, out: &mut Out<Node>) {
         match input {
@@ -145,6 +159,8 @@ impl Validator {
         self.assert_invariants();
     }
 
+    /// Handles a client's request. A repeated request is answered from the stored reply, and a new
+    /// request becomes pending.
     fn on_request(&mut self, op: Op, out: &mut Out<Node>) {
         if let Some(result) = self.service.stored_reply(op) {
             out.record_rule(rules::RESEND_REPLY, request_label(op));
@@ -157,6 +173,7 @@ impl Validator {
         }
     }
 
+    /// Logs a proposal if the round's proposer has signed it, and applies the rules.
     fn on_proposal(&mut self, signed: &Signed<Proposal>, out: &mut Out<Node>) {
         let proposal = signed.body();
         let height = proposal.height;
@@ -170,7 +187,10 @@ impl Validator {
         if height == self.height && !self.is_justified(proposal) {
             out.record_rule(rules::FALSE_POLKA, proposal.label());
         }
-        let first = proposal.valid_round().map_or(round, |it| it.min(round));
+        // An attached polka also adds prevotes to an earlier round.
+        let first = proposal
+            .valid_round()
+            .map_or(round, |valid_round| valid_round.min(round));
         self.on_logged(height, first..round + 1, out);
     }
 
@@ -188,7 +208,11 @@ impl Validator {
         }
     }
 
-    /// Counts a vote if it cannot make a rule fit, and returns whether it did.
+    /// Counts a vote if it cannot trigger any rule, and returns whether the vote was counted.
+    ///
+    /// This is the simulator's fast path. A vote triggers no rule if it is for an earlier height,
+    /// if it leaves the current round short of a quorum, or if it is a prevote after the polka has
+    /// been seen.
     #[inline(always)]
     pub(crate) fn absorb(
         &mut self,
@@ -201,7 +225,7 @@ impl Validator {
             || is_current && self.step != Step::Idle && {
                 let signers = self
                     .current()
-                    .map_or(0, |it| it.votes(kind).signers.count());
+                    .map_or(0, |round| round.votes(kind).signers.count());
                 signers + 1 < self.quorum()
                     || kind == VoteKind::Prevote
                         && self.has_seen_polka()
@@ -223,7 +247,7 @@ impl Validator {
         }
     }
 
-    /// The log for the messages of a height, unless it drops them.
+    /// Returns the log for the messages of a height, or `None` if the height is too old to be kept.
     #[inline]
     fn log_of(&mut self, height: u64) -> Option<&mut Rounds> {
         if height == self.height {
@@ -236,7 +260,8 @@ impl Validator {
         }
     }
 
-    /// Reacts to new messages in these rounds of a height. Those of a later one only end idleness.
+    /// Applies the rules after new messages were logged in these rounds of a height. Messages of a
+    /// later height can only wake an idle validator.
     #[inline]
     fn on_logged(&mut self, height: u64, rounds: Range<u32>, out: &mut Out<Node>) {
         if height >= self.height {
@@ -244,23 +269,25 @@ impl Validator {
         }
     }
 
-    /// What it holds of the current round.
+    /// Returns the messages of the current round, if there are any.
     #[inline]
     pub(crate) fn current(&self) -> Option<&Round> {
         self.log.get(self.round)
     }
 
-    /// Whether it has acted on a polka of the current round.
+    /// Returns whether this validator has acted on a polka of the current round.
     #[inline]
     fn has_seen_polka(&self) -> bool {
-        self.valid.as_ref().is_some_and(|it| it.round == self.round)
+        self.valid
+            .as_ref()
+            .is_some_and(|valid| valid.round == self.round)
     }
 
     pub(crate) const fn quorum(&self) -> u32 {
         self.context.quorums.quorum
     }
 
-    /// The proposer of the current round.
+    /// Returns the proposer of the current round.
     pub(crate) const fn proposer(&self) -> NodeId {
         proposer(self.height, self.round, self.context.quorums.n)
     }
@@ -269,12 +296,13 @@ impl Validator {
         self.proposer() == self.context.id()
     }
 
-    /// The label of a value in the current round.
+    /// Returns the label of a value in the current round.
     const fn label(&self, digest: u64) -> Label {
         label(self.height, self.round, digest)
     }
 
-    /// The approximate memory that a snapshot does not share.
+    /// Returns the approximate memory in bytes that a snapshot of this validator does not share
+    /// with other snapshots.
     pub(crate) fn bytes(&self) -> usize {
         size_of::<Self>()
             + 2 * size_of::<Round>()

@@ -1,5 +1,8 @@
-//! What kept a second value from being decided: the quorum within a round, or the locks across
-//! rounds.
+//! Explains what kept a second value from being decided in a run of Tendermint.
+//!
+//! Within one round, the quorum does that: two values cannot both get enough prevotes. Across
+//! rounds, the locks do: validators that have locked a value refuse other proposals. `explain`
+//! replays the run to find out which of these defences was tested, and words the reason.
 
 use super::{named, validators};
 use crate::message::NIL;
@@ -20,6 +23,7 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use std::collections::BTreeSet;
 
+/// The wording for two values that competed for prevotes in one round.
 const WORDING: Wording = Wording {
     one: "{First} got {more:# prevote|# prevotes} and {second} only {fewer}, short of the quorum of \
         {quorum}[, although {who} voted for both].",
@@ -35,6 +39,8 @@ const WORDING: Wording = Wording {
     },
 };
 
+/// For each of these behaviours: what the traitor did, why that failed, and the premise that the
+/// argument rests on.
 const GUARDS: &[Guard] = &[
     (
         FALSE_POLKA.name,
@@ -51,14 +57,14 @@ const GUARDS: &[Guard] = &[
     ),
 ];
 
-/// What the replay has seen.
+/// Collects competing prevotes and refused proposals from the events of a replay.
 #[derive(Default)]
 struct DefenceReader {
-    /// The prevotes for values.
+    /// The prevotes other than nil, counted to find values that compete.
     contests: Contests,
-    /// The first lock for which a correct validator refused a proposal.
+    /// The first lock that made a correct validator refuse a proposal.
     lock: Option<Label>,
-    /// The correct validators that did so for that lock.
+    /// The correct validators that refused a proposal because of that lock.
     refusers: BTreeSet<NodeId>,
 }
 
@@ -82,9 +88,10 @@ impl DefenceReader {
     }
 }
 
+/// Returns the reason why agreement held, or `None` if nothing in the run put it to the test.
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let amnesic = validators(world).filter(|validator| validator.strategy.has_ignored_lock());
-    let amnesic = Vec::from_iter(amnesic.map(|it| it.context.id()));
+    let amnesic = Vec::from_iter(amnesic.map(|validator| validator.context.id()));
     if !amnesic.is_empty() {
         let fact = "{Who} ignored {who:its lock|their locks}, and prevoted for another value.";
         let reason = by_locks(world, fact, fields(world).nodes("who", &amnesic));
@@ -103,7 +110,9 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         until(false)
     })
     .await;
-    let contest = reader.contests.first(&|it| named(past.as_ref(), it));
+    let contest = reader
+        .contests
+        .first(&|digest| named(past.as_ref(), digest));
     if let Some(((round, slot), both)) = contest.filter(|_| has_liar) {
         let heading = t!(
             "Prevotes at height {slot} in round {round}, from",
@@ -133,7 +142,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     Some(argue(world, (fact, cause, Premise::Overlap), &fields))
 }
 
-/// A fact, explained by the locks that protect a decision.
+/// Builds a reason that states `fact`, and explains it by the locks that protect a decision.
 fn by_locks(world: &dyn World, fact: &'static str, fields: Fields<'_>) -> Reason {
     let fields = fields.number("quorum", world.scenario().votes().quorum);
     let cause = "A value is decided only after a quorum of {quorum} has locked it, and the correct \

@@ -1,4 +1,8 @@
-//! The two quorums behind conflicting decisions of two correct validators.
+//! Explains a fork, in which two correct validators decided different values at one height.
+//!
+//! Each validator keeps the quorum of votes behind its decision. `explain` replays the run up to
+//! the violation and reads both quorums. The result is a table of the two side by side, which shows
+//! the voters that they have in common.
 
 use super::{named, validators};
 use crate::kinds;
@@ -15,7 +19,7 @@ use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 
-/// Explains a violation of agreement.
+/// Explains a violation of agreement. Returns `None` for any other property.
 pub(super) async fn explain(
     world: &dyn World,
     property: &Property,
@@ -25,7 +29,8 @@ pub(super) async fn explain(
         return None;
     }
     let slot = witness.sequence;
-    // A validator that loses its disk decides again, so the final state may lack a decision.
+    // Collect the decisions during the replay. A validator that loses its disk decides again, so
+    // the final state may lack a decision.
     let mut decisions: Vec<(NodeId, Decided)> = Vec::new();
     let past = replay(world, &mut |past, events| {
         for event in events.iter().filter(|event| witness.nodes.contains(&event.node)) {
@@ -33,7 +38,7 @@ pub(super) async fn explain(
             {
                 let holder = validators(past).nth(event.node.index());
                 let decided = holder.and_then(|holder| holder.decisions.get(slot as usize - 1));
-                decisions.extend(decided.map(|it| (event.node, it.clone())));
+                decisions.extend(decided.map(|decided| (event.node, decided.clone())));
             }
         }
         until(
@@ -42,7 +47,7 @@ pub(super) async fn explain(
                 .any(|status| status.promise.name == property.name && !status.holds()),
         )
     }).await;
-    let digest = |it: &(NodeId, Decided)| it.1.proposal.body().value.digest;
+    let digest = |decision: &(NodeId, Decided)| decision.1.proposal.body().value.digest;
     let second = decisions.last()?;
     let first = decisions
         .iter()
@@ -52,10 +57,10 @@ pub(super) async fn explain(
     } else {
         kinds::PRECOMMIT.title
     };
-    let mut both = [first, second].map(|it| {
-        let (rank, name) = named(past.as_ref(), digest(it));
-        let voters = it.1.voters.iter().collect();
-        (it.0, Side { rank, name, voters })
+    let mut both = [first, second].map(|decision| {
+        let (rank, name) = named(past.as_ref(), digest(decision));
+        let voters = decision.1.voters.iter().collect();
+        (decision.0, Side { rank, name, voters })
     });
     if both[1].1.rank < both[0].1.rank {
         both.swap(0, 1);

@@ -1,4 +1,11 @@
-//! The account of a lost proposal, after which the next round has the next proposer.
+//! Explains step by step how Tendermint recovers from a lost proposal.
+//!
+//! An *account* is a series of captions for a whole run. In this run, two heights are decided
+//! normally. The proposal for the third is lost, so the validators time out and vote nil, and the
+//! next round's proposer succeeds.
+//!
+//! Visitors can edit the scenario, so `lost` and `replaced` check their sentences against the
+//! recorded run, and return `None` if those would be false.
 
 use crate::kinds::index::{PRECOMMIT, PREVOTE, PROPOSAL};
 use crate::rules;
@@ -51,7 +58,8 @@ const TAKEOVER: &[WrittenStep] = &[
 /// The height and the round whose proposal is lost.
 const FAILED: (u64, u32) = (3, 0);
 
-/// Whether the only fault is a loss of messages, and one client uses the usual quorums.
+/// Returns whether the only fault is a loss of messages, with one client, the default quorum and no
+/// deliberate bug.
 fn has_one_loss(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let actions = scenario.script.iter().map(|action| action.fault.name);
@@ -63,12 +71,12 @@ fn has_one_loss(world: &dyn World) -> bool {
         && is_default("broken")
 }
 
-/// The height and the round of a label.
+/// Returns the height and the round of a label.
 const fn position(label: Label) -> (u64, u32) {
     (label.sequence, label.view)
 }
 
-/// The label of the proposal that an event delivers, if it does.
+/// Returns the label of the proposal that an event delivers, or `None` for any other event.
 const fn proposal(event: &Event) -> Option<Label> {
     match &event.kind {
         EventKind::Delivered(transit) if transit.kind == PROPOSAL => Some(transit.label),
@@ -76,12 +84,13 @@ const fn proposal(event: &Event) -> Option<Label> {
     }
 }
 
-/// A step about the round in which a rule applies: its proposal and its votes, from then on.
+/// Returns a step about the round in which the event's rule applies. The step highlights that
+/// round's proposal and votes from the event onwards.
 fn in_round(moment: StepContext<'_>, template: &str) -> Option<AccountStep> {
     sent_until(Time::NEVER, moment, template)
 }
 
-/// Like [`in_round`], but only about the messages that are sent until an instant.
+/// Returns a step like [`in_round`], but only about the messages that are sent up to `end`.
 fn sent_until(
     end: Time,
     StepContext {
@@ -107,7 +116,7 @@ fn sent_until(
     }))
 }
 
-/// The step about the proposal of the [`FAILED`] round, if the network loses it.
+/// Returns the step about the proposal of the [`FAILED`] round, if the network loses that proposal.
 fn lost(moment: StepContext<'_>) -> Option<AccountStep> {
     let mut events = moment.world.event_log().events.iter();
     let is_lost = events.any(|event| {
@@ -121,7 +130,8 @@ fn lost(moment: StepContext<'_>) -> Option<AccountStep> {
     sent_until(moment.event.at, moment, template).filter(|_| is_lost)
 }
 
-/// Two heights take one round each, and in the third only the proposal of round 1 arrives.
+/// Returns the closing step, if the first two heights take one round each, and in the third only
+/// the proposal of round 1 arrives.
 fn replaced(world: &dyn World) -> Option<AccountStep> {
     let (at, _) = issued_requests(world).nth(2)?.response?;
     let events = world.event_log().events.iter();

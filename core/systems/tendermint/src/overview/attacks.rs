@@ -1,4 +1,10 @@
-//! The occasion that each Byzantine behaviour needs in order to act.
+//! Describes how to set up a run of Tendermint so that each Byzantine behaviour gets a chance to
+//! act.
+//!
+//! Many lies are possible only in certain situations. A validator can ignore its lock, for example,
+//! only if a later round proposes another value. An `Occasion` creates such a situation: it chooses
+//! the traitors, and adds any clients, settings or faults that are needed. The texts in `needs`
+//! tell the user what a behaviour requires.
 
 use crate::spec::settings;
 use quorumscope_engine::base::quorum::Quorums;
@@ -39,10 +45,12 @@ pub(crate) const ATTACKS: Attacks = Attacks {
     ],
 };
 
-/// The first proposer and the last validators: the next round then has a correct proposer.
+/// Makes traitors of the first proposer and the last validators, so that the next round has a
+/// correct proposer.
 const FIRST_AND_LAST: Traitors = Traitors::LedBy(|_| 0);
 
-/// How long the first decision stays hidden, and gossip waits.
+/// How long the first decision stays hidden from the other validators. Gossip is delayed by the
+/// same time.
 const HIDDEN_MS: u64 = 3000;
 
 const OCCASIONS: &[Occasion] = &[
@@ -64,7 +72,9 @@ const OCCASIONS: &[Occasion] = &[
         behaviours: &["withhold"],
         description: text!("The first proposer is a traitor, and sends nothing to validator 1."),
         traitors: FIRST_AND_LAST,
-        argument: |it| (it.servers() > 1).then(|| ("to", Value::Nodes(vec![NodeId(1)]))),
+        argument: |scenario| {
+            (scenario.servers() > 1).then(|| ("to", Value::Nodes(vec![NodeId(1)])))
+        },
         ..Occasion::NONE
     },
     HIDDEN_DECISION,
@@ -89,8 +99,11 @@ const HIDDEN_DECISION: Occasion = Occasion {
     ..Occasion::NONE
 };
 
-/// Validator 0 proposes one client's request to a bare quorum, and keeps its precommit to itself.
-/// Validator 1 is outside that quorum, and knows only the other client's request.
+/// Returns a script in which only validator 0 decides in round 0.
+///
+/// Validator 0 proposes one client's request to a bare quorum, and its precommit reaches nobody
+/// else. Validator 1, the next proposer, is outside that quorum and knows only the other client's
+/// request.
 fn hide_first_decision(scenario: &Scenario) -> Vec<serde_json::Value> {
     let n = u32::from(scenario.servers());
     let outsiders = 1..=n - Quorums::supermajority(n).quorum;

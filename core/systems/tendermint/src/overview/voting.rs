@@ -1,4 +1,5 @@
-//! The steps in which votes are counted.
+//! Tells the page which messages make up Tendermint's two votes, prevote and precommit, so that it
+//! can count and display them.
 
 use crate::kinds;
 use quorumscope_engine::declarations::overview::Voting;

@@ -1,4 +1,9 @@
-//! The metrics of a run of Tendermint, and the closed forms of its cost and latency.
+//! Lists the metrics that are measured in a run of Tendermint, and gives formulas that predict its
+//! cost and latency.
+//!
+//! A formula, or *closed form*, applies only to simple scenarios, and returns `None` for any other.
+//! In the formulas, d is the message delay, P the propose timeout, W the vote timeout, and S the
+//! amount by which both timeouts grow in each round.
 
 use super::settings;
 use crate::Node;
@@ -40,20 +45,20 @@ pub(crate) const ALL: &[&Metric] = &[
     &BYTES_PER_ANSWER,
 ];
 
-/// The highest round that a correct validator has entered.
+/// Returns the highest round that a correct validator has entered, at any height.
 pub(crate) fn highest_round(world: &dyn World) -> Option<u32> {
     let validators = world
         .node_states::<Node>()?
         .iter()
         .filter_map(Node::replica);
     let correct = validators.filter(|validator| world.node_status(validator.context.id()).honest);
-    correct.map(|it| it.highest_round).max()
+    correct.map(|validator| validator.highest_round).max()
 }
 
 pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
     ClosedForm::new(MESSAGES_PER_ANSWER.name, messages).written(|_| "2n² + n − 1"),
-    ClosedForm::new(LATENCY_MEAN.name, latency).written(|it| {
-        if it.script.is_empty() {
+    ClosedForm::new(LATENCY_MEAN.name, latency).written(|scenario| {
+        if scenario.script.is_empty() {
             "5d"
         } else {
             "5d + Σ (P + W + 2rS + 2d)"
@@ -61,21 +66,25 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
     }),
 ];
 
-/// The messages per request, if the run has no fault, retransmission or gossip.
+/// Returns the expected number of messages per request, or `None` unless the run has no fault,
+/// retransmission or gossip.
 fn messages(scenario: &Scenario) -> Option<f64> {
     let own = settings::read(&scenario.settings);
     let request = Span((latency(scenario)? * 1000.0).round() as u64);
     let is_calm = scenario.script.is_empty()
         && request < own.client_timeout
-        && own.gossip.is_none_or(|it| request < it);
+        && own.gossip.is_none_or(|interval| request < interval);
     let decision = scenario.spec.decision.filter(|_| is_calm)?;
     Some((decision.messages)(scenario.servers()))
 }
 
-/// The mean latency of one client's requests at a constant delay d: 5d, and P + W + 2rS + 2d for
-/// each round r whose proposer has been down from the start.
+/// Returns the expected mean latency of one client's requests at a constant delay, in milliseconds.
+///
+/// A request takes 5d, plus P + W + 2rS + 2d for each round r whose proposer has been down from the
+/// start. Returns `None` if the scenario has any other fault.
 fn latency(scenario: &Scenario) -> Option<f64> {
-    /// Sweeps evaluate this for every point.
+    /// The most requests to sum over. The limit is needed because sweeps evaluate the formula at
+    /// every point.
     const MAX_REQUESTS: u64 = 100_000;
     let own = settings::read(&scenario.settings);
     let sizes = scenario.votes();
@@ -100,9 +109,10 @@ fn latency(scenario: &Scenario) -> Option<f64> {
         && sizes.quorum >= 3
         && dead.len() as u32 + sizes.quorum.max(sizes.weak()) <= sizes.n;
     let dead = &dead;
+    // The time lost in each round of a height before the first round with a running proposer.
     let failed = |height| {
         let rounds =
-            (0..sizes.n).take_while(move |it| dead.contains(&proposer(height, *it, sizes.n)));
+            (0..sizes.n).take_while(move |round| dead.contains(&proposer(height, *round, sizes.n)));
         rounds.map(|round| {
             own.propose_timeout_in(round) + own.vote_timeout_in(round) + delay.times(2)
         })
@@ -110,7 +120,7 @@ fn latency(scenario: &Scenario) -> Option<f64> {
     let heights = 1..=is_plain.then_some(requests)?;
     let total = heights
         .flat_map(failed)
-        .fold(delay.times(5 * requests), |sum, it| sum + it);
+        .fold(delay.times(5 * requests), |sum, lost| sum + lost);
     let end = Time::ZERO + total + scenario.workload.span("gap_ms")?.times(requests);
     (end < scenario.until).then(|| total.ms() / requests as f64)
 }

@@ -1,4 +1,11 @@
-//! The properties of Tendermint, and when and how soon it is live.
+//! Declares the properties of Tendermint, and works out when and how soon it must make progress.
+//!
+//! The properties and their checkers are shared with other systems. What is specific to Tendermint
+//! is liveness: a round succeeds only if its timeouts are long enough for messages to spread.
+//! `progress` decides whether that is guaranteed, and `answers_within` computes a deadline for each
+//! request.
+//!
+//! In the comments, P is the propose timeout and W the vote timeout.
 
 use super::settings::{self, Settings};
 use quorumscope_engine::base::time::{Span, Time};
@@ -22,7 +29,8 @@ declare!(
         common_properties::EXACTLY_ONCE.violation(text!("Duplicate execution"));
 
     pub(crate) const ORDER: &Property = common_properties::ORDER
-        // A validator that is behind executes every height, and takes over no state.
+        // A validator that is behind executes every height, so there are no state transfers to
+        // watch.
         .claims(&[ClaimFilter::Applied, ClaimFilter::RolledBack]);
 
     pub(crate) const ANSWER: &Property = common_properties::ANSWER.violation(text!("Wrong reply"));
@@ -32,22 +40,25 @@ declare!(
         .guarantee(progress);
 );
 
-/// The paper's Δ: what one correct validator holds, all do within this time. What a Byzantine
-/// validator shows only to some reaches the others by gossip.
+/// Returns the paper's Δ: the time within which a message that one correct validator holds reaches
+/// all others. A message that a Byzantine validator shows only to some validators reaches the rest
+/// by gossip.
 fn spread(settings: &Settings, delay: Span, has_traitor: bool) -> Span {
     delay + settings.gossip.filter(|_| has_traitor).unwrap_or_default()
 }
 
-/// The paper's condition on the timeouts of round 0: W > 2Δ and P > 2Δ + W.
+/// Returns whether the timeouts of round 0 meet the paper's condition: W > 2Δ and P > 2Δ + W.
 fn suffices(settings: &Settings, spread: Span) -> bool {
     settings.vote_timeout > spread.times(2)
         && settings.propose_timeout > spread.times(2) + settings.vote_timeout
 }
 
+/// Returns whether liveness is guaranteed. Besides a quorum, it needs gossip, sound clocks, and
+/// timeouts that either grow or are long enough from the start.
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings);
     let spread =
-        (assumptions.max_latency).map(|it| spread(&settings, it, assumptions.byzantine > 0));
+        (assumptions.max_latency).map(|delay| spread(&settings, delay, assumptions.byzantine > 0));
     if settings.gossip.is_none() {
         let why = t!("Without gossip, a validator that misses a vote can wait forever.");
         Guarantee::Never(why.into())
@@ -64,8 +75,11 @@ fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// The liveness bound with a quorum: a retransmission, the gossip that ends a lag, and the
-/// rounds of each height that a request may have to wait for.
+/// Returns the time within which a request must be answered while a quorum is available, or `None`
+/// if there is no such bound.
+///
+/// The bound covers a retransmission, the gossip that ends a lag, and the rounds of each height
+/// that a request may have to wait for.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings);
     let gossip = settings.gossip?;
@@ -81,12 +95,14 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let delay = latency.upper_bound().unwrap_or_else(|| latency.p999());
     let spread = spread(&settings, delay, has_traitor);
     let shortest = settings.propose_timeout.min(settings.vote_timeout);
+    // The number of rounds that may fail before the timeouts have grown long enough.
     let hasty = match settings.timeout_step.0 {
         0 => (latency.upper_bound().is_some() && suffices(&settings, spread)).then_some(0)?,
         step => (spread.times(2).0 + 1)
             .saturating_sub(shortest.0)
             .div_ceil(step),
     };
+    // An upper bound on the duration of a height that takes this many rounds.
     let height = |rounds: u64| {
         let timeouts = settings.propose_timeout + settings.vote_timeout.times(2);
         (timeouts + settings.timeout_step.times(3).times(rounds) + spread.times(4)).times(rounds)
@@ -102,10 +118,10 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     };
     let heights = backlog(scenario) * (2 * u64::from(scenario.clients()) + f);
     let recovery = settings.client_timeout.times(2) + (gossip + delay).times(3);
-    Some(recovery + contested + later.times(heights)).filter(|it| *it < Span::MAX)
+    Some(recovery + contested + later.times(heights)).filter(|bound| *bound < Span::MAX)
 }
 
-/// The most requests that can wait at one client.
+/// Returns the most requests that can be waiting at one client.
 fn backlog(scenario: &Scenario) -> u64 {
     let scripted = scenario
         .script

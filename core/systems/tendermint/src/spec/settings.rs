@@ -1,4 +1,8 @@
-//! The settings of Tendermint: their definitions and their parsed values.
+//! Declares the settings of Tendermint, and parses their values.
+//!
+//! `PARAMETERS` describes each setting for forms and scenario files, and `read` turns the chosen
+//! values into the [`Settings`] that nodes use. The timeouts grow by a fixed step in each round of
+//! a height, so that they eventually exceed the message delay.
 
 use crate::flaw;
 use quorumscope_engine::base::quorum::Quorums;
@@ -16,14 +20,14 @@ pub struct Settings {
     pub(crate) propose_timeout: Span,
     /// The prevote and precommit timeout W in round 0.
     pub(crate) vote_timeout: Span,
-    /// S: how much longer both are in each further round.
+    /// The step S by which both timeouts grow in each further round.
     pub(crate) timeout_step: Span,
     /// The gossip interval G; `None` if validators never gossip.
     pub(crate) gossip: Option<Span>,
     pub(crate) client_timeout: Span,
     /// The most requests in a new value.
     pub(crate) batch: usize,
-    /// Whether the run keeps transcripts.
+    /// Whether the run keeps transcripts of messages for the audit.
     pub(crate) is_audited: bool,
 }
 
@@ -122,7 +126,8 @@ pub(crate) fn read(args: &Args) -> Settings {
     }
 }
 
-/// The quorum sizes.
+/// Returns the quorum sizes. A quorum is more than two thirds of the validators, unless the setting
+/// `quorum` overrides it.
 pub(super) fn quorums(args: &Args, membership: &Membership) -> Quorums {
     let set = args.number(QUORUM.name).map(|quorum| quorum as u32);
     Quorums::supermajority(membership.servers().into()).overridden(set)

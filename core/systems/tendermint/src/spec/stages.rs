@@ -1,10 +1,11 @@
-//! The stages that nodes report, in the order in which traces number them.
+//! Declares the stages that a value passes through at a validator: proposed, locked and decided.
+//! Traces refer to a stage by its position in this list.
 
 use quorumscope_engine::model::spec::Stage;
 use quorumscope_engine::{declare, text};
 
 declare!(
-    /// All stages.
+    /// All stages, in the order in which a value reaches them.
     pub(crate) const STAGES: &[Stage];
     type Index = u8;
 

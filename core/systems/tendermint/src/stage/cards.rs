@@ -1,4 +1,8 @@
-//! The cards of validators: height and round, the step with its votes, the lock and the decisions.
+//! Builds the status cards that the stage shows for validators and clients.
+//!
+//! A validator's card has a tag with its height and round, and four rows: the votes of its current
+//! step, its recent decisions and its lock, its timer, and the round's proposer. `main_value` gives
+//! the single value that sums up a node.
 
 use super::{Run, batch_name, why_nil};
 use crate::Node;
@@ -54,7 +58,8 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     }
 }
 
-/// The votes of its step, or else why it prevoted nil or what it waits for.
+/// Returns the row with the votes of the validator's current step, or else with why it prevoted nil
+/// or what it is waiting for.
 fn progress(run: &Run<'_>, validator: &Validator) -> Row {
     let node = validator.context.id();
     let text = match validator.step {
@@ -62,12 +67,12 @@ fn progress(run: &Run<'_>, validator: &Validator) -> Row {
         _ => last_decided(run, validator),
     };
     let mut gauge = vote_gauge(run.world, node, text);
-    let why = validator.current().and_then(|it| it.why_nil.as_ref());
+    let why = validator.current().and_then(|round| round.why_nil.as_ref());
     if let (Row::Arc { held, of, text, .. }, Some(why)) = (&mut gauge, why)
         && validator
             .valid
             .as_ref()
-            .is_none_or(|it| it.round < validator.round)
+            .is_none_or(|valid| valid.round < validator.round)
     {
         let why = why_nil(run.world, why);
         (*held, *of) = (0, 0);
@@ -86,11 +91,11 @@ fn last_decided(run: &Run<'_>, validator: &Validator) -> Text {
     Text::from(t!("decided {value}", value)).or(format!("✓ {value}"))
 }
 
-/// The last `count` decisions, which are solid, and then the lock.
+/// Returns a row of cells: the last `count` decisions, which are solid, and then the lock.
 pub(super) fn values(run: &Run<'_>, validator: &Validator, count: usize) -> Row {
     let more = validator.decisions.len().saturating_sub(count);
-    let decided = validator.decisions.since(more).map(|it| {
-        let proposal = it.proposal.body();
+    let decided = validator.decisions.since(more).map(|decided| {
+        let proposal = decided.proposal.body();
         Cell {
             flag: conflict(run, validator.context.id(), proposal),
             ..cell(
@@ -132,8 +137,9 @@ fn cell(run: &Run<'_>, height: u64, value: &Value, fill: Fill, status: &str) -> 
     }
 }
 
-/// What another correct validator has decided at the height of a correct one's decision, if it
-/// differs. Both are marked, since neither is authoritative.
+/// Returns a warning if another correct validator has decided differently from the correct
+/// validator `node` at the height of `own`. Both validators get a flag, because neither is
+/// authoritative.
 fn conflict(run: &Run<'_>, node: NodeId, own: &Proposal) -> Option<String> {
     let is_correct = |node| run.world.node_status(node).honest;
     let mut validators = run.nodes.iter().filter_map(Node::replica);
@@ -153,8 +159,10 @@ fn conflict(run: &Run<'_>, node: NodeId, own: &Proposal) -> Option<String> {
     })
 }
 
-/// The value of a validator's height, or else of its last: empty once proposed, half full once
-/// locked, and full once decided.
+/// Returns the value that sums up a node.
+///
+/// For a validator, this is the value of its current height, or else its last decision. The level
+/// is empty once the value is proposed, half full once it is locked, and full once it is decided.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let Some(validator) = run.node(node).replica() else {
         return client_main_value(run.world, node);

@@ -1,4 +1,8 @@
-//! The headline: height, round, proposer and quorum, and the cause of a stall.
+//! Builds the headline above the stage.
+//!
+//! The headline shows the height, the round, the proposer and the quorum size. Validators can be in
+//! different rounds, so it follows the median validator. If clients are waiting in vain, it adds an
+//! alert that names the cause, such as a crashed proposer.
 
 use super::Run;
 use crate::Node;
@@ -32,27 +36,29 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// A correct, running validator in the round that more than half of them have reached.
+/// Returns a correct, running validator in the latest round that more than half of them have
+/// reached. If none is running, returns the most advanced.
 fn typical<'a>(run: &Run<'a>) -> Option<&'a Validator> {
     let all = run.nodes.iter().filter_map(Node::replica);
     let is_followed = followed(run.world);
-    let all = all.filter(|it| is_followed(it.context.id()));
+    let all = all.filter(|validator| is_followed(validator.context.id()));
     let mut running = Vec::from_iter(
         all.clone()
-            .filter(|it| run.world.node_status(it.context.id()).up),
+            .filter(|validator| run.world.node_status(validator.context.id()).up),
     );
     if running.is_empty() {
-        return all.max_by_key(|it| (it.height, it.round));
+        return all.max_by_key(|validator| (validator.height, validator.round));
     }
     let middle = (running.len() - 1) / 2;
     Some(
         running
-            .select_nth_unstable_by_key(middle, |it| (it.height, it.round))
+            .select_nth_unstable_by_key(middle, |validator| (validator.height, validator.round))
             .1,
     )
 }
 
-/// The cause of a stall in this validator's round.
+/// Returns why requests are stalled in this validator's round, or `None` if they are not or the
+/// cause is unknown.
 fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
     let world = run.world;
     let membership = run.membership();
@@ -62,7 +68,7 @@ fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
         return Some(alert);
     }
     let mut clients =
-        (membership.servers()..membership.total()).map(|it| world.summary(NodeId(it)));
+        (membership.servers()..membership.total()).map(|id| world.summary(NodeId(id)));
     if validator.step == Step::Idle || !clients.any(|client| client.phase != "idle") {
         return None;
     }
@@ -70,7 +76,7 @@ fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
     let name = membership.short(proposer);
     let full = if validator
         .current()
-        .is_some_and(|it| !it.proposals.is_empty())
+        .is_some_and(|round| !round.proposals.is_empty())
     {
         return None;
     } else if !world.node_status(proposer).up {

@@ -1,4 +1,10 @@
-//! The vote table: the proposals, prevotes and precommits that one validator holds, and its lock.
+//! Builds the vote table, which shows the proposals, prevotes and precommits that one validator
+//! holds, together with its lock.
+//!
+//! The table lets a visitor see why the validator acts as it does. It lists the last few rounds,
+//! and *pins* the current round and any earlier round that explains it, such as the round of the
+//! lock. A note says what the validator did last, and the pinned rounds are also described in
+//! sentences.
 
 use super::{batch_name, digest_name_and_hue};
 use crate::Node;
@@ -13,8 +19,8 @@ use quorumscope_engine::t;
 use quorumscope_engine::text::template::names;
 use quorumscope_engine::world::World;
 
-/// The table of the first of these validators whose lock has made it refuse a proposal, or else of
-/// the first.
+/// Returns the vote table for the first of `candidates` whose lock has made it refuse a proposal,
+/// or else for the first validator among them.
 pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<VoteTable> {
     let nodes = world.node_states::<Node>()?;
     let mut all = candidates
@@ -78,12 +84,12 @@ fn named(world: &dyn World, value: &Value) -> NamedValue {
     )
 }
 
-/// What a validator holds of one height.
+/// The messages that a validator holds for one height.
 #[derive(Clone, Copy)]
 struct Height<'a> {
     number: u64,
     log: &'a Rounds,
-    /// The current round, or the one that decided the height.
+    /// The current round, or the round that decided the height.
     round: u32,
 }
 
@@ -96,7 +102,7 @@ impl<'a> Height<'a> {
         }
     }
 
-    /// The last decided height, if the validator still holds its messages.
+    /// Returns the last decided height, if the validator still holds its messages.
     fn previous(validator: &'a Validator) -> Option<Self> {
         Some(Self {
             number: validator.height - 1,
@@ -105,28 +111,33 @@ impl<'a> Height<'a> {
         })
     }
 
-    /// The current height, or at rest the last decided one.
+    /// Returns the height to show: the current height or, while the validator is idle, the last
+    /// decided height.
     fn shown(validator: &'a Validator) -> Self {
         let previous = Self::previous(validator).filter(|_| validator.step == Step::Idle);
         previous.unwrap_or_else(|| Self::current(validator))
     }
 }
 
-/// The last of the recent rounds in which a lock caused a prevote for nil.
+/// Returns the last of the recent rounds in which a lock caused a prevote for nil.
 fn last_refusal(log: &Rounds) -> Option<u32> {
     const RECENT: usize = 2 * VoteTable::ROUNDS;
     let mut recent = log.iter().rev().take(RECENT);
-    let found = recent.find(|it| matches!(it.1.why_nil, Some(WhyNil::Locked(_))));
-    found.map(|it| it.0)
+    let found = recent.find(|numbered| matches!(numbered.1.why_nil, Some(WhyNil::Locked(_))));
+    found.map(|numbered| numbered.0)
 }
 
-/// The rounds of the table, and whether each is pinned: the latest, and the one that explains it.
-/// A height with one round has its neighbour beside it.
+/// Returns the rounds of the table, each with its height and whether it is pinned.
+///
+/// The latest round is pinned, and so is the earlier round that explains it. A height with only one
+/// round is shown beside the previous or next height.
 fn rounds(validator: &Validator) -> Vec<(Height<'_>, u32, bool)> {
     let shown = Height::shown(validator);
     let lock = validator.locked.as_ref();
-    let cause = lock.map(|lock| lock.round).filter(|it| *it < shown.round);
-    let cause = cause.or_else(|| last_refusal(shown.log).filter(|it| *it < shown.round));
+    let cause = lock
+        .map(|lock| lock.round)
+        .filter(|round| *round < shown.round);
+    let cause = cause.or_else(|| last_refusal(shown.log).filter(|round| *round < shown.round));
     let first = (shown.round + 1).saturating_sub(VoteTable::ROUNDS as u32 - 1);
     let numbers = cause
         .filter(|cause| *cause < first)
@@ -154,6 +165,7 @@ impl ValidatorDescriber<'_> {
         self.world.scenario().membership.short(node)
     }
 
+    /// Returns the table's entry for one round: its proposer, its proposals and both kinds of vote.
     fn round(&self, height: Height<'_>, round: u32) -> VoteRound {
         let mut shown = VoteRound::default();
         let slot = height.number;
@@ -176,6 +188,8 @@ impl ValidatorDescriber<'_> {
         shown
     }
 
+    /// Returns the votes of one kind in a round, grouped by value with the largest group first, and
+    /// a note on whether they reach a quorum.
     fn tally(&self, height: Height<'_>, number: u32, round: &Round, kind: VoteKind) -> VoteTally {
         let mut tally = VoteTally::default();
         let votes = round.votes(kind);
@@ -211,24 +225,25 @@ impl ValidatorDescriber<'_> {
         } else {
             Text::from(t!("{held} of {needed}", held, needed)).or(format!("{held}/{needed}"))
         };
-        let locked_round = validator.locked.as_ref().map(|it| it.round);
+        let locked_round = validator.locked.as_ref().map(|lock| lock.round);
         tally.has_lock = is_current && !is_prevote && locked_round == Some(number);
         tally
     }
 
-    /// The value of a vote. A validator may hold the vote without the proposal.
+    /// Returns the name and colour of the value that a vote is for. A validator may hold the vote
+    /// without the proposal.
     fn value(&self, log: &Rounds, round: u32, digest: u64) -> NamedValue {
         let mut proposals = log.get(round).into_iter().flat_map(Round::proposals);
         if let Some(proposal) = proposals.find(|proposal| proposal.value.digest == digest) {
             return named(self.world, &proposal.value);
         }
         let (name, hue) = digest_name_and_hue(self.world, digest);
-        // A cell has no room for a word.
+        // A cell has no room for a whole word, so a forged value is shown as `?`.
         let is_forged = name == quorumscope_bft::stage::forged();
         NamedValue::new(if is_forged { "?".into() } else { name }, hue)
     }
 
-    /// What the validator did last, and why.
+    /// Returns a sentence about what the validator did last, and why.
     fn note(&self) -> Text {
         let validator = self.validator;
         let world = self.world;
@@ -302,7 +317,7 @@ impl ValidatorDescriber<'_> {
         .toned(Tone::Good)
     }
 
-    /// A round in sentences.
+    /// Describes a round of the table in sentences.
     fn describe(&self, shown: &VoteRound, height: Height<'_>, round: u32) -> Vec<String> {
         let slot = height.number;
         let node = self.proposer(height.number, round);

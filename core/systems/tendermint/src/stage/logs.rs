@@ -1,4 +1,5 @@
-//! The validators' transcripts as tables: one for each height, round and kind of message.
+//! Formats the signed statements that validators have received as tables, with one table for each
+//! height, round and kind of message.
 
 use super::EMPTY;
 use crate::audit::PRECOMMIT;
@@ -9,19 +10,25 @@ use quorumscope_engine::t;
 
 pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
     // A value keeps its colour through all rounds of a height.
-    topic: |it| [it.sequence, 0, u64::from(it.view) << 8 | u64::from(it.kind)],
-    heading: |audit, it| {
-        let kind = audit.kind(it).title;
-        let slot = it.sequence;
-        let round = it.view;
+    topic: |statement| {
+        [
+            statement.sequence,
+            0,
+            u64::from(statement.view) << 8 | u64::from(statement.kind),
+        ]
+    },
+    heading: |audit, statement| {
+        let kind = audit.kind(statement).title;
+        let slot = statement.sequence;
+        let round = statement.view;
         t!("{kind}, height {slot}, round {round}", kind, slot, round)
     },
-    value: |world, audit, it| {
-        let (rank, name) = match it.value {
+    value: |world, audit, statement| {
+        let (rank, name) = match statement.value {
             NIL => (u64::MAX, "nil".into()),
             digest => ranked(world, audit, digest, EMPTY),
         };
         (rank, name.into())
     },
-    settles: |it| (it.kind == PRECOMMIT).then_some(it.sequence),
+    settles: |statement| (statement.kind == PRECOMMIT).then_some(statement.sequence),
 };

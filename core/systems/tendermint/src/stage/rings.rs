@@ -1,5 +1,8 @@
-//! The rings around Tendermint's nodes: the prevotes and precommits of one round, and a client's
-//! replies.
+//! Computes the rings of votes that the stage draws around Tendermint's nodes.
+//!
+//! A ring fills as matching votes arrive, and closes at a quorum. A validator has two rings, for
+//! the prevotes and precommits of its current round or, while it is idle, of its last decision. A
+//! client's ring counts replies.
 
 use super::{Run, cards, digest_name_and_hue, why_nil};
 use crate::log::{Round, Tally};
@@ -20,6 +23,8 @@ pub(crate) const RINGS: RingSource<Node> = RingSource {
     of_node,
 };
 
+/// Returns the rings of a node. `slot` selects an earlier height to show instead of the current
+/// height.
 fn of_node(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Rings {
     match run.node(node) {
         Node::Replica(validator) => {
@@ -43,8 +48,10 @@ fn of_node(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Rings {
     }
 }
 
-/// Returns the rings of a height that the validator has decided. It keeps the votes of the last
-/// such height only, and a decision that a peer has supplied has no votes of its own.
+/// Returns the rings of a height that the validator has decided.
+///
+/// Votes are shown only for the last decided height, because the validator keeps no older votes. A
+/// decision that a peer has supplied has no votes to show either.
 fn of_decision(run: &Run<'_>, validator: &Validator, height: u64) -> Option<Rings> {
     let decided = validator.decisions.get((height as usize).checked_sub(1)?)?;
     let proposal = decided.proposal.body();
@@ -96,7 +103,8 @@ fn of_round(run: &Run<'_>, validator: &Validator) -> Option<Rings> {
     })
 }
 
-/// Returns the value whose votes a ring shows: one that has a quorum, or else the validator's own.
+/// Returns the digest whose votes a ring shows: a digest that has a quorum, or else the digest that
+/// the validator itself voted for.
 fn counted_value(validator: &Validator, votes: &Tally) -> Option<u64> {
     let mut values = votes.iter();
     let with_quorum = values.find(|(_, voters)| voters.count() >= validator.quorum());
@@ -105,6 +113,8 @@ fn counted_value(validator: &Validator, votes: &Tally) -> Option<u64> {
     with_quorum.or(own).map(|(digest, _)| digest)
 }
 
+/// Returns the rings of prevotes and precommits for the two labels. A quorum that was restored from
+/// disk does not close its ring.
 fn rounds(validator: &Validator, round: &Round, labels: [Label; 2]) -> Vec<Ring> {
     let steps = [
         (VoteKind::Prevote, &kinds::PREVOTE),

@@ -1,4 +1,5 @@
-//! The values that proposals and votes are for, so that the stage can show conflicting ones.
+//! Tells the stage which value each proposal or vote is for, so that it can show conflicting
+//! values. Also describes what each of two validators decided when they disagree.
 
 use super::{EMPTY, batch_name};
 use crate::Node;
@@ -13,7 +14,8 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::Executed;
 use quorumscope_engine::world::World;
 
-/// A value is the digest of a list of requests. Nil is none, and so conflicts with none.
+/// The hooks through which the stage reads Tendermint's values, which are digests of lists of
+/// requests. Nil is not a value, so it conflicts with nothing.
 pub(crate) const VALUES: Values = Values {
     stated: |log, kind, label| {
         let has_value = (PROPOSAL..=PRECOMMIT).contains(&kind) && label.digest != NIL;
@@ -27,7 +29,7 @@ pub(crate) const VALUES: Values = Values {
     decision,
 };
 
-/// What one of two validators decided at the height of a violation.
+/// Returns what the witness's validator at `index` decided at the height of a violation.
 fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDecision> {
     let executed = execution(world.event_log(), witness, index)?;
     let slot = executed.sequence;
@@ -39,7 +41,8 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
     })
 }
 
-/// The quorum of votes behind a decision, while the validator still holds it.
+/// Returns a gauge of the quorum of votes behind a decision, if the validator still holds that
+/// decision.
 fn quorum_behind(world: &dyn World, node: NodeId, executed: &Executed) -> Option<Row> {
     let validator = world.node_states::<Node>()?[node.index()].replica()?;
     let decided = validator.decisions.get(executed.sequence as usize - 1)?;

@@ -1,4 +1,19 @@
-//! Algorithm 1 of the paper: the rules that a validator applies to its message log.
+//! Implements Algorithm 1 of the paper: the rules that a validator applies to its message log.
+//!
+//! A round has three steps:
+//! - *Propose*: the round's proposer sends a value. If it has seen a *polka*, a quorum of prevotes
+//!   for one value, it proposes the latest such value, called its *valid value*.
+//! - *Prevote*: each validator prevotes for the proposal, or for nil if the proposal is late,
+//!   invalid or against its lock.
+//! - *Precommit*: a validator that sees a polka *locks* the value and precommits it. Otherwise it
+//!   precommits nil.
+//!
+//! A quorum of precommits for a value decides the height. If the round decides nothing, a timeout
+//! starts the next round. The locks make this safe: a decided value is locked at a quorum, so no
+//! other value can get a polka in a later round.
+//!
+//! Start with `apply_rules`, which runs after every change to the log. Line numbers refer to the
+//! paper's pseudocode, and bracketed numbers to the rules in `docs/systems/tendermint.md`.
 
 use super::lies::Deviation;
 use super::{Previous, Step, Validator};
@@ -15,11 +30,16 @@ use quorumscope_engine::skips;
 use std::ops::Range;
 
 impl Validator {
-    /// Applies rules until none fits. Only the rounds in `changed` have new messages.
+    /// Applies rules until none is enabled. `changed` is the range of rounds that have new
+    /// messages.
+    ///
+    /// A decision takes precedence, followed by skipping ahead to a later round, and then by the
+    /// steps of the current round.
     pub(super) fn apply_rules(&mut self, mut changed: Range<u32>, out: &mut Out<Node>) {
         loop {
             if let Some(decided) = changed.clone().find_map(|round| self.decision_in(round)) {
                 self.decide(decided, out);
+                // Messages for the next height may have arrived early, so check all of its rounds.
                 changed = 0..self.log.end();
                 continue;
             }
@@ -41,19 +61,22 @@ impl Validator {
         }
     }
 
-    /// Whether it holds an unexecuted request, a proposal or a vote [2].
+    /// Returns whether this validator holds an unexecuted request, a proposal or a vote. Without
+    /// any of these it stays idle [2].
     pub(super) fn has_work(&self) -> bool {
         !self.pending.is_empty() || self.log.end() > 0 || !self.later.is_empty()
     }
 
-    /// The highest of these rounds that is ahead, and has messages of f + 1 signers (line 55) [11].
+    /// Returns the highest of these rounds that is ahead of the current round and has messages from
+    /// f + 1 signers (line 55) [11]. At least one of those signers is correct.
     fn round_to_join(&self, rounds: Range<u32>) -> Option<u32> {
         let signers = |round: u32| self.log.get(round).map_or(0, Round::signers);
         let mut ahead = rounds.start.max(self.round + 1)..rounds.end;
         ahead.rfind(|round| signers(*round) >= self.context.quorums.weak())
     }
 
-    /// `StartRound` (lines 11 to 21) [3].
+    /// Starts a round, in which this validator either proposes or waits for the proposal. This is
+    /// the paper's `StartRound` (lines 11 to 21) [3].
     fn start_round(&mut self, round: u32, out: &mut Out<Node>) {
         debug_assert!(round > self.round || self.step == Step::Idle);
         self.stop_timers(out);
@@ -88,8 +111,8 @@ impl Validator {
                 let voters = self
                     .log
                     .get(*round)
-                    .and_then(|it| it.prevotes.voters(value.digest));
-                debug_assert!(voters.is_some_and(|it| it.count() >= self.quorum()));
+                    .and_then(|held| held.prevotes.voters(value.digest));
+                debug_assert!(voters.is_some_and(|voters| voters.count() >= self.quorum()));
                 (value.clone(), voters.map(|voter| (*round, voter.clone())))
             }
             None => {
@@ -101,7 +124,7 @@ impl Validator {
         self.send_proposal(value, polka, out);
     }
 
-    /// Its proposal for the current round.
+    /// Returns this validator's signed proposal of `value` for the current round.
     pub(super) fn signed(&self, value: Value, polka: Option<(u32, Voters)>) -> Signed<Proposal> {
         self.context.sign(Proposal {
             height: self.height,
@@ -122,7 +145,8 @@ impl Validator {
         out.multicast(Msg::Proposal(proposal));
     }
 
-    /// `getValue`: the oldest pending requests, perhaps none.
+    /// Returns a new value made of the oldest pending requests, of which there may be none. This is
+    /// the paper's `getValue`.
     pub(super) fn new_value(&mut self) -> Value {
         let count = if self.strategy.proposes_nothing {
             0
@@ -137,7 +161,8 @@ impl Validator {
         }
     }
 
-    /// Applies one rule of the current round that votes or sees a polka; false if none fits.
+    /// Applies one rule of the current round: prevoting on a proposal, acting on a polka, or
+    /// precommitting nil. Returns false if no such rule is enabled.
     fn take_step(&mut self, out: &mut Out<Node>) -> bool {
         let (Some(round), quorum) = (self.current(), self.quorum()) else {
             return false;
@@ -158,7 +183,7 @@ impl Validator {
         {
             self.on_polka(proposal.body().value.clone(), voters.count(), out);
         } else if self.step == Step::Prevote && round.prevotes.count(NIL) >= quorum {
-            // Lines 44 to 46 [8].
+            // A quorum has prevoted nil, so precommit nil (lines 44 to 46) [8].
             self.vote_nil(VoteKind::Precommit, rules::NIL_POLKA, out);
         } else {
             return false;
@@ -166,23 +191,30 @@ impl Validator {
         true
     }
 
-    /// Prevotes for a proposed value, or for nil if it is invalid or the lock forbids it (lines 22 to
-    /// 33) [4, 5, 14].
+    /// Prevotes for a proposed value, or for nil if the value is invalid or the lock forbids it
+    /// (lines 22 to 33) [4, 5, 14]. `valid_round` is the round of the polka that came with the
+    /// proposal, if any.
     fn prevote(&mut self, value: &Value, valid_round: Option<u32>, out: &mut Out<Node>) {
         let digest = value.digest;
         if !self.is_valid(value) || self.strategy.deviates(Deviation::RejectBlocks) {
             self.log.entry(self.round).why_nil = Some(WhyNil::Invalid);
             return self.vote_nil(VoteKind::Prevote, rules::INVALID, out);
         }
-        let Some(lock) = self.locked.clone().filter(|it| it.value.digest != digest) else {
+        let Some(lock) = self
+            .locked
+            .clone()
+            .filter(|lock| lock.value.digest != digest)
+        else {
             out.record_rule(rules::PREVOTE, self.label(digest));
             return self.vote(VoteKind::Prevote, digest, out);
         };
+        // This validator is locked on another value. Only a polka that is at least as recent as the
+        // lock overrides it.
         let slot = self.height;
         let round = lock.round;
         let value = OmissionDetail::Digest(digest);
         let own = OmissionDetail::Digest(lock.value.digest);
-        if let Some(polka) = valid_round.filter(|it| lock.round <= *it)
+        if let Some(polka) = valid_round.filter(|polka_round| lock.round <= *polka_round)
             && !skips!(
                 self.context,
                 flaw::NEVER_UNLOCKS,
@@ -200,7 +232,10 @@ impl Validator {
         self.vote(VoteKind::Prevote, digest, out);
     }
 
-    /// The value becomes the valid one, and is locked unless that is too late (lines 36 to 43) [7].
+    /// Handles a polka in the current round (lines 36 to 43) [7].
+    ///
+    /// The value always becomes the valid value. It is also locked and precommitted, unless this
+    /// validator has already precommitted nil.
     fn on_polka(&mut self, value: Value, votes: u32, out: &mut Out<Node>) {
         let label = self.label(value.digest);
         let round = self.round;
@@ -226,7 +261,7 @@ impl Validator {
         self.vote(kind, NIL, out);
     }
 
-    /// Sends a vote, counts it, and moves to the step of its name.
+    /// Sends and counts this validator's vote, and moves on to the step of the same name.
     pub(super) fn vote(&mut self, kind: VoteKind, digest: u64, out: &mut Out<Node>) {
         let (from, to) = match kind {
             VoteKind::Prevote => (Step::Propose, Step::Prevote),
@@ -243,7 +278,8 @@ impl Validator {
         }
     }
 
-    /// A valid proposal of this round with a quorum of precommits (lines 49 and 50) [10].
+    /// Returns the decision of a round, if the round has a valid proposal with a quorum of
+    /// precommits (lines 49 and 50) [10].
     #[inline]
     fn decision_in(&self, number: u32) -> Option<Decided> {
         let round = self.log.get(number)?;
@@ -257,7 +293,8 @@ impl Validator {
         })
     }
 
-    /// What a validator with a deliberate bug takes for a decision.
+    /// Returns what a validator with a deliberate bug mistakes for a decision. Always returns
+    /// `None` in correct Tendermint.
     #[inline]
     fn flawed_decision_in(&self, round: &Round) -> Option<Decided> {
         let (kind, (proposal, voters)) = if self.context.flawed(flaw::DECIDES_ON_POLKA) {
@@ -269,7 +306,8 @@ impl Validator {
             skips!(self.context, flaw::DECIDES_ON_POLKA, [value, slot, count])
                 .then_some((VoteKind::Prevote, polka))?
         } else if self.context.flawed(flaw::IGNORES_VALUES) {
-            let signers = Some(&round.precommits.signers).filter(|it| it.count() >= self.quorum());
+            let signers =
+                Some(&round.precommits.signers).filter(|signers| signers.count() >= self.quorum());
             (VoteKind::Precommit, round.proposals.first().zip(signers)?)
         } else {
             return None;
@@ -281,7 +319,8 @@ impl Validator {
         })
     }
 
-    /// Executes the decided value, and moves to the next height (lines 50 to 54) [10].
+    /// Executes the decided value, replies to its clients, and moves to the next height (lines 50
+    /// to 54) [10].
     fn decide(&mut self, decided: Decided, out: &mut Out<Node>) {
         let proposal = decided.proposal.body();
         let stage = DECIDED;
@@ -316,13 +355,14 @@ impl Validator {
             log: std::mem::take(&mut self.log),
             has_own_votes: true,
         });
+        // Take up the messages that arrived early for the new height.
         if let Some(held) = self.later.get(self.height) {
             self.log = held.clone();
             self.later.remove_before(self.height + 1);
         }
     }
 
-    /// Line 21.
+    /// Starts the timer that limits the wait for the proposal (line 21).
     pub(super) fn start_propose_timer(&self, out: &mut Out<Node>) {
         if !self.context.flawed(flaw::TRUSTS_PROPOSER) {
             out.set_timer(
@@ -332,8 +372,8 @@ impl Validator {
         }
     }
 
-    /// Votes of a quorum of signers, for whatever value, start each timer once (lines 34, 35, 47
-    /// and 48) [8, 9].
+    /// Starts the prevote or precommit timer once a quorum has cast that kind of vote, for whatever
+    /// values (lines 34, 35, 47 and 48) [8, 9]. Each timer starts at most once in a round.
     fn start_vote_timers(&mut self, out: &mut Out<Node>) {
         let Some(round) = self.log.get(self.round) else {
             return;
@@ -350,7 +390,8 @@ impl Validator {
         }
     }
 
-    /// The paper lets a timer of an earlier step or round expire, and ignores it.
+    /// Cancels the timer of the current step. The paper instead lets such a timer expire, and
+    /// ignores it.
     fn stop_step_timer(&self, out: &mut Out<Node>) {
         match self.step {
             Step::Propose => out.cancel_timer(Timer::Propose),
@@ -367,7 +408,8 @@ impl Validator {
         (self.awaits_polka, self.awaits_decision) = (false, false);
     }
 
-    /// Lines 57 to 67 [6, 8, 9].
+    /// Handles a timeout (lines 57 to 67) [6, 8, 9]. The propose and prevote timeouts cause a vote
+    /// for nil, and the precommit timeout starts the next round.
     pub(super) fn on_timeout(&mut self, timer: Timer, out: &mut Out<Node>) {
         match (timer, self.step) {
             (Timer::Propose, Step::Propose) => {

@@ -1,5 +1,11 @@
-//! Restarts [13]. The disk has one write for each decision, and one for each round of the current
-//! height, with its messages and the lock. Pending requests are not on disk.
+//! Simulates what a validator's disk keeps across a restart [13].
+//!
+//! The disk gets one write for each decision, and one for each round of the current height, with
+//! that round's messages and the lock. Pending requests are not on disk.
+//!
+//! A scenario can make a restart lose the last few writes, or all of them. The validator then
+//! returns to an earlier round or height, where it may contradict the votes that it has already
+//! sent.
 
 use super::{Step, Validator};
 use crate::flaw;
@@ -11,8 +17,10 @@ use quorumscope_engine::model::protocol::{Claim, DiskState, Label, Out};
 use quorumscope_engine::skips;
 
 impl Validator {
-    /// The state after a restart.
+    /// Returns the validator as it is after a restart in which the disk has retained `kept`.
     pub(crate) fn rebooted(&self, kept: DiskState) -> Self {
+        // The number of rounds written at this height. Lost writes come from these first, and then
+        // from the decisions.
         let rounds = self.round + u32::from(self.step != Step::Idle);
         let mut after = match kept {
             DiskState::Everything | DiskState::Image(_) => self.clone(),
@@ -48,10 +56,12 @@ impl Validator {
         quorums
     }
 
-    /// The state in which it is about to start an earlier round of this height.
+    /// Returns the validator as it was just before it started `round` of this height.
     fn before_round(&self, round: u32) -> Self {
         let mut log = self.log.clone();
         log.truncate(round);
+        // Recover the lock from the latest remaining round in which this validator precommitted a
+        // value.
         let locked = log.iter().rev().find_map(|(round, held)| {
             let (proposal, _) = held.backed(VoteKind::Prevote, self.quorum())?;
             let value = proposal.body().value.clone();
@@ -71,7 +81,8 @@ impl Validator {
         }
     }
 
-    /// The state in which it holds only its first decisions.
+    /// Returns the validator with only its first `count` decisions. The service's state is rebuilt
+    /// by executing them again.
     fn after_decisions(&self, count: usize) -> Self {
         let mut after = Self {
             height: count as u64 + 1,
@@ -88,7 +99,8 @@ impl Validator {
         after
     }
 
-    /// Sets the timers anew.
+    /// Starts or restarts the validator: reports any lost decisions to the checkers, sets the
+    /// timers again, and applies the rules to the log.
     pub(super) fn on_start(&mut self, out: &mut Out<Node>) {
         if std::mem::take(&mut self.has_rolled_back) {
             out.claim(Claim::RolledBack {

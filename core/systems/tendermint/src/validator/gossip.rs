@@ -1,4 +1,13 @@
-//! Gossip [12, 16]. The paper assumes that what one correct validator receives, all do.
+//! Repairs message loss by gossip [12, 16].
+//!
+//! The paper assumes that whatever one correct validator receives, all others eventually receive
+//! too. Here, a validator with an undecided height periodically *announces* its log to all peers,
+//! which merge its votes into their own logs. A peer that has more then *answers*: with the
+//! proposals that the announcer lacks or, if the announcer is behind, with the decisions that it
+//! has missed.
+//!
+//! Answers can be large, so they are numbered, and each announcement says which answers have
+//! arrived. A peer gets a new answer only after it has confirmed the previous answer.
 
 use super::Validator;
 use crate::log::Rounds;
@@ -19,6 +28,7 @@ impl Validator {
         }
     }
 
+    /// Announces this validator's log to all peers, and schedules the next announcement.
     pub(super) fn gossip(&self, out: &mut Out<Node>) {
         out.record_rule(rules::GOSSIP, label(self.height, 0, 0));
         let purpose = Purpose::Announce(self.received_answers.clone());
@@ -26,6 +36,8 @@ impl Validator {
         self.start_gossip_timer(out);
     }
 
+    /// Handles an announcement or an answer. Replies to an announcement if the sender lacks
+    /// something, and adds the message's contents to the log.
     pub(super) fn on_gossip(
         &mut self,
         from: NodeId,
@@ -50,6 +62,7 @@ impl Validator {
             && rounds.end() > 0
             && let Some(log) = self.log_of(height)
         {
+            // Only an answer carries whole proposals. An announcement has just their digests.
             if matches!(purpose, Purpose::Answer(_)) {
                 let proposals = rounds.iter().flat_map(|(_, round)| &round.proposals);
                 proposals.for_each(|proposal| log.add_proposal(proposal));
@@ -59,7 +72,8 @@ impl Validator {
         }
     }
 
-    /// Sends a peer the proposals with a polka that it lacks. No other can be locked or decided.
+    /// Sends a peer the proposals that it lacks, but only those with a polka, because no other
+    /// proposal can be locked or decided.
     fn supply_proposals(
         &mut self,
         to: NodeId,
@@ -83,7 +97,8 @@ impl Validator {
         }
     }
 
-    /// Sends a peer the decisions from its height on, without a value that it holds.
+    /// Sends a peer the decisions from its height on. The first value is left out if the peer
+    /// already holds it.
     fn supply_decisions(
         &mut self,
         to: NodeId,
@@ -107,8 +122,11 @@ impl Validator {
         }
     }
 
-    /// The number of the next answer to a peer that has received the last one. Any other peer gets
-    /// an empty copy of the last, which leaves after it and so tells a loss from a slow uplink [16].
+    /// Returns the number for the next answer to a peer, or `None` if the peer has not confirmed
+    /// the last answer.
+    ///
+    /// In the second case, this sends an empty copy of the last answer instead. The copy leaves
+    /// after the original, so it distinguishes a lost answer from a slow uplink [16].
     fn begin_answer(&mut self, to: NodeId, received: &Answers, out: &mut Out<Node>) -> Option<u32> {
         let confirmed = received.get(self.context.id()).copied().unwrap_or(0);
         if let Some(&last) = self.sent_answers.get(to)
@@ -126,7 +144,8 @@ impl Validator {
         Some(next)
     }
 
-    /// Logs all decisions first, so that it starts no round of a height that is over.
+    /// Handles a DECISION. All of its decisions are logged before any rule is applied, so that this
+    /// validator starts no round of a height that is already over.
     pub(super) fn on_decision(
         &mut self,
         from: NodeId,

@@ -1,4 +1,11 @@
-//! How a Byzantine validator deviates, without forging a signature.
+//! Implements the ways in which a Byzantine validator misbehaves.
+//!
+//! A traitor runs the same code as a correct validator, and deviates in two ways. `lie` and
+//! `alternative` replace its outgoing messages. A [`Strategy`] changes the algorithm itself, for
+//! example by ignoring the lock. No deviation forges a signature: a traitor can sign only in its
+//! own name.
+//!
+//! A *two-faced* validator runs as two copies, called *twins*, that propose different values.
 
 use super::Validator;
 use crate::message::{Msg, NIL, Proposal, Value, VoteKind};
@@ -11,16 +18,18 @@ use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{Label, Out, Voters};
 
-/// The changes to the algorithm of a Byzantine validator; a correct one has none.
+/// How a Byzantine validator changes the algorithm. A correct validator has the default, which
+/// changes nothing.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Strategy {
-    /// Its behaviour, if that changes the algorithm.
+    /// The validator's Byzantine behaviour, if that behaviour changes the algorithm.
     pub(crate) deviation: Option<Deviation>,
-    /// Whether that has changed a message.
+    /// Whether the deviation has changed a message yet.
     pub(crate) has_deviated: bool,
-    /// Whether its new values are empty, so that they conflict with those of its twin.
+    /// Whether this copy proposes only empty values, so that they conflict with the values of its
+    /// twin.
     pub(crate) proposes_nothing: bool,
-    /// Whether each twin serves other clients, so that their values conflict anyway.
+    /// Whether the twins serve different clients, so that their values conflict anyway.
     splits_clients: bool,
 }
 
@@ -43,7 +52,7 @@ const DEVIATIONS: [(&str, Deviation); 5] = [
 ];
 
 impl Strategy {
-    /// Whether it takes an occasion to deviate in this way, which it then records.
+    /// Returns whether the validator deviates in this way, and if so records that it has deviated.
     #[inline]
     pub(super) fn deviates(&mut self, how: Deviation) -> bool {
         let deviates = self.deviation == Some(how);
@@ -70,10 +79,10 @@ impl Validator {
 
     /// Prepares a step of the second copy of a two-faced validator.
     pub(crate) const fn act_as_twin(&mut self) {
-        // A single validator would decide no-ops without end.
+        // With a single validator, the twin would decide no-ops without end.
         self.strategy.proposes_nothing =
             !self.strategy.splits_clients && self.context.quorums.n > 1;
-        // The first copy reports a rollback.
+        // The first copy already reports any rollback.
         self.has_rolled_back = false;
     }
 
@@ -83,14 +92,15 @@ impl Validator {
         out.multicast(Msg::Proposal(self.signed(Value::new([].into()), None)));
     }
 
-    /// Proposes another value than the valid one, with its own prevote as a polka of the round before.
+    /// Proposes a value other than the valid value, and presents this validator's own prevote as a
+    /// polka of the previous round.
     #[cold]
     pub(super) fn claim_polka(&mut self, out: &mut Out<Node>) {
         let mut value = self.new_value();
         if self
             .valid
             .as_ref()
-            .is_some_and(|it| it.value.digest == value.digest)
+            .is_some_and(|valid| valid.value.digest == value.digest)
         {
             value = Value::new([].into());
         }
@@ -101,7 +111,8 @@ impl Validator {
         self.vote(VoteKind::Prevote, digest, out);
     }
 
-    /// The messages that it sends in place of `msg`.
+    /// Returns the messages that this validator sends in place of `msg`. `name` selects the lie,
+    /// and `bits` decides the order of two conflicting proposals.
     pub(crate) fn lie(&self, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
         let other = match name {
             "corrupt-reply" if matches!(msg, Msg::Reply(..)) => {
@@ -119,7 +130,8 @@ impl Validator {
         all
     }
 
-    /// Another message that it could sign in place of `msg`.
+    /// Returns another message that this validator could sign in place of `msg`, or `None` if
+    /// `choice` does not apply to the message.
     pub(crate) fn alternative(&self, choice: &str, msg: &Msg) -> Option<Msg> {
         match (choice, msg) {
             ("null-proposal", Msg::Proposal(genuine)) => {
@@ -153,7 +165,7 @@ impl Validator {
         }
     }
 
-    /// A proposal of these requests for the same round, unless they are the genuine value.
+    /// Returns a proposal of `batch` for the same round, or `None` if `batch` is the genuine value.
     fn other_proposal(&self, genuine: &Proposal, batch: Batch) -> Option<Msg> {
         let other = Proposal {
             value: Value::new(batch),

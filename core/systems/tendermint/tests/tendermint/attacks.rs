@@ -1,4 +1,5 @@
-//! The attacks of the first screen, and the reasons for their outcomes.
+//! Tests the attacks on Tendermint that the page's first screen offers, and the reasons given for
+//! their outcomes.
 
 use super::{document, preset};
 use quorumscope_engine::base::time::Span;
@@ -35,7 +36,7 @@ fn within_the_bound_every_behaviour_acts_and_is_tolerated() {
         .behaviours
         .iter()
         .map(|behaviour| behaviour.name)
-        .filter(|it| *it != "puppet")
+        .filter(|name| *name != "puppet")
     {
         for (n, f, ms) in [(4, 1, 1), (4, 1, 40), (4, 1, 120), (7, 2, 40), (10, 3, 40)] {
             let min = Span(ms * 500);

@@ -1,4 +1,5 @@
-//! The audit: double votes, amnesia, and the polka that clears a correct validator.
+//! Tests the audit of Tendermint: double votes, amnesia, and the polka that clears a correct
+//! validator.
 
 use super::{A, B, document, preset, recorded};
 use quorumscope_engine::audit::{self, Servers};
@@ -15,12 +16,12 @@ fn findings(document: Value) -> Value {
     report_on(&audited(document))["accountability"].take()
 }
 
-/// One field of each entry of a list.
+/// Returns the given field of each entry of a list.
 fn each(list: &Value, field: &str) -> Value {
     list.as_array()
         .expect("a list")
         .iter()
-        .map(|it| it[field].clone())
+        .map(|entry| entry[field].clone())
         .collect()
 }
 
@@ -61,7 +62,8 @@ fn amnesia_is_found_only_by_the_auditor_and_without_a_double_vote() {
 #[test]
 fn a_validator_that_unlocks_is_cleared_and_no_smaller_pool_convicts_it() {
     assert_eq!(findings(preset("unlock"))["culprits"], json!([]));
-    // Validator 3 has the lock of validator 0 and its later prevote, but not the polka between.
+    // Validator 3 has seen the lock of validator 0 and its later prevote, but not the polka in
+    // between.
     let mut document = audited(preset("unlock"));
     let script = document["script"].as_array_mut().expect("a script");
     script.retain(|action| action["do"] != "crash");
@@ -74,7 +76,7 @@ fn a_validator_that_unlocks_is_cleared_and_no_smaller_pool_convicts_it() {
     let seen = audit.transcript(NodeId(3));
     let seen = Vec::from_iter(
         seen.iter()
-            .map(|it| (it.statement.signer.0, audit.describe(&it.statement))),
+            .map(|entry| (entry.statement.signer.0, audit.describe(&entry.statement))),
     );
     let has = |signer, text: &str| seen.contains(&(signer, text.into()));
     assert!(has(0, "PRECOMMIT for c4#1 at height 1 in round 0"));
@@ -95,7 +97,7 @@ fn a_vote_that_a_silenced_validator_has_counted_is_in_its_transcript() {
         audit
             .transcript(NodeId(node))
             .iter()
-            .filter(|it| it.statement.signer.0 == 3)
+            .filter(|entry| entry.statement.signer.0 == 3)
             .count()
     };
     assert_eq!([own(3), own(0)], [2, 0]);

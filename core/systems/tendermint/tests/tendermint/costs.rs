@@ -1,4 +1,5 @@
-//! The closed forms, against the formulas written out and against runs.
+//! Tests Tendermint's formulas for cost and latency, against values written out by hand and against
+//! simulated runs.
 
 use super::document;
 use quorumscope_tendermint::SYSTEM;

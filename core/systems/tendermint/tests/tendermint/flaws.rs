@@ -1,4 +1,4 @@
-//! A property catches each planted bug.
+//! Tests that each deliberate bug of Tendermint violates a property.
 
 use super::{document, preset};
 use quorumscope_tendermint::flaw::{self, REMOVABLE};
@@ -21,34 +21,36 @@ fn every_planted_bug_violates_a_property() {
     run_flaw_cases(
         flaw::ALL,
         &[
-            (flaw::NO_LOCK, |it| caught(it, "agreement", preset("lock"))),
-            (flaw::FORGET_LOCK, |it| {
-                caught(it, "agreement", preset("restart"));
+            (flaw::NO_LOCK, |bug| {
+                caught(bug, "agreement", preset("lock"))
             }),
-            (flaw::DECIDES_ON_POLKA, |it| {
-                caught(it, "agreement", preset("hidden-lock"));
+            (flaw::FORGET_LOCK, |bug| {
+                caught(bug, "agreement", preset("restart"));
             }),
-            (flaw::NEVER_UNLOCKS, |it| {
-                caught(it, "progress", preset("unlock"));
+            (flaw::DECIDES_ON_POLKA, |bug| {
+                caught(bug, "agreement", preset("hidden-lock"));
             }),
-            (flaw::LOCK_EXPIRES, |it| {
-                caught(it, "agreement", preset("lock"));
+            (flaw::NEVER_UNLOCKS, |bug| {
+                caught(bug, "progress", preset("unlock"));
             }),
-            (flaw::IGNORES_VALID_VALUE, |it| {
-                caught(it, "progress", preset("unlock"));
+            (flaw::LOCK_EXPIRES, |bug| {
+                caught(bug, "agreement", preset("lock"));
             }),
-            (flaw::TRUSTS_PROPOSER, |it| {
-                caught(it, "progress", preset("dead-proposer"));
+            (flaw::IGNORES_VALID_VALUE, |bug| {
+                caught(bug, "progress", preset("unlock"));
             }),
-            (flaw::IGNORES_VALUES, |it| {
+            (flaw::TRUSTS_PROPOSER, |bug| {
+                caught(bug, "progress", preset("dead-proposer"));
+            }),
+            (flaw::IGNORES_VALUES, |bug| {
                 let script = json!([{ "do": "corrupt", "node": 0, "behaviour": "two-faced" }]);
-                caught(it, "agreement", document(json!({}), script));
+                caught(bug, "agreement", document(json!({}), script));
             }),
-            (flaw::KEEPS_DECISIONS, |it| {
+            (flaw::KEEPS_DECISIONS, |bug| {
                 let cut_off = json!({ "do": "isolate", "node": 3, "until_ms": 100 });
                 let script = json!([cut_off, act(100, "crash", 2)]);
                 caught(
-                    it,
+                    bug,
                     "progress",
                     with(document(json!({}), script), "workload.requests", 2),
                 );

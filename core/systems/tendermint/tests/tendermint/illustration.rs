@@ -1,4 +1,4 @@
-//! The vote table, compared with the run.
+//! Tests that the vote table agrees with the state of the run.
 
 use super::{preset, recorded};
 use quorumscope_engine::drawing::illustration::{NodePanel, VoteTable, VoteTally};
@@ -15,11 +15,14 @@ fn table(world: &dyn World, candidates: &[u16]) -> VoteTable {
     build(world, &candidates).expect("a validator")
 }
 
-/// A column in words, such as `m1 023, nil 1`.
+/// Returns a column of the table as text, such as `m1 023, nil 1`.
 fn column(tally: &VoteTally) -> String {
     let each = tally.votes.iter().map(|(value, voters)| {
         let voters = String::from_iter(voters.iter().map(ToString::to_string));
-        format!("{} {voters}", value.as_ref().map_or("nil", |it| &it.name))
+        format!(
+            "{} {voters}",
+            value.as_ref().map_or("nil", |named| &named.name)
+        )
     });
     Vec::from_iter(each).join(", ")
 }
@@ -61,7 +64,7 @@ fn a_polka_is_framed_and_the_decided_height_stays_at_rest() {
 fn a_refusal_chooses_the_validator_and_keeps_the_round_of_its_lock() {
     let refused = table(&*at(&preset("lock"), 735), &[0, 1, 2, 3]);
     assert_eq!(refused.node, NodeId(2));
-    assert!(refused.rounds.iter().all(|it| it.is_pinned));
+    assert!(refused.rounds.iter().all(|round| round.is_pinned));
     assert!(refused.rounds[0].tallies[1].has_lock);
     assert_eq!(column(&refused.rounds[1].tallies[0]), "nil 23, m2 1");
     let spoken = refused.description.join(" ");
@@ -93,7 +96,10 @@ fn every_table_agrees_with_the_state_of_its_validator() {
                     .as_ref()
                     .map(|lock| lock.1.full.ends_with(&since));
                 assert_eq!(lock, state["locked_value"].as_str().map(|_| true), "{case}");
-                assert_eq!(table.locks.iter().any(|it| it.0.0 == node), lock.is_some());
+                assert_eq!(
+                    table.locks.iter().any(|holder| holder.0.0 == node),
+                    lock.is_some()
+                );
                 let current = format!("height {}, round {}", state["height"], state["round"]);
                 let is_shown = table
                     .rounds

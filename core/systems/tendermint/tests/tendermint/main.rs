@@ -1,4 +1,4 @@
-//! Tendermint: its presets, costs, rules, guarantees, audit and stage.
+//! Integration tests of Tendermint: its presets, costs, rules, guarantees, audit and stage.
 
 mod attacks;
 mod audit;
@@ -30,18 +30,18 @@ fn preset(name: &str) -> Value {
     short_runs::preset(&format!("tendermint-{name}"))
 }
 
-/// A run of 20 seconds with one request, whose messages take 10 ms.
+/// Returns a scenario of 20 seconds with one request, in which messages take 10 ms.
 fn document(settings: Value, script: Value) -> Value {
     let document = short_runs::document("tendermint", settings, script);
     with(with(document, "workload.requests", 1), "until_ms", 20_000)
 }
 
-/// The whole run, with its events.
+/// Runs a scenario to its end, and records its events.
 fn recorded(document: &Value) -> Box<dyn World> {
     at(document, 1_000_000)
 }
 
-/// What a validator decided at height 1, and in which round.
+/// Returns what a validator decided at height 1, and in which round.
 fn first_decision(world: &dyn World, node: u16) -> Option<(String, u32)> {
     let first = *world.executed(NodeId(node)).first()?;
     Some((value_name(&first.ops), first.view))
@@ -51,7 +51,7 @@ fn decision(value: &str, round: u32) -> Option<(String, u32)> {
     Some((value.into(), round))
 }
 
-/// Each use of a rule: the time in milliseconds, the node, and the round in its label.
+/// Returns each use of a rule: the time in milliseconds, the node, and the round in its label.
 fn uses(world: &dyn World, name: &str) -> Vec<(u64, u16, u32)> {
     let events = world.event_log().events.iter();
     let found = events.filter_map(|event| match event.kind {
@@ -65,12 +65,15 @@ fn uses(world: &dyn World, name: &str) -> Vec<(u64, u16, u32)> {
     found
 }
 
-/// The nodes that used a rule, in the order of time.
+/// Returns the nodes that used a rule, in the order of use.
 fn users(world: &dyn World, name: &str) -> Vec<u16> {
-    uses(world, name).iter().map(|it| it.1).collect()
+    uses(world, name)
+        .iter()
+        .map(|rule_use| rule_use.1)
+        .collect()
 }
 
-/// A field of each validator's state at a time.
+/// Returns the given field of each validator's state at the time `ms`.
 fn state_at(document: &Value, ms: u64, field: &str) -> Value {
     let report = quorumscope_explain::report::report(&*at(document, ms));
     states(&report, &["validators"], field)

@@ -1,4 +1,5 @@
-//! The guarantees of Tendermint in random scenarios, and when liveness is among them.
+//! Tests Tendermint's guarantees in random scenarios, and the conditions under which liveness is
+//! guaranteed.
 
 use super::document;
 use proptest::collection::vec;
@@ -19,7 +20,7 @@ fn guaranteed_properties_hold_in_any_scenario() {
     assert_guarantees(SPEC, 100);
 }
 
-/// A fault in the first rounds that ends, and leaves disks intact.
+/// Generates a temporary fault in the first rounds that leaves all disks intact.
 fn transient(n: u16) -> impl Strategy<Value = Value> {
     let kinds = subsequence(vec!["request", "proposal", "prevote", "precommit"], 1..3);
     let when = (prop_oneof![Just(0), 0..600u64], 1..400u64);
@@ -33,12 +34,12 @@ fn transient(n: u16) -> impl Strategy<Value = Value> {
             json!({ "do": "reorder", "spread_ms": ms }),
             json!({ "do": "silence", "node": node }),
         ];
-        let lasting = network.map(|it| with(with(it, "at_ms", at), "until_ms", at + ms));
+        let lasting = network.map(|action| with(with(action, "at_ms", at), "until_ms", at + ms));
         select([&lasting[..], &[act(at, "restart", node)]].concat())
     })
 }
 
-/// A fault that makes a validator count as faulty.
+/// Generates a fault that makes a validator count as faulty.
 fn faulty(node: u16) -> impl Strategy<Value = Value> {
     let behaviours = [
         "two-faced",
@@ -49,7 +50,8 @@ fn faulty(node: u16) -> impl Strategy<Value = Value> {
         "double-vote",
         "silent",
     ];
-    let corrupt = behaviours.map(|it| json!({ "do": "corrupt", "node": node, "behaviour": it }));
+    let corrupt = behaviours
+        .map(|behaviour| json!({ "do": "corrupt", "node": node, "behaviour": behaviour }));
     (0..700u64, 1..4u32).prop_flat_map(move |(at, lost)| {
         select(
             [
@@ -61,7 +63,8 @@ fn faulty(node: u16) -> impl Strategy<Value = Value> {
     })
 }
 
-/// Audited runs with short timeouts, dense early faults, and at most `most(n)` faulty validators.
+/// Generates audited runs with short timeouts, many early faults, and at most `most(n)` faulty
+/// validators.
 fn troubled(most: fn(u16) -> u16) -> impl Strategy<Value = Scenario> {
     jittered(select(vec![4, 4, 4, 5, 7u16]).prop_flat_map(move |n| {
         let nodes = subsequence(Vec::from_iter(0..n), 0..=usize::from(most(n)));
@@ -103,7 +106,8 @@ fn count_in(
     count.get()
 }
 
-/// Nothing is violated, and every request is answered. Returns whether a round failed.
+/// Asserts that nothing is violated and that every request is answered. Returns whether a round
+/// failed.
 fn is_safe_and_live(scenario: &Scenario) -> bool {
     let world = run(scenario);
     let mut broken = broken(&*world);
@@ -111,20 +115,23 @@ fn is_safe_and_live(scenario: &Scenario) -> bool {
         .script
         .iter()
         .any(|action| action.args.name("keeps").is_some());
-    broken.retain(|it| !has_forgotten || *it != "no-false-accusation");
+    broken.retain(|property| !has_forgotten || *property != "no-false-accusation");
     assert_eq!(broken, [""; 0], "{}", scenario.canonical());
     assert_eq!(metric(&*world, "answered"), 6.0, "{}", scenario.canonical());
     metric(&*world, "max_round") > 0.0
 }
 
-/// Every guaranteed property holds. Returns whether there is a fork with its culprits.
+/// Asserts that every guaranteed property holds. Returns whether there is a fork with its culprits.
 fn is_accountable(scenario: &Scenario) -> bool {
     let world = run(scenario);
     let mut all = scenario.properties().zip(verdicts(&*world));
-    let guaranteed = all.by_ref().filter(|it| it.1.given.is_guaranteed());
-    let statuses = Vec::from_iter(guaranteed.map(|(it, verdict)| (it.name, verdict.status)));
+    let guaranteed = all
+        .by_ref()
+        .filter(|checked| checked.1.given.is_guaranteed());
+    let statuses =
+        Vec::from_iter(guaranteed.map(|(property, verdict)| (property.name, verdict.status)));
     assert!(
-        statuses.iter().all(|it| it.1 != Status::Violated),
+        statuses.iter().all(|entry| entry.1 != Status::Violated),
         "{statuses:?}: {}",
         scenario.canonical()
     );

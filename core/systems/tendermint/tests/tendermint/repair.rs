@@ -1,4 +1,4 @@
-//! What gossip and catching up cost when bandwidth is limited.
+//! Tests what Tendermint's gossip and catching up cost when bandwidth is limited.
 
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::{read, run};

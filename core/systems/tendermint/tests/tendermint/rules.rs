@@ -1,4 +1,5 @@
-//! The rules that the presets do not show: idleness, round skipping, gossip and restarts.
+//! Tests the rules of Tendermint that the presets do not show: idleness, round skipping, gossip and
+//! restarts.
 
 use super::{A, decision, document, first_decision, preset, recorded, state_at, users, uses};
 use quorumscope_engine::model::protocol::NodeId;
@@ -43,11 +44,14 @@ fn a_proposer_without_a_request_proposes_a_no_op() {
 fn a_batch_holds_the_oldest_requests() {
     let document = with(document(json!({ "batch": 2 }), json!([])), "clients", 4);
     let world = recorded(&document);
-    let sizes = world.executed(NodeId(3)).into_iter().map(|it| it.ops.len());
+    let sizes = world
+        .executed(NodeId(3))
+        .into_iter()
+        .map(|executed| executed.ops.len());
     assert_eq!(Vec::from_iter(sizes), [1, 2, 1]);
     let alone = ignored::inputs(&read(&with(document, "clients", 1)));
     assert_eq!(
-        Vec::from_iter(alone.iter().map(|it| &it.path)),
+        Vec::from_iter(alone.iter().map(|input| &input.path)),
         ["settings.batch"]
     );
 }
@@ -66,7 +70,7 @@ fn a_round_does_not_end_by_time_alone() {
 fn messages_of_f_plus_one_signers_pull_a_validator_into_their_round() {
     let deaf = json!({ "do": "cut", "to": 3, "kinds": ["precommit"], "until_ms": 500 });
     let world = recorded(&scripted(json!([act(0, "crash", 0), deaf])));
-    // The proposer's two messages at 590 ms are one signer.
+    // The proposer's two messages at 590 ms count as one signer.
     assert_eq!(uses(&*world, "skip-round"), [(600, 3, 1)]);
     assert_eq!(first_decision(&*world, 3), decision(A, 1));
 }
@@ -96,7 +100,12 @@ fn only_gossip_repairs_lost_votes() {
 fn one_decision_message_brings_all_missed_heights() {
     let script = json!([{ "do": "isolate", "node": 3, "until_ms": 1000 }, { "at_ms": 1500, "do": "request" }]);
     let world = recorded(&with(scripted(script), "workload.requests", 3));
-    let times = Vec::from_iter(world.executed(NodeId(3)).iter().map(|it| it.at.0 / 1000));
+    let times = Vec::from_iter(
+        world
+            .executed(NodeId(3))
+            .iter()
+            .map(|executed| executed.at.0 / 1000),
+    );
     assert_eq!(times, [2530; 4]);
     assert_eq!(sent(&*world, "decision"), 3);
     assert!(!users(&*world, "propose").contains(&3));
@@ -111,8 +120,8 @@ fn a_restart_sets_the_timers_anew() {
         ])));
         let own = uses(&*world, "precommit-timeout")
             .into_iter()
-            .find(|it| it.1 == 1);
-        assert_eq!(own.map(|it| it.0), Some(next_round_ms));
+            .find(|rule_use| rule_use.1 == 1);
+        assert_eq!(own.map(|rule_use| rule_use.0), Some(next_round_ms));
     }
 }
 

@@ -1,4 +1,4 @@
-//! The cards, message labels and headline.
+//! Tests Tendermint's node cards, message labels and headline.
 
 use super::{document, preset};
 use quorumscope_testkit::short_runs::{act, alert, assert_card, figures, labels};

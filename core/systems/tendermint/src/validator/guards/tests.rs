@@ -1,5 +1,7 @@
-//! Validator 3 of four gets each message that a traitor could send, and then its genuine counterpart.
-//! At height 1, validator r proposes in round r.
+//! Tests the checks of other nodes' messages.
+//!
+//! Validator 3 of four gets each message that a traitor could send, and then its genuine
+//! counterpart. At height 1, validator r proposes in round r.
 
 use crate::log::{Decided, Rounds};
 use crate::message::VoteKind::{self, Precommit, Prevote};
@@ -45,7 +47,7 @@ fn signed(by: u16, height: u64, value: Value) -> Signed<Proposal> {
     )
 }
 
-/// The proposal of a no-op by the proposer of a round, with the polka that it claims.
+/// Returns the proposal of a no-op by the proposer of a round, with the polka that it claims.
 fn rival(round: u32, polka: Option<(u32, &[u16])>) -> Msg {
     let polka = polka.map(|(round, by)| (round, voters(by)));
     Msg::Proposal(validator().sign(
@@ -70,7 +72,8 @@ fn gossip(height: u64, proposal: &Signed<Proposal>) -> Msg {
     Msg::Gossip(height, Gossip { rounds, purpose }.into())
 }
 
-/// The gossip of a peer that holds these proposals, and has received this answer of validator 3.
+/// Returns the gossip of a peer that holds these proposals, and has received the answer with this
+/// number from validator 3.
 fn announcement(height: u64, held: &[Signed<Proposal>], answer: u32) -> Msg {
     let mut rounds = Rounds::default();
     let mut received = Answers::default();
@@ -97,7 +100,7 @@ fn decision(proposal: Signed<Proposal>, kind: VoteKind, by: &[u16]) -> Msg {
     Msg::Decision(1, body.into())
 }
 
-/// It has locked `value` in round 1, and waits for the proposal of round 2.
+/// Returns a validator that has locked a value in round 1, and is waiting for the proposal of round 2.
 fn locked() -> Driver<Node> {
     let mut driver = validator();
     let proposal = driver.sign(
@@ -121,8 +124,8 @@ fn locked() -> Driver<Node> {
 fn only_the_proposer_of_a_round_proposes_whoever_passes_it_on() {
     let carriers: [fn(Signed<Proposal>) -> Msg; 3] = [
         Msg::Proposal,
-        |it| gossip(1, &it),
-        |it| decision(it, Precommit, &[]),
+        |proposal| gossip(1, &proposal),
+        |proposal| decision(proposal, Precommit, &[]),
     ];
     for carrier in carriers {
         let mut driver = validator();
@@ -177,7 +180,7 @@ fn a_second_proposal_gets_no_second_prevote() {
     );
     assert_eq!(driver.receive_all(&[0, 0], &rival(0, None)).sent(), "");
     assert_eq!(
-        state(&driver).current().map(|it| it.proposals.len()),
+        state(&driver).current().map(|round| round.proposals.len()),
         Some(2)
     );
 }
@@ -205,7 +208,9 @@ fn an_invalid_value_is_neither_prevoted_nor_locked_nor_decided() {
     let mut driver = validator();
     let invalid = Value::new(altered(&[OP]));
     let reaction = driver.receive(0, &Msg::Proposal(signed(0, 1, invalid.clone())));
-    assert!(matches!(reaction.messages().next(), Some(Msg::Vote(Prevote, it)) if it.digest == NIL));
+    assert!(
+        matches!(reaction.messages().next(), Some(Msg::Vote(Prevote, prevote)) if prevote.digest == NIL)
+    );
     for kind in [Prevote, Precommit] {
         assert_eq!(
             driver
