@@ -1,4 +1,8 @@
-//! The vote's charts: each process's estimate by round, and bivalence.
+//! The vote's chart, which shows each process's estimate and the valence of every round.
+//!
+//! The *valence* of a round says which values can still be decided. A round is *bivalent* if the
+//! order of messages can still lead to either value, and *univalent* otherwise. An endless run
+//! shows up as a vote that stays bivalent in every round.
 
 use crate::spec::settings;
 use crate::spec::stages::index::BEGINS_FOR_1;
@@ -25,12 +29,14 @@ const STATES: &[Key] = &[
     key("1", Look::Warn),
     key(text!("bivalent"), Look::Faint),
 ];
-/// The state of a round in which either value can still be decided.
+/// The valence of a round in which either value can still be decided. The other valences are 0 and 1.
 pub(super) const BOTH: u8 = 2;
 
-/// Only the last rounds get a column.
+/// The most rounds that get a column. Earlier rounds are left out.
 const MAX_ROUNDS: usize = 40;
 
+/// Builds a matrix with a column per round, a row of estimates per process, and a last row for the
+/// valence.
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let nodes = (0..membership.total()).map(NodeId);
@@ -72,6 +78,7 @@ fn plot(world: &dyn World) -> Plot {
         })
         .collect();
     let coin = world.scenario().settings.flag(settings::COIN.name);
+    // A round's valence is known only once every process has begun the round.
     let possible = |round: usize| {
         let all = votes.iter().map(|(_, estimates)| of(estimates, round));
         possible(&all.collect::<Option<Vec<u8>>>()?, coin)
@@ -105,7 +112,7 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The valence of a round that starts with these estimates [19].
+/// Returns the valence of a round that starts with these estimates: 0, 1 or [`BOTH`] [19].
 pub(super) fn possible(votes: &[u8], coin: bool) -> Option<u8> {
     let ones = votes.iter().filter(|vote| **vote == 1).count();
     Some(match ones {
@@ -118,7 +125,8 @@ pub(super) fn possible(votes: &[u8], coin: bool) -> Option<u8> {
     })
 }
 
-/// The chart's caption: how many processes have decided or, if none has, the last round's valence.
+/// Returns the chart's caption: how many processes have decided or, if none has, the last round's
+/// valence.
 fn caption(decided: usize, all: usize, valence: Option<u8>, last: usize) -> String {
     match (decided, valence) {
         (0, Some(BOTH)) => t!(

@@ -1,9 +1,9 @@
-//! The facts of a violation, which the stage shows at their nodes.
+//! Turns a violated property into short facts, which the stage shows beside the processes involved.
 
 use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common};
 
-/// The facts of a violation of any property.
+/// Returns the facts of a violation of validity, or `None` for any other property.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::VALIDITY => common::not_unanimous(violation),

@@ -31,7 +31,8 @@ pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The system, with all that viewers need.
+/// The declaration of the vote system: its `Spec`, plus the presets, charts and wording that
+/// viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
     points: presets::POINTS,

@@ -9,7 +9,7 @@ use serde_json::Value;
 /// A REPORT (phase 1) or a PROPOSE (phase 2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Msg {
-    /// The round.
+    /// The round to which the message belongs, counted from 1.
     pub round: u32,
     /// True for PROPOSE, false for REPORT.
     pub proposes: bool,

@@ -1,4 +1,12 @@
-//! The state machine of a node.
+//! The state machine of a process in Ben-Or's algorithm.
+//!
+//! Each process holds an estimate, 0 or 1, and works in rounds of two phases. First it reports its
+//! estimate. Then it proposes the value that a majority reported, or "?" if it saw no majority.
+//! With f + 1 proposals of a value it decides, and with at least one it adopts the value. With
+//! none, it tosses a coin or falls back to 0.
+//!
+//! In each phase, a process waits for only n - f messages, because the other f senders may have
+//! crashed. The order of arrival thus determines what it sees.
 
 use crate::labels::{decided_stage, initial_stage, reached, round_label};
 use crate::message::Msg;
@@ -18,7 +26,8 @@ use std::rc::Rc;
 
 type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
 
-/// The messages of one phase: the senders of 0, of 1 and of "?".
+/// The messages counted in one phase of one round. `senders` holds the senders of 0, of 1 and of
+/// "?", in that order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tally {
     pub(crate) round: u32,
@@ -32,27 +41,27 @@ impl Tally {
     }
 }
 
-/// A voter.
+/// A process that takes part in the vote.
 #[derive(Clone, Debug)]
 pub(crate) struct Voter {
     pub(crate) context: NodeContext,
-    /// The current round, from 1 on; `u32::MAX` once it has stopped.
+    /// The current round, counted from 1, or `u32::MAX` once the process has stopped.
     pub(crate) round: u32,
-    /// Whether it is in phase 2, and waits for proposals.
+    /// Whether the process is in phase 2, and so waits for proposals.
     pub(crate) proposed: bool,
     pub(crate) estimate: bool,
     pub(crate) decided: Option<bool>,
-    /// How many rounds it takes part in after it decided.
+    /// The number of further rounds that the process takes part in once it has decided.
     extra_rounds: u32,
     /// The tallies of the current phase and of later ones.
     pub(crate) tallies: Vec<Tally>,
-    /// The last completed tallies of reports and of proposals. They are for display only.
+    /// The last completed tallies of reports and of proposals. Used only for display.
     pub(crate) counted: [Tally; 2],
-    /// Its estimate at the start of each round.
+    /// The estimate with which the process began each round.
     pub(crate) estimates: Vec<bool>,
-    /// When the present round began, by its own clock.
+    /// The time at which the current round began, on the process's own clock.
     round_started_at: i64,
-    /// Whether it waits for the timer to begin its next round [27].
+    /// Whether the process is waiting for the timer before it begins its next round [27].
     pausing: bool,
 }
 
@@ -91,7 +100,7 @@ impl Protocol for Voter {
                 out.claim(reached(initial_stage(self.estimate), 1, 1));
                 self.start_round(moment, out);
             }
-            // A restart loses the timer.
+            // A restart loses the timer, so set it again.
             Input::Start if self.pausing => self.pause(out),
             Input::Timer(()) => {
                 self.pausing = false;
@@ -196,6 +205,7 @@ impl Voter {
         }
     }
 
+    /// Returns the tally for a round and phase, which is created if there is none yet.
     fn tally_mut(&mut self, phase_key: (u32, bool)) -> &mut Tally {
         let (round, proposals) = phase_key;
         let known = self
@@ -234,6 +244,8 @@ impl Voter {
         self.broadcast(Some(self.estimate), out);
     }
 
+    /// Sends `value` to the others for the current phase, and counts it as this process's own
+    /// message.
     fn broadcast(&mut self, value: Option<bool>, out: &mut Out<Self>) {
         let phase_key = (self.round, self.proposed);
         let own = value.map_or(2, usize::from);
@@ -246,7 +258,8 @@ impl Voter {
         });
     }
 
-    /// Completes phases as long as the current one has n - f messages.
+    /// Completes phases for as long as the current one has n - f messages. Messages that arrived
+    /// early can complete several phases at once.
     fn advance(&mut self, moment: &Moment, out: &mut Out<Self>) {
         loop {
             let phase_key = (self.round, self.proposed);
@@ -289,8 +302,10 @@ impl Voter {
         self.broadcast(value, out);
     }
 
-    /// Decides on f + 1 matching proposals, and adopts a value on one. Returns whether the next
-    /// round has started.
+    /// Ends a round, given the `counts` of proposals for 0 and for 1. The process decides a value
+    /// with f + 1 proposals, and adopts it with at least one.
+    ///
+    /// Returns whether the next round has started.
     fn finish_round(&mut self, counts: [u32; 2], moment: &Moment, out: &mut Out<Self>) -> bool {
         debug_assert!(
             counts.contains(&0)
@@ -343,7 +358,7 @@ impl Voter {
         true
     }
 
-    /// Begins the next round in a millisecond [27].
+    /// Sets a timer to begin the next round in a millisecond [27].
     fn pause(&mut self, out: &mut Out<Self>) {
         self.pausing = true;
         out.set_timer((), Span::from_ms(1));

@@ -1,4 +1,8 @@
-//! Visualizes the vote: each process's estimate, and the reports and proposals that it counts.
+//! Describes how the vote appears on the stage.
+//!
+//! Each process's card shows its estimate, and the reports and proposals that it has counted in its
+//! tallies. A process counts only the first messages to arrive, so the cards show how processes
+//! come to see different things. The headline says which values can still be decided.
 
 pub(crate) mod conclusion;
 mod rings;
@@ -21,7 +25,8 @@ pub(super) use rings::RINGS;
 
 type Run<'a> = Observer<'a, Voter>;
 
-/// The values of a tally, in the order of its senders, each with its letter.
+/// The values that a tally counts, in the order of `Tally::senders`, each with the character that
+/// shows it.
 const VALUES: [(Option<bool>, char); 3] = [(Some(false), '0'), (Some(true), '1'), (None, '?')];
 
 pub(super) const STAGING: Staging<Voter> = Staging {
@@ -47,18 +52,18 @@ pub(crate) const OPENING: Opening = Opening {
 };
 
 impl Voter {
-    /// The last round that it began.
+    /// Returns the last round that this process began.
     fn last_round(&self) -> u32 {
         self.estimates.len() as u32
     }
 
-    /// How many reports or proposals it waits for, its own included.
+    /// Returns how many reports or proposals this process waits for, including its own.
     fn quorum(&self) -> u32 {
         u32::from(self.context.membership.total()) - self.context.settings.f
     }
 
-    /// The tally of reports or proposals in this process's latest round. While that is empty,
-    /// returns the previous round's tally.
+    /// Returns the tally of reports or proposals in this process's latest round. While that tally
+    /// is empty, returns the previous round's instead.
     fn tally(&self, proposals: bool) -> &Tally {
         let phase_key = (self.last_round(), proposals);
         let mut open = self.tallies.iter();
@@ -73,6 +78,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     Arrangement::new(Flow::Ring, vec![vec![processes]])
 }
 
+/// Builds the headline: the round, the values that can still be decided, and how many processes
+/// have decided.
 fn headline(run: &Run<'_>) -> Headline {
     let coin = run.node(NodeId(0)).context.settings.coin;
     let name = if coin { "Ben-Or" } else { "FLP" };
@@ -110,8 +117,10 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-/// The value that can still be decided, or [`BOTH`], by the estimates with which the last two rounds
-/// began. A process that has not begun a round may begin it with either value.
+/// Returns the only value that can still be decided, or [`BOTH`].
+///
+/// The answer is based on the estimates with which the last two rounds began. A process that has
+/// not begun a round may begin it with either value, so both extremes are tried.
 fn valence(run: &Run<'_>, round: u32, coin: bool) -> u8 {
     if let Some(value) = run.nodes.iter().find_map(|voter| voter.decided) {
         return value.into();
@@ -133,8 +142,8 @@ fn valence(run: &Run<'_>, round: u32, coin: bool) -> u8 {
     BOTH
 }
 
-/// An alert if the vote is stuck: a process is undecided and no message is in flight. The protocol
-/// never retransmits.
+/// Returns an alert if the vote is stuck: a process is undecided, and no message is in flight. The
+/// protocol never retransmits, so waiting cannot help.
 fn stall(run: &Run<'_>) -> Option<Text> {
     let mut up = 0;
     let mut waiting = 0;
@@ -143,7 +152,8 @@ fn stall(run: &Run<'_>) -> Option<Text> {
         if !NodeCondition::of(run.world, node).takes_part() || lost_state {
             continue;
         }
-        // It is about to begin a round.
+        // This process has finished its round and is about to begin the next, so the vote is not
+        // stuck.
         if voter.round == voter.counted[1].round {
             return None;
         }
@@ -189,21 +199,22 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
     card
 }
 
-/// Where the estimate of an undecided process comes from.
+/// Says where the estimate of an undecided process came from.
 fn origin(voter: &Voter) -> &'static str {
     let last = &voter.counted[1];
     let is_proposed = |value: bool| last.senders[usize::from(value)].count() > 0;
     match () {
         () if last.round == 0 => t!("initial value"),
         () if is_proposed(voter.estimate) => t!("from a proposal"),
-        // A removed rule has let it ignore a proposal.
+        // A removed rule has let the process ignore a proposal.
         () if is_proposed(!voter.estimate) => "",
         () if voter.context.settings.coin => t!("from a coin toss"),
         () => t!("by default"),
     }
 }
 
-/// A cell for each report or proposal that a process needs, its own first.
+/// Builds a row with a cell for each report or proposal that a process needs, its own first. Cells
+/// left from the previous round are drawn as tentative.
 fn tally_row(voter: &Voter, proposes: bool) -> Row {
     let tally = voter.tally(proposes);
     let needed = voter.quorum();
@@ -266,7 +277,7 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
     })
 }
 
-/// A message's label; faint if the recipient has already finished the message's phase.
+/// Labels a message. The label is faint if the recipient has already finished the message's phase.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let recipient = run.node(transit.to);
     let value = msg.value.map_or("?", |value| if value { "1" } else { "0" });

@@ -1,4 +1,5 @@
-//! The accounts of this system's runs.
+//! The accounts (a few captioned steps that explain a run) of the vote: one for a split vote that
+//! decides, and one for a vote that never does.
 
 mod endless;
 
@@ -13,7 +14,8 @@ pub(crate) const ACCOUNTS: &[WrittenAccount] = &[
     endless::ACCOUNT,
 ];
 
-/// A run without faults. The picture of its end lacks the initial values.
+/// Returns the closing step of a run without faults that starts split and ends in agreement. The
+/// sentence gives the initial values, which the final picture no longer shows.
 fn split_start(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let settings = settings::read(&scenario.settings, &scenario.membership);

@@ -1,4 +1,5 @@
-//! The steps in which votes are counted.
+//! Declares the two votes of a round, reports and proposals, so that viewers can show how they are
+//! counted.
 
 use crate::kinds;
 use crate::spec::settings;
@@ -36,10 +37,12 @@ pub(super) fn voters(world: &dyn World) -> Vec<NodeId> {
         .collect()
 }
 
+/// Returns f, the number of crashes that the vote tolerates.
 pub(super) fn tolerated(world: &dyn World) -> usize {
     settings(&world.scenario().settings, &world.scenario().membership).f as usize
 }
 
+/// Returns how many messages from other processes a process waits for in each phase.
 pub(super) fn awaited(world: &dyn World) -> usize {
     voters(world).len() - tolerated(world) - 1
 }

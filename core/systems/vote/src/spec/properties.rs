@@ -1,4 +1,7 @@
 //! The vote's properties: agreement, validity and termination.
+//!
+//! Agreement and validity use the engine's general checkers. Termination can never be violated in a
+//! finite run, so its checker only confirms a decision, or explains why there is none yet.
 
 use super::settings;
 use crate::labels::{decided_stage, initial_stage};
@@ -88,7 +91,7 @@ declare!(
         .checker(|scenario| Box::new(Termination::new(scenario)));
 );
 
-/// Safety is guaranteed unless a process is Byzantine or has lost its state.
+/// Promises a safety property unless a process is Byzantine or has lost its state.
 fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     match (assumptions.active_byzantine, assumptions.state_loss_count) {
         (0, 0) => Guarantee::Promised,
@@ -99,14 +102,15 @@ fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// Tracks which processes have decided. An undecided one is no violation, as it may decide later.
+/// Tracks which processes have decided. An undecided process is no violation, because it may decide
+/// later.
 #[derive(Clone, Debug)]
 struct Termination {
     settings: settings::Settings,
     decided: Vec<bool>,
     down: Vec<NodeId>,
     byzantine: Vec<NodeId>,
-    /// The first fault that can lose a message between running processes.
+    /// The time of the first scripted fault that can lose a message between running processes.
     lossy: Option<Time>,
     /// The highest round that a correct process has begun.
     round: u32,
@@ -134,7 +138,7 @@ impl Termination {
         }
     }
 
-    /// How many correct processes are up and have not decided.
+    /// Counts the correct processes that are up and have not decided.
     fn waiting(&self) -> usize {
         let all = (0..).map(NodeId).zip(&self.decided);
         all.filter(|(node, decided)| {

@@ -49,7 +49,7 @@ declare!(
     pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
 );
 
-/// The settings of a scenario, whose defaults are filled in.
+/// Reads the settings from a scenario's arguments, in which the defaults are already filled in.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let starts = args.nodes(STARTS.name);
     Settings {
@@ -59,12 +59,13 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     }
 }
 
-/// The default of the setting `starts`: all processes but the first start with 1.
+/// Returns the default of the setting `starts`, by which all processes but the first start with 1.
+/// Returns `None` for any other setting.
 pub(super) fn effective_value(name: &str, _: &Args, membership: &Membership) -> Option<Value> {
     (name == STARTS.name).then(|| Value::Nodes((1..membership.total()).map(NodeId).collect()))
 }
 
-/// Every combination of settings is valid.
+/// Accepts the settings, because every combination is valid.
 pub(super) const fn check(_: &Args, _: &Membership) -> Result<(), ValidationError> {
     Ok(())
 }

@@ -1,10 +1,10 @@
-//! The outcome of a run, for the caption at rest.
+//! Sums up a vote for the caption that appears when playback pauses at the outcome.
 
 use super::Run;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-/// How many processes decided which value.
+/// Returns a sentence that says how many processes decided which value.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let deciders = |value| {
         run.nodes

@@ -1,5 +1,8 @@
-//! The round nodes of the vote: a ring of reports and a ring of proposals, whose slots show their
-//! values. A closed ring ends a phase, and only a solid body is a decision.
+//! Describes processes for the round style of drawing, in which rings around a node fill up as
+//! messages arrive.
+//!
+//! A process has a ring of reports and a ring of proposals, whose slots show the values received. A
+//! closed ring only ends a phase. The process has decided when its body is solid.
 
 use super::{Run, VALUES};
 use crate::labels::round_label;
@@ -86,7 +89,7 @@ fn ring(voter: &Voter, proposes: bool) -> Ring {
     ring.with_inputs(inputs)
 }
 
-/// Returns how the last round ended in which both rings closed, if the process is still undecided.
+/// Returns a cell that says how the last completed round ended, if the process is still undecided.
 fn failed_round(voter: &Voter) -> Option<Cell> {
     let round = voter.counted[1].round;
     if round == 0 || voter.decided.is_some() {

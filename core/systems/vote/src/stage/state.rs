@@ -1,4 +1,5 @@
-//! The state of a process in reports: its estimates and its decision.
+//! Writes a process's state as JSON for reports: its initial value, estimate, decision, round and
+//! phase.
 
 use super::Run;
 use quorumscope_engine::base::json::object::object;

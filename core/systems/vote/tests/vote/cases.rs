@@ -1,4 +1,4 @@
-//! The verdicts of runs that do not decide, and final states.
+//! Tests the verdicts of runs that do not decide, and the final states of processes.
 
 use super::run;
 use quorumscope_engine::analysis::verdict::{Status, verdicts};

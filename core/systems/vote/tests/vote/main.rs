@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_vote);
 
-/// A scenario with 10 ms latency, overridden by `fields`.
+/// Builds a scenario with a latency of 10 ms, and then applies `fields`.
 fn scenario(fields: &Value) -> Scenario {
     let latency = json!({ "model": "constant", "ms": 10 });
     let mut document = json!({ "protocol": "vote", "latency": latency });
@@ -24,14 +24,14 @@ fn scenario(fields: &Value) -> Scenario {
     read(&document)
 }
 
-/// Runs that scenario to its end.
+/// Runs the scenario with these `fields` to its end.
 fn run(fields: &Value) -> Box<dyn World> {
     let mut world = open(&scenario(fields));
     finish(world.as_mut());
     world
 }
 
-/// The common decision, if all processes have decided.
+/// Returns the common decision, if all processes have decided.
 fn outcome(world: &dyn World) -> Option<u64> {
     let nodes =
         (0..world.scenario().membership.total()).map(quorumscope_engine::model::protocol::NodeId);

@@ -5,7 +5,7 @@ use quorumscope_engine::world::World;
 use quorumscope_testkit::assertions::{assert_counterparts, assert_presets};
 use quorumscope_vote as vote;
 
-/// Whether the run has the behaviour that the named preset demonstrates.
+/// Returns whether the run has the behaviour that the named preset demonstrates.
 fn shows(name: &str, world: &dyn World) -> bool {
     match name {
         "a-vote" | "four-slow-links-healed" | "a-coin-ends-it" => outcome(world).is_some(),

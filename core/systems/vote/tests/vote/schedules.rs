@@ -1,4 +1,4 @@
-//! The delivery order determines which value is decided, and whether any is.
+//! Tests that the delivery order determines which value is decided, and whether any is.
 
 use super::{outcome, run, scenario};
 use quorumscope_engine::base::time::Time;
@@ -15,7 +15,7 @@ fn slow(from: u16, to: u16, kinds: &[&str], extra: u64) -> Value {
     json!({ "do": "slow", "from": from, "to": to, "kinds": kinds, "extra_ms": extra })
 }
 
-/// For each process, whether it has decided, and its estimate at the start of round 2.
+/// Returns, for each process, whether it has decided and its estimate at the start of round 2.
 fn after_one_round(late: &[Value]) -> Vec<(bool, u64)> {
     let mut world = open(&scenario(&json!({ "script": late, "until_ms": 24 })));
     world.run_until(Time::NEVER, u64::MAX);
@@ -48,7 +48,7 @@ fn a_quarter_of_the_64_schedules_stay_bivalent() {
         };
         found[place] += 1;
     }
-    // Decided 1, 1-valent, 0-valent and bivalent.
+    // The counts of orders that end decided on 1, 1-valent, 0-valent and bivalent.
     assert_eq!(found, [12, 12, 24, 16]);
 }
 
@@ -99,7 +99,7 @@ fn random_latency_terminates_quickly() {
 
 #[test]
 fn a_round_takes_twelve_messages_and_two_delays() {
-    // One more round follows the one in which all decide.
+    // The processes run one more round after the round in which all decide.
     let world = run(&json!({ "settings": { "starts": [0, 1, 2] } }));
     assert_eq!(outcome(&*world), Some(1));
     assert_eq!(world.stats().total_sent(), 24);

@@ -1,4 +1,4 @@
-//! The cards of the vote show each process's estimate, and the messages that it counts.
+//! Tests that the cards of the vote show each process's estimate, and the messages that it counts.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::drawing::stage::{Fill, Hue, InputSource, Row};
@@ -21,8 +21,8 @@ fn at(preset: &str, ms: u64) -> Box<dyn World> {
     world
 }
 
-/// The kinds of the first report (or proposal) that a process sent in a round, and of the first
-/// that it received.
+/// Returns the kinds of the first report (or proposal) that a process sent in a round, and of the
+/// first that it received.
 fn first_two(world: &dyn World, node: NodeId, round: u32, proposals: bool) -> Vec<u8> {
     let mut own = None;
     let mut other = None;

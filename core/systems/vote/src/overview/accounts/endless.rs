@@ -1,4 +1,9 @@
-//! The account of a vote that slow links alone keep from deciding.
+//! The account (a few captioned steps that explain a run) of a vote that slow links alone keep from
+//! deciding.
+//!
+//! The steps go through the first round, and then show that later rounds begin with the same split
+//! of values. Each step checks its statement against the run, and returns `None` if the run does
+//! not bear it out.
 
 use crate::kinds;
 use crate::overview::voting::{awaited, tolerated, voters};
@@ -40,11 +45,12 @@ const STEPS: &[WrittenStep] = &[
     ),
 ];
 
+/// Returns whether the event is a process beginning the round `wanted`.
 fn begins(event: &Event, wanted: u32) -> bool {
     matches!(event.kind, EventKind::Claimed(Claim::Entered { round, .. }) if round == wanted)
 }
 
-/// The processes that send a message of this kind in the first round.
+/// Returns the processes that send a message of this kind in the first round.
 fn senders(world: &dyn World, kind: &'static str) -> Vec<NodeId> {
     let events = world.event_log().events.iter();
     let first_round = events
@@ -55,6 +61,7 @@ fn senders(world: &dyn World, kind: &'static str) -> Vec<NodeId> {
     senders
 }
 
+/// Returns the opening step, which explains why a process does not wait for all reports.
 fn reports(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sentence = match (awaited(world), tolerated(world)) {
         (1, 1) => t!(
@@ -69,7 +76,7 @@ fn reports(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep
     (tolerated(world) > 0).then(|| AccountStep::new(at, sentence))
 }
 
-/// Claims that some processes see no majority.
+/// Returns the step in which only some processes see a majority, or `None` if all do.
 fn proposals(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountStep> {
     let fields = Fields::new(&world.scenario().membership)
         .nodes("who", &senders(world, kinds::PROPOSE_1.name));
@@ -83,7 +90,8 @@ fn proposals(StepContext { world, event, .. }: StepContext<'_>) -> Option<Accoun
     (!senders(world, kinds::PROPOSE_NONE.name).is_empty()).then_some(step)
 }
 
-/// The ending claims that these processes report 0 again, so they have counted no proposal of 1.
+/// Returns the step in which the proposal of 1 comes too late for the processes that began with 0.
+/// The closing step checks that they report 0 again, so they cannot have counted such a proposal.
 fn adoption(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let zeros = senders(world, kinds::REPORT_0.name);
     let fields = Fields::new(&world.scenario().membership)
@@ -100,7 +108,8 @@ fn adoption(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountSte
     (!zeros.is_empty()).then_some(step)
 }
 
-/// Claims that no process decides, or ever begins a round with another value.
+/// Returns the closing step, if no message is lost, and no process decides or ever changes its
+/// estimate.
 fn undecided(world: &dyn World) -> Option<AccountStep> {
     let mut rounds = usize::MAX;
     for node in voters(world) {
