@@ -1,5 +1,7 @@
-//! Provides the JavaScript engine and the polyfills to native builds. A file is empty if it cannot
-//! be had.
+//! Fetches the JavaScript engine and the polyfills, so that native builds can embed them.
+//!
+//! If either cannot be obtained, the build continues with a warning and an empty file. The sandbox
+//! then reports what is missing when a program needs it.
 
 use std::path::PathBuf;
 use std::{env, fs, io};
@@ -26,7 +28,7 @@ fn main() -> io::Result<()> {
     fs::write(out.join("quickjs.wasm"), wasm)
 }
 
-/// Warns that something is left out, and returns its empty file.
+/// Warns that `what` is left out of the build, and returns the empty contents for its file.
 fn without(what: &str, error: &str) -> Vec<u8> {
     println!("cargo::warning=building without {what}, which needs npm: {error}");
     for name in [

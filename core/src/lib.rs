@@ -65,7 +65,7 @@
 //!
 //! systems::add(systems::System::bare(Node::SPEC));
 //! let found = Search::new(&Scenario::of(Node::SPEC)).run(1000).expect("a counterexample");
-//! let faults = Vec::from_iter(found.scenario.script.iter().map(|it| it.fault.name));
+//! let faults = Vec::from_iter(found.scenario.script.iter().map(|action| action.fault.name));
 //! assert_eq!(faults, ["restart"]);
 //! assert!(found.steps.iter().any(|step| step.text.contains("1 was issued twice")));
 //! ```
@@ -126,7 +126,7 @@
 pub mod engine {
     /// Time, randomness and errors.
     pub mod base {
-        /// Bad input, with the path of its field.
+        /// The error for invalid input, which names the invalid field.
         pub mod problem {
             pub use quorumscope_engine::base::problem::Problem;
         }
@@ -142,7 +142,7 @@ pub mod engine {
 
     /// What must hold in a run, when theory guarantees it, and the verdict.
     pub mod check {
-        /// The faults of a run, as a guarantee sees them.
+        /// The faults of a run, from which a property decides whether it is guaranteed.
         pub mod assumptions {
             pub use quorumscope_engine::check::assumptions::FaultAssumptions;
         }
@@ -153,7 +153,7 @@ pub mod engine {
                 Property, PropertyBuilder, PropertyStatus, Witness, checker_fn,
             };
         }
-        /// What became of each property.
+        /// The verdict on each property, which says whether the property held.
         pub mod verdict {
             pub use quorumscope_engine::analysis::verdict::{Status, Verdict, verdicts};
         }
@@ -163,7 +163,8 @@ pub mod engine {
     pub mod fault {
         pub use quorumscope_engine::fault::{Behaviour, Fault, FaultInjection, Scope};
 
-        /// The behaviours that fit any system, and the parts of new ones.
+        /// The Byzantine behaviours that fit any system, and the building blocks for new
+        /// behaviours.
         pub mod behaviours {
             pub use quorumscope_engine::fault::behaviours::{
                 DELAY, PER_MILLE, REPLAY, SILENT, TO, WITHHOLD, rule,
@@ -171,7 +172,7 @@ pub mod engine {
         }
     }
 
-    /// The parts of a system.
+    /// The traits and types that a system implements and declares.
     pub mod model {
         /// Settings and their values.
         pub mod knob {
@@ -179,7 +180,7 @@ pub mod engine {
                 Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
             };
         }
-        /// Roles, and how many nodes play each.
+        /// The roles of nodes, and the number of nodes in each role.
         pub mod membership {
             pub use quorumscope_engine::primitives::membership::{Membership, Place, Role};
         }
@@ -205,12 +206,12 @@ pub mod engine {
         pub use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
     }
 
-    /// The input of a run.
+    /// The scenario, which is the input of a run.
     pub mod scenario {
         pub use quorumscope_engine::scenario::Scenario;
     }
 
-    /// A run.
+    /// Starts, advances and inspects a run.
     pub mod world {
         pub use quorumscope_engine::world::{World, open};
     }
@@ -250,7 +251,7 @@ pub mod systems {
     }
 }
 
-/// The documented programs of the release keep working.
+/// Runs the programs that the release documents as doctests, to check that they keep working.
 #[cfg(doctest)]
 #[doc = include_str!("../../tests/compat/programs.md")]
 struct ReleasedPrograms;

@@ -1,8 +1,9 @@
-//! Finds what was called when QuickJS says only "not a function".
+//! Guesses which function was called when QuickJS says only "not a function".
 //!
-//! QuickJS reports the last name that it evaluated, which may be an argument. So the call is the one
-//! that this name begins, or one around it. This reads brackets, not syntax; it affects only the
-//! error's text.
+//! QuickJS reports the position of the last name that it evaluated, which may be an argument. So
+//! the failed call is either the one that this name begins, or a call around it. The search looks
+//! at brackets and does not parse the code, which is enough because it affects only the error's
+//! text.
 
 /// Words that precede a bracket without a call, and the functions that every program has.
 const NEVER_MISSING: &str = "if for while switch catch return await throw typeof in of \
@@ -10,7 +11,8 @@ const NEVER_MISSING: &str = "if for while switch catch return await throw typeof
     console.log console.error JSON.stringify JSON.parse setTimeout setInterval String Number";
 const MAX_CANDIDATES: usize = 3;
 
-/// What may have been called at a line and column, both from 1; the innermost comes first.
+/// Returns the names that may have been called at a line and column, both counted from 1. The
+/// innermost call comes first.
 pub(crate) fn candidates(text: &str, line: u32, column: usize) -> Vec<String> {
     let earlier = text.split_inclusive('\n').take(line as usize - 1);
     let start = earlier.flat_map(str::chars).count() + column.saturating_sub(1);
@@ -34,7 +36,8 @@ pub(crate) fn candidates(text: &str, line: u32, column: usize) -> Vec<String> {
         .collect()
 }
 
-/// The text with spaces in place of its line comments, and of its strings after the opening quote.
+/// Returns the text with spaces in place of its line comments, and of each string after its opening
+/// quote.
 fn without_literals(source: &[char]) -> Vec<char> {
     let mut code = source.to_vec();
     let mut end = None;
@@ -61,21 +64,28 @@ fn is_name(character: char) -> bool {
     character.is_alphanumeric() || matches!(character, '_' | '$')
 }
 
-/// The opening bracket of the call that the name at `start` begins, if it begins one.
+/// Returns the position of the opening bracket of the call that the name at `start` begins, if it
+/// begins one.
 fn own_bracket(code: &[char], start: usize) -> Option<usize> {
-    let is_callee = |it: char| is_name(it) || matches!(it, '.' | '?' | '[' | ']' | ' ');
+    let is_callee =
+        |character: char| is_name(character) || matches!(character, '.' | '?' | '[' | ']' | ' ');
     (start..code.len())
         .find(|&index| !is_callee(code[index]))
         .filter(|&index| code[index] == '(')
 }
 
-/// The round brackets that are open at the end of `code`, within its last statement.
+/// Returns the positions of the round brackets that are open at the end of `code`, within its last
+/// statement.
 fn enclosing_brackets(code: &[char]) -> Vec<usize> {
     let mut found = Vec::new();
     let mut depth = 0;
     let mut is_last_argument = true;
     for (index, character) in code.iter().enumerate().rev() {
-        let before = || code[..index].iter().rfind(|it| !it.is_whitespace());
+        let before = || {
+            code[..index]
+                .iter()
+                .rfind(|earlier| !earlier.is_whitespace())
+        };
         match character {
             ')' | ']' | '}' => depth += 1,
             '(' | '[' | '{' if depth > 0 => depth -= 1,
@@ -94,7 +104,7 @@ fn enclosing_brackets(code: &[char]) -> Vec<usize> {
     found
 }
 
-/// Where the chain of names and indices at the end of `code` starts, as in `peers[0].send`.
+/// Returns where the chain of names and indices at the end of `code` starts, as in `peers[0].send`.
 fn callee_start(code: &[char]) -> usize {
     let mut start = code.len();
     let mut depth = 0;

@@ -1,4 +1,8 @@
-//! The C interface of QuickJS, and the exports that instrumentation adds.
+//! Wraps the C interface of QuickJS, and the exports that instrumentation adds.
+//!
+//! An `Engine` is QuickJS inside one WebAssembly instance. All of its state is in that instance's
+//! memory, so it can be saved as an `Image` and restored into any other instance. The engine is
+//! therefore booted only once per thread, and each program starts from a copy.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -9,13 +13,14 @@ use crate::{Instance, Trap, host, pool, runtime};
 
 const PAGE_BYTES: usize = 1 << 16;
 const STACK_BYTES: i32 = 64 << 10;
-/// One word for arguments and results, at the far end of the module's 1 MB stack.
+/// The address of a word for arguments and results, at the far end of the module's 1 MB stack.
 const SCRATCH: i32 = 1024;
-/// Between calls, only the start of that stack holds anything: the words of the module loader.
+/// The part of the stack that need not be restored. Between calls, only the start of the stack
+/// holds anything: the words of the module loader.
 const UNUSED_STACK: Range<usize> = 2048..1 << 20;
-/// Bounds what is read from an instance; no valid output is longer.
+/// The maximum length of a text that is read from an instance. No valid output is longer.
 const MAX_TEXT_BYTES: usize = 4 << 20;
-/// 2026-01-01T00:00:00Z.
+/// The date at which a node's clock starts, 2026-01-01T00:00:00Z, in microseconds since 1970.
 const EPOCH_MICROS: i64 = 1_767_225_600_000_000;
 
 thread_local! {
@@ -61,7 +66,8 @@ pub(crate) struct Image {
 }
 
 impl Image {
-    /// QuickJS with the runtime and no program.
+    /// Returns the image of QuickJS with the runtime loaded and no program. The first call on a
+    /// thread boots the engine.
     pub(crate) fn booted() -> Option<Rc<Self>> {
         BOOTED.with_borrow_mut(|booted| {
             if booted.is_none() {
@@ -92,6 +98,7 @@ impl Drop for Engine {
 }
 
 impl Engine {
+    /// Creates an engine in the state of `image`, in an instance from the pool.
     pub(crate) fn restore(image: &Image) -> Result<Self, Trap> {
         let mut engine = Self {
             instance: pool::acquire(),
@@ -116,6 +123,7 @@ impl Engine {
         self.write(UNUSED_STACK.end as i32, rest)
     }
 
+    /// Initialises QuickJS, evaluates the runtime, and returns the resulting image.
     fn boot(&mut self) -> Result<Image, Abort> {
         let pages = self.call("sandbox_real_pages", &[])?;
         let initial = self.read(0, pages as usize * PAGE_BYTES)?;
@@ -150,7 +158,7 @@ impl Engine {
         .map(drop)
     }
 
-    /// Negative once the limit is exceeded.
+    /// Returns the number of ticks left, which is negative once the limit is exceeded.
     pub(crate) fn ticks_left(&mut self) -> i32 {
         self.call("sandbox_ticks", &[]).unwrap_or(0)
     }
@@ -159,7 +167,7 @@ impl Engine {
         self.call("sandbox_out_of_memory", &[]) == Ok(1)
     }
 
-    /// Whether the host has refused memory that was within the limit.
+    /// Returns whether the host has refused memory that was within the limit.
     pub(crate) fn was_refused_memory(&mut self) -> bool {
         self.call("sandbox_out_of_memory", &[]) == Ok(2)
     }
@@ -180,7 +188,7 @@ impl Engine {
         self.check(value)
     }
 
-    /// The function behind `runtime/native.js`.
+    /// Creates the host function behind `runtime/native.js`.
     pub(crate) fn native_function(&mut self) -> Result<Value, Abort> {
         const NAME: &str = "native";
         let name = self.allocate(NAME)?;
@@ -261,6 +269,7 @@ impl Engine {
         unhandled.map_or(Ok(()), Err)
     }
 
+    /// Returns a result as a value, or the pending exception if the call has thrown.
     fn check(&mut self, value: i32) -> Result<Value, Abort> {
         match self.call("qjs_is_exception", &[value])? {
             0 => Ok(Value(value)),

@@ -1,42 +1,47 @@
-//! Which files of a folder are a program, for the command line and the page. Paths have `/`.
+//! Decides which files of a folder make up a program, and which is its main file. The command line
+//! and the page share these rules. Paths use `/` as their separator.
 
 use serde_json::Value;
 
 const SCRIPTS: [&str; 3] = [".js", ".mjs", ".cjs"];
 
-/// Whether a file is JavaScript, by its extension.
+/// Returns whether a file is JavaScript, judging by its extension.
 #[must_use]
 pub fn is_script(path: &str) -> bool {
-    SCRIPTS.iter().any(|it| path.ends_with(it))
+    SCRIPTS.iter().any(|extension| path.ends_with(extension))
 }
 
-/// Whether a file or folder is left out: it is hidden, or npm has made it.
+/// Returns whether a file or folder is left out, because it is hidden or npm has made it.
 #[must_use]
 pub fn is_left_out(name: &str) -> bool {
     name.starts_with('.') || matches!(name, "node_modules" | "package-lock.json")
 }
 
-/// Whether a file in a folder belongs to the program.
+/// Returns whether a file in a folder belongs to the program.
 #[must_use]
 pub fn is_source(path: &str) -> bool {
     (is_script(path) || path.ends_with(".json")) && !path.split('/').any(is_left_out)
 }
 
-/// The main file among names and texts: the one in `package.json`, one named `main` or `index`, or
-/// the only script in the top folder or in all.
+/// Chooses the main file among `files`, each a name and a text.
+///
+/// The main file is the one that `package.json` names, or else one named `main` or `index`, or else
+/// the only script in the top folder or in the whole program.
 #[must_use]
 pub fn main_file(files: &[(String, String)]) -> Option<&str> {
     let file = |name: &str| files.iter().find(|file| file.0 == name);
     let manifest = file("package.json").and_then(|file| file.1.parse::<Value>().ok());
-    let declared = manifest.as_ref().and_then(|it| it["main"].as_str());
-    let declared = declared.map(|it| it.trim_start_matches("./"));
+    let declared = manifest
+        .as_ref()
+        .and_then(|manifest| manifest["main"].as_str());
+    let declared = declared.map(|path| path.trim_start_matches("./"));
     let stems = declared
         .into_iter()
         .chain(["main", "index", "src/main", "src/index"]);
     let mut names = stems.flat_map(|stem| {
         [""].iter()
             .chain(&SCRIPTS)
-            .map(move |it| format!("{stem}{it}"))
+            .map(move |extension| format!("{stem}{extension}"))
     });
     let only = |is_nested: bool| {
         let is_candidate = |name: &str| is_script(name) && name.contains('/') == is_nested;
@@ -48,10 +53,11 @@ pub fn main_file(files: &[(String, String)]) -> Option<&str> {
     };
     let found = names.find_map(|name| file(&name));
     let found = found.or_else(|| only(false).or_else(|| only(true))?);
-    found.map(|it| it.0.as_str())
+    found.map(|main| main.0.as_str())
 }
 
-/// The file that best shows the language of a folder without a main file, if it is not JavaScript.
+/// Returns the file that best shows the language of a folder without a main file, if that language
+/// is not JavaScript.
 #[must_use]
 pub fn foreign_file(paths: &[String]) -> Option<&str> {
     let own = || {
@@ -59,7 +65,7 @@ pub fn foreign_file(paths: &[String]) -> Option<&str> {
             .iter()
             .filter(|path| !path.split('/').any(is_left_out))
     };
-    let has_scripts = own().any(|it| is_script(it));
+    let has_scripts = own().any(|path| is_script(path));
     let foreign = own().filter(|path| match crate::foreign::language_of(path) {
         Some(crate::foreign::TYPESCRIPT) => !path.ends_with(".d.ts"),
         language => language.is_some() && !has_scripts,

@@ -1,6 +1,8 @@
-//! Names the cause when a program fails because it is not JavaScript for Node.js without packages.
+//! Explains why a program fails if it is not plain JavaScript for Node.js: it is in another
+//! language, is written for another runtime, or needs npm packages.
 //!
-//! These are guesses from names and lines. They affect only the text of an error.
+//! The causes are guessed from file names and typical lines. A wrong guess affects only the text of
+//! an error.
 
 use crate::{Failure, FailureKind, Program};
 
@@ -34,7 +36,8 @@ const LANGUAGES: [(&str, &str, &str); 14] = [
     ("Shell", "sh bash zsh", "set -e|while *read |exec |echo "),
 ];
 
-/// What only TypeScript has at the start of a line, and anywhere in one.
+/// Patterns that only TypeScript has at the start of a line. `ANNOTATIONS` may occur anywhere in a
+/// line.
 const DECLARATIONS: &str = "interface *{|type *=|enum |const enum |import type |declare |\
     abstract class |namespace |private |public |protected |readonly ";
 const ANNOTATIONS: &str = ": string|: number|: boolean|: any|: void|: unknown|Map<|Set<|Array<|\
@@ -43,7 +46,7 @@ const ANNOTATIONS: &str = ": string|: number|: boolean|: any|: void|: unknown|Ma
 const BINARY: &str = "is a binary file. Compiled programs do not run here: only JavaScript does.";
 const USE_READLINE: &str = "Read messages with node:readline and send them with console.log, or use the module quorumscope.";
 
-/// The language of a file that is not JavaScript, by its extension.
+/// Returns the language of a file that is not JavaScript, judging by its extension.
 #[must_use]
 pub fn language_of(name: &str) -> Option<&'static str> {
     language_called(name.rsplit_once('.')?.1)
@@ -55,7 +58,8 @@ fn language_called(word: &str) -> Option<&'static str> {
     found.map(|(language, ..)| *language)
 }
 
-/// The command that makes `bundle.mjs` of a main file, with its TypeScript and its packages.
+/// Returns the command that bundles a main file, with its TypeScript and its packages, into
+/// `bundle.mjs`.
 #[must_use]
 pub fn bundle_command(main: &str) -> String {
     let is_plain = |sign: char| sign.is_alphanumeric() || "._-/".contains(sign);
@@ -66,7 +70,7 @@ pub fn bundle_command(main: &str) -> String {
     )
 }
 
-/// Why a file that is not JavaScript cannot run, by its name and its first bytes.
+/// Returns why a file cannot run, if its name or its first bytes show that it is not JavaScript.
 #[must_use]
 pub fn refusal(name: &str, start: &[u8]) -> Option<String> {
     match language_of(name) {
@@ -85,7 +89,8 @@ fn other_language(name: &str, language: &str) -> String {
     format!("{name} is {language} code. Only JavaScript runs here.")
 }
 
-/// A failure's message with its cause, if that is another language, runtime or package.
+/// Returns a failure's message together with its cause, if the cause is another language, runtime
+/// or package.
 pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
     let is_syntax = failure.kind == FailureKind::Syntax;
     if !is_syntax && failure.kind != FailureKind::Exception {
@@ -99,7 +104,7 @@ pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
     }
     let language = language_of(name).or_else(|| interpreter(text));
     let language = language.or_else(|| language_in(text).filter(|_| is_syntax));
-    if let Some(language) = language.filter(|it| *it != TYPESCRIPT) {
+    if let Some(language) = language.filter(|language| *language != TYPESCRIPT) {
         return Some(other_language(name, language));
     }
     let missing = message.strip_prefix("Error: Cannot find module '");
@@ -135,7 +140,7 @@ pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
     Some(format!("{message}{stop} {cause}"))
 }
 
-/// Whether a line fails only in strict mode, because it would create a global.
+/// Returns whether a line fails only in strict mode, because it would create a global.
 fn is_undeclared_assignment(message: &str, line: &str) -> bool {
     let name = message.strip_prefix("ReferenceError: ");
     let name = name.and_then(|name| name.strip_suffix(" is not defined"));
@@ -143,7 +148,7 @@ fn is_undeclared_assignment(message: &str, line: &str) -> bool {
     value.is_some_and(|(name, rest)| rest.starts_with(" = ") && !rest.contains(&format!(" {name}")))
 }
 
-/// What to do instead, if a text uses the globals or the imports of Deno or Bun.
+/// Returns advice on what to do instead, if a text uses the globals or the imports of Deno or Bun.
 fn runtime_in(text: &str) -> Option<String> {
     let text = text.replace('"', "'");
     let runtimes = [
@@ -157,12 +162,12 @@ fn runtime_in(text: &str) -> Option<String> {
     ))
 }
 
-/// The language that a first line such as `#!/usr/bin/env python3` names.
+/// Returns the language that a first line such as `#!/usr/bin/env python3` names.
 fn interpreter(text: &str) -> Option<&'static str> {
     let line = text.trim_start_matches('\u{feff}').lines().next()?;
     let words = line.strip_prefix("#!")?.split(' ');
     let names = words.filter_map(|word| word.rsplit('/').next());
-    let mut names = names.map(|it| it.trim_end_matches(|sign: char| !sign.is_alphabetic()));
+    let mut names = names.map(|name| name.trim_end_matches(|sign: char| !sign.is_alphabetic()));
     names.find_map(language_called)
 }
 
@@ -173,7 +178,7 @@ fn language_in(text: &str) -> Option<&'static str> {
     found.map(|(language, ..)| *language)
 }
 
-/// Whether a line starts with one of the patterns, which `|` separates.
+/// Returns whether a line starts with one of the patterns, which are separated by `|`.
 fn starts_like(line: &str, patterns: &str) -> bool {
     patterns.split('|').any(|pattern| {
         let (start, later) = pattern.split_once('*').unwrap_or((pattern, ""));
@@ -182,7 +187,7 @@ fn starts_like(line: &str, patterns: &str) -> bool {
     })
 }
 
-/// Whether a file declares a type, or the line of its syntax error has one.
+/// Returns whether a file declares a type, or the `line` of its syntax error contains one.
 fn is_typescript(text: &str, line: &str) -> bool {
     let declares = |line: &str| starts_like(line.trim_start_matches("export "), DECLARATIONS);
     let outside_strings = line.split(['\'', '"', '`']).step_by(2);
@@ -196,13 +201,14 @@ fn is_typescript(text: &str, line: &str) -> bool {
     is_annotated || casts || declares(code) || text.lines().any(declares)
 }
 
-/// Whether a colon stands in `let x: T`, `(x: T` or `f(): T {`.
+/// Returns whether the colon between `before` and `after` is a type annotation, as in `let x: T`,
+/// `(x: T` or `f(): T {`.
 fn is_typed_name(before: &str, after: &str) -> bool {
     let lead = before.trim_end_matches(|sign: char| sign.is_alphanumeric() || "_$?".contains(sign));
     let is_type = after.trim_start().starts_with(char::is_uppercase);
     ["const ", "let ", "var "]
         .iter()
-        .any(|it| lead.ends_with(it))
+        .any(|keyword| lead.ends_with(keyword))
         || is_type
             && (lead.ends_with(['(', ')']) && !lead.contains('?')
                 || lead.ends_with(", ") && !lead.contains('{') && lead.contains('('))

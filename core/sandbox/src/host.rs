@@ -1,31 +1,35 @@
-//! What the sandbox needs from a WebAssembly implementation.
+//! Defines what the sandbox needs from a WebAssembly implementation, which is called its *host*.
+//!
+//! The page installs a host that uses the browser's WebAssembly. Native builds have a default host.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Creates instances of the instrumented QuickJS module.
 pub trait Host {
-    /// A new instance, or `None` if there is no room for one.
+    /// Creates an instance, or returns `None` if there is no room for one.
     fn instantiate(&self) -> Option<Box<dyn Instance>>;
-    /// The joined files of the polyfills, or `None` until they are there. Native builds include them.
+    /// Returns the joined files of the polyfills, or `None` if they are not available yet. Native
+    /// builds include them.
     fn polyfills(&self) -> Option<Rc<str>> {
         #[cfg(target_arch = "wasm32")]
         let included = "";
         #[cfg(not(target_arch = "wasm32"))]
         let included = include_str!(concat!(env!("OUT_DIR"), "/polyfills.txt"));
-        Some(included).filter(|it| !it.is_empty()).map(Rc::from)
+        Some(included).filter(|text| !text.is_empty()).map(Rc::from)
     }
 }
 
 /// An instance of the module. An access outside its memory gives [`Trap::Other`].
 pub trait Instance {
-    /// Calls an export with at most five arguments; one without a result gives 0.
+    /// Calls an export with at most five arguments. An export without a result returns 0.
     fn call(&mut self, export: &'static str, args: &[i32]) -> Result<i32, Trap>;
-    /// Copies bytes out of its memory.
+    /// Copies bytes out of the instance's memory.
     fn read(&self, address: u32, into: &mut [u8]) -> Result<(), Trap>;
-    /// Copies bytes into its memory.
+    /// Copies bytes into the instance's memory.
     fn write(&mut self, address: u32, bytes: &[u8]) -> Result<(), Trap>;
-    /// Whether it may serve another program; `false` if its host now makes faster instances.
+    /// Returns whether the instance may serve another program. This is `false` once its host makes
+    /// faster instances.
     fn is_reusable(&self) -> bool {
         true
     }
@@ -44,12 +48,13 @@ thread_local! {
     static HOST: RefCell<Option<Rc<dyn Host>>> = const { RefCell::new(None) };
 }
 
-/// Sets this thread's host, before it runs a program. Native builds have a default.
+/// Sets this thread's host. Call this before running a program, unless the default of native builds
+/// will do.
 pub fn install(host: Rc<dyn Host>) {
     HOST.set(Some(host));
 }
 
-/// Whether this thread can run programs; the error says what is missing.
+/// Checks whether this thread can run programs. The error says what is missing.
 pub fn available() -> Result<(), &'static str> {
     current().map(drop)
 }

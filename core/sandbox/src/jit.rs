@@ -15,19 +15,20 @@ use crate::{Host, Instance, Trap, ticks_spent};
 
 /// The ticks that a thread interprets before it compiles the module: about a second's work.
 const WARM_UP_TICKS: u64 = 30_000_000;
-/// Enough that QuickJS reaches its own stack limit first, and less than a thread's 2 MB.
+/// The stack size for compiled code: enough that QuickJS reaches its own stack limit first, and
+/// less than a thread's 2 MB.
 const STACK_BYTES: usize = 3 << 19;
 
 /// The module of this process, which holds `None` if Cranelift cannot compile for this machine.
 static MODULE: OnceLock<Option<Module>> = OnceLock::new();
 
-/// The host that always uses the compiled module.
+/// Returns the host that always uses the compiled module.
 #[must_use]
 pub fn compiler() -> Rc<dyn Host> {
     Rc::new(Wasmtime)
 }
 
-/// The compiled module; the first call compiles it.
+/// Returns the compiled module. The first call compiles it.
 fn module() -> Option<&'static Module> {
     let compile = || {
         let mut config = Config::new();
@@ -41,7 +42,8 @@ fn module() -> Option<&'static Module> {
     MODULE.get_or_init(compile).as_ref()
 }
 
-/// Whether the module is compiled. One thread that has warmed up compiles it; the others go on.
+/// Returns whether the module is compiled. The first thread that has warmed up compiles it here,
+/// while the other threads go on interpreting.
 fn is_ready() -> bool {
     static CLAIMED: AtomicBool = AtomicBool::new(false);
     if ticks_spent() > WARM_UP_TICKS && !CLAIMED.swap(true, Ordering::Relaxed) {
@@ -109,7 +111,8 @@ struct WasmtimeInstance {
     functions: BTreeMap<&'static str, Option<Export>>,
 }
 
-/// An exported function. Its types are checked once, which costs more than most calls.
+/// An exported function whose types have been checked. The check is made only once, because it
+/// costs more than most calls.
 type Export = Box<dyn Fn(&mut Store<()>, &[i32]) -> wasmtime::Result<i32>>;
 
 /// Wraps a function that takes this many arguments.

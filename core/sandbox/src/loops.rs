@@ -1,9 +1,11 @@
-//! Finds the line of an interrupted loop.
+//! Finds the line of a loop in which a program was interrupted.
 //!
 //! QuickJS records no position for a loop's head, so an interrupt there reports an earlier
-//! statement. The correction goes by indentation; it affects only the reported line.
+//! statement. This module looks for the loop after that statement, using indentation as its guide.
+//! A wrong guess affects only the reported line.
 
-/// The loop that follows `line` in the same block, unless `line` is itself in a loop.
+/// Returns the line of the loop that follows `line` in the same block, unless `line` is itself in a
+/// loop.
 pub(crate) fn following(text: &str, line: u32) -> Option<u32> {
     let lines: Vec<&str> = text.lines().collect();
     let (before, after) = lines.split_at_checked(line as usize)?;
@@ -27,6 +29,8 @@ pub(crate) fn following(text: &str, line: u32) -> Option<u32> {
     None
 }
 
+/// Returns whether the last of `lines` is the head of a loop or lies inside one, judging by
+/// indentation.
 fn ends_in_loop(lines: &[&str]) -> bool {
     let mut depth = usize::MAX;
     lines.iter().rev().any(|line| match indentation(line) {
@@ -38,7 +42,7 @@ fn ends_in_loop(lines: &[&str]) -> bool {
     })
 }
 
-/// `None` for a blank line.
+/// Returns the indentation of a line, or `None` for a blank line.
 fn indentation(line: &str) -> Option<usize> {
     line.bytes().position(|byte| !byte.is_ascii_whitespace())
 }

@@ -1,4 +1,4 @@
-//! The host of native builds: the wasmi interpreter.
+//! Runs the QuickJS module in native builds, with the WebAssembly interpreter wasmi.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -18,6 +18,7 @@ static MODULE: LazyLock<Option<Module>> = LazyLock::new(|| {
     Module::new(&Engine::new(&config), WASM).ok()
 });
 
+/// Returns the default host of native builds, or an error if this build has no JavaScript engine.
 pub(crate) fn host() -> Result<Rc<dyn Host>, &'static str> {
     if WASM.is_empty() {
         return Err(
@@ -31,7 +32,7 @@ pub(crate) fn host() -> Result<Rc<dyn Host>, &'static str> {
     Ok(host)
 }
 
-/// The host that always interprets the module.
+/// Returns the host that always interprets the module.
 #[must_use]
 pub fn interpreter() -> Rc<dyn Host> {
     Rc::new(Wasmi)

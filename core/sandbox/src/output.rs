@@ -8,10 +8,11 @@ use serde_json::Value;
 
 use crate::{Address, Output, Service};
 
-/// Leaves room to nest a value in a report that JSON parsers still accept.
+/// The maximum nesting depth of a JSON value. The limit leaves room to nest the value in a report
+/// that JSON parsers still accept.
 const MAX_DEPTH: usize = 100;
 
-/// The nodes that exist.
+/// The numbers of servers and clients, against which addresses are checked.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Cluster {
     pub(crate) servers: u32,
@@ -32,6 +33,8 @@ impl Cluster {
     }
 }
 
+/// Parses one line of output. Returns `None` if the line is malformed, or names a node that does
+/// not exist.
 pub(crate) fn parse(line: &str, cluster: Cluster) -> Option<Output> {
     let (effect, fields) = line.split_once('\t')?;
     Some(match effect {

@@ -12,7 +12,8 @@ use crate::{Failure, FailureKind, host, shortage};
 /// What precedes the name of each file in the joined text.
 const SEPARATOR: &str = "\n//// ";
 
-/// Each polyfill, then what asks for it: a word, or after a colon the name of a module in quotes.
+/// The polyfills, one on each line: a name, followed by the triggers that ask for it. A trigger is
+/// a word in the program or, after a colon, the name of a module in quotes.
 const TRIGGERS: &str = "abort AbortController AbortSignal
 assert :assert
 buffer :buffer Buffer
@@ -32,13 +33,13 @@ thread_local! {
     static JOINED: OnceCell<Rc<str>> = const { OnceCell::new() };
 }
 
-/// Whether a file of a program asks for polyfills that the page has yet to download.
+/// Returns whether a file of a program asks for polyfills that the page has yet to download.
 #[must_use]
 pub fn lacks_polyfills(source: &str) -> bool {
     cfg!(target_arch = "wasm32") && wanted(source).next().is_some() && joined().is_none()
 }
 
-/// The polyfills that a file of a program asks for.
+/// Returns the polyfills that a file of a program asks for.
 fn wanted(source: &str) -> impl Iterator<Item = &'static str> {
     TRIGGERS.split('\n').filter_map(move |line| {
         let mut words = line.split(' ');
@@ -72,7 +73,8 @@ fn joined() -> Option<Rc<str>> {
     })
 }
 
-/// The name and text of each file that a program needs, after the files that it requires.
+/// Returns the name and text of each polyfill file that a program needs. Each file comes after the
+/// files that it requires.
 pub(crate) fn files_for(program: &[(String, String)]) -> Result<Vec<(String, String)>, Failure> {
     let names = program.iter().flat_map(|(_, source)| wanted(source));
     let names: Vec<String> = names.map(|name| format!("./{name}.cjs")).collect();
@@ -86,7 +88,7 @@ pub(crate) fn files_for(program: &[(String, String)]) -> Result<Vec<(String, Str
     for &(name, text) in all.iter().rev() {
         let calls = [format!("require('{name}')"), format!("require(\"{name}\")")];
         let requires = |(_, text): &(_, String)| calls.iter().any(|call| text.contains(call));
-        if names.iter().any(|it| it == name) || chosen.iter().any(requires) {
+        if names.iter().any(|wanted| wanted == name) || chosen.iter().any(requires) {
             chosen.insert(0, (name.into(), text.into()));
         }
     }

@@ -1,4 +1,9 @@
-//! Reuses WebAssembly instances and bounds their number: Chromium allows about 120 at a time.
+//! Reuses WebAssembly instances and bounds their number, because Chromium allows only about 120 at
+//! a time.
+//!
+//! Between steps, each server's sandbox waits in a `Slot`. When no further instance may be created,
+//! the sandbox that has waited longest is dropped, and its instance is reused. Its `Process` can
+//! rebuild the lost state by repeating its inputs.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -6,9 +11,11 @@ use std::collections::BTreeMap;
 use crate::sandbox::Sandbox;
 use crate::{Instance, host};
 
-/// Enough for two runs of the largest cluster side by side.
+/// The maximum number of waiting sandboxes, which is enough for two runs of the largest cluster
+/// side by side.
 const MAX_INSTANCES: usize = 52;
-/// Memory never shrinks, so an instance beyond 8 MB is not kept.
+/// The maximum size of an idle instance, in pages (8 MB). Memory never shrinks, so a larger
+/// instance is not kept.
 const MAX_IDLE_PAGES: i32 = 128;
 
 thread_local! {
@@ -44,7 +51,8 @@ impl Drop for Slot {
     }
 }
 
-/// An instance whose memory may hold anything.
+/// Returns an instance, whose memory may hold anything. Evicts waiting sandboxes if necessary, and
+/// returns `None` if even that does not help.
 pub(crate) fn acquire() -> Option<Box<dyn Instance>> {
     loop {
         if let Some(instance) = IDLE.with_borrow_mut(Vec::pop) {
@@ -63,6 +71,7 @@ pub(crate) fn acquire() -> Option<Box<dyn Instance>> {
     }
 }
 
+/// Returns an instance to the pool, unless its memory has grown too large.
 pub(crate) fn release(mut instance: Box<dyn Instance>) {
     if instance
         .call("sandbox_real_pages", &[])

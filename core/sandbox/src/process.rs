@@ -1,4 +1,9 @@
-//! The shared record of a server's inputs and outputs.
+//! Records a server's inputs and outputs, so that a running program can be cloned cheaply.
+//!
+//! The simulator clones nodes for snapshots and replays, but a JavaScript engine is too large to
+//! copy each time. A program is deterministic, so its state follows from its inputs. A `Process` is
+//! therefore only a position in a shared record of steps. If a new step needs the real state and
+//! the pool has taken it away, the recorded inputs are run again.
 
 use std::cell::RefCell;
 use std::fmt;
@@ -8,10 +13,10 @@ use crate::pool::Slot;
 use crate::sandbox::Sandbox;
 use crate::{Failure, Input, Now, Program, Step};
 
-/// A program from one start to the next.
+/// A running program, from one start to the next.
 ///
 /// Clones share a record and differ only in their position, so repeating a recorded step runs no
-/// code. A clone that gets another input continues in a record of its own.
+/// code. A clone that gets a different input continues in a record of its own.
 #[derive(Clone)]
 pub struct Process {
     program: Program,
@@ -34,7 +39,7 @@ struct Entry {
 }
 
 impl Process {
-    /// A process that waits for [`Input::Start`].
+    /// Creates a process that waits for [`Input::Start`].
     #[must_use]
     pub fn new(program: &Program) -> Self {
         Self {
@@ -81,6 +86,7 @@ impl fmt::Debug for Process {
 }
 
 impl Record {
+    /// Runs a new step at the end of the record, and records it.
     fn append(&mut self, program: &Program, input: Input, now: Now) -> Rc<Step> {
         let step = Rc::new(match self.resume(program) {
             Ok(mut sandbox) => {
@@ -103,6 +109,8 @@ impl Record {
         step
     }
 
+    /// Returns a sandbox in the state after the last entry. If the pool has taken the sandbox back,
+    /// all entries are run again.
     fn resume(&mut self, program: &Program) -> Result<Sandbox, Failure> {
         if let Some(sandbox) = self.slot.take() {
             return Ok(sandbox);

@@ -1,4 +1,5 @@
-//! A program's source, and the cache of compiled programs.
+//! Holds a program's source and limits, caches its compiled image, and maps stack traces back to
+//! its files.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -20,9 +21,9 @@ thread_local! {
 /// The resources of each server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Millions of ticks in one step.
+    /// The maximum number of ticks in one step, in millions.
     pub million_ticks: u32,
-    /// Megabytes of memory.
+    /// The maximum memory, in megabytes.
     pub memory_mb: u32,
 }
 
@@ -39,14 +40,16 @@ impl Default for Limits {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Program {
     pub(crate) main: Rc<str>,
-    /// The file that a start runs: the main one, or a traitor's, which may load that.
+    /// The file that a start runs: the main file, or a traitor's file, which may load the main
+    /// file.
     pub(crate) entry: Rc<str>,
     pub(crate) files: Rc<[(String, String)]>,
     pub(crate) limits: Limits,
 }
 
 impl Program {
-    /// A program of `files`, each a name and a text. It is compiled when it first starts.
+    /// Creates a program from `files`, each a name and a text. The program is compiled when it
+    /// first starts.
     #[must_use]
     pub fn new(main: &str, files: &[(String, String)], limits: Limits) -> Self {
         Self {
@@ -57,8 +60,8 @@ impl Program {
         }
     }
 
-    /// The same program, whose starts run another file. If that loads the main file, this is still
-    /// the main module, so that it starts as usual.
+    /// Returns the same program, but with `file` as the file that a start runs. If `file` loads the
+    /// main file, the main file still counts as the main module, so that it starts as usual.
     #[must_use]
     pub fn starting_at(self, file: &str) -> Self {
         Self {
@@ -67,24 +70,25 @@ impl Program {
         }
     }
 
-    /// Its limits.
+    /// Returns the program's limits.
     #[must_use]
     pub const fn limits(&self) -> Limits {
         self.limits
     }
 
-    /// The memory after compiling.
+    /// Returns the engine's memory after compiling the program. The results for the last few
+    /// programs are cached.
     pub(crate) fn image(&self) -> Compiled {
         CACHE.with_borrow_mut(|cache| {
-            let is_same = |it: &Self| {
-                (&it.main, &it.files, it.limits) == (&self.main, &self.files, self.limits)
+            let is_same = |other: &Self| {
+                (&other.main, &other.files, other.limits) == (&self.main, &self.files, self.limits)
             };
             if let Some((_, compiled)) = cache.iter().find(|(program, _)| is_same(program)) {
                 return compiled.clone();
             }
             // A failure of the host is not the program's, so it is not cached.
             let compiled = Sandbox::empty(self)?.compile().map(Rc::new);
-            if (compiled.as_ref()).is_err_and(|it| it.kind == FailureKind::Machine) {
+            if (compiled.as_ref()).is_err_and(|failure| failure.kind == FailureKind::Machine) {
                 return compiled;
             }
             cache.insert(0, (self.clone(), compiled.clone()));
@@ -93,14 +97,16 @@ impl Program {
         })
     }
 
-    /// The innermost place of a stack trace that lies in one of the files.
+    /// Returns the file and line of the innermost frame of a stack trace that lies in the program.
+    /// If the program was `interrupted`, the line is corrected to that of the loop.
     pub(crate) fn locate(&self, stack: &str, interrupted: bool) -> Option<(String, u32)> {
         let place = stack.lines().find_map(|frame| self.place(frame))?;
         let head = interrupted.then(|| loops::following(place.text, place.line));
         Some((place.name.into(), head.flatten().unwrap_or(place.line)))
     }
 
-    /// What the innermost frame of a stack trace may have called, if it lies in one of the files.
+    /// Returns what the innermost frame of a stack trace may have called, if that frame lies in the
+    /// program.
     pub(crate) fn callee(&self, stack: &str) -> Option<String> {
         let place = self.place(stack.lines().next()?)?;
         let column = match place.line {
@@ -131,7 +137,7 @@ impl Program {
     }
 }
 
-/// A position in a file, from line 1 and column 1.
+/// A position in a file. Lines and columns are counted from 1.
 struct Place<'a> {
     name: &'a str,
     text: &'a str,

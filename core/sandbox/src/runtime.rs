@@ -1,9 +1,11 @@
-//! What a program sees inside QuickJS: the files of `runtime/`, joined into one function.
+//! Builds the runtime that a program sees inside QuickJS, by joining the files of `runtime/` into
+//! one function.
 //!
-//! They are ES modules only for the type checker and the linter. Joined, they share one scope, so
-//! each import stands on one line and renames nothing. Any change of code changes tick counts.
+//! The files are ES modules only for the type checker and the linter. Once joined, they share one
+//! scope, so each import must stand on one line and rename nothing. Any change of their code
+//! changes tick counts.
 
-/// Each file follows those whose constants it reads while it loads.
+/// The files of the runtime. Each comes after the files whose constants it reads while it loads.
 const FILES: &[&str] = &[
     include_str!("runtime/cluster.js"),
     include_str!("runtime/output.js"),
@@ -24,7 +26,8 @@ const FILES: &[&str] = &[
     include_str!("runtime/main.js"),
 ];
 
-/// Whether a line holds only a comment, which an interpreted QuickJS would take time to skip.
+/// Returns whether a line holds only a comment, which an interpreted QuickJS would take time to
+/// skip.
 fn is_comment(line: &str) -> bool {
     let has_code = line
         .split_once("*/")
@@ -32,11 +35,11 @@ fn is_comment(line: &str) -> bool {
     line.starts_with("//") || (line.starts_with("/**") || line.starts_with('*')) && !has_code
 }
 
-/// An expression whose value is the default export of the last file.
+/// Returns the runtime as one expression, whose value is the default export of the last file.
 pub(crate) fn source() -> String {
     let mut source = String::from("(() => {'use strict';");
     let lines = FILES.iter().flat_map(|file| file.lines());
-    for line in lines.map(str::trim_start).filter(|it| !is_comment(it)) {
+    for line in lines.map(str::trim_start).filter(|line| !is_comment(line)) {
         match line.strip_prefix("export default") {
             Some(value) => source.extend(["return", value]),
             None if line.starts_with("import ") => continue,

@@ -1,4 +1,11 @@
-//! One running program: its steps, limits and errors.
+//! Runs one program step by step, enforces its limits, and explains its errors.
+//!
+//! A *step* passes one input to the runtime inside QuickJS, runs all promise jobs, and parses the
+//! output that the runtime has collected. Each step has its own budget of ticks, the sandbox's
+//! measure of work.
+//!
+//! When a program stops with an error, it gets a small extra allowance of ticks and memory. The
+//! sandbox uses that allowance to read the error, its place in the program, and the output so far.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -11,9 +18,11 @@ use crate::{Failure, FailureKind, Input, Now, Output, Program, Start, Step, Trap
 use crate::{available, foreign, polyfills, shortage};
 
 const MAX_OUTPUT_BYTES: usize = 1_000_000;
-/// Compiling is not a step, and the largest program must compile under the smallest step limit.
+/// The ticks allowed for compiling. Compiling has its own limit, because the largest program must
+/// compile even under the smallest step limit.
 const COMPILE_TICKS: i32 = 50_000_000;
-/// The allowance for reading the error and the output of a program that has stopped.
+/// The ticks allowed for reading the error and the output of a program that has stopped.
+/// `REPORT_MB` is the extra memory for that.
 const REPORT_TICKS: i32 = 3_000_000;
 const REPORT_MB: u32 = 8;
 const LOG_LINES_AFTER_LIMIT: usize = 200;
@@ -24,12 +33,13 @@ thread_local! {
     static TICKS_SPENT: Cell<u64> = const { Cell::new(0) };
 }
 
-/// The ticks of all steps that this thread has executed.
+/// Returns the total ticks of all steps that this thread has executed.
 #[must_use]
 pub fn ticks_spent() -> u64 {
     TICKS_SPENT.get()
 }
 
+/// A program in its own engine.
 pub(crate) struct Sandbox {
     engine: Engine,
     program: Program,
@@ -46,7 +56,7 @@ fn host_failure() -> Failure {
 }
 
 impl Sandbox {
-    /// A sandbox that has yet to compile the program.
+    /// Creates a sandbox that has yet to compile the program.
     pub(crate) fn empty(program: &Program) -> Result<Self, Failure> {
         Self::restore(program, &*Image::booted().ok_or_else(host_failure)?)
     }
@@ -60,6 +70,8 @@ impl Sandbox {
         })
     }
 
+    /// Runs the polyfills that the program needs, compiles its files, and returns the image from
+    /// which its servers start.
     pub(crate) fn compile(mut self) -> Result<Image, Failure> {
         for (name, text) in polyfills::files_for(&self.program.files)? {
             self.run_polyfill(&name, &text)
@@ -140,6 +152,8 @@ impl Sandbox {
         self.engine.query(EntryPoint::TakeOutput, None)
     }
 
+    /// Starts the program: passes it its setup and its disk, and then delivers `init` and, if there
+    /// is one, the topology.
     fn start(&mut self, start: &Start, now: Now) -> Result<(), Abort> {
         let Start {
             index,
@@ -167,7 +181,8 @@ impl Sandbox {
         }
     }
 
-    /// Passes an event to `step` in the runtime.
+    /// Passes an event to `step` in the runtime, and runs the resulting jobs. Messages that were
+    /// held back while the main file loaded are then released.
     fn deliver(&mut self, now: Now, event: &str, payload: &str) -> Result<(), Abort> {
         let high = (now.random >> 32) as i32;
         let low = now.random as i32;
@@ -205,7 +220,8 @@ impl Sandbox {
             .unwrap_or_default()
     }
 
-    /// Explains an abort; an ordinary exception gets the kind `thrown`.
+    /// Turns an abort into a failure with a message and a place. An ordinary exception gets the
+    /// kind `thrown`.
     fn diagnose(&mut self, abort: Abort, thrown: FailureKind) -> Failure {
         if self.engine.was_refused_memory() {
             return shortage::report();

@@ -11,13 +11,14 @@ thread_local! {
     static SHORTAGES: Cell<u64> = const { Cell::new(0) };
 }
 
-/// Sets the function that is called at each shortage of memory, on any thread. The first one stays.
+/// Sets the function that is called at each shortage of memory, on any thread. Only the first call
+/// has an effect.
 pub fn on_shortage(handler: fn()) {
     HANDLER.get_or_init(|| handler);
 }
 
-/// How often the machine has had no memory for a server on this thread. A run during which this
-/// number grows proves nothing.
+/// Returns how often the machine has had no memory for a server on this thread. A run during which
+/// this number grows proves nothing.
 #[must_use]
 pub fn shortages() -> u64 {
     SHORTAGES.get()

@@ -1,9 +1,10 @@
-//! The inputs and outputs of a step.
+//! Defines the inputs and outputs of a step, which form the interface between the simulator and a
+//! user's program.
 
 use std::fmt;
 use std::rc::Rc;
 
-/// One of Maelstrom's services. `runtime/cluster.js` has the same names.
+/// A service that Maelstrom offers to programs. `runtime/cluster.js` has the same names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Service {
     /// A linearizable key-value store.
@@ -20,7 +21,7 @@ impl Service {
     /// All services.
     pub const ALL: [Self; 4] = [Self::LinKv, Self::SeqKv, Self::LwwKv, Self::LinTso];
 
-    /// Its name in messages.
+    /// Returns the service's name in messages.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -31,10 +32,10 @@ impl Service {
         }
     }
 
-    /// The service with this name.
+    /// Returns the service with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|it| it.name() == name)
+        Self::ALL.into_iter().find(|service| service.name() == name)
     }
 }
 
@@ -64,7 +65,7 @@ impl fmt::Display for Address {
 pub struct Now {
     /// The node's clock, in microseconds.
     pub local: i64,
-    /// Its monotonic clock, in microseconds.
+    /// The node's monotonic clock, in microseconds.
     pub monotonic: i64,
     /// The seed of `Math.random`.
     pub random: u64,
@@ -73,17 +74,18 @@ pub struct Now {
 /// What a server knows when it starts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Start {
-    /// Its index among the servers.
+    /// The server's index among the servers.
     pub index: u32,
     /// The number of servers.
     pub servers: u32,
     /// The number of clients.
     pub clients: u32,
-    /// The number of its earlier starts, which keeps `msg_id` unique.
+    /// The number of the server's earlier starts, which keeps `msg_id` unique.
     pub restarts: u32,
-    /// What the signatures of this run are made from. No program can read it.
+    /// The secret from which the signatures of this run are made. No program can read it.
     pub secret: u64,
-    /// Keys with JSON texts; later entries win.
+    /// The contents of the disk, as keys with JSON texts. A later entry overrides an earlier one
+    /// with the same key.
     pub disk: Vec<(Rc<str>, Rc<str>)>,
     /// The neighbours of each server as JSON, if a `topology` message is due.
     pub topology: Option<String>,
@@ -96,7 +98,7 @@ pub enum Input {
     Start(Start),
     /// A message arrives.
     Message {
-        /// Its sender.
+        /// The sender.
         src: Address,
         /// A JSON object.
         body: Rc<str>,
@@ -137,9 +139,9 @@ pub enum Output {
     },
     /// Sets a timer that fires once.
     SetTimer {
-        /// Its number, which an interval uses again.
+        /// The timer's number, which an interval reuses.
         id: u32,
-        /// Its delay, at least 1.
+        /// The delay in milliseconds, which is at least 1.
         ms: u32,
     },
     /// Cancels a timer.
@@ -165,18 +167,18 @@ pub enum Output {
 /// The result of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Step {
-    /// Its effects, in order. A step that exceeds a limit keeps only the end of its log.
+    /// The step's effects, in order. A step that exceeds a limit keeps only the end of its log.
     pub outputs: Vec<Output>,
     /// The error that stopped the program.
     pub failure: Option<Failure>,
-    /// The work that it took.
+    /// The work that the step took, in ticks.
     pub ticks: u32,
 }
 
 /// An error that stops a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// Its category.
+    /// The category of the error.
     pub kind: FailureKind,
     /// The file of the program, if known.
     pub file: Option<String>,
@@ -187,7 +189,7 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// A failure that has no place in the program.
+    /// Creates a failure that has no place in the program.
     pub fn new(kind: FailureKind, message: impl Into<String>) -> Self {
         Self {
             kind,
@@ -220,7 +222,7 @@ pub enum FailureKind {
 }
 
 impl FailureKind {
-    /// Its name in reports.
+    /// Returns the category's name in reports.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

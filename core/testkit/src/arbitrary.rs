@@ -1,6 +1,10 @@
-//! Proptest strategies for scenarios, derived from the specs of systems and faults.
+//! Proptest strategies that generate random scenarios for any system.
 //!
-//! The public ones are boxed, so that no test program compiles them again.
+//! The strategies know no system by name. They read a system's `Spec` and the declarations of the
+//! faults, and generate a value for each parameter from its type. Independent values may conflict,
+//! so each setting and action is offered to the parser, and is dropped if the parser rejects it.
+//!
+//! The public strategies are boxed, so that no test program compiles them again.
 
 use crate::expected::expected;
 use proptest::collection::vec;
@@ -22,7 +26,7 @@ const MAX_NODES: (u16, u16) = (16, 3);
 /// The latest start time of an action, in microseconds.
 const LATEST_ACTION: u64 = 20_000_000;
 
-/// Any scenario of a system, with up to 8 script actions of any kind.
+/// Generates any scenario of a system, with up to 8 script actions of any kind.
 pub fn scenarios_of(spec: &'static Spec) -> BoxedStrategy<Scenario> {
     memberships(spec)
         .prop_flat_map(move |membership| {
@@ -33,8 +37,8 @@ pub fn scenarios_of(spec: &'static Spec) -> BoxedStrategy<Scenario> {
         .boxed()
 }
 
-/// A scenario with the actions in `before`, up to 3 random ones, and one of this fault and
-/// Byzantine behaviour.
+/// Generates a scenario with up to 3 random actions, the actions in `before`, and one action with
+/// this fault and Byzantine behaviour.
 pub fn scenarios_with(
     spec: &'static Spec,
     fault: &'static Fault,
@@ -58,8 +62,8 @@ pub fn scenarios_with(
     }).boxed()
 }
 
-/// The scenario, in which one node's messages are corrupted undetected for up to three seconds.
-/// A random action hardly ever has the arguments that this takes.
+/// Adds an action that corrupts one node's messages undetected, for up to three seconds. `bits`
+/// decides the details. A random action hardly ever has the arguments that this takes.
 pub(crate) fn with_corruption(mut scenario: Scenario, bits: u64) -> Scenario {
     let draw = |purpose: u64, count: u64| below(mix(bits ^ purpose), count);
     let direction = ["send", "receive"][draw(1, 2) as usize];
@@ -71,7 +75,7 @@ pub(crate) fn with_corruption(mut scenario: Scenario, bits: u64) -> Scenario {
     scenario
 }
 
-/// Parses the document with those of the actions that are valid in it.
+/// Parses the document with those actions of `script` that are valid in it.
 fn with_actions(mut document: Value, script: Vec<Value>) -> Scenario {
     let mut scenario = Scenario::from_value(&document).expect("all of its fields are in bounds");
     let fits = |action: &Value| {
@@ -82,7 +86,7 @@ fn with_actions(mut document: Value, script: Vec<Value>) -> Scenario {
     Scenario::from_value(&document).expect("its orders were read one by one")
 }
 
-/// How many nodes play each role; at least one in all.
+/// Generates the number of nodes in each role, with at least one node in all.
 fn memberships(spec: &'static Spec) -> impl Strategy<Value = Membership> {
     let roles = spec.roles.iter();
     let counts: Vec<_> = roles
@@ -111,6 +115,7 @@ fn counts(spec: &Spec, membership: Membership) -> Value {
     Value::Object(counts.collect())
 }
 
+/// Generates a scenario document without a script.
 fn document(spec: &'static Spec, membership: Membership) -> impl Strategy<Value = Value> {
     let parts = (
         0..1u64 << 53,
@@ -128,7 +133,8 @@ fn document(spec: &'static Spec, membership: Membership) -> impl Strategy<Value 
     })
 }
 
-/// A workload with this many requests per client; empty for a system without clients.
+/// Returns a workload with this many requests per client, or an empty workload for a system without
+/// clients.
 fn workload_with(spec: &Spec, requests: u32) -> Value {
     if spec.workload.is_empty() {
         json!({})
@@ -140,7 +146,7 @@ fn workload_with(spec: &Spec, requests: u32) -> Value {
 /// A field of a document: its parent object (empty at the top level) and its name.
 type FieldPath = (&'static str, String);
 
-/// An optional value for each setting and workload parameter; the values may conflict.
+/// Generates an optional value for each setting and workload parameter. The values may conflict.
 fn settings(
     spec: &'static Spec,
     membership: Membership,
@@ -185,6 +191,7 @@ fn with_setting(document: Value, setting: (FieldPath, Value)) -> Value {
     }
 }
 
+/// Generates a latency model with random parameters.
 fn latency() -> impl Strategy<Value = Value> {
     let span = || (0..500_000u64).prop_map(ms);
     let pair = || (0..500_000u64, 0..500_000u64);
@@ -212,7 +219,7 @@ fn ms(micros: u64) -> Value {
     json!(micros as f64 / 1000.0)
 }
 
-/// Any script action, possibly an invalid one.
+/// Generates any script action that starts before `latest`. The action may be invalid.
 fn action(
     spec: &'static Spec,
     membership: Membership,
@@ -228,11 +235,13 @@ fn action(
     })
 }
 
-/// The faults that a system supports.
+/// Returns the faults that a system supports.
 pub fn applicable(spec: &'static Spec) -> impl Iterator<Item = &'static Fault> {
     actions::accepted_by(spec)
 }
 
+/// Generates an action with this fault. If the fault takes a Byzantine behaviour, the behaviour's
+/// parameters are generated too.
 fn action_of(
     spec: &'static Spec,
     membership: Membership,
@@ -261,6 +270,7 @@ fn action_of(
         .boxed()
 }
 
+/// Generates an action's start time, and possibly an end time if the fault has a duration.
 fn times(fault: &Fault, latest: u64) -> impl Strategy<Value = Map<String, Value>> + use<> {
     let lasts = if fault.has_duration {
         any::<bool>().boxed()
@@ -277,7 +287,8 @@ fn times(fault: &Fault, latest: u64) -> impl Strategy<Value = Map<String, Value>
     })
 }
 
-/// A value that the parameter takes, or none where it may be left out.
+/// Generates a parameter's name with a value of its type, or sometimes `None` if the parameter is
+/// optional.
 fn value(
     parameter: &'static Parameter,
     behaviour: Option<&'static Behaviour>,
@@ -334,7 +345,8 @@ fn value(
     named.boxed()
 }
 
-/// A node that passes the filter; `null`, which the parser rejects, if there is none.
+/// Generates a node that passes the filter. If there is none, generates `null`, which the parser
+/// rejects.
 fn one_node(membership: Membership, among: NodeFilter) -> BoxedStrategy<Value> {
     let nodes: Vec<u16> = membership.matching(among).map(|node| node.0).collect();
     if nodes.is_empty() {
@@ -353,7 +365,7 @@ fn some_nodes(total: u16) -> impl Strategy<Value = Vec<u16>> {
     proptest::sample::subsequence(all, 1..=usize::from(total))
 }
 
-/// Groups that share no node.
+/// Generates up to three groups that share no node. Some nodes may be in no group.
 fn groups(total: u16) -> impl Strategy<Value = Value> {
     vec(0..4usize, usize::from(total)).prop_map(|sides| {
         let group = |side| -> Vec<usize> {

@@ -1,4 +1,9 @@
-//! Assertions shared by all systems, on their presets, properties and planted bugs.
+//! Assertions that the tests of all systems share.
+//!
+//! There are three main checks. [`assert_guarantees`] runs random scenarios, and requires that no
+//! guaranteed property is violated. [`assert_flaw_detected`] plants a bug, and requires that a
+//! checker notices it. [`assert_presets`] requires that each preset does what it declares, with
+//! many seeds.
 
 use crate::sample;
 use crate::{broken, read, run};
@@ -18,7 +23,7 @@ use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::world::World;
 use std::cell::Cell;
 
-/// The value of a metric in a run.
+/// Returns the value of a metric in a run.
 ///
 /// # Panics
 /// If there is no such metric, or it has no value yet.
@@ -32,7 +37,7 @@ pub fn metric(world: &dyn World, name: &str) -> f64 {
     measure(world).unwrap_or_else(|| panic!("nothing to measure {name} by"))
 }
 
-/// How many messages of a kind were sent.
+/// Counts the messages of a kind that were sent.
 ///
 /// # Panics
 /// If there is no such kind.
@@ -42,14 +47,14 @@ pub fn sent(world: &dyn World, kind: &str) -> u64 {
     world.stats().sent[index.unwrap_or_else(|| panic!("no kind {kind}"))]
 }
 
-/// How many operations of a client failed.
+/// Counts the operations of a client that failed.
 #[must_use]
 pub fn failed(world: &dyn World, client: u16) -> usize {
     let asked = &world.event_log().requests[usize::from(client)];
     asked.iter().filter(|asked| asked.failed.is_some()).count()
 }
 
-/// Whether a property is guaranteed under the faults of a run.
+/// Returns whether a property is guaranteed under the faults of a run.
 ///
 /// # Panics
 /// If the system has no such property.
@@ -71,8 +76,8 @@ pub fn assert_guarantees(spec: &'static Spec, cases: u32) {
     assert_guarantees_in(spec, crate::arbitrary::scenarios_of(spec), cases, &[]);
 }
 
-/// Each property must be guaranteed and checked in at least this many cases, or the test is
-/// vacuous.
+/// The number of cases in which each property must be guaranteed and checked. With fewer, the test
+/// would be vacuous.
 const MIN_CASES: u32 = 5;
 
 /// Like [`assert_guarantees`], with a custom strategy. `exempt` names properties that are
@@ -89,14 +94,17 @@ pub fn assert_guarantees_in(
     check_guarantees(spec, &scenarios.boxed(), cases, exempt);
 }
 
-/// Not generic, so that proptest's runner is compiled once for all test programs.
+/// Runs the cases of [`assert_guarantees_in`]. This function is not generic, so that proptest's
+/// runner is compiled once for all test programs.
 fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32, exempt: &[&str]) {
     let applied = vec![Cell::new(0); spec.properties.len()];
     let mut rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
     let mut left = cases;
-    // Where no corrupted message can be parsed, corruption is only another kind of loss.
+    // If no corrupted message can be parsed, corruption is only another kind of loss, so try it
+    // less often.
     let corrupts_one_in = if spec.delivers_corruption() { 2 } else { 8 };
-    // A sample grows until it has checked each property often enough.
+    // Start with a sample of the cases, and add more until each property has been checked often
+    // enough.
     loop {
         let config = Config {
             cases: left.min(sample::count(spec.name, cases)),
@@ -108,7 +116,8 @@ fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32
         let outcome = runner.run(scenarios, |scenario| {
             let world = run(&scenario);
             check_run(&*world, &applied)?;
-            // The hash is a source of chance that leaves each system's own strategy as it is.
+            // Use the trace's hash as the source of randomness, so that each system's own strategy
+            // needs no change.
             let hash = world.trace_hash();
             if hash.is_multiple_of(corrupts_one_in) {
                 check_run(
@@ -135,7 +144,8 @@ fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32
     }
 }
 
-/// Fails if a guaranteed property is violated, and counts in `applied` each one that holds.
+/// Fails if a guaranteed property is violated. Counts each guaranteed property that holds in
+/// `applied`.
 fn check_run(world: &dyn World, applied: &[Cell<u32>]) -> Result<(), TestCaseError> {
     let scenario = world.scenario();
     let all = scenario.properties().zip(verdicts(world)).enumerate();
@@ -222,6 +232,7 @@ pub fn assert_presets(presets: &[&Preset], shows: impl Fn(&str, &dyn World) -> b
     assert!(failures.is_empty(), "{failures:#?}");
 }
 
+/// Runs a preset with this seed, and describes the first expectation that the run does not meet.
 fn unmet_expectation(
     preset: &Preset,
     seed: u64,

@@ -8,12 +8,12 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 use serde_json::{Value, json};
 
-/// The scenario of a preset.
+/// Returns the scenario of the preset with this name.
 pub fn preset(name: &str) -> Scenario {
     find(name).expect("a preset").scenario()
 }
 
-/// A run at its end, with every event recorded.
+/// Runs a scenario to its end, and records every event.
 pub fn recorded(scenario: &Scenario) -> Box<dyn World> {
     let mut world = open(scenario);
     world.record(true);
@@ -21,7 +21,7 @@ pub fn recorded(scenario: &Scenario) -> Box<dyn World> {
     world
 }
 
-/// The run of a preset until a time.
+/// Runs a preset until `ms`, and records every event.
 pub fn at(name: &str, ms: u64) -> Box<dyn World> {
     let mut world = open(&preset(name));
     world.record(true);
@@ -41,14 +41,16 @@ pub fn with(mut object: Value, more: &Value) -> Value {
     object
 }
 
-/// The path of the field for which the parser rejects a document.
+/// Returns the path of the field for which the parser rejects a document. Panics if the document is
+/// valid.
 pub fn rejected_field(document: &Value) -> String {
     let problem = Scenario::from_value(document).err();
     let problem = problem.unwrap_or_else(|| panic!("accepted: {document}"));
     problem.path.clone()
 }
 
-/// A letter for each property: `h` holds, `v` violated, `n` not checked; a capital if it is guaranteed.
+/// Returns a letter for each property: `h` if it holds, `v` if it is violated, and `n` if it is not
+/// checked. The letter is a capital if the property is guaranteed.
 pub fn verdict_letters(world: &dyn World) -> String {
     let verdict_letters = verdicts(world).into_iter().map(|verdict| {
         let letter = match verdict.status {
@@ -65,13 +67,13 @@ pub fn verdict_letters(world: &dyn World) -> String {
     verdict_letters.collect()
 }
 
-/// The values shown in the run's `Headline`.
+/// Returns the values shown in the run's `Headline`.
 pub fn figures(world: &dyn World) -> Vec<String> {
     let figures = world.visuals().headline().figures.into_iter();
     figures.map(|figure| figure.value.full).collect()
 }
 
-/// The distinct labels of the messages in flight, sorted.
+/// Returns the distinct labels of the messages in flight, sorted.
 pub fn labels(world: &dyn World) -> Vec<String> {
     let mut all = Vec::new();
     world.in_flight(&mut |flight| all.push(world.visuals().label(&flight.transit).text.full));
@@ -80,24 +82,24 @@ pub fn labels(world: &dyn World) -> Vec<String> {
     all
 }
 
-/// Reproducible random choices from a seed.
+/// A small random number generator, whose choices are reproducible from its seed.
 pub struct SimpleRng(pub u64);
 
 impl SimpleRng {
-    /// A number below `bound`.
+    /// Returns a random number below `bound`.
     pub fn below(&mut self, bound: u64) -> u64 {
         self.0 = (self.0 ^ self.0 >> 29).wrapping_add(0x9e37_79b9_7f4a_7c15);
         self.0 = self.0.wrapping_mul(0xbf58_476d_1ce4_e5b9);
         (self.0 >> 33) % bound
     }
 
-    /// A random element.
+    /// Returns a random element of `all`.
     pub fn pick<T: Copy>(&mut self, all: &[T]) -> T {
         all[self.below(all.len() as u64) as usize]
     }
 
-    /// Up to `max_count` faults that begin in the first 300 ms. `fault_types` is a constant such as
-    /// [`DELAYS`].
+    /// Returns up to `max_count` random faults that begin in the first 300 ms. `fault_types` is a
+    /// constant such as [`DELAYS`].
     pub fn faults(
         &mut self,
         nodes: u64,
@@ -111,6 +113,8 @@ impl SimpleRng {
             .collect()
     }
 
+    /// Returns a random fault among the first `fault_types` types. The constants below depend on
+    /// the order of the types.
     fn fault(&mut self, nodes: u64, kinds: &[&str], fault_types: u64) -> Value {
         let at = self.below(300);
         let span = 1 + self.below(150);
@@ -153,7 +157,7 @@ impl SimpleRng {
 
 /// The fault types of [`SimpleRng::faults`] that only delay messages.
 pub const DELAYS: u64 = 5;
-/// [`DELAYS`], and the fault types that drop messages when they are sent.
+/// The fault types in [`DELAYS`], and those that drop messages when they are sent.
 pub const LOSSES: u64 = 7;
 /// All fault types except the loss of disk contents.
 pub const DISKS_INTACT: u64 = 12;

@@ -1,4 +1,8 @@
-//! Drives one node by hand, so that a test can send it what no behaviour does.
+//! Drives a single node by hand, so that a test can send it messages that no Byzantine behaviour
+//! would.
+//!
+//! A [`Driver`] feeds one input at a time to a protocol's state machine. Each input returns a
+//! [`Reaction`], which holds the node's effects for the test to inspect.
 
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, DiskState, Effect, Input, Message, Moment, NodeId, Op, Protocol, Signed,
@@ -7,7 +11,8 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::simulation::single_node;
 
-/// One node without a network. Its clock stands still, and its timers expire only on demand.
+/// A single node without a network. The node's clock stands still, and its timers expire only on
+/// demand.
 pub struct Driver<P: Protocol> {
     /// The node's state.
     pub node: P,
@@ -29,7 +34,7 @@ impl<P: Protocol> Driver<P> {
         driver
     }
 
-    /// Delivers a message in any node's name.
+    /// Delivers a message as if node `from` had sent it.
     pub fn receive(&mut self, from: u16, msg: &P::Msg) -> Reaction<P> {
         let from = AuthenticatedSender::forged(NodeId(from));
         self.step(Input::Message { from, msg })
@@ -39,7 +44,7 @@ impl<P: Protocol> Driver<P> {
     pub fn receive_all(&mut self, from: &[u16], msg: &P::Msg) -> Reaction<P> {
         Reaction(
             from.iter()
-                .flat_map(|it| self.receive(*it, msg).0)
+                .flat_map(|sender| self.receive(*sender, msg).0)
                 .collect(),
         )
     }
@@ -60,7 +65,7 @@ impl<P: Protocol> Driver<P> {
         self.step(Input::Start)
     }
 
-    /// Signs a body in any node's name.
+    /// Signs a body as if node `by` had signed it.
     pub fn sign<T>(&self, by: u16, body: T) -> Signed<T> {
         single_node::<P>(&self.scenario, NodeId(by)).0.sign(body)
     }
@@ -72,19 +77,19 @@ impl<P: Protocol> Driver<P> {
     }
 }
 
-/// What a node did, in order.
+/// The effects with which a node reacted to an input, in order.
 pub struct Reaction<P: Protocol>(pub Vec<Effect<P>>);
 
 impl<P: Protocol> Reaction<P> {
-    /// The messages that it sent; a multicast is one.
+    /// Returns the messages that the node sent. A multicast counts as one message.
     pub fn messages(&self) -> impl Iterator<Item = &P::Msg> {
-        self.0.iter().filter_map(|it| match it {
+        self.0.iter().filter_map(|effect| match effect {
             Effect::Send(_, msg) => Some(msg),
             _ => None,
         })
     }
 
-    /// The kinds of those messages, separated by spaces.
+    /// Returns the kinds of the sent messages, separated by spaces.
     #[must_use]
     pub fn sent(&self) -> String {
         Vec::from_iter(
@@ -94,10 +99,10 @@ impl<P: Protocol> Reaction<P> {
         .join(" ")
     }
 
-    /// The rules that it cited, separated by spaces.
+    /// Returns the names of the rules that the node cited, separated by spaces.
     #[must_use]
     pub fn rules(&self) -> String {
-        let names = self.0.iter().filter_map(|it| match it {
+        let names = self.0.iter().filter_map(|effect| match effect {
             Effect::RecordRule(rule, _) => Some(rule.name),
             _ => None,
         });
@@ -105,7 +110,7 @@ impl<P: Protocol> Reaction<P> {
     }
 }
 
-/// The votes of these nodes.
+/// Returns a set of voters that holds these nodes.
 #[must_use]
 pub fn voters(nodes: &[u16]) -> Voters {
     let mut all = Voters::default();

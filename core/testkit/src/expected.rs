@@ -1,6 +1,9 @@
-//! What the generic tests expect of a system, from `tests/expected.json` in its crate.
+//! Reads what the generic tests expect of a system, from `tests/expected.json` in the system's
+//! crate.
 //!
-//! The file is read at run time, so an edit needs no rebuild. Every field is optional.
+//! The generic tests run on every system, and this file is where a system declares how it differs
+//! from the rest. The file is read at run time, so an edit needs no rebuild. Every field is
+//! optional.
 
 use crate::channels::with;
 use serde::Deserialize;
@@ -9,28 +12,28 @@ use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::path::Path;
 
-/// The expectations of one system. Properties are listed in the order of its `Spec`.
+/// The expectations for one system. Properties are listed in the order of the system's `Spec`.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Expected {
-    /// The properties that its default algorithm or architecture does not provide by design.
+    /// The properties that the default algorithm or architecture does not provide, by design.
     pub not_guaranteed: Vec<String>,
-    /// The guaranteed properties for which its default run has no evidence.
+    /// The guaranteed properties for which the default run has no evidence.
     pub unchecked_without_faults: Vec<String>,
     /// The properties that are checked even if all servers are down from the start.
     pub checked_without_servers: Vec<String>,
-    /// Whether its channels are FIFO by default.
+    /// Whether the channels are FIFO by default.
     pub fifo: bool,
-    /// Whether it gives its nodes names of its own.
+    /// Whether the system gives its nodes names of its own.
     pub names_nodes: bool,
-    /// Whether its quorums are sized for Byzantine faults.
+    /// Whether the quorums are sized for Byzantine faults.
     pub byzantine_quorums: bool,
-    /// Whether the number of Byzantine nodes is among its first settings.
+    /// Whether the number of Byzantine nodes is among the system's first settings.
     pub byzantine_setting_first: bool,
     /// The message delays of one consensus decision, by cluster size.
     pub decision_delays: BTreeMap<u16, f64>,
-    /// See [`configurations`].
+    /// The fields of further configurations to test. See [`configurations`].
     variants: Vec<Value>,
     /// Scenarios with a message kind, rule or claim that presets and random scenarios miss.
     pub rare_scenarios: Vec<Value>,
@@ -38,7 +41,7 @@ pub struct Expected {
     pub text_samples: Map<String, Value>,
     /// The offered faults that need not change any run, each with the reason.
     pub ineffective_faults: BTreeMap<String, String>,
-    /// The inputs that apply without a warning, although the contract test would see no run change;
+    /// The inputs that apply without a warning, although the contract test would see no run change,
     /// each with the reason. `NAME under SETTING` means only the other values of that setting.
     pub inputs_without_trace: BTreeMap<String, String>,
     /// The length of an exported run, if two seconds have too many messages for some format.
@@ -53,20 +56,21 @@ pub struct Expected {
     pub quick_counterexamples: bool,
     /// The removable rules whose counterexamples need clock faults or membership changes.
     pub rules_with_complex_faults: Vec<String>,
-    /// The terms of consensus, such as "vote", that its narration may use.
+    /// The terms of consensus, such as "vote", that the system's narration may use.
     pub consensus_terms: Vec<String>,
-    /// The terms that a system may use only if it lists them too.
+    /// The terms that another system may use only if it lists them too.
     pub reserved_terms: Vec<String>,
     /// Whether some preset goes without news for so long that the caption shows a finer level.
     pub needs_finer_captions: bool,
-    /// For each experiment that its opening run does not lead to, a preset that offers it.
+    /// For each experiment that the system's opening run does not lead to, a preset that offers it.
     pub experiment_presets: BTreeMap<String, String>,
-    /// What the caption says at rest, if not how many requests were answered: pairs of a condition
-    /// and a phrase. Both are about the finished run, and the phrase has its queries in `{{ }}`.
+    /// What the caption says when playback rests at the outcome, if that is not the number of
+    /// answered requests. Each pair has a condition and a phrase about the finished run, and the
+    /// phrase has its queries in `{{ }}`.
     pub conclusions: Vec<(String, String)>,
-    /// A phrase from the legend of its illustration, if it has one.
+    /// A phrase from the legend of the system's illustration, if it has one.
     pub legend: Option<String>,
-    /// Its load in the benchmark `scaling`.
+    /// The system's load in the benchmark `scaling`.
     pub scaling: Scaling,
 }
 
@@ -77,15 +81,15 @@ pub struct Expected {
 pub struct Scaling {
     /// The fields of the scenario that do not depend on the duration.
     pub fields: Map<String, Value>,
-    /// The count that does: its object, its name, and its value for ten seconds.
+    /// The count that grows with the duration: its object, its name, and its value for ten seconds.
     pub grows: Option<(String, String, u64)>,
     /// The script actions that repeat every second.
     pub each_second: Vec<Value>,
-    /// Whether one lost message would end its work.
+    /// Whether a single lost message would end the system's work.
     pub needs_every_message: bool,
 }
 
-/// The expectations of the system with this name; the defaults if it has no file.
+/// Returns the expectations for the system with this name, or the defaults if it has no file.
 ///
 /// # Panics
 /// If the file is invalid.
@@ -101,8 +105,8 @@ pub fn expected(system: &str) -> Expected {
     parsed.unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// The documents of a system's default scenario and of its `variants`: the configurations whose
-/// channels, roles or picture differ from the default.
+/// Returns the documents of a system's default scenario and of its `variants`. The variants are the
+/// configurations whose channels, roles or picture differ from the default.
 #[must_use]
 pub fn configurations(system: &str) -> Vec<Value> {
     let all = std::iter::once(json!({})).chain(expected(system).variants);

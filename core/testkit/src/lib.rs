@@ -1,4 +1,9 @@
-//! Helpers for the tests of any system. It depends on no system, so editing one rebuilds only that.
+//! Helpers for the tests of any system.
+//!
+//! The functions at the root parse and run scenarios. The modules add random scenarios, shared
+//! assertions, a driver for a single node, and ways to inspect a run.
+//!
+//! This crate depends on no system, so editing a system does not rebuild it.
 
 pub mod arbitrary;
 pub mod assertions;
@@ -19,7 +24,7 @@ use quorumscope_engine::world::{World, open};
 use quorumscope_explain::report::report;
 use serde_json::Value;
 
-/// Defines the registry of a test program, with the system of this crate alone.
+/// Defines the registry of a test program, with only the given system in it.
 ///
 /// Unit tests that run no scenario name no system, so that only the code under test is compiled.
 #[macro_export]
@@ -32,10 +37,10 @@ macro_rules! register {
     };
 }
 
-/// The scenario that a document describes.
+/// Parses a scenario document.
 ///
 /// # Panics
-/// If the parser rejects it.
+/// If the parser rejects the document.
 #[must_use]
 pub fn read(document: &Value) -> Scenario {
     Scenario::from_value(document).unwrap_or_else(|problem| panic!("{problem}: {document}"))
@@ -54,13 +59,13 @@ pub fn finish(world: &mut dyn World) {
     while !world.run_until(Time::NEVER, 1 << 20) {}
 }
 
-/// The report on the run of a document.
+/// Runs a scenario document, and returns the report on the run.
 #[must_use]
 pub fn report_on(document: &Value) -> Value {
     report(run(&read(document)).as_ref())
 }
 
-/// The names of the violated properties.
+/// Returns the names of the properties that a run has violated.
 #[must_use]
 pub fn broken(world: &dyn World) -> Vec<&'static str> {
     let broken = world
@@ -70,7 +75,7 @@ pub fn broken(world: &dyn World) -> Vec<&'static str> {
     broken.map(|property| property.promise.name).collect()
 }
 
-/// The replicas of a run.
+/// Returns the servers of a run.
 pub fn replicas(world: &dyn World) -> impl Iterator<Item = NodeId> + use<> {
     (0..world.scenario().servers()).map(NodeId)
 }

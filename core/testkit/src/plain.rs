@@ -1,5 +1,7 @@
-//! Differential test of the engine against a minimal simulator on a binary heap: the same nodes
-//! send the same number of messages and end in the same states.
+//! A differential test of the engine against a minimal simulator that is built on a binary heap.
+//!
+//! On both simulators, the same nodes must send the same number of messages and end in the same
+//! states.
 
 use crate::channels::with;
 use crate::{read, run};
@@ -15,6 +17,7 @@ pub fn assert_agree<P: Protocol>(fields: &str) {
     }
 }
 
+/// Returns the scenario with each combination of latency model and channel order.
 fn documents(system: &str, fields: &str) -> Vec<Value> {
     let fields: Value = serde_json::from_str(fields).expect("JSON");
     let networks = [
@@ -33,6 +36,7 @@ fn documents(system: &str, fields: &str) -> Vec<Value> {
     all
 }
 
+/// Runs a scenario on both simulators, and checks that they agree.
 fn compare<P: Protocol>(document: &Value) {
     let scenario = read(document);
     let mut plain = PlainRun::<P>::new(&scenario);

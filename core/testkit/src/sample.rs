@@ -1,8 +1,8 @@
-//! Long loops run on a fixed quarter of their presets and seeds.
+//! Shortens long test loops, by running them on a fixed quarter of their presets and seeds.
 //!
-//! The variable `UNSAMPLED` lists the systems whose loops run whole, as in `raft,paxos`, or is `all`.
-//! The slow tier sets it, and so do the checks of a changed system. A test of stored data or of a
-//! golden file does not sample.
+//! The environment variable `UNSAMPLED` lists the systems whose loops run in full, as in
+//! `raft,paxos`, or is `all`. The slow tier of tests sets the variable, and so do the checks of a
+//! changed system. A test of stored data or of a golden file never samples.
 
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::registry;
@@ -13,7 +13,8 @@ use std::sync::LazyLock;
 const ONE_IN: u8 = 4;
 const ALL: &str = "all";
 
-/// Stands for the system in a loop whose seeds draw theirs. It runs whole if any system does.
+/// The name to use in place of a system, in a loop whose seeds choose the system. Such a loop runs
+/// in full if any system does.
 pub const MIXED: &str = "";
 
 #[expect(
@@ -33,13 +34,15 @@ static UNSAMPLED: LazyLock<Vec<String>> = LazyLock::new(|| {
     names
 });
 
+/// Returns whether the loops of this system run in full.
 fn is_whole(system: &str) -> bool {
     UNSAMPLED
         .iter()
         .any(|name| name == ALL || name == system || system == MIXED)
 }
 
-/// The presets to try, always with those that the list of systems opens.
+/// Returns the presets to try. The sample always includes the presets that the list of systems
+/// opens.
 #[must_use]
 pub fn presets() -> Vec<&'static Preset> {
     let systems = registry::known().into_iter();
@@ -61,13 +64,13 @@ fn presets_of(system: &'static str) -> impl Iterator<Item = &'static Preset> {
         .filter(move |preset| chosen.contains(&preset.name))
 }
 
-/// The seeds to try: the first ones of a range, and at least one.
+/// Returns the seeds to try: the first seeds of the range, and at least one.
 #[must_use]
 pub fn seeds(system: &str, all: Range<u64>) -> Range<u64> {
     all.start..all.start + count(system, all.end - all.start)
 }
 
-/// How many of this number of random cases to try.
+/// Returns how many of `all` random cases to try.
 #[must_use]
 pub fn count<T: From<u8> + Div<Output = T> + Ord>(system: &str, all: T) -> T {
     if is_whole(system) {
@@ -77,13 +80,14 @@ pub fn count<T: From<u8> + Div<Output = T> + Ord>(system: &str, all: T) -> T {
     }
 }
 
-/// The items of any other long list to try, from its first on.
+/// Returns the items of any other long list to try, beginning with its first item.
 pub fn part<I: IntoIterator>(system: &str, all: I) -> std::iter::StepBy<I::IntoIter> {
     all.into_iter()
         .step_by(if is_whole(system) { 1 } else { ONE_IN.into() })
 }
 
-/// How often a case must occur in the sample, if it must occur this often in the whole loop.
+/// Returns how often a case must occur in the sample, if it must occur `of_all` times in the whole
+/// loop.
 #[must_use]
 pub fn least<T: From<u8> + Div<Output = T> + Ord>(of_all: T) -> T {
     count(ALL, of_all)

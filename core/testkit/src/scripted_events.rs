@@ -6,7 +6,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 
-/// A scenario with three nodes, 10 ms latency, and only the scripted events.
+/// Returns a scenario with three nodes, 10 ms of latency, and only the scripted events.
 pub fn document(script: &Value) -> Value {
     json!({ "protocol": "logical", "nodes": 3, "latency": { "model": "constant", "ms": 10 },
         "settings": { "events": 0 }, "script": script })
@@ -17,7 +17,7 @@ pub fn scripted(script: &Value) -> Box<dyn World> {
     recorded(&read(&document(script)))
 }
 
-/// A run of five local events and three messages.
+/// Returns a run with five local events and three messages.
 pub fn eleven_events() -> Box<dyn World> {
     scripted(&json!([
         { "at_ms": 0, "do": "event", "node": 0 },
@@ -31,7 +31,7 @@ pub fn eleven_events() -> Box<dyn World> {
     ]))
 }
 
-/// The events in the states of all nodes.
+/// Returns the events that the states of all nodes list.
 pub fn events(world: &dyn World) -> Vec<Value> {
     let states = (0..world.nodes() as u16).map(|node| world.visuals().state(NodeId(node)));
     let lists = states.filter_map(|state| state["events"].as_array().cloned());

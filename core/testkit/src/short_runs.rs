@@ -1,4 +1,7 @@
-//! Helpers for protocols that end within a few message delays: atomic commit and Paxos.
+//! Helpers for testing protocols that end within a few message delays: atomic commit and Paxos.
+//!
+//! The helpers build scenario documents and actions, read reports, and generate faults early enough
+//! to affect such a short run.
 
 use crate::read;
 use proptest::prelude::*;
@@ -11,7 +14,7 @@ use quorumscope_engine::world::{World, open};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// A scenario of three seconds whose messages take 10 ms.
+/// Returns a scenario of three seconds whose messages take 10 ms.
 pub fn document(protocol: &str, settings: Value, script: Value) -> Value {
     let mut document = json!({ "protocol": protocol, "until_ms": 3000,
         "latency": { "model": "constant", "ms": 10 } });
@@ -19,60 +22,62 @@ pub fn document(protocol: &str, settings: Value, script: Value) -> Value {
     document
 }
 
-/// The document of a preset.
+/// Returns the scenario document of a preset.
 pub fn preset(name: &str) -> Value {
     find(name).expect(name).scenario().to_value()
 }
 
-/// The document with one more field, such as `settings.acks`.
+/// Returns the document with the field at a dotted path, such as `settings.acks`, set to `value`.
 pub fn with(mut document: Value, path: &str, value: impl Into<Value>) -> Value {
-    *path.split('.').fold(&mut document, |it, key| &mut it[key]) = value.into();
+    *path
+        .split('.')
+        .fold(&mut document, |object, key| &mut object[key]) = value.into();
     document
 }
 
-/// An action at one node.
+/// Returns a script action at one node.
 pub fn act(at_ms: u64, action: &str, node: u16) -> Value {
     json!({ "at_ms": at_ms, "do": action, "node": node })
 }
 
-/// A restart that loses the last writes to the disk.
+/// Returns a restart that loses the last writes to the disk.
 pub fn stale(at_ms: u64, node: u16, lost_writes: u32) -> Value {
     json!({ "at_ms": at_ms, "do": "restart", "node": node, "keeps": "stale",
         "lost_writes": lost_writes })
 }
 
-/// A restart with an empty disk.
+/// Returns a restart with an empty disk.
 pub fn wipe(at_ms: u64, node: u16) -> Value {
     with(act(at_ms, "restart", node), "keeps", "nothing")
 }
 
-/// Drops the messages of a kind that are sent at one moment.
+/// Returns an action that drops the messages of a kind that are sent in one millisecond.
 pub fn drop_at(at_ms: u64, kind: &str) -> Value {
     json!({ "at_ms": at_ms, "until_ms": at_ms + 1, "do": "cut", "kinds": [kind] })
 }
 
-/// One field of the `state` of each node of these roles in a report.
+/// Returns one field of the `state` of each node with these roles in a report.
 pub fn states(report: &Value, roles: &[&str], field: &str) -> Value {
     let nodes = roles.iter().filter_map(|role| report[role].as_array());
     let field = |node: &Value| node["state"].get(field).expect(field).clone();
     nodes.flatten().map(field).collect()
 }
 
-/// The values of some metrics in a report.
+/// Returns the values of the named metrics in a report.
 pub fn metrics(report: &Value, names: &[&str]) -> Value {
     let value = |name: &&str| report["metrics"].get(name).expect(name).clone();
     names.iter().map(value).collect()
 }
 
-/// The status of a property in a report, and whether it is guaranteed.
+/// Returns the status of a property in a report, and whether the property is guaranteed.
 pub fn verdict<'a>(report: &'a Value, property: &str) -> (&'a str, bool) {
     let mut all = report["properties"].as_array().into_iter().flatten();
-    let found = all.find(|it| it["name"] == property).expect(property);
+    let found = all.find(|entry| entry["name"] == property).expect(property);
     let status = found["status"].as_str().expect("a status");
     (status, found["guaranteed"] == true)
 }
 
-/// The path of the field for which the parser rejects a document.
+/// Returns the path of the field for which the parser rejects a document.
 pub fn refused_field(document: &Value) -> String {
     let problem = Scenario::from_value(document).err();
     problem.expect("a refusal").path.clone()
@@ -86,7 +91,7 @@ pub fn at(document: &Value, ms: u64) -> Box<dyn World> {
     world
 }
 
-/// Checks that a node's card shows all of these texts at a time.
+/// Checks that a node's card shows all of these texts at time `ms`.
 #[track_caller]
 pub fn assert_card(document: &Value, ms: u64, node: u16, texts: &[&str]) {
     let card = at(document, ms).visuals().card(NodeId(node)).spoken();
@@ -95,34 +100,34 @@ pub fn assert_card(document: &Value, ms: u64, node: u16, texts: &[&str]) {
     }
 }
 
-/// The values shown in the run's `Headline` at time `ms`.
+/// Returns the values shown in the run's `Headline` at time `ms`.
 pub fn figures(document: &Value, ms: u64) -> Vec<String> {
     let figures = at(document, ms).visuals().headline().figures.into_iter();
     figures.map(|figure| figure.value.full).collect()
 }
 
-/// The alert of the headline at a time.
+/// Returns the headline's alert at time `ms`.
 pub fn alert(document: &Value, ms: u64) -> Option<String> {
     let alert = at(document, ms).visuals().headline().alert;
     alert.map(|alert| alert.full)
 }
 
-/// The distinct labels of the messages in flight at a time, in alphabetical order.
+/// Returns the distinct labels of the messages in flight at time `ms`, in alphabetical order.
 pub fn labels(document: &Value, ms: u64) -> Vec<String> {
     let world = at(document, ms);
     let mut labels = BTreeSet::new();
-    world.in_flight(&mut |it| {
-        labels.insert(world.visuals().label(&it.transit).text.full);
+    world.in_flight(&mut |flight| {
+        labels.insert(world.visuals().label(&flight.transit).text.full);
     });
     Vec::from_iter(labels)
 }
 
-/// A time in the first 300 ms; half of them are in the first 60 ms.
+/// Generates a time in the first 300 ms. At least half of the times are in the first 60 ms.
 pub fn early() -> BoxedStrategy<u64> {
     prop_oneof![0..60u64, 0..300u64].boxed()
 }
 
-/// An early crash, or an early restart with an intact disk.
+/// Generates an early crash, or an early restart with an intact disk.
 pub fn early_crash(nodes: u16) -> BoxedStrategy<Value> {
     let parts = (early(), select(vec!["crash", "restart"]), 0..nodes);
     parts
@@ -130,7 +135,7 @@ pub fn early_crash(nodes: u16) -> BoxedStrategy<Value> {
         .boxed()
 }
 
-/// An early fault that leaves disks intact. A network fault ends within 300 ms.
+/// Generates an early fault that leaves disks intact. A network fault lasts less than 300 ms.
 pub fn early_fault(nodes: u16) -> BoxedStrategy<Value> {
     let side = subsequence(Vec::from_iter(0..nodes), 1..usize::from(nodes));
     let halves = side.prop_map(move |side| {
@@ -149,14 +154,15 @@ pub fn early_fault(nodes: u16) -> BoxedStrategy<Value> {
     });
     let network = (prop_oneof![1 => halves, 5 => of_node], early(), 1..300u64);
     prop_oneof![
-        4 => network.prop_map(|(it, at, ms)| with(with(it, "at_ms", at), "until_ms", at + ms)),
+        4 => network.prop_map(|(fault, at, ms)| with(with(fault, "at_ms", at), "until_ms", at + ms)),
         3 => early_crash(nodes),
         1 => (early(), 0..nodes).prop_map(|(at, node)| act(at, "time-out", node)),
     ]
     .boxed()
 }
 
-/// The scenario of a document with any seed, latencies up to 20 ms, and perhaps FIFO channels.
+/// Turns generated documents into scenarios with any seed, latencies of up to 20 ms, and possibly
+/// FIFO channels.
 pub fn jittered(documents: impl Strategy<Value = Value>) -> impl Strategy<Value = Scenario> {
     (documents, any::<u32>(), any::<bool>()).prop_map(|(mut document, seed, fifo)| {
         document["latency"] = json!({ "model": "uniform", "min_ms": 1, "max_ms": 20 });

@@ -1,11 +1,11 @@
-//! Helpers for testing the visualization of a preset's run.
+//! Helpers for testing what the stage shows of a preset's run.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::drawing::stage::{Card, Cell, Row};
 use quorumscope_engine::registry::presets;
 use quorumscope_engine::world::{World, open};
 
-/// The run of a preset at an instant.
+/// Runs a preset until `ms`.
 pub fn at(preset: &str, ms: u64) -> Box<dyn World> {
     let mut world = open(&presets::find(preset).expect("a preset").scenario());
     world.run_until(Time(ms * 1000), u64::MAX);
@@ -21,7 +21,7 @@ pub fn watch(preset: &str, mut inspect: impl FnMut(&dyn World)) {
     }
 }
 
-/// The cells of a node's card that each represent a single log slot.
+/// Returns the cells of a node's card that each represent a single log slot.
 pub fn slots(card: &Card) -> Vec<Cell> {
     let cells = card.rows.iter().flat_map(|row| match row {
         Row::Cells(row) => row.cells.clone(),
@@ -30,7 +30,7 @@ pub fn slots(card: &Card) -> Vec<Cell> {
     cells.filter(|cell| cell.key != Some(0)).collect()
 }
 
-/// The alert at an instant of a preset; empty if there is none.
+/// Returns the headline's alert at time `ms` of a preset's run, or an empty text if there is none.
 pub fn alert(preset: &str, ms: u64) -> String {
     let alert = at(preset, ms).visuals().headline().alert;
     alert.unwrap_or_default().full

@@ -4,7 +4,7 @@
 //! forms that the TypeScript compiler has written into those files, whose hash is checked: each
 //! import and each list of exports is on one line, and none renames anything.
 
-/// A file as a CommonJS module. A file that exports nothing with `export` stays as it is.
+/// Converts a file to a CommonJS module. A file without any `export` is returned unchanged.
 pub(crate) fn convert(source: &str) -> String {
     let mut text = String::from("'use strict';\n");
     let mut exported = Vec::new();
@@ -29,7 +29,8 @@ pub(crate) fn convert(source: &str) -> String {
     format!("{text}module.exports = {{ {} }};", exported.join(", "))
 }
 
-/// The name in a declaration such as `const NAME =`, `class NAME {` or `async function NAME(`.
+/// Returns the name in a declaration such as `const NAME =`, `class NAME {` or
+/// `async function NAME(`.
 fn declared_name(declaration: &str) -> Option<&str> {
     let mut words = declaration.trim_start_matches("async ").split([' ', '(']);
     words.nth(1)

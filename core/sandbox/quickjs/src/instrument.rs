@@ -1,7 +1,11 @@
-//! Rewrites the module so that it counts ticks, limits its memory and imports nothing.
+//! Rewrites the WebAssembly module of QuickJS so that it counts ticks, limits its memory and
+//! imports nothing.
 //!
-//! Each import becomes a function with the same index, and all else is appended, so the original
-//! instructions are copied as bytes.
+//! A *tick* is counted at the start of each function and on each iteration of a loop. Because the
+//! module does this itself, a program hits its limits at the same point on every host.
+//!
+//! Each import becomes a function with the same index, and everything else that is new is appended.
+//! No index changes, so the original instructions can be copied as bytes.
 
 use anyhow::{Context, Result, bail};
 use wasm_encoder::{
@@ -42,7 +46,7 @@ impl<'a> Original<'a> {
                 }
                 Payload::ExportSection(exports) => {
                     let all = exports.into_iter().flatten();
-                    original.exports = all.map(|it| (it.name, it.index)).collect();
+                    original.exports = all.map(|export| (export.name, export.index)).collect();
                 }
                 Payload::CodeSectionEntry(body) => original.bodies.push(body),
                 _ => {}
@@ -51,11 +55,13 @@ impl<'a> Original<'a> {
         Ok(original)
     }
 
-    /// The function index of the first helper, which replaces `memory.grow`.
+    /// Returns the function index of the first helper, which replaces `memory.grow`.
     fn first_helper(&self) -> u32 {
         (self.imports.len() + self.bodies.len()) as u32
     }
 
+    /// Builds the new code section: the replacements of the imports, the rewritten functions, and
+    /// then the helpers.
     fn code(&self, wasm: &[u8], helpers: &[Helper]) -> Result<CodeSection> {
         let malloc = *self
             .exports
@@ -76,6 +82,7 @@ impl<'a> Original<'a> {
     }
 }
 
+/// Returns the instrumented version of the module `wasm`.
 pub(crate) fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
     let original = Original::parse(wasm)?;
     let helpers = support::helpers(original.first_helper());
@@ -133,6 +140,8 @@ pub(crate) fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
             }
             _ => 0,
         };
+        // Copy the section with a new count of entries, and with the added entries around the
+        // original ones.
         let mut reader = BinaryReader::new(&wasm[range.start as usize..range.end as usize], 0);
         let mut data = Vec::new();
         (reader.read_var_u32()? + added as u32).encode(&mut data);
@@ -144,6 +153,8 @@ pub(crate) fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
     Ok(module.finish())
 }
 
+/// Copies a function's body, adds the counting of ticks, and redirects the instructions that read
+/// or grow the memory size. `grow` is the index of the helper that grows the memory.
 fn rewrite(wasm: &[u8], body: &FunctionBody<'_>, grow: u32) -> Result<Vec<u8>> {
     let mut operators = body.get_operators_reader()?;
     let mut out =

@@ -1,7 +1,8 @@
-//! The former imports that load ES modules. They call the runtime's JavaScript instead of a host.
+//! Generates the WebAssembly functions that replace the imports with which QuickJS loads ES
+//! modules. The replacements call the runtime's JavaScript instead of a host.
 //!
-//! `core/sandbox/src/runtime/native.js` is their other half. A value is an `i64` with its tag in the
-//! upper half, and a handle is the address of a value.
+//! `core/sandbox/src/runtime/native.js` is the JavaScript side of this interface. A value is an
+//! `i64` with its tag in the upper half, and a handle is the address of a value.
 
 use std::collections::BTreeMap;
 
@@ -11,14 +12,16 @@ use wasm_encoder::{BlockType, Function, InstructionSink, MemArg, ValType};
 /// The function index of each export.
 pub(crate) type Exports<'a> = BTreeMap<&'a str, u32>;
 
-/// The word that holds the handle of the runtime's hook, at the far end of the stack.
+/// The address of the word that holds the handle of the runtime's hook, at the far end of the
+/// stack.
 const HOOK: i32 = 1032;
-/// Two words for the arguments or the result of one call.
+/// The address of two words for the arguments or the result of one call.
 const WORDS: i32 = 1036;
 /// The offset of `status` in the `JSModuleDef` of the pinned build, which exports no getter.
 const STATUS_OFFSET: u64 = 95;
 
-/// The replacement of an import, if it is one of the loader's.
+/// Returns the function that replaces the import `name`, or `None` if that import is not one of the
+/// loader's.
 pub(crate) fn replace_import(name: &str, exports: &Exports<'_>) -> Result<Option<Function>> {
     let write = match name {
         "host_call" => operate,
@@ -35,6 +38,7 @@ pub(crate) fn replace_import(name: &str, exports: &Exports<'_>) -> Result<Option
     Ok(Some(function))
 }
 
+/// Writes the instructions of one function, which can call the module's exports by name.
 struct Code<'a> {
     sink: InstructionSink<'a>,
     exports: &'a Exports<'a>,
@@ -75,7 +79,7 @@ impl<'a> Code<'a> {
         self.handle(index).i64_load(at(0))
     }
 
-    /// Pushes the result of a function of the context and the first operand.
+    /// Calls `export` with the context and the first operand, and so pushes its result.
     fn apply(&mut self, export: &str) -> Result<&mut InstructionSink<'a>> {
         self.context()?;
         self.value(1);
@@ -83,8 +87,8 @@ impl<'a> Code<'a> {
     }
 }
 
-/// Passes the first `count` of two parameters, which are C strings, to the hook. Leaves a copy of
-/// its answer in local 2, or returns null if it throws.
+/// Writes code that passes the first `count` parameters (one or two C strings) to the runtime's
+/// hook. The code leaves a copy of the answer in local 2, or returns null if the hook throws.
 fn ask_hook(code: &mut Code<'_>, count: u32) -> Result<()> {
     const ANSWER: u32 = 2;
     const TEXT: u32 = 3;
@@ -113,14 +117,15 @@ fn ask_hook(code: &mut Code<'_>, count: u32) -> Result<()> {
     code.call_with("qjs_free_cstring", TEXT).map(drop)
 }
 
-/// `(importer, specifier)`: the name of the module.
+/// Writes the function that takes `(importer, specifier)` and returns the name of the module.
 fn normalize(code: &mut Code<'_>) -> Result<()> {
     ask_hook(code, 2)?;
     code.sink.local_get(2);
     Ok(())
 }
 
-/// `(name, address of the length)`: the text of the module.
+/// Writes the function that takes `(name, address of the length)` and returns the text of the
+/// module.
 fn load(code: &mut Code<'_>) -> Result<()> {
     ask_hook(code, 1)?;
     code.sink.local_get(1);
@@ -131,7 +136,7 @@ fn load(code: &mut Code<'_>) -> Result<()> {
 /// Pushes the value that results from one operation.
 type Operation = fn(&mut Code<'_>) -> Result<()>;
 
-/// In the order of their numbers in `native.js`.
+/// The operations that the runtime can request, in the order of their numbers in `native.js`.
 const OPERATIONS: [Operation; 8] = [
     |code| {
         code.sink.i32_const(HOOK);
@@ -164,7 +169,7 @@ fn of_module(code: &mut Code<'_>, export: &str) -> Result<()> {
     code.call(export).map(drop)
 }
 
-/// The operands are a name, a text and the flags of `JS_Eval`.
+/// Writes the operation that calls `JS_Eval`. Its operands are a name, a text and the flags.
 fn compile(code: &mut Code<'_>) -> Result<()> {
     const NAME: u32 = 5;
     const TEXT: u32 = 6;
@@ -180,8 +185,8 @@ fn compile(code: &mut Code<'_>) -> Result<()> {
     code.call_with("qjs_free_cstring", NAME).map(drop)
 }
 
-/// `(name, its length, this, count, handles)`: the handle of the result. The first argument selects
-/// one of the [`OPERATIONS`].
+/// Writes `host_call`, which takes `(name, length of name, this, count, handles)` and returns the
+/// handle of the result. The first JavaScript argument selects one of the [`OPERATIONS`].
 fn operate(code: &mut Code<'_>) -> Result<()> {
     const HANDLE: u32 = 7;
     const RESULT: u32 = 8;

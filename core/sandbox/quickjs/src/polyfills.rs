@@ -17,7 +17,7 @@ const BANNER: &str = "// Modules of Node.js for programs in the sandbox; see lab
 /// An npm package.
 struct Source {
     name: &'static str,
-    /// Must agree with `package.json`.
+    /// The pinned version, which must agree with `package.json`.
     version: &'static str,
     licence: &'static str,
     /// The name by which each file is required, and its path.
@@ -76,8 +76,8 @@ macro_rules! files {
     };
 }
 
-/// The files that make modules and globals of the packages, or stand in where none fits. Each comes
-/// after those that it requires.
+/// The project's own files, which turn the packages into modules and globals, or stand in where no
+/// package fits. Each file comes after those that it requires.
 const OWN_FILES: &[(&str, &str)] = files![
     "abort",
     "abort-error",
@@ -121,12 +121,14 @@ pub fn fetch_polyfills(root: &Path, scratch: &Path) -> Result<Polyfills> {
     let installed = || read(&scratch.join("node_modules"));
     let names = PACKAGES
         .iter()
-        .map(|it| format!("{}@{}", it.name, it.version));
+        .map(|package| format!("{}@{}", package.name, package.version));
     read(&root.join("node_modules"))
         .or_else(|_| installed())
         .or_else(|_| install(&names.collect::<Vec<_>>(), &scratch).and_then(|()| installed()))
 }
 
+/// Reads the packages from the folder `modules`, checks their hash, and joins them with the
+/// project's own files.
 fn read(modules: &Path) -> Result<Polyfills> {
     let mut text = BANNER.to_owned();
     let mut licences = String::new();
@@ -152,7 +154,8 @@ fn read(modules: &Path) -> Result<Polyfills> {
     Ok(Polyfills { text, licences })
 }
 
-/// Adds a file without its indentation and its lines of comment. None has a string of several lines.
+/// Appends a file without its indentation and its comment lines. This is safe because no file has a
+/// string of several lines.
 fn append(text: &mut String, name: &str, source: &str) {
     text.extend(["\n//// ", name]);
     let mut is_in_comment = false;

@@ -1,34 +1,43 @@
-//! The code that is added to the module: the tick counter, the memory limit and the former imports.
+//! Generates the code that instrumentation adds to the QuickJS module: the tick counter, the memory
+//! limit and the replacements of its imports.
+//!
+//! The state of this code lives in added globals, whose indices are the constants below. The host
+//! reads and sets them through the exported `sandbox_*` helpers. The replaced imports give fixed
+//! answers, or read a clock that the host sets, so that a program behaves the same everywhere.
 
 use wasm_encoder::{BlockType::Empty, Function, InstructionSink, MemArg};
 
-/// The only global of the original module, and its initial value.
+/// The index of the original module's only global. `STACK_TOP` is its initial value.
 const STACK_POINTER: u32 = 0;
 const STACK_TOP: i32 = 1 << 20;
 
-/// Ticks left. Below zero, the interrupt hook asks QuickJS to stop.
+/// The global with the number of ticks left. Below zero, the interrupt hook asks QuickJS to stop.
 const TICKS: u32 = 1;
-/// The memory size that the engine sees. The real memory of a reused instance may be larger.
+/// The global with the memory size that the engine sees. The real memory of a reused instance may
+/// be larger.
 pub(crate) const PAGES: u32 = 2;
 const PAGE_LIMIT: u32 = 3;
-/// Why the memory did not grow: 1 if that exceeded the limit, and 2 if the host refused.
+/// The global that says why the memory did not grow: 1 if that exceeded the limit, and 2 if the
+/// host refused.
 const OUT_OF_MEMORY: u32 = 4;
 const CLOCK_LOW: u32 = 5;
 const CLOCK_HIGH: u32 = 6;
-/// The newest entry of a linked list; each has the words promise, reason, handled and next.
+/// The global that points to the newest entry in a linked list of promise rejections. Each entry
+/// has four words: promise, reason, handled and next.
 const REJECTIONS: u32 = 7;
 const TEMPORARY: u32 = 8;
 pub(crate) const ADDED_GLOBALS: usize = 8;
 
-/// QuickJS polls its hook rarely, and not at all in most built-ins. This far beyond the limit, it traps.
+/// How many ticks beyond the limit the module may run before it traps. QuickJS polls its interrupt
+/// hook rarely, and not at all in most built-ins.
 const GRACE_TICKS: i32 = 2_000_000;
 const PAGE_BITS: i32 = 16;
 const WASI_NOT_SUPPORTED: i32 = 52;
-/// Each byte of the seeds of the engine's hash tables. With zeros, small integers would collide, and
-/// a large `Set` of them would take a hundred times the ticks.
+/// The value of each byte in the seeds of the engine's hash tables. With zeros, small integers
+/// would collide, and a large `Set` of them would take a hundred times the ticks.
 const SEED_BYTE: i32 = 0x42;
 
-/// An added export, from `i32` parameters to one `i32`.
+/// An added export, which takes `i32` parameters and returns one `i32`.
 pub(crate) struct Helper {
     pub(crate) name: &'static str,
     pub(crate) parameters: usize,
@@ -63,12 +72,14 @@ fn word(index: u32) -> MemArg {
     }
 }
 
+/// Writes code that counts one tick.
 pub(crate) fn tick(code: &mut InstructionSink<'_>) {
     code.global_get(TICKS).i32_const(1);
     subtract_ticks(code);
 }
 
-/// Counts a tick for each 32 bytes of the length on top of the stack, which stays there.
+/// Writes code that counts a tick for each 32 bytes of the length on top of the stack. The length
+/// stays on the stack.
 pub(crate) fn tick_bytes(code: &mut InstructionSink<'_>) {
     code.global_set(TEMPORARY).global_get(TICKS);
     code.global_get(TEMPORARY).i32_const(5).i32_shr_u();
@@ -82,7 +93,8 @@ fn subtract_ticks(code: &mut InstructionSink<'_>) {
     code.if_(Empty).unreachable().end();
 }
 
-/// Like `memory.grow`, but traps beyond the limit, so that no program can catch the error.
+/// Writes a replacement for `memory.grow` that traps beyond the limit, so that no program can catch
+/// the error.
 fn grow(code: &mut InstructionSink<'_>) {
     code.i32_const(1).global_set(OUT_OF_MEMORY);
     code.global_get(PAGES)
@@ -106,7 +118,7 @@ fn grow(code: &mut InstructionSink<'_>) {
     code.global_get(TEMPORARY).global_set(PAGES);
 }
 
-/// The added exports; `first` is the function index of the first.
+/// Returns the added exports. `first` is the function index that the first of them will have.
 pub(crate) fn helpers(first: u32) -> Vec<Helper> {
     let getter = |name, global| {
         helper(name, 0, |code| {
@@ -142,6 +154,7 @@ pub(crate) fn helpers(first: u32) -> Vec<Helper> {
     ]
 }
 
+/// Returns the function that replaces the import `name`. An unknown import traps when it is called.
 pub(crate) fn replace_import(name: &str, malloc: u32) -> Function {
     function(|code| match name {
         "host_interrupt" => {

@@ -1,8 +1,9 @@
-//! The errors of programs in other languages, for other runtimes, or with packages.
+//! Tests the errors of programs that are in other languages, are written for other runtimes, or
+//! need packages.
 
 use crate::{SMALL, start_files};
 
-/// The error of a text that is pasted as `main.js`.
+/// Returns the error of a text that is pasted as `main.js`.
 fn error_of(text: &str) -> String {
     let (_, step) = start_files(&[("main.js", text)], SMALL);
     step.failure.clone().expect(text).message
@@ -46,7 +47,7 @@ fn an_assignment_that_only_strict_mode_forbids_is_explained() {
     let caught = "try {\n  body = 1;\n} catch {}\nbody.a;";
     let files = [("main.js", "require('./a.mjs');"), ("a.mjs", caught)];
     let failure = start_files(&files, SMALL).1.failure.clone();
-    assert!(failure.is_some_and(|it| it.message.contains("strict mode")));
+    assert!(failure.is_some_and(|failure| failure.message.contains("strict mode")));
     for text in ["body = body + 1;", "export {};\nbody.a = 1;"] {
         assert_eq!(error_of(text), "ReferenceError: body is not defined");
     }

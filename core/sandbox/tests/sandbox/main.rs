@@ -1,6 +1,7 @@
-//! Programs in the real engine: the library, the limits and the shared record.
+//! Tests programs in the real engine: the library, the limits and the shared record.
 //!
-//! With the feature `jit` they run under wasmtime, and each start is compared with one under wasmi.
+//! With the feature `jit`, the programs run under wasmtime, and each start is compared with one
+//! under wasmi.
 
 mod foreign;
 mod mistakes;
@@ -110,7 +111,7 @@ fn sent(step: &Step) -> Vec<Value> {
         .collect()
 }
 
-/// Each program must stop at its second line.
+/// Asserts that each program stops at its second line.
 fn assert_stops(limits: Limits, kind: FailureKind, cases: &[(&str, &str)]) {
     let wrong: Vec<_> = cases
         .iter()

@@ -1,4 +1,5 @@
-//! The usual mistakes get an error at their line, or a warning if a correct program can make them too.
+//! Tests that common mistakes get an error at their line, or a warning if a correct program can
+//! make them too.
 
 use crate::{SMALL, assert_stops, log, sent, start, start_files, tell};
 use quorumscope_sandbox::FailureKind::Message;

@@ -1,4 +1,4 @@
-//! ES modules, CommonJS modules and folders.
+//! Tests ES modules, CommonJS modules and folders.
 
 use quorumscope_sandbox::FailureKind::{Exception, Memory, Stack, Steps, Syntax};
 use quorumscope_sandbox::{FailureKind, Input, Limits, Now, Process, Program, Start};
@@ -14,7 +14,8 @@ fn assert_logs(files: Files<'_>, expected: &[&str]) {
     assert_eq!(log(&step), expected, "{files:?}");
 }
 
-/// `place` is `FILE:LINE`.
+/// Asserts that a program fails with this kind and message at `place`, which has the form
+/// `FILE:LINE`.
 fn assert_fails(files: Files<'_>, kind: FailureKind, place: &str, message: &str) {
     let (_, step) = start_files(files, SMALL);
     let failure = step.failure.clone().expect("it fails");
@@ -319,7 +320,12 @@ fn errors_in_es_modules_have_their_file_and_line() {
 fn imports_can_be_nested_twenty_deep() {
     let name = |depth| format!("{depth}.js");
     let chain: Vec<_> = (0..20)
-        .map(|it| (name(it), format!("export * from './{}';", name(it + 1))))
+        .map(|depth| {
+            (
+                name(depth),
+                format!("export * from './{}';", name(depth + 1)),
+            )
+        })
         .collect();
     let mut files = vec![("main.js", "import { x } from './0.js'; console.log(x);")];
     files.extend(chain.iter().map(|(name, text)| (&**name, &**text)));

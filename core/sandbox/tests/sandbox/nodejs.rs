@@ -1,4 +1,4 @@
-//! Programs that must print the same in the sandbox as in the installed Node.js.
+//! Tests programs that must print the same in the sandbox as in the installed Node.js.
 
 use crate::{SMALL, add, log, start, start_files};
 use quorumscope_sandbox::{Input, Limits, Now};
@@ -20,7 +20,7 @@ const QUEUES: &str = "const say = (text) => () => console.log(text);
       process.nextTick(console.log, 'tick', 'with arguments');
     };";
 
-/// The lines that Node.js prints for a file, whose name is unique among these tests.
+/// Returns the lines that Node.js prints for a file. `name` must be unique among these tests.
 fn printed_by_node(name: &str, source: &str) -> Vec<String> {
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&file, source).expect("the folder for tests is writable");
@@ -32,7 +32,8 @@ fn printed_by_node(name: &str, source: &str) -> Vec<String> {
     printed.lines().map(String::from).collect()
 }
 
-/// Runs a file in both, and returns the lines on which they agree.
+/// Runs a file in the sandbox and in Node.js, asserts that both print the same, and returns the
+/// lines.
 fn assert_prints_as_node(name: &str, source: &str) -> Vec<String> {
     let main = format!("require('./{name}');");
     let (_, step) = start_files(&[("main.js", &main), (name, source)], LARGE);

@@ -1,4 +1,4 @@
-//! The globals and modules of Node.js, under the smallest limits.
+//! Tests the globals and modules of Node.js, under the smallest limits.
 
 use crate::{SMALL, add, assert_stops, log, sent, start, start_files, tell};
 use quorumscope_sandbox::FailureKind::Exception;
@@ -6,7 +6,7 @@ use quorumscope_sandbox::{Input, Now, Output, Process, Step};
 use serde_json::json;
 use std::rc::Rc;
 
-/// Each expression, alone in a program, must log what Node.js would.
+/// Asserts that each expression, alone in a program, logs what Node.js would.
 fn assert_values(cases: &[(&str, &str)]) {
     let wrong = cases.iter().filter_map(|(expression, value)| {
         let (_, step) = start(&format!("(async () => console.error({expression}))();"));

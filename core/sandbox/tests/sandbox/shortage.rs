@@ -1,4 +1,4 @@
-//! A machine without memory is told from a program that needs too much.
+//! Tests that a machine without memory is distinguished from a program that needs too much.
 
 use crate::{SMALL, launch};
 use quorumscope_sandbox::{FailureKind, Host, Instance, install, interpreter, shortages};
@@ -15,7 +15,7 @@ impl Host for Full {
 
 #[test]
 fn a_shortage_is_counted_and_does_not_stick_to_the_program() {
-    // A thread keeps its host and its instances.
+    // A thread keeps its host and its instances, so the test runs on a thread of its own.
     std::thread::scope(|scope| drop(scope.spawn(run_out_of_memory)));
 }
 
